@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
 import { Stream, streamOf } from './random.ts';
 
@@ -18,6 +19,12 @@ describe('streams', () => {
     for (let i = 0; i < 10; i += 1) expect(a.u32()).toBe(b.u32());
     const c = new Stream(JSON.parse(JSON.stringify(a.save())));
     for (let i = 0; i < 10; i += 1) expect(a.int32()).toBe(c.int32());
+  });
+
+  test('draw the numbers of another implementation of xor128', () => {
+    const stream = streamOf(42, '0/network/2>4');
+    const other = seedrandom.xor128('', { state: stream.save() });
+    for (let i = 0; i < 1_000; i += 1) expect(stream.int32()).toBe(other.int32());
   });
 
   test.each([

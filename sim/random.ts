@@ -3,11 +3,11 @@
  * first; hosts are numbered servers first, then clients). So another draw in one part of a run never changes the draws of other
  * parts.
  *
- * The generator is seedrandom's xor128. Its own seeding from a string is linear over GF(2): if two names differ in one letter,
- * their draws would always differ by a constant, and the spelling of a name could decide a split vote. So the state comes from a
- * non-linear mixer of seed and name (multiplications modulo 2^32 between rotations, finished as in MurmurHash3).
+ * The generator is xor128 (Marsaglia, Xorshift RNGs, 2003). It is written out here, because every message takes five draws, and a
+ * library's closures cost more than the draw. The generator is linear over GF(2). With linear seeding, the draws of two names that
+ * differ in one letter would always differ by a constant, and the spelling of a name could decide a split vote. So the state comes
+ * from a non-linear mixer of seed and name (multiplications modulo 2^32 between rotations, finished as in MurmurHash3).
  */
-import seedrandom from 'seedrandom';
 import type { Random } from '../core/ports.ts';
 
 /** The state of a stream: four 32-bit words, as JSON. */
@@ -19,29 +19,35 @@ export interface StreamState {
 }
 
 export class Stream implements Random {
-  private next: () => number;
-  private generator: seedrandom.StatefulPRNG<seedrandom.State.Xor128>;
+  private x = 0;
+  private y = 0;
+  private z = 0;
+  private w = 0;
 
   /** @param state not all words zero. Use `streamOf` for a stream by name, and `save` to keep a state */
   constructor(state: StreamState) {
-    this.generator = generatorOf(state);
-    this.next = this.generator.int32;
+    this.restart(state);
   }
 
   /** A signed 32-bit integer. */
   int32(): number {
-    return this.next();
+    const { x, w } = this;
+    const t = x ^ (x << 11);
+    this.x = this.y;
+    this.y = this.z;
+    this.z = w;
+    return (this.w = w ^ (w >>> 19) ^ t ^ (t >>> 8));
   }
 
   /** An unsigned 32-bit integer. */
   u32(): number {
-    return this.next() >>> 0;
+    return this.int32() >>> 0;
   }
 
   /** An integer in [0, bound); bound from 1 to 2^31. One draw. */
   below(bound: number): number {
     // The product may exceed 2^53 and be rounded, but never up to bound·2^32, because it differs from that by at least `bound`.
-    return Math.floor(((this.next() >>> 0) * bound) / 4294967296);
+    return Math.floor(((this.int32() >>> 0) * bound) / 4294967296);
   }
 
   /** An integer in [min, max], both included. One draw. */
@@ -51,19 +57,17 @@ export class Stream implements Random {
 
   /** The current state. `new Stream(stream.save())` continues from here. */
   save(): StreamState {
-    const { x, y, z, w } = this.generator.state();
+    const { x, y, z, w } = this;
     return { x, y, z, w };
   }
 
   /** Continues from another state. */
-  restart(state: StreamState): void {
-    this.generator = generatorOf(state);
-    this.next = this.generator.int32;
+  restart({ x, y, z, w }: StreamState): void {
+    this.x = x;
+    this.y = y;
+    this.z = z;
+    this.w = w;
   }
-}
-
-function generatorOf({ x, y, z, w }: StreamState): seedrandom.StatefulPRNG<seedrandom.State.Xor128> {
-  return seedrandom.xor128('', { state: { x, y, z, w } });
 }
 
 /** MurmurHash3's finaliser: every bit of the input affects every bit of the output. */
