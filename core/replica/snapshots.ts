@@ -68,11 +68,11 @@ export class Snapshots {
    */
   #isDue(): boolean {
     const { raft, applier } = this.#parts;
-    // A new member does not know the others before it has the entry that made it one. A snapshot must name them.
-    if (!isKnown(raft.membersAt(applier.applied))) return false;
     const since = applier.applied - this.#last;
-    if (since >= this.#every) return true;
-    return raft.lastIndex - raft.base >= this.#nearlyFull && since >= Math.max(1, this.#nearlyFull >>> 3);
+    const isNearlyFull = raft.lastIndex - raft.base >= this.#nearlyFull;
+    if (since < this.#every && !(isNearlyFull && since >= Math.max(1, this.#nearlyFull >>> 3))) return false;
+    // A new member does not know the others before it has the entry that made it one. A snapshot must name them.
+    return isKnown(raft.membersAt(applier.applied));
   }
 
   #save(snapshot: Snapshot, purpose: Saving['purpose'], digest = 0): string {
