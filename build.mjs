@@ -9,6 +9,7 @@ import { chmodSync, existsSync, readFileSync, readdirSync, rmSync, writeFileSync
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { keepUrl } from './import-meta.mjs';
+import { inOneFunction } from './one-function.mjs';
 import { buildBrowser } from './reports/page/build-browser.mjs';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
@@ -142,5 +143,7 @@ const made = await Promise.all([
   bundle(single),
   buildBrowser(join(root, 'dist/reports/page')),
 ]);
+for (const file of Object.keys(made[0].metafile.outputs).filter((name) => /\/chunk-\w+\.js$/.test(name)))
+  writeFileSync(join(root, file), inOneFunction(readFileSync(join(root, file), 'utf8')));
 removeOld(new Set([...made.flatMap(({ metafile }) => Object.keys(metafile.outputs)), ...writeCommonJs()]));
 chmodSync(join(root, 'dist/scenarios/cli/main.js'), 0o755);
