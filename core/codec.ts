@@ -6,8 +6,8 @@
  */
 import { ByteReader, ByteWriter, crc32c } from './bytes.ts';
 import type { ReplyMessage } from './client-messages.ts';
-import type { GroupMessage } from './group-host.ts';
-import type { GroupsMessage } from './group-post.ts';
+import type { GroupMessage } from './groups/host.ts';
+import type { GroupsMessage } from './groups/post.ts';
 import { mixCommand } from './machine/commands.ts';
 import { mixInteger, mixWord } from './machine/digest.ts';
 import { mixPlain, readPlain, writePlain } from './machine/plain-data.ts';

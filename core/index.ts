@@ -7,9 +7,9 @@
  */
 export { Replica } from './replica/replica.ts';
 export type { MemberHosts, ReplicaOptions } from './replica/options.ts';
-export { GroupHost } from './group-host.ts';
-export type { Group, GroupHostOptions, GroupMessage, MakeMember } from './group-host.ts';
-export type { GroupsMessage } from './group-post.ts';
+export { GroupHost } from './groups/host.ts';
+export type { Group, GroupHostOptions, GroupMessage, MakeMember } from './groups/host.ts';
+export type { GroupsMessage } from './groups/post.ts';
 export { Client } from './client/client.ts';
 export type { ClientConfig, Sent, ClientOperation, ClientOutputs, ReadsAt } from './client/client.ts';
 export type * from './client-messages.ts';

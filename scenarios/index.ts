@@ -120,7 +120,7 @@ export type { Span, StormKind } from '../sim/nemesis/storm.ts';
 export { hosts, matched, selected } from '../sim/targets.ts';
 export type { DamageKind } from '../sim/disk-damage.ts';
 export type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis, Selectors } from '../sim/faults.ts';
-export type { Group } from '../core/group-host.ts';
+export type { Group } from '../core/groups/host.ts';
 export type { Codec, Ports, Process, Random } from '../core/ports.ts';
 export type { Envelope, Observation } from '../core/observe.ts';
 

@@ -30,7 +30,7 @@ export interface ReplicaOptions {
    */
   readonly founders?: readonly number[];
   readonly memberHosts?: MemberHosts;
-  /** Lets an idle group sleep, on hosts that watch each other (core/group-host.ts). */
+  /** Lets an idle group sleep, on hosts that watch each other (core/groups/host.ts). */
   readonly hosts?: Hosts | undefined;
   readonly rules?: RaftRules;
   readonly timings?: Partial<RaftTimings>;

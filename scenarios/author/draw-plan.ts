@@ -13,7 +13,7 @@
  * | `plan/atlas` | the servers whose durable data may be damaged |
  * | `plan/phases` | the quorum that is healed first, and how the other hosts are cut off from it |
  */
-import type { Group } from '../../core/group-host.ts';
+import type { Group } from '../../core/groups/host.ts';
 import type { Fault, Nemesis } from '../../sim/faults.ts';
 import { restCutOff } from '../../sim/nemesis/partitions.ts';
 import type { DelaySpec, Episode, NetworkPlan } from '../../sim/plan.ts';

@@ -1,5 +1,5 @@
 /** `exactly()`: a scenario with a plan that its author wrote: these faults and operations, and no others. */
-import type { Group } from '../../core/group-host.ts';
+import type { Group } from '../../core/groups/host.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import type { Fault } from '../../sim/faults.ts';

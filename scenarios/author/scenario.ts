@@ -1,6 +1,6 @@
 /** The types of a scenario: its system, load, faults and properties. `scenario()` in define.ts checks and completes what an author wrote. */
 import type { Envelope, Observation, Outcome } from '../../core/observe.ts';
-import type { Group } from '../../core/group-host.ts';
+import type { Group } from '../../core/groups/host.ts';
 import type { Codec, Ports, Process, Random } from '../../core/ports.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Words } from '../../sim/distributions.ts';

@@ -1,5 +1,5 @@
 /** Adds connections to the processes of a system, beside datagrams. */
-import type { Group } from '../../core/group-host.ts';
+import type { Group } from '../../core/groups/host.ts';
 import { plainCodec } from '../../sim/digest.ts';
 import { ProcessWithConnections } from '../../sim/streams/connected-process.ts';
 import type { ConnectedPorts, ConnectedProcess } from '../../sim/streams/connected-process.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { GroupHost } from '../../../core/group-host.ts';
+import type { GroupHost } from '../../../core/groups/host.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
 import { configurationOrder, linearizable, property, raftSafety } from '../../../properties/index.ts';
 import type { Property } from '../../../properties/index.ts';

@@ -2,7 +2,7 @@
  * Selectors for the servers of a Raft cluster. They depend only on observations, so that a repro can pin their choice. If a run has several groups, a name means the
  * server of a group drawn at random, or of the next group that has one.
  */
-import type { Group } from '../../../core/group-host.ts';
+import type { Group } from '../../../core/groups/host.ts';
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Random } from '../../../core/ports.ts';
 import { Leaders } from '../../../properties/run/leaders.ts';

@@ -6,7 +6,7 @@
  */
 import { replicaCodec } from '../../../core/codec.ts';
 import { limits } from '../../../core/errors.ts';
-import { GroupHost, type Group } from '../../../core/group-host.ts';
+import { GroupHost, type Group } from '../../../core/groups/host.ts';
 import type { Ports, Process, Random } from '../../../core/ports.ts';
 import { Replica } from '../../../core/replica/replica.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';

@@ -1,6 +1,6 @@
 /** Several groups on the same hosts: they are independent, and violations name their group. */
 import { describe, expect, test } from 'vitest';
-import { GroupHost } from '../../../core/group-host.ts';
+import { GroupHost } from '../../../core/groups/host.ts';
 import { raftRules } from '../../../core/raft/rules.ts';
 import { Replica } from '../../../core/replica/replica.ts';
 import { linearizable, progress, property, raftSafety } from '../../../properties/index.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { GroupHost } from './group-host.ts';
-import type { Group } from './group-host.ts';
-import { DerivedRandom } from './group-random.ts';
-import type { Observation } from './observe.ts';
-import type { DiskError, Ports, Process, Random } from './ports.ts';
-import { Replica } from './replica/replica.ts';
-import { MemoryDisk } from './wal/memory-disk.test-support.ts';
+import { GroupHost } from './host.ts';
+import type { Group } from './host.ts';
+import { DerivedRandom } from './random.ts';
+import type { Observation } from '../observe.ts';
+import type { DiskError, Ports, Process, Random } from '../ports.ts';
+import { Replica } from '../replica/replica.ts';
+import { MemoryDisk } from '../wal/memory-disk.test-support.ts';
 
 /** The ports of one host, with a record of their use. */
 class HostUnderTest {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { GroupHost } from './group-host.ts';
-import type { Group } from './group-host.ts';
-import type { GroupsMessage } from './group-post.ts';
-import type { DiskError, Ports, Process } from './ports.ts';
-import type { Hosts } from './raft/sleeper.ts';
-import { MemoryDisk } from './wal/memory-disk.test-support.ts';
+import { GroupHost } from './host.ts';
+import type { Group } from './host.ts';
+import type { GroupsMessage } from './post.ts';
+import type { DiskError, Ports, Process } from '../ports.ts';
+import type { Hosts } from '../raft/sleeper.ts';
+import { MemoryDisk } from '../wal/memory-disk.test-support.ts';
 
 /** Host 1 in boot 3, with a record of what it does. */
 class HostUnderTest {

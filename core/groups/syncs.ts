@@ -2,7 +2,7 @@
  * The fsyncs of all members of a host, under tokens of the host. Members that sync the same folder at once share one sync: when a host starts, each member syncs the
  * folder that holds the folders of the groups. Each group has files of its own, so that their syncs cannot be shared.
  */
-import type { Disk, FileHandle } from './ports.ts';
+import type { Disk, FileHandle } from '../ports.ts';
 
 /** A member that waits for a sync, and the token that it gave. */
 export interface Waiting<T> {

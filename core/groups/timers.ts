@@ -1,5 +1,5 @@
 /** The deadlines of all members of a host, so that one timer serves them. */
-import type { Timers } from './ports.ts';
+import type { Timers } from '../ports.ts';
 
 const never = Number.MAX_SAFE_INTEGER;
 

@@ -12,21 +12,21 @@
  * | `random` | derived from the host's |
  * | `emit` | adds the group |
  *
- * Up to 60 groups that are fixed at the start have timers of their own. Otherwise members share what they can (group-sharing.ts), so that a host can serve thousands,
+ * Up to 60 groups that are fixed at the start have timers of their own. Otherwise members share what they can (sharing.ts), so that a host can serve thousands,
  * and groups can come and go. Nothing is atomic across groups.
  *
  * If a client asks for a group without a member here, its attempt is refused (WRONG_GROUP), so it knows that
  * nothing happened. Raft messages for such a group are ignored: an answer could carry a term that deposes a healthy
  * leader.
  */
-import type { ClientMessage } from './client-messages.ts';
-import { CoreError } from './errors.ts';
-import type { GroupsMessage } from './group-post.ts';
-import { memberPorts } from './group-ports.ts';
-import { GroupSharing } from './group-sharing.ts';
-import type { SharedMember } from './group-sharing.ts';
-import type { DiskError, Ports, Process } from './ports.ts';
-import type { Hosts } from './raft/sleeper.ts';
+import type { ClientMessage } from '../client-messages.ts';
+import { CoreError } from '../errors.ts';
+import type { GroupsMessage } from './post.ts';
+import { memberPorts } from './ports.ts';
+import { GroupSharing } from './sharing.ts';
+import type { SharedMember } from './sharing.ts';
+import type { DiskError, Ports, Process } from '../ports.ts';
+import type { Hosts } from '../raft/sleeper.ts';
 
 /** A replication group: its number and the hosts that vote in it, ascending. */
 export interface Group {

@@ -1,17 +1,17 @@
 /**
- * What the members of a host share, so that there may be thousands: one timer, messages to the same host (group-post.ts), syncs of folders (group-syncs.ts), and the
- * watch of other hosts (group-watch.ts). No input costs more if there are more groups.
+ * What the members of a host share, so that there may be thousands: one timer, messages to the same host (post.ts), syncs of folders (syncs.ts), and the
+ * watch of other hosts (watch.ts). No input costs more if there are more groups.
  */
-import { timings } from './errors.ts';
-import type { Group } from './group-host.ts';
-import { commonPorts } from './group-ports.ts';
-import { GroupPost } from './group-post.ts';
-import { GroupSyncs } from './group-syncs.ts';
-import { DeadlineQueue, MemberTimers } from './group-timers.ts';
-import type { Deadline } from './group-timers.ts';
-import { HostWatch } from './group-watch.ts';
-import type { DiskError, Ports, Process } from './ports.ts';
-import type { Hosts } from './raft/sleeper.ts';
+import { timings } from '../errors.ts';
+import type { Group } from './host.ts';
+import { commonPorts } from './ports.ts';
+import { GroupPost } from './post.ts';
+import { GroupSyncs } from './syncs.ts';
+import { DeadlineQueue, MemberTimers } from './timers.ts';
+import type { Deadline } from './timers.ts';
+import { HostWatch } from './watch.ts';
+import type { DiskError, Ports, Process } from '../ports.ts';
+import type { Hosts } from '../raft/sleeper.ts';
 
 /** The only timer of the host that is used. */
 const sharedTimer = 0;

@@ -2,9 +2,9 @@
  * Messages of all members of a host. Those that one input causes, and that go to the same host, share a message. So a host sends one heartbeat to each other host, however
  * many leaders it has.
  */
-import type { GroupMessage } from './group-host.ts';
-import type { Transport } from './ports.ts';
-import type { RaftMessage } from './raft/messages.ts';
+import type { GroupMessage } from './host.ts';
+import type { Transport } from '../ports.ts';
+import type { RaftMessage } from '../raft/messages.ts';
 
 /** Messages of several groups, and proof that the sender runs in this boot. */
 export interface GroupsMessage<M = unknown> {

@@ -2,7 +2,7 @@
  * Random numbers for one group's member, derived from the host's: what one group draws does not change the draws of
  * another. Marsaglia's xorshift128 (J. Stat. Soft. 8(14), 2003), with four draws of the host as its state.
  */
-import type { Random } from './ports.ts';
+import type { Random } from '../ports.ts';
 
 const wordBound = 0x8000_0000;
 

@@ -1,8 +1,8 @@
 /** The ports of a member, made of those of its host. */
-import { CoreError } from './errors.ts';
-import type { Group } from './group-host.ts';
-import { DerivedRandom } from './group-random.ts';
-import type { Disk, Ports, Timers } from './ports.ts';
+import { CoreError } from '../errors.ts';
+import type { Group } from './host.ts';
+import { DerivedRandom } from './random.ts';
+import type { Disk, Ports, Timers } from '../ports.ts';
 
 /** What every member gets. */
 export function commonPorts(
