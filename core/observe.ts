@@ -121,6 +121,12 @@ export type ReplicaObservation =
    * (lastIndex, lastTerm).
    */
   | { kind: 'recordsWritten'; file: string; end: number; lastIndex: number; lastTerm: number }
+  /** The host copied `file` up to `end` into its journal. That part is durable when the first `journalEnd` bytes of `journal` are. */
+  | { kind: 'journaled'; file: string; end: number; journal: string; journalEnd: number }
+  /** A host read its journal at start. `restored`: how many of the writes their files had lost. `damaged`: a durable part was unreadable. */
+  | { kind: 'journalReplayed'; writes: number; restored: number; damaged: boolean }
+  /** The disk refused the journal or its replay. The host does not use the journal until its next start. */
+  | { kind: 'journalFailed'; code: string }
   /** The replica stopped until its next start: corrupt log, failed disk. */
   | { kind: 'stopped'; code: string; message: string }
   /** Other members are in force, since the log entry `since` (0: the founders). `outgoing`: the voters before, while both decide. */

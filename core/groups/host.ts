@@ -8,7 +8,7 @@
  * | `servers` | the voters of its group |
  * | `transport` | wraps each message as `{ type: 'group', group, message }` |
  * | `timers`, fsync tokens | numbers of the host, divided among the members |
- * | `disk` | the host's: each group keeps to the folder with its number (wal/file-names.ts), so no path is mapped |
+ * | `disk` | the host's: each group keeps to the folder with its number (wal/file-names.ts), so no path is mapped. Members that share also share a journal |
  * | `random` | derived from the host's |
  * | `emit` | adds the group |
  *
@@ -22,6 +22,7 @@
 import type { ClientMessage } from '../client-messages.ts';
 import { CoreError } from '../errors.ts';
 import type { GroupsMessage } from './post.ts';
+import { hasJournal } from './journal/replay.ts';
 import { memberPorts } from './ports.ts';
 import { GroupSharing } from './sharing.ts';
 import type { SharedMember } from './sharing.ts';
@@ -44,6 +45,8 @@ export interface GroupMessage<M = unknown> {
 
 /** Timer keys of members that have their own. The other keys (60 … 63) are free for the process around the members. */
 const memberTimers = 60;
+const usualJournalBytes = 4 << 20;
+const journalBytesMax = 1 << 30;
 
 /**
  * Creates the member of a group. Its process must be synchronous: `drain` is not called.
@@ -53,10 +56,15 @@ export type MakeMember<P extends Process> = (ports: Ports, group: Group, hosts?:
 
 /** What the members of a host have in common. */
 export interface GroupHostOptions {
-  /** Members share one timer, messages and syncs of folders, so that there may be thousands, and they may come and go (default: only with more than 60 groups). */
+  /** Members share one timer, messages and fsyncs, so that there may be thousands, and they may come and go (default: only with more than 60 groups). */
   readonly shares?: boolean;
   /** The same, and idle groups sleep (default: no). All hosts of a group must agree. */
   readonly sleeps?: boolean;
+  /**
+   * Members that share write their logs through one journal, in the folder `journal`. After this many bytes (1 to 2^30, default 4 MiB) the host syncs their own files
+   * and drops that part of the journal. A host that finds a journal always shares.
+   */
+  readonly journalBytes?: number | undefined;
 }
 
 interface Member<P> {
@@ -81,14 +89,19 @@ export class GroupHost<P extends Process = Process> implements Process {
 
   /**
    * @param groups those with a member here
-   * @throws CoreError `BAD_CONFIGURATION` for a number that is used twice or not valid
+   * @throws CoreError `BAD_CONFIGURATION` for a number that is used twice or not valid, and for `journalBytes` out of range
    */
-  constructor(
-    ports: Ports,
-    groups: readonly Group[],
-    make: MakeMember<P>,
-    { sleeps = false, shares = sleeps || groups.length > memberTimers }: GroupHostOptions = {},
-  ) {
+  constructor(ports: Ports, groups: readonly Group[], make: MakeMember<P>, options: GroupHostOptions = {}) {
+    const { sleeps = false, journalBytes = usualJournalBytes } = options;
+    // The journal may hold acknowledged writes that the members' files lack.
+    const shares = (options.shares ?? (sleeps || groups.length > memberTimers)) || hasJournal(ports.disk);
+    if (!Number.isInteger(journalBytes) || journalBytes < 1 || journalBytes > journalBytesMax) {
+      throw new CoreError(
+        'BAD_CONFIGURATION',
+        `journalBytes is an integer from 1 to 2^30; got ${journalBytes}.`,
+        'Change it, or leave it out.',
+      );
+    }
     const ids = new Set(groups.map(({ id }) => id));
     const haveNumbers = groups.every(({ id }) => isNumber(id));
     if (ids.size < groups.length || !haveNumbers) {
@@ -100,7 +113,7 @@ export class GroupHost<P extends Process = Process> implements Process {
     }
     this.#ports = ports;
     this.#make = make;
-    this.#sharing = shares ? new GroupSharing(ports, sleeps) : null;
+    this.#sharing = shares ? new GroupSharing(ports, sleeps, journalBytes) : null;
     if (this.#sharing !== null) {
       for (const group of groups) this.#join(this.#sharing, group);
       this.#sharing.settle();

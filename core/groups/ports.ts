@@ -1,5 +1,6 @@
 /** The ports of a member, made of those of its host. */
 import { CoreError } from '../errors.ts';
+import { forwardedDisk } from './forwarded-disk.ts';
 import type { Group } from './host.ts';
 import { DerivedRandom } from './random.ts';
 import type { Disk, Ports, Timers } from '../ports.ts';
@@ -53,17 +54,7 @@ function memberTimersOf(timers: Timers, place: number, keys: number): Timers {
 function memberDisk(disk: Disk, place: number, members: number): Disk {
   const tokenOf = (token: number): number => token * members + place;
   return {
-    makeFolder: (path) => disk.makeFolder(path),
-    list: (folder) => disk.list(folder),
-    create: (path) => disk.create(path),
-    open: (path) => disk.open(path),
-    close: (file) => disk.close(file),
-    size: (file) => disk.size(file),
-    read: (file, offset, length) => disk.read(file, offset, length),
-    append: (file, bytes, length) => disk.append(file, bytes, length),
-    truncate: (file, length) => disk.truncate(file, length),
-    rename: (from, to) => disk.rename(from, to),
-    unlink: (path) => disk.unlink(path),
+    ...forwardedDisk(disk),
     fsync: (file, token) => disk.fsync(file, tokenOf(token)),
     fsyncFolder: (folder, token) => disk.fsyncFolder(folder, tokenOf(token)),
   };

@@ -1,12 +1,12 @@
 /**
- * What the members of a host share, so that there may be thousands: one timer, messages to the same host (post.ts), syncs of folders (syncs.ts), and the
+ * What the members of a host share, so that there may be thousands: one timer, messages to the same host (post.ts), fsyncs (shared-disk.ts), and the
  * watch of other hosts (watch.ts). No input costs more if there are more groups.
  */
 import { timings } from '../errors.ts';
 import type { Group } from './host.ts';
 import { commonPorts } from './ports.ts';
 import { GroupPost } from './post.ts';
-import { GroupSyncs } from './syncs.ts';
+import { SharedDisk } from './shared-disk.ts';
 import { DeadlineQueue, MemberTimers } from './timers.ts';
 import type { Deadline } from './timers.ts';
 import { HostWatch } from './watch.ts';
@@ -41,7 +41,7 @@ export class GroupSharing {
   readonly #ports: Ports;
   /** `null` is the host itself. */
   readonly #deadlines = new DeadlineQueue<SharedMember | null>();
-  readonly #syncs: GroupSyncs<SharedMember>;
+  readonly #disk: SharedDisk;
   readonly #post: GroupPost;
   /** `null`: members do not sleep. */
   readonly #watch: HostWatch | null;
@@ -52,9 +52,9 @@ export class GroupSharing {
   /** Whether an input is being handled. What members do then is carried out at its end; otherwise at once, for a caller that uses a member by itself. */
   #handles = true;
 
-  constructor(ports: Ports, sleeps: boolean) {
+  constructor(ports: Ports, sleeps: boolean, journalBytes: number) {
     this.#ports = ports;
-    this.#syncs = new GroupSyncs(ports.disk);
+    this.#disk = new SharedDisk(ports, journalBytes);
     this.#post = new GroupPost(ports.transport, ports.boot);
     this.#watch = sleeps ? new HostWatch((host) => this.#changed(host)) : null;
   }
@@ -77,7 +77,11 @@ export class GroupSharing {
           this.#acted();
         },
       },
-      disk: this.#syncs.diskOf(member, () => this.#acted()),
+      disk: this.#disk.diskOf({
+        group: group.id,
+        asked: () => this.#acted(),
+        synced: (token, error) => member.process?.synced?.(token, error),
+      }),
     };
     member.hosts = this.#watch === null ? awake : this.#hostsOf(member, this.#watch);
     this.#watch?.join(this.#neighboursOf(group));
@@ -92,8 +96,9 @@ export class GroupSharing {
     member.process = null;
     member.timers.cancel(memberTimer);
     member.hosts?.watch([]);
-    this.#syncs.leave(member);
+    this.#disk.leave(member.group.id);
     this.#watch?.leave(this.#neighboursOf(member.group));
+    this.#acted();
   }
 
   #neighboursOf({ voters }: Group): readonly number[] {
@@ -160,14 +165,16 @@ export class GroupSharing {
 
   synced(token: number, error: DiskError | null): void {
     this.begin();
-    for (const { owner, token: own } of this.#syncs.ended(token)) owner.process?.synced?.(own, error);
+    this.#disk.synced(token, error);
     this.settle();
   }
 
   /** Ends the handling of an input. */
   settle(): void {
+    // Members may act while the syncs start.
+    this.#handles = true;
+    this.#disk.start();
     this.#handles = false;
-    this.#syncs.start();
     this.#post.send();
     const next = this.#deadlines.nextAtUs();
     if (next === this.#armedAt) return;

@@ -1,7 +1,20 @@
 /** What the log on disk gets and returns. */
 import type { CoreError } from '../errors.ts';
+import type { Disk, FileHandle } from '../ports.ts';
 import type { Entry } from '../raft/entry.ts';
 import type { Snapshot } from '../raft/messages.ts';
+
+/** The disk of a log. A host with many logs offers more than a plain disk does. */
+export interface LogDisk extends Disk {
+  /**
+   * Appends `bytes[0, length)` and makes them durable with an fsync that other logs share. Completion: `Process.synced(token, error)`.
+   *
+   * The file's name and its earlier bytes must be durable. From now on the file may only grow, and may be removed once other durable files replace it. Damage
+   * may take these bytes without a trace in the file; then the folder gets the file `lostWritesName`.
+   * @throws DiskError `EIO` | `ENOSPC`
+   */
+  appendShared?(file: FileHandle, bytes: Uint8Array, length: number, token: number): void;
+}
 
 /** One durable step of Raft, with one fsync: term and vote, then a truncation, then entries. */
 export interface WriteBatch {

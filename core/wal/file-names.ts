@@ -3,6 +3,9 @@
 /** The ending of temporary names. Files with it may remain after a crash, and are removed at the next start. */
 export const asideEnding = '.tmp';
 
+/** An empty file with this name says that the log may have lost acknowledged entries at its end, but not its term or vote. */
+export const lostWritesName = 'writes-lost';
+
 const segmentPrefix = 'segment-';
 const snapshotPrefix = 'snapshot-';
 const digits = 16;

@@ -6,7 +6,8 @@
  * time, so that it is clear which name it covers.
  */
 import { assert } from '../errors.ts';
-import type { Disk, FileHandle } from '../ports.ts';
+import type { FileHandle } from '../ports.ts';
+import type { LogDisk } from './contract.ts';
 import { asideEnding, folderOfGroup } from './file-names.ts';
 
 /** A file that is being written. */
@@ -18,7 +19,7 @@ export interface NewFile {
 }
 
 export class LogFolder {
-  readonly #disk: Disk;
+  readonly #disk: LogDisk;
   readonly #folder: string;
   #tokens = 0;
   /** Files whose bytes are being synced, by the token of the sync. */
@@ -32,7 +33,7 @@ export class LogFolder {
   #parentToken: number;
 
   /** Creates the folder if it does not exist, and removes files that never got their name. */
-  constructor(disk: Disk, group: number) {
+  constructor(disk: LogDisk, group: number) {
     this.#disk = disk;
     this.#folder = folderOfGroup(group);
     disk.makeFolder(this.#folder);
@@ -73,6 +74,14 @@ export class LogFolder {
     this.#disk.append(handle, bytes, length);
     const token = this.#nextToken();
     this.#disk.fsync(handle, token);
+    return token;
+  }
+
+  /** The same, with an fsync that other logs share, if the disk has one. */
+  appendShared(file: NewFile, bytes: Uint8Array, length: number): number {
+    if (this.#disk.appendShared === undefined) return this.append(file, bytes, length);
+    const token = this.#nextToken();
+    this.#disk.appendShared(file.handle, bytes, length, token);
     return token;
   }
 

@@ -48,16 +48,18 @@ export function firstStart(snapshots: readonly number[]): Restart {
  * Continues with what is left: term and vote, and the entries whose state before them is known. A damaged snapshot is
  * no loss if the log, or an older snapshot, still holds the whole state.
  * @param mayRepair after a loss, continue under the mark *repairing*; for a replica with peers
+ * @param hasLostWrites the log may lack acknowledged entries, even if it looks whole
  * @throws CoreError IDENTITY_LOST; without `mayRepair` also LOG_CORRUPT and SNAPSHOT_CORRUPT
  */
 export function restartWith(
   log: ReadableLog | CorruptLog,
   { snapshot, damaged }: FoundSnapshots,
   mayRepair: boolean,
+  hasLostWrites: boolean,
 ): Restart {
   if (log.verdict === 'corrupt' && log.kept === null)
     loseIdentity(`segment ${log.file} is damaged and no record restores term and vote.`);
-  const loss = lossOf(log, snapshot, damaged);
+  const loss = lossOf(log, snapshot, damaged) ?? (hasLostWrites ? lostWrites() : null);
   if (loss !== null && !mayRepair) throw loss;
   const damagedSnapshot = () => snapshotCorrupt(`the snapshot at ${damaged} was durable and is damaged.`);
   const damage = loss ?? (damaged === 0 ? null : damagedSnapshot());
@@ -91,6 +93,14 @@ function lossOf(log: ReadableLog | CorruptLog, snapshot: Snapshot | null, damage
 
 const repairOrRestore =
   'This replica may not vote until its peers have repaired it; alone, it cannot go on: restore its disk.';
+
+function lostWrites(): CoreError {
+  return new CoreError(
+    'LOG_CORRUPT',
+    'the journal of the host has rotted: durable entries may be lost.',
+    repairOrRestore,
+  );
+}
 
 function snapshotCorrupt(what: string): CoreError {
   return new CoreError('SNAPSHOT_CORRUPT', what, repairOrRestore);

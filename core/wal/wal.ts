@@ -3,6 +3,8 @@
  *
  * - One batch is in flight. A batch is appended only after the fsync of the one before, so every record knows what
  *   was durable before it (`durableSequence`). From that, recovery tells a torn tail from rot (recovery.ts).
+ * - A batch may share its fsync with other logs, unless it changes term or vote. Peers can repair entries that a damaged
+ *   journal has lost, but nobody can restore a vote.
  * - A new segment replaces older ones once it is complete (folder.ts).
  * - A failed write or fsync is final, and throws a `DiskError`. After a failed fsync the kernel may have dropped the
  *   dirty pages and marked them clean, so a retry would succeed without the bytes (Rebello and others, "Can
@@ -20,7 +22,14 @@ import type { Disk } from '../ports.ts';
 import type { Entry } from '../raft/entry.ts';
 import type { Snapshot } from '../raft/messages.ts';
 import type { KeptLog, RecoveredLog, WalEvent, WriteBatch } from './contract.ts';
-import { asideEnding, segmentName, segmentsAmong, snapshotName, snapshotsAmong } from './file-names.ts';
+import {
+  asideEnding,
+  lostWritesName,
+  segmentName,
+  segmentsAmong,
+  snapshotName,
+  snapshotsAmong,
+} from './file-names.ts';
 import { LogFolder } from './folder.ts';
 import type { NewFile } from './folder.ts';
 import { RecordBuffer } from './record-buffer.ts';
@@ -74,6 +83,9 @@ export class Wal {
   #base = 0;
   #lastIndex = 0;
   #durableSequence = 0;
+  /** Term and vote of the last batch or segment. */
+  #term = 0;
+  #votedFor = -1;
   /** Token of the batch in flight; 0 for none. */
   #batchToken = 0;
   /** Recovery's own writes are not durable yet. */
@@ -111,6 +123,7 @@ export class Wal {
             wal.#readSegments(segments, decode),
             wal.#readSnapshots(snapshotsAmong(names)),
             mayRepair,
+            names.includes(lostWritesName),
           );
     wal.#restart(restart, segments[segments.length - 1] ?? 0);
     return { wal, recovered: restart.recovered };
@@ -140,7 +153,12 @@ export class Wal {
       records.put('truncate', 'noop', truncateFrom, 0, noBytes, 0);
     } else if (entries.length === 0) records.put('state', 'noop', 0, 0, noBytes, 0);
     this.#lastIndex = records.putEntries(entries, last);
-    this.#batchToken = this.#folder.append(segment.file, records.bytes(), records.length);
+    this.#batchToken =
+      term === this.#term && votedFor === this.#votedFor
+        ? this.#folder.appendShared(segment.file, records.bytes(), records.length)
+        : this.#folder.append(segment.file, records.bytes(), records.length);
+    this.#term = term;
+    this.#votedFor = votedFor;
     segment.end += records.length;
     return { file: segment.file.path, end: segment.end };
   }
@@ -246,6 +264,8 @@ export class Wal {
     for (const file of segmentsAmong(names)) {
       if (file < oldestSegment) this.#folder.remove(segmentName(file));
     }
+    // The new segment carries the mark of the repair.
+    if (names.includes(lostWritesName)) this.#folder.remove(lostWritesName);
     for (const index of snapshotsAmong(names)) {
       if (index < this.#snapshotIndex) this.#folder.remove(snapshotName(index));
     }
@@ -328,6 +348,8 @@ export class Wal {
   }
 
   #createSegment(number: number, log: KeptLog, oldest: number, event: WalEvent | null): void {
+    this.#term = log.term;
+    this.#votedFor = log.votedFor;
     this.#base = log.base;
     this.#lastIndex = log.base + log.entries.length;
     const end = this.#records.length;

@@ -26,7 +26,7 @@ export const shivizStepsMax = 10_000;
 
 const observationsTold = 3;
 /** Kinds that tell nothing beside the step itself. */
-const dull = new Set(['fsyncStarted', 'recordsWritten', 'applied', 'folderSynced']);
+const dull = new Set(['fsyncStarted', 'recordsWritten', 'journaled', 'applied', 'folderSynced']);
 
 /**
  * The log. Of a run of more than 10,000 steps the last ones that led to the finding, or of a run that held the last ones; how many are left out

@@ -62,6 +62,10 @@ const raft = {
     `restored the snapshot at ${o.index} from ${o.from === 'disk' ? 'its disk' : 'the leader'} (state ${hex(o.digest)})`,
   snapshotAttempt: (o, name) => `sent ${name(o.to)} the snapshot at ${o.index} from byte ${exact(o.offset)}`,
   snapshotSuperseded: (o) => `gave up the arriving snapshot at ${o.index} for the one at ${o.by}`,
+  journaled: (o) => `copied ${shortValue(o.file)} up to byte ${exact(o.end)} into its journal`,
+  journalReplayed: (o) =>
+    `restored ${exact(o.restored)} of ${exact(o.writes)} writes from its ${o.damaged ? 'damaged ' : ''}journal`,
+  journalFailed: (o) => `could not use its journal (${shortValue(o.code)})`,
   recordsWritten: (o) => `wrote its log up to entry ${o.lastIndex}, not durable yet`,
   stopped: (o) => `stopped for good (${shortValue(o.code)})`,
   refused: (o, name) => `refused a request of ${name(o.client)} (${shortValue(o.code)})`,

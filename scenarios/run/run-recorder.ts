@@ -12,6 +12,7 @@ const frequent = new Set([
   'fsynced',
   'folderSynced',
   'recordsWritten',
+  'journaled',
   'entryAppended',
   'applied',
   'committed',

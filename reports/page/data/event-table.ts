@@ -18,7 +18,7 @@ const textMax = 1_000;
 const toldMax = 3;
 /** Observations that every entry and fsync makes. They are shown only if a step has no others. */
 const dull =
-  /^(fsync|folderSynced|recordsWritten|committed|applied|entryAppended|answeredLate|sessionRenewed)/;
+  /^(fsync|folderSynced|recordsWritten|journaled|committed|applied|entryAppended|answeredLate|sessionRenewed)/;
 
 /** The events. @param told places in the table that need words */
 export function eventTable(sources: PageSources, drawn: Drawn, told: readonly number[]): EventTable {

@@ -3,6 +3,7 @@ export * from './barriers.ts';
 export * from './disks.ts';
 export * from './elections.ts';
 export * from './fences.ts';
+export * from './journal.ts';
 export * from './locks.ts';
 export * from './machine.ts';
 export * from './members.ts';

@@ -1,8 +1,10 @@
 /** Many servers in one group, and many groups on the same servers. */
-import { crashes, minorityRestarts, outages } from '../../../sim/nemesis/crashes.ts';
+import { crashes, majorityRestarts, minorityRestarts, outages } from '../../../sim/nemesis/crashes.ts';
+import { damage, fsyncErrors, fullDisks } from '../../../sim/nemesis/disk-trouble.ts';
+import { fsyncStalls } from '../../../sim/nemesis/disks.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
 import type { Scenario } from '../../author/scenario.ts';
-import { mix } from '../../author/workload.ts';
+import { acrossGroups, mix } from '../../author/workload.ts';
 import { busyGroups } from '../replica/busy-groups.ts';
 import { replicaGroups } from '../replica/replica-groups-system.ts';
 import { replicated } from './standards.ts';
@@ -25,7 +27,7 @@ export function manyGroups(count: number): Scenario {
       crashes({ everyMs: [2_000, 5_000], downMs: [20, 1_500], leader: 0.5, power: 0.5 }),
       partitions({ everyMs: [4_000, 8_000], lastMs: [500, 2_500] }),
     ],
-    reach: ['groups-led-apart', 're-elected', 'healed'],
+    reach: ['groups-led-apart', 're-elected', 'healed', 'journal-restored'],
   });
 }
 
@@ -47,4 +49,35 @@ export const many: readonly Scenario[] = [
     reach: ['leader-elected', 're-elected', 'healed'],
   }),
   manyGroups(40),
+  /** The journal is small and the disks are slow, so faults meet frames, checkpoints and replays that are under way. */
+  replicated({
+    name: 'shared-journal',
+    summary:
+      'Busy groups share the fsyncs of their hosts, on disks that lose power, stall, fail, fill up and rot.',
+    nodes: 3,
+    clients: [4, 6],
+    durationMs: 10_000,
+    process: replicaGroups(
+      { count: 6, voters: 3, sleeps: true, journalBytes: 4_096 },
+      { snapshotEvery: [20, 200] },
+    ),
+    workload: acrossGroups(mix({ put: 7, get: 2, cas: 1 }, { keys: [1, 3], thinkMs: [5, 60] })),
+    fsync: { minUs: 500, maxUs: 6_000, tailPpm: 50_000, tailMaxUs: 30_000 },
+    faults: [
+      crashes({ everyMs: [400, 2_000], downMs: [5, 300], power: 0.6, aimedAtFsync: 0.4 }),
+      majorityRestarts({ everyMs: [3_000, 6_000], downMs: [5, 200] }),
+      damage({ everyMs: [1_500, 4_000], downMs: [5, 200] }),
+      fsyncErrors({ everyMs: [2_000, 5_000], lastMs: [20, 400] }),
+      fullDisks({ everyMs: [2_000, 5_000], lastMs: [50, 400] }),
+      fsyncStalls({ everyMs: [4_000, 8_000], lastMs: [200, 1_000] }),
+    ],
+    reach: [
+      'fsync-shared',
+      'journal-restored',
+      'journal-damaged',
+      'journal-failed',
+      'repaired',
+      'crashed-in-fsync',
+    ],
+  }),
 ];

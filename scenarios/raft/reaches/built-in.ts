@@ -340,6 +340,32 @@ export const builtInReaches: readonly Reach[] = [
       },
     };
   }),
+  reachAcross('fsync-shared', 'One fsync covered the writes of several groups.', (hit) => {
+    let lastEvent = -1;
+    return {
+      journaled(_o, { seq }) {
+        if (seq === lastEvent) hit();
+        lastEvent = seq;
+      },
+    };
+  }),
+  reachAcross(
+    'journal-restored',
+    "A host's journal restored a write that a group's file had lost.",
+    (hit) => ({
+      journalReplayed({ restored }) {
+        if (restored > 0) hit();
+      },
+    }),
+  ),
+  reachAcross('journal-damaged', 'A host found its journal damaged.', (hit) => ({
+    journalReplayed({ damaged }) {
+      if (damaged) hit();
+    },
+  })),
+  reachAcross('journal-failed', "A disk refused a host's journal.", (hit) => ({
+    journalFailed: () => hit(),
+  })),
   seen('siblings-kept', 'A key had several concurrent values.', 'siblingsWritten', (o) => o.kept.length > 1),
   seen('values-merged', 'Concurrent values were merged.', 'siblingsWritten', (o) => o.merged.length > 0),
   seen(

@@ -25,6 +25,8 @@ export interface GroupDraws {
   readonly voters: Range;
   /** Idle groups sleep (default: no). Needed for more than a few dozen. */
   readonly sleeps?: boolean;
+  /** Hosts with groups that sleep, or with more than 60, share a journal. They make a checkpoint after this many bytes (default 4 MiB). */
+  readonly journalBytes?: number;
 }
 
 /** Contains one client for each group. */
@@ -58,17 +60,23 @@ export function replicaGroups(
   parts: ReplicaParts = {},
 ): ReplicaSystem {
   if (!Array.isArray(groups))
-    checkNames('replicaGroups()', groups as GroupDraws, { count: true, voters: true, sleeps: true });
+    checkNames('replicaGroups()', groups as GroupDraws, {
+      count: true,
+      voters: true,
+      sleeps: true,
+      journalBytes: true,
+    });
   checkDraws('the second argument of replicaGroups()', draws);
   const sleeps = 'count' in groups && groups.sleeps === true;
+  const journalBytes = 'count' in groups ? groups.journalBytes : undefined;
   const make = parts.make ?? ((ports: Ports, options: ReplicaOptions) => new Replica(ports, options));
   const members = (ports: Ports, configuration: ReplicaConfiguration, all: readonly Group[]): Process =>
     new GroupHost(
-      ports,
+      parts.hostPorts?.(ports) ?? ports,
       all.filter(({ voters }) => voters.includes(ports.node)),
       (own, _group, hosts) =>
         make(own, { ...optionsOf(configuration, parts.options ?? {}, own.servers), hosts }),
-      { sleeps },
+      { sleeps, journalBytes },
     );
   return {
     name: 'replica-groups',

@@ -110,6 +110,8 @@ export interface ReplicaParts {
   readonly options?: ReplicaOptions;
   /** Makes the process, instead of `new Replica(ports, options)`. */
   readonly make?: (ports: Ports, options: ReplicaOptions) => Process;
+  /** Changes the ports of a host with several groups. @internal */
+  readonly hostPorts?: (ports: Ports) => Ports;
   /** Changes each holder of a lock in the clients. @internal */
   readonly holder?: (holder: HeldLock) => void;
   /** Makes the client of each client host, instead of `new Client(config, random)`. */
