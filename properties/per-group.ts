@@ -4,7 +4,7 @@
  *
  * Observations of a member contain its group. Observations of the world about a host (`crashed`, `started`, `healed` …) go to all
  * groups. Those about a file go to the group whose folder contains the file, because each group keeps to the folder named after
- * it. The root folder, which contains the names of these folders, concerns all groups. Paths stay unchanged, because members
+ * it. The root folder, which contains the names of these folders, concerns all groups, and so does the host's journal. Paths stay unchanged, because members
  * report the same ones.
  *
  * Observations with the number of an unknown group (a request to a group that does not exist) go only to properties that watch
@@ -37,6 +37,9 @@ const ofTheWorld: { readonly [K in WorldObservation['kind']]: '' | 'file' | 'fol
   healed: '',
   threw: '',
 };
+
+/** The folder in which a host keeps the writes of all its groups. */
+export const journalFolder = 'journal';
 
 type Handle = NonNullable<Handlers[string]>;
 
@@ -72,7 +75,7 @@ export function routed(groups: readonly GroupFacts[], make: (group: GroupFacts) 
       const byFolder = new Map(ways.map(({ folder, handle }) => [folder, handle]));
       routes[kind] = (observation, envelope) => {
         const top = topOf(String(observation[field]));
-        if (top === '') for (const { handle } of ways) handle(observation, envelope);
+        if (top === '' || top === journalFolder) for (const { handle } of ways) handle(observation, envelope);
         else byFolder.get(top)?.(observation, envelope);
       };
     }

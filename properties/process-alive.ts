@@ -39,10 +39,18 @@ export const processAlive: Property = {
       groups === undefined ? `${node}/` : `${node}/${topOf(file)}`;
     /** By disk: the boot in which it last refused an operation. */
     const refusedIn = new Map<string, number>();
+    const hostRefusedIn = new Map<number, number>();
     const damaged = new Set<string>();
     return {
       on: {
-        diskRefused: (o, e) => refusedIn.set(diskOf(e.node, o.file), e.boot),
+        diskRefused: (o, e) => {
+          refusedIn.set(diskOf(e.node, o.file), e.boot);
+          hostRefusedIn.set(e.node, e.boot);
+        },
+        // All groups of a host depend on its journal.
+        journalFailed: (_o, e) => {
+          if (hostRefusedIn.get(e.node) === e.boot) refusedIn.set(diskOf(e.node, ''), e.boot);
+        },
         damaged: (o, e) => damaged.add(diskOf(e.node, o.file)),
         threw: (o, e) => {
           const { how = 'threw', reason: given = o.message } = o;

@@ -3,7 +3,7 @@
  * storage before responding"), and no replica loses an entry that it holds durably.
  *
  * The world decides what is durable, not the replica. For each batch the replica says which bytes of which file hold it, and the world says when
- * those bytes were synced. A snapshot is durable when its file was synced, and then the folder that holds its name.
+ * those bytes were synced, or their copy in the host's journal. A snapshot is durable when its file was synced, and then the folder that holds its name.
  *
  * Recovery and compaction write entries again, to other files. Entries that were durable stay so, because the old files are removed only after
  * that. Entries that recovery found only in the page cache become durable with the first file that the new boot syncs, and that file's name: the
@@ -14,16 +14,21 @@
  */
 import { side, type Evidence } from '../finding.ts';
 import type { Envelope } from '../../core/observe.ts';
+import { journalFolder } from '../per-group.ts';
 import { namesOf } from '../words.ts';
 import { LogBook, type NodeLog } from './log-book.ts';
 import { Members } from './members.ts';
 import type { Property, Watch, WatchContext } from '../property.ts';
+
+const journalPrefix = `${journalFolder}/`;
 
 /** A batch in the page cache: durable when the first `end` bytes of `file` are. */
 interface Pending {
   file: string;
   end: number;
   lastIndex: number;
+  /** It is also durable when the first `end` bytes of this file of the journal are. */
+  copy: { readonly file: string; readonly end: number } | null;
 }
 
 /** The last change of a durable log: the time, and the kind of observation that showed it ('' before the first). */
@@ -134,7 +139,8 @@ class DurableLog {
     let kept = 0;
     for (let i = 0; i < pending.length; i += 1) {
       const batch = pending[i] as Pending;
-      if (batch.end <= length && batch.file === file) this.raiseLog(batch.lastIndex, at, 'fsynced');
+      const place = batch.copy?.file === file ? batch.copy : batch;
+      if (place.end <= length && place.file === file) this.raiseLog(batch.lastIndex, at, 'fsynced');
       else {
         pending[kept] = batch;
         kept += 1;
@@ -270,15 +276,20 @@ function watchDurability(context: WatchContext): Watch {
         tellsWrites = true;
         const disk = disks[e.node]!;
         disk.logFile = file;
-        disk.pending.push({ file, end, lastIndex });
+        disk.pending.push({ file, end, lastIndex, copy: null });
+      },
+      journaled({ file, end, journal, journalEnd }, e) {
+        for (const batch of disks[e.node]!.pending)
+          if (batch.file === file && batch.end === end) batch.copy = { file: journal, end: journalEnd };
       },
       fsynced({ file, length }, e) {
         const disk = disks[e.node];
         if (disk === undefined) return;
-        if (disk.recovering >= 0) disk.recoveryFolder ??= folderOf(file);
+        const isOwn = !file.startsWith(journalPrefix);
+        if (isOwn && disk.recovering >= 0) disk.recoveryFolder ??= folderOf(file);
         // A batch continues the log that recovery found, so it counts only when that log is durable.
         if (disk.pending.length > 0 && disk.recovering < 0) disk.synced(file, length, e.at);
-        if (file !== disk.logFile) disk.unnamed.add(file);
+        if (isOwn && file !== disk.logFile) disk.unnamed.add(file);
       },
       folderSynced({ folder }, e) {
         const disk = disks[e.node];
