@@ -118,6 +118,8 @@ export const others = [
   ['committed-durable', 'learner-in-quorum', 'members-replaced', 1],
   ['progress', 'sleeps-through-loss-of-host', 'many-groups', 2],
   ['progress', 'sleeps-behind', 'many-groups', 1],
+  ['committed-durable', 'journal-not-replayed', 'many-groups', 1],
+  ['committed-durable', 'journal-rot-cut-as-torn', 'shared-journal', 4],
   ['progress', 'learner-never-votes', 'smallest-groups', 5],
   ['leader-completeness', 'campaign-with-unapplied-config', 'group-grows-and-shrinks', 2],
   ['configuration-order', 'auto-leave-repeats', 'members-replaced', 1],
