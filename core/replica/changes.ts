@@ -51,8 +51,12 @@ export class Changes {
     return wished.every((host) => ports.servers.includes(host)) ? null : 'UNKNOWN_MEMBER';
   }
 
+  get isAsked(): boolean {
+    return this.#waiting.length > 0;
+  }
+
+  /** Only while one `isAsked`. */
   answer(): void {
-    if (this.#waiting.length === 0) return;
     const { raft, replies } = this.#parts;
     const end = raft.takeChangeEnd();
     if (end === null && raft.role === 'leader') return;

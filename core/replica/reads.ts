@@ -37,10 +37,14 @@ export class Reads {
     raft.step(now, { kind: 'read', id: this.#lastId });
   }
 
+  /** Whether `answer` has anything to look at. */
+  get areDue(): boolean {
+    return this.#toApply.length > 0 || this.#parts.raft.readsEnded;
+  }
+
   /** Answers the reads whose index is applied, and refuses those that cannot be served here. */
   answer(): void {
     const { raft, rules, applier } = this.#parts;
-    if (!raft.readsEnded && this.#toApply.length === 0) return;
     const ended = raft.takeEndedReads();
     if (ended !== null) {
       this.#toApply.push(...ended.ready);

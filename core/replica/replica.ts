@@ -290,17 +290,14 @@ export class Replica implements Process {
   #flush(now: number): void {
     const raft = this.#raft;
     if (this.#toldMembers !== null) this.#tellMembers();
-    const applier = this.#applier;
-    const { commitIndex } = raft;
-    if (applier.applied < commitIndex) {
-      while (applier.applied < commitIndex) applier.apply(now, raft.entryAt(applier.applied + 1));
-      this.#snapshots.takeIfDue();
-    }
-    this.#reads.answer();
-    this.#transfers.answer();
-    this.#changes.answer();
-    this.#snapshots.attend();
-    this.#writeLog();
+    if (this.#applier.applied < raft.commitIndex) this.#applyCommitted(now);
+    // This runs after every input, and mostly none of these has work. Asking here saves the calls.
+    if (this.#reads.areDue) this.#reads.answer();
+    if (this.#transfers.isAsked) this.#transfers.answer();
+    if (this.#changes.isAsked) this.#changes.answer();
+    const snapshotsWork = this.#snapshots.haveWork;
+    if (snapshotsWork) this.#snapshots.attend();
+    if (snapshotsWork || raft.writePending || raft.repairing) this.#writeLog();
     raft.outbox.drain(this.#ports.transport);
     const deadline = this.#nextDeadline(now);
     if (deadline !== this.#armedAt) {
@@ -308,6 +305,14 @@ export class Replica implements Process {
       if (deadline === never) this.#ports.timers.cancel(raftTimer);
       else this.#ports.timers.set(raftTimer, deadline);
     }
+  }
+
+  #applyCommitted(now: number): void {
+    const raft = this.#raft;
+    const applier = this.#applier;
+    const { commitIndex } = raft;
+    while (applier.applied < commitIndex) applier.apply(now, raft.entryAt(applier.applied + 1));
+    this.#snapshots.takeIfDue();
   }
 
   /** A leader that sleeps looks after what expires. */

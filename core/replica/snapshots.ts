@@ -81,10 +81,14 @@ export class Snapshots {
     return file;
   }
 
+  /** Whether `attend` or `replaceLog` may have anything to do. */
+  get haveWork(): boolean {
+    return this.#received !== null || this.#compactTo > 0 || this.#parts.raft.snapshotsWait;
+  }
+
   /** Starts what Raft asks for: checking the snapshot that is sent to a follower, and saving a received one. */
   attend(): void {
     const { raft } = this.#parts;
-    if (!raft.snapshotsWait && this.#received?.state !== 'waiting') return;
     if (raft.takeSnapshotBegun()) this.#check(raft.snapshot!);
     const request = raft.takeInstallRequest();
     if (request !== null) this.#received = { snapshot: request, state: 'waiting', file: '' };

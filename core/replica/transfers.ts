@@ -33,9 +33,13 @@ export class Transfers {
     }
   }
 
+  get isAsked(): boolean {
+    return this.#pending !== null;
+  }
+
+  /** Only while one `isAsked`. */
   answer(): void {
-    const asked = this.#pending;
-    if (asked === null) return;
+    const asked = this.#pending!;
     const { raft, replies } = this.#parts;
     if (raft.term > asked.term) {
       if (raft.leader < 0) return;
