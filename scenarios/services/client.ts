@@ -26,8 +26,9 @@ type Exported = (fields: object) => unknown;
 
 export function clientOf(ports: Ports, done: Done, program: Program): ClientProcess {
   const kernel = new Kernel(ports, program);
+  const client = kernel.first;
   const functionNamed = async (name: string): Promise<Exported> => {
-    const { main } = kernel;
+    const { main } = client;
     await main?.ready;
     const exported = (main?.exports as { readonly [name: string]: unknown } | undefined)?.[name];
     if (typeof exported === 'function') return exported as Exported;
@@ -38,16 +39,16 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
       const { f, function: called = f, ...fields } = operation as { f: string; function?: string };
       const { sentData } = kernel.network;
       kernel.call(() => {
-        void workOn(kernel, `call ${id}`, () => functionNamed(called).then((call) => call(fields))).then(
+        void workOn(client, `call ${id}`, () => functionNamed(called).then((call) => call(fields))).then(
           (value) => done(id, 'ok', value ?? null),
           (error: unknown) => {
             if (isAssertion(error)) {
-              kernel.failAssertion(error);
+              client.failAssertion(error);
               return;
             }
             const hasSent = kernel.network.sentData > sentData || kernel.network.hasUnsent;
             const { name, message } = wordsOf(error);
-            kernel.print('warn', `${called}: ${name}: ${message}`);
+            client.print('warn', `${called}: ${name}: ${message}`);
             done(id, outcomeOf(error, hasSent), null);
           },
         );
@@ -56,16 +57,16 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
     judge(name: string, ended: (error: unknown, advice?: readonly string[]) => void) {
       const earlier = new Set(kernel.network.connections.filter((one) => one.awaitsReply));
       const leftOpen = (): boolean =>
-        kernel.hasWork || kernel.network.connections.some((one) => one.awaitsReply && !earlier.has(one));
+        client.hasWork || kernel.network.connections.some((one) => one.awaitsReply && !earlier.has(one));
       /** Without an `await`, the function ends before its requests, and before the assertions behind them. */
       const endWithRequests = (looks: number): void => {
-        if (looks > 0 && leftOpen()) kernel.work(LOOK_US, () => endWithRequests(looks - 1));
+        if (looks > 0 && leftOpen()) client.work(LOOK_US, () => endWithRequests(looks - 1));
         else ended(null);
       };
       kernel.call(() => {
-        void workOn(kernel, `check ${name}`, () => functionNamed(name).then((call) => call({}))).then(
+        void workOn(client, `check ${name}`, () => functionNamed(name).then((call) => call({}))).then(
           // Its last requests begin after this promise.
-          () => kernel.immediate(() => endWithRequests(LOOKS_MAX)),
+          () => client.immediate(() => endWithRequests(LOOKS_MAX)),
           (error: unknown) =>
             ended(
               error ?? new Error('rejected without a reason'),

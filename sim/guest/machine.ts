@@ -1,7 +1,8 @@
 /** The interface between a program's environment (its globals and modules) and its machine. */
 import type { DiskError, Ports } from '../../core/ports.ts';
 import type { Alarm } from '../streams/connection.ts';
-import type { Endpoints } from '../streams/endpoints.ts';
+import type { ProgramFailure } from './failure.ts';
+import type { OwnSockets } from './own-sockets.ts';
 import type { Remaining } from './remaining.ts';
 import type { Changes } from './shared/changes.ts';
 import type { Segment } from '../streams/segment.ts';
@@ -20,12 +21,29 @@ export interface Program {
   readonly restartMs: number | null;
   /** Others call its functions, so it does not end when it has nothing left to do. */
   readonly isCalled?: boolean;
+  /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */
+  readonly prepare?: (machine: Machine) => void;
+}
+
+/** How a program ended. */
+export interface ProgramEnd {
+  readonly code: number;
+  /** An uncaught error, or the call of `process.exit`. Null if it had nothing left to do, or was killed. */
+  readonly failure: ProgramFailure | null;
+  /** Whether this is a usual end for the program of a service. */
+  readonly isInOrder: boolean;
+}
+
+/** A process or a thread, as the program that started it sees it. Call its code only through `io`. */
+export interface Started extends Machine {
+  /** Ends it at once: nothing of it runs any more, and its sockets close. */
+  end(end: ProgramEnd): void;
 }
 
 export interface Machine {
   readonly program: Program;
   readonly ports: Ports;
-  readonly network: Endpoints;
+  readonly network: OwnSockets;
   readonly globals: Globals;
   /** What its program has changed in classes of JavaScript and Node. */
   readonly changes: Changes;
@@ -65,6 +83,13 @@ export interface Machine {
   builtin(name: string): unknown;
   /** `require` for a file that the program names itself. */
   requireOf(file: string): (specifier: string) => unknown;
+  /**
+   * Starts another program on this machine, after `afterUs`.
+   * @param ended runs as any program, or as none: it must call this one's code only through `io`
+   */
+  start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started;
+  /** Calls a listener when this program ends. It must call no code of a program, except through `io`. */
+  atEnd(listener: () => void): void;
   /** Starts an fsync of the disk. @param start gets the token for the request */
   fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void;
 }

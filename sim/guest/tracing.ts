@@ -55,7 +55,7 @@ const trails = new WeakMap<object, Trail>();
 /** What the connecting ends have written, by connection. */
 const written = new Map<string, readonly Mark[]>();
 /** The number of requests that a boot of a host has taken. */
-const counts = new WeakMap<Machine, number>();
+const counts = new WeakMap<Machine['ports'], number>();
 
 /** Ends the contexts of this thread. Call it only when no world is running. */
 export function endTracing(): void {
@@ -100,8 +100,8 @@ export function workAlone(machine: Machine, work: () => void): void {
 /** A number for a request, or for something else that a program does. No other one in the run has it. */
 function numberOf(machine: Machine): string {
   const { node, boot } = machine.ports;
-  const number = (counts.get(machine) ?? 0) + 1;
-  counts.set(machine, number);
+  const number = (counts.get(machine.ports) ?? 0) + 1;
+  counts.set(machine.ports, number);
   return `${node}.${boot}.${number}`;
 }
 

@@ -3,7 +3,6 @@ import { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
 import type net from 'node:net';
 import { addressOf } from '../addresses.ts';
-import { unsupported } from '../errors.ts';
 import type { Machine } from '../machine.ts';
 import { makeOwnLibrary } from '../library/own-library.ts';
 import { isOwn } from '../library/own-modules.ts';
@@ -15,7 +14,7 @@ import { makeDiagnosticsChannel } from './diagnostics-channel.ts';
 import { makeFetch } from './fetch.ts';
 import { makeHttp2Module } from './http2.ts';
 import { makeObjectUrls } from './object-urls.ts';
-import { isNewer, isNewerModule } from './surface.ts';
+import { refusing } from './refusing.ts';
 import { classNames, makeUserTiming } from './user-timing.ts';
 import { makeZlib } from './zlib.ts';
 
@@ -29,15 +28,6 @@ const pure = new Set([
   ...['stream', 'stream/consumers', 'stream/promises', 'stream/web'],
   ...['_stream_readable', '_stream_writable', '_stream_duplex', '_stream_transform', '_stream_passthrough'],
 ]);
-
-/** Alternatives to modules that cannot be simulated. */
-const instead: { readonly [module: string]: string } = {
-  child_process: 'Make the other program a service of its own.',
-  worker_threads: 'Run the work in the program itself, or as a service of its own.',
-  cluster: 'Give the service replicas.',
-  sqlite: 'Make the database a service of its own.',
-  vm: 'Its contexts would have their own clock and random numbers. Load the code with require.',
-};
 
 type Make = (machine: Machine) => unknown;
 type Require = (id: string) => unknown;
@@ -92,25 +82,6 @@ export function makeBuiltin(machine: Machine, name: string): unknown {
   if (pure.has(name)) return real(name);
   if (Object.hasOwn(simulated, name)) return simulated[name]!(machine);
   return isOwn(name) ? (machine.builtin('library') as Require)(name) : refusing(name);
-}
-
-/** Many packages load a module that they never use, so only calls are refused. */
-function refusing(module: string, known: Record<string, unknown> = {}): object {
-  const own = exportsOf(module);
-  const refuse = (name: string): unknown =>
-    function () {
-      throw unsupported(`node:${module}.${name}`, instead[module] ?? 'Leave it out in simulated runs.');
-    };
-  for (const [name, value] of Object.entries(own))
-    if (!(name in known) && !isNewer(module, name))
-      known[name] = typeof value === 'function' ? refuse(name) : value;
-  return known;
-}
-
-function exportsOf(module: string): object {
-  if (!isNewerModule(module)) return real(`node:${module}`) as object;
-  const error = unsupported(`node:${module}`, instead[module] ?? 'Leave it out in simulated runs.');
-  throw Object.assign(error, { code: 'ERR_UNKNOWN_BUILTIN_MODULE' });
 }
 
 function makePerformanceHooks({ globals }: Machine): unknown {

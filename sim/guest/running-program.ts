@@ -1,0 +1,362 @@
+/**
+ * One process or thread on a simulated machine: its modules, globals and event loop. After each callback, all promises and ticks run to
+ * their end. So events stay atomic, as the world requires.
+ */
+import type { DiskError, Ports } from '../../core/ports.ts';
+import { isError } from '../../core/text/realms.ts';
+import { CannotRun } from '../cannot-run.ts';
+import type { Alarm } from '../streams/connection.ts';
+import { hostOfAddress, isLocal } from './addresses.ts';
+import type { Ending } from './advice.ts';
+import { workAs } from './at-work.ts';
+import { keepingContexts } from './contexts.ts';
+import { drain } from './drain.ts';
+import { unhandledRejection } from './errors.ts';
+import { EventLoop } from './event-loop.ts';
+import { Exit } from './exit.ts';
+import { failureOf } from './failure.ts';
+import type { ProgramFailure } from './failure.ts';
+import { claimUndeclared } from './globals/global-object.ts';
+import { makeGlobals } from './globals/globals.ts';
+import { captureOf, tellExit } from './globals/process.ts';
+import { Modules } from './load/modules.ts';
+import type { Module } from './load/modules.ts';
+import type { Hear, MachineStack } from './machine-stack.ts';
+import type { Globals, Machine, Program, ProgramEnd, Started } from './machine.ts';
+import { makeBuiltin } from './node/builtins.ts';
+import { OwnSockets } from './own-sockets.ts';
+import { ProgramClock } from './program-clock.ts';
+import type { Uncaught } from './real-globals.ts';
+import { Remaining } from './remaining.ts';
+import { afterLoading, beforeLoading, none, ranUnseen } from './shared/changes.ts';
+import type { Changes } from './shared/changes.ts';
+import { programStack } from './stack.ts';
+import { isTraced, printsFor } from './tracing.ts';
+
+const LINE_MAX = 500;
+/** The last lines that a program prints before it ends often give the reason. */
+const LAST_LINES = 5;
+/** Node's exit code for a program whose first module still awaits something. */
+const UNSETTLED = 13;
+/** The number of frames in Node's stacks. */
+const FRAMES = 10;
+
+/** The machine, as its programs see it. */
+export interface ProgramHost {
+  readonly ports: Ports;
+  readonly stack: MachineStack;
+  readonly strangers: Set<string>;
+  fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void;
+  add(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started;
+  /** Ends the run after this event. */
+  cannotRun(error: CannotRun): void;
+}
+
+export class RunningProgram implements Started {
+  readonly program: Program;
+  readonly ports: Ports;
+  network: OwnSockets;
+  globals!: Globals;
+  /** The program's first module. */
+  main: Module | null = null;
+  changes: Changes = none;
+  remaining = new Remaining();
+  /** Null until the program ends. */
+  exitCode: number | null = null;
+  /** Lists the keys, rows or requests of a built-in server. */
+  holding: (() => readonly string[]) | null = null;
+  readonly #host: ProgramHost;
+  readonly #ended: (end: ProgramEnd) => void;
+  readonly #clock: ProgramClock;
+  #loop: EventLoop;
+  #modules!: Modules;
+  #hasBooted = false;
+  /** Whether the first module still awaits something at its top level. */
+  #isAwaiting = false;
+  #bind: Machine['bound'] | null = null;
+  /** Whether the current callback has loaded modules. */
+  #isLoading = false;
+  /** Programs may change it. */
+  #stackTraceLimit = FRAMES;
+  /** An error ends the program, which may still clean up. */
+  #isFailing = false;
+  #lastLines: string[] = [];
+  #atEnd: (() => void)[] = [];
+
+  constructor(host: ProgramHost, program: Program, ended: (end: ProgramEnd) => void) {
+    this.#host = host;
+    this.#ended = ended;
+    this.program = program;
+    this.ports = host.ports;
+    this.network = new OwnSockets(host.stack);
+    this.#loop = new EventLoop(this.ports.random);
+    this.#clock = new ProgramClock(this.ports.clock, (untilUs) => this.#loop.hold(untilUs));
+  }
+
+  /* Called by the kernel. */
+
+  /** Whether callbacks of the program are ready to run. */
+  get hasWork(): boolean {
+    return this.#loop.hasWork;
+  }
+  /** When it wants its next turn. */
+  get nextAtUs(): number {
+    return this.#hasBooted ? this.#loop.nextAtUs : Infinity;
+  }
+
+  /** Runs the callbacks that are ready. */
+  turn(): void {
+    if (!this.#hasBooted) return;
+    this.#loop.turn(this.ports.clock.monotonicUs(), (callback) => this.run(callback));
+    if (this.#isDone) this.#finish();
+  }
+
+  end(end: ProgramEnd): void {
+    if (this.exitCode !== null) return;
+    this.exitCode = end.code;
+    const listeners = this.#atEnd;
+    this.forget();
+    for (const listener of listeners) listener();
+    this.#ended(end);
+  }
+
+  /** Drops all that the program has left to do, and tells no other program. */
+  forget(): void {
+    this.holding = null;
+    this.#hasBooted = false;
+    this.#atEnd = [];
+    this.#loop = new EventLoop(this.ports.random);
+  }
+
+  /* Called by the program's environment. */
+
+  nowUs(): number {
+    return this.#clock.nowUs();
+  }
+  uptimeUs(): number {
+    return this.#clock.uptimeUs();
+  }
+  loopMs(): number {
+    return this.#clock.loopMs();
+  }
+  wallMs(): number {
+    return this.#clock.wallMs();
+  }
+  spend(us: number): void {
+    this.#clock.spend(us);
+  }
+  timer(us: number, callback: () => void): Alarm {
+    return this.#loop.timer(this.#clock.us + us, callback);
+  }
+  immediate(callback: () => void): Alarm {
+    return this.#loop.immediate(callback);
+  }
+  io(source: object, callback: () => void): void {
+    this.#loop.io(source, callback, this.ports.clock.monotonicUs());
+  }
+  work(us: number, callback: () => void): Alarm {
+    const own = {};
+    const loop = this.#loop;
+    const end = this.remaining.begin();
+    const alarm = this.#host.stack.alarm(us, () => {
+      end();
+      // Otherwise the program has ended, and another one runs in its place.
+      if (loop === this.#loop) this.io(own, callback);
+    });
+    const cancel = (): void => {
+      end();
+      alarm.cancel();
+    };
+    return { cancel };
+  }
+  fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void {
+    const loop = this.#loop;
+    const end = this.remaining.begin();
+    this.#host.fsync(start, (error) => {
+      end();
+      if (loop === this.#loop) ended(error);
+    });
+  }
+  start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started {
+    return this.#host.add(program, afterUs, ended);
+  }
+  atEnd(listener: () => void): void {
+    this.#atEnd.push(listener);
+  }
+  hostsOf(name: string): readonly number[] {
+    const plain = name.toLowerCase().replace(/\.$/, '');
+    if (isLocal(plain)) return [this.ports.node];
+    const host = hostOfAddress(plain);
+    if (host !== null) return [host];
+    const hosts = this.program.names.get(plain) ?? [];
+    if (hosts.length === 0) this.#host.strangers.add(name);
+    return hosts;
+  }
+  bound<F extends (...args: never[]) => unknown>(callback: F): F {
+    return this.#bind === null ? callback : this.#bind(callback);
+  }
+  useContexts(bind: Machine['bound']): void {
+    this.#bind = bind;
+  }
+  holds(lines: () => readonly string[]): void {
+    this.holding = lines;
+  }
+  send(to: number, message: unknown): void {
+    this.#host.stack.send(to, message);
+  }
+  hear(port: number, receive: Hear | null): void {
+    this.network.hear(port, receive);
+  }
+  print(level: 'log' | 'warn' | 'error', text: string): void {
+    // Code that runs when the program ends continues to its next await.
+    if (this.exitCode !== null) return;
+    printsFor(this);
+    for (const line of text.split('\n').map((whole) => whole.slice(0, LINE_MAX))) {
+      this.ports.emit({ kind: 'printed', level, text: line });
+      this.#lastLines.push(line);
+      if (this.#lastLines.length > LAST_LINES) this.#lastLines.shift();
+    }
+  }
+  builtin(name: string): unknown {
+    return this.#modules.builtin(name);
+  }
+  requireOf(file: string): (specifier: string) => unknown {
+    return this.#modules.requireOf(file);
+  }
+  exit(code: number): void {
+    // A listener of `exit` calls it. The program ends because of the error.
+    if (this.#isFailing) return;
+    const [port] = this.network.ownPorts;
+    // A script may end after its work. A server must not.
+    const isInOrder = code === 0 && port === undefined;
+    const served = port === undefined ? '' : ` while it listened on port ${port}`;
+    const error = Object.assign(new Error(`exit code ${code}${served}`), { name: 'process.exit' });
+    this.end({ code, failure: this.#failureOf(error, 'exit'), isInOrder });
+  }
+  get hasEnded(): boolean {
+    return this.exitCode !== null;
+  }
+  fail(error: unknown, kind: Uncaught = 'uncaughtException'): void {
+    if (this.exitCode !== null || error instanceof Exit) return;
+    this.print('error', `Uncaught ${String(error)}`);
+    const failure = this.#failureOf(error, kind);
+    this.#isFailing = true;
+    try {
+      tellExit(this.globals['process'] as object, 1);
+    } catch {
+      // Node ends here, whatever a listener throws.
+    }
+    this.#isFailing = false;
+    this.end({ code: 1, failure, isInOrder: false });
+  }
+  /** A check of the program's author failed. */
+  failAssertion(error: unknown): void {
+    this.end({ code: 1, failure: this.#failureOf(error, 'assertion'), isInOrder: false });
+  }
+
+  #failureOf(error: unknown, ending: Ending): ProgramFailure {
+    return failureOf(error, ending, {
+      hosts: [...this.program.names.keys()],
+      env: (this.globals['process'] as NodeJS.Process).env,
+      lastLines: this.#lastLines,
+      usedNetwork: this.#host.stack.hasSent || this.network.listening.length > 0,
+    });
+  }
+
+  /** Runs the first module; again after `end`, for a restart. */
+  boot(): void {
+    this.exitCode = null;
+    this.#hasBooted = true;
+    this.network = new OwnSockets(this.#host.stack);
+    this.remaining = new Remaining();
+    this.changes = none;
+    this.#lastLines = [];
+    this.#stackTraceLimit = FRAMES;
+    this.#clock.begin();
+    this.#modules = new Modules(
+      (name) => makeBuiltin(this, name),
+      () => this.#loads(),
+    );
+    // Requests are followed through the program's contexts.
+    if (isTraced(this)) this.builtin('async_hooks');
+    this.globals = makeGlobals(this);
+    const names = new Set(Object.keys(globalThis));
+    this.run(() => {
+      const ran = (main: Module): void => {
+        this.main = main;
+        this.#isAwaiting = main.ready !== null;
+        const settled = (): void => void (this.#isAwaiting = false);
+        void main.ready?.then(settled, settled);
+      };
+      const failed = (error: unknown): void => this.uncaught(error, 'uncaughtException');
+      this.program.prepare?.(this);
+      this.#modules.run(this.program.entry, this.globals, ran, failed);
+    });
+    claimUndeclared(this.globals['globalThis'] as object, names);
+    this.#loop.begin(this.ports.clock.monotonicUs());
+  }
+
+  /** Runs one callback of the program, and all promises and ticks that follow from it. */
+  run(callback: () => void): void {
+    if (this.exitCode !== null) return;
+    const { prepareStackTrace, stackTraceLimit } = Error;
+    Error.prepareStackTrace = programStack;
+    Error.stackTraceLimit = this.#stackTraceLimit;
+    this.#clock.beginEvent();
+    try {
+      workAs(this, () => {
+        keepingContexts(callback, (error) => this.uncaught(error, 'uncaughtException'));
+        drain();
+        if (this.#isLoading) this.changes = afterLoading();
+        else ranUnseen();
+        this.#isLoading = false;
+      });
+    } finally {
+      Error.prepareStackTrace = prepareStackTrace!;
+      this.#stackTraceLimit = Error.stackTraceLimit;
+      Error.stackTraceLimit = stackTraceLimit;
+    }
+  }
+
+  #loads(): void {
+    if (!this.#isLoading) beforeLoading();
+    this.#isLoading = true;
+  }
+
+  /** Whether a running program has nothing left to do. */
+  get #isDone(): boolean {
+    const isRunning = this.exitCode === null && this.program.isCalled !== true;
+    return isRunning && !this.#loop.hasWork && !this.remaining.isAny;
+  }
+  /** Ends the program, unless a listener of `beforeExit` begins something. */
+  #finish(): void {
+    const process = this.globals['process'] as NodeJS.Process;
+    this.run(() => process.emit('beforeExit', Number(process.exitCode ?? 0)));
+    if (!this.#isDone) return;
+    this.run(() => {
+      tellExit(process);
+      const code = Number(process.exitCode ?? (this.#isAwaiting ? UNSETTLED : 0));
+      if (this.#isAwaiting && code === UNSETTLED)
+        this.print('warn', 'Nothing can settle what it awaits at its top level.');
+      if (code !== 0) this.exit(code);
+      else this.end({ code: 0, failure: null, isInOrder: true });
+    });
+  }
+
+  /** An uncaught error ends the program, unless it listens for such errors. */
+  uncaught(error: unknown, kind: Uncaught, promise?: unknown): void {
+    if (error instanceof CannotRun) this.#host.cannotRun(error);
+    if (this.exitCode !== null || error instanceof Exit || error instanceof CannotRun) return;
+    const process = this.globals['process'] as NodeJS.Process;
+    if (kind === 'unhandledRejection' && process.listenerCount(kind) > 0) {
+      process.emit('unhandledRejection', error, promise as Promise<unknown>);
+      return;
+    }
+    const isWrapped = kind === 'unhandledRejection' && !isError(error);
+    const given = isWrapped ? unhandledRejection(error) : error;
+    (process as NodeJS.EventEmitter).emit('uncaughtExceptionMonitor', given, kind);
+    const capture = captureOf(process);
+    if (capture !== undefined) capture(given);
+    else if (!(process as NodeJS.EventEmitter).emit('uncaughtException', given, kind)) this.fail(error, kind);
+  }
+}
