@@ -102,7 +102,19 @@ export function onHeartbeat(s: RaftState, now: number, from: number, m: Heartbea
     return;
   }
   hearLeader(s, now, from, m.term);
-  if (s.installing === null) advanceCommit(s, s.rules.heartbeatCommitIndex(m.commit, s.acceptedIndex));
+  if (s.installing === null) advanceCommit(s, commitIndexOf(s, m));
   sendWhenTermDurable(s, from, { type: 'heartbeatReply', term: s.term, round: m.round });
   askAgain(s, now);
+}
+
+/** How far a heartbeat commits this log. */
+function commitIndexOf(s: RaftState, { commit, term }: Heartbeat): number {
+  const { rules, log, acceptedIndex } = s;
+  if (commit > acceptedIndex) {
+    // In a busy group the next append checks the log. The same index twice means that none may come.
+    const isIdle = commit === s.uncheckedCommit;
+    s.uncheckedCommit = commit;
+    if (isIdle && rules.heartbeatCommitsLog(commit, term, log.lastIndex, log.lastTerm)) return commit;
+  }
+  return rules.heartbeatCommitIndex(commit, acceptedIndex);
 }

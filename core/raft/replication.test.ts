@@ -303,3 +303,30 @@ describe('snapshots', () => {
     expect(table.node(1).lastIndex).toBe(3);
   });
 });
+
+describe('a follower that starts again in an idle group', () => {
+  function restarted(): Table {
+    const group = new Table();
+    group.elect(0);
+    group.propose(0, 'a');
+    group.settle();
+    group.restart(2);
+    return group;
+  }
+
+  test('learns the commit index from two heartbeats, without an append', () => {
+    const group = restarted();
+    for (let round = 0; round < 2; round += 1) {
+      group.timeout(0);
+      expect(group.on('append')).toEqual([]);
+      group.deliver();
+    }
+    expect(group.node(2).commitIndex).toBe(2);
+  });
+
+  test('does not commit a last entry of another term, which the leader may not have', () => {
+    const group = restarted();
+    for (const round of [1, 2]) group.send(1, 2, { type: 'heartbeat', term: 2, round, commit: 2 });
+    expect(group.node(2).commitIndex).toBe(0);
+  });
+});

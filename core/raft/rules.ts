@@ -203,6 +203,15 @@ export const raftRules = {
   },
 
   /**
+   * A heartbeat commits the whole log if it names the last entry, and that entry is of the leader's term. Only this leader made
+   * such entries, so both logs are equal up to there (paper figure 3, Log Matching). A follower needs this after a restart: it has
+   * accepted nothing yet, and an idle leader sends no append.
+   */
+  heartbeatCommitsLog(leaderCommit: number, term: number, lastIndex: number, lastTerm: number): boolean {
+    return leaderCommit === lastIndex && lastTerm === term;
+  },
+
+  /**
    * Paper 5.4.2: "Raft never commits log entries from previous terms by counting replicas. Only log entries from the
    * leader's current term are committed by counting replicas".
    */

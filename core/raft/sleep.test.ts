@@ -80,6 +80,17 @@ describe('an idle group', () => {
     expect(group.node(2).commitIndex).toBe(2);
   });
 
+  test('tells the commit index with two heartbeats when the host of a member has started again', () => {
+    const group = sleeping();
+    group.restart(2);
+    boots[2] = 2;
+    group.wake(0, group.now);
+    group.settle();
+    group.timeout(0);
+    group.settle();
+    expect(group.node(2).commitIndex).toBe(1);
+  });
+
   test('tells a member that has started again what is committed, and sleeps again', () => {
     const group = sleeping();
     group.restart(2);

@@ -33,7 +33,7 @@ export function askForSleep(s: RaftState, now: number): boolean {
     return false;
   }
   if (sleeper.askedSince > 0) {
-    // A follower that does not agree may not know that its whole log is committed.
+    // A follower that does not agree may not know that its whole log is committed: older versions learn that only from an append.
     for (const peer of s.peers) {
       if (s.reads.answered[peer]! < sleeper.askedSince && !isGone(s, peer)) probe(s, now, peer);
     }

@@ -74,6 +74,8 @@ export class RaftState {
   commitIndex: number;
   /** Highest index accepted from this term's leader since this boot; heartbeats commit no further. */
   acceptedIndex = 0;
+  /** The last commit index above `acceptedIndex` that a heartbeat named. */
+  uncheckedCommit = 0;
   /** Epoch of the last append accepted in this term; 0 for none. */
   acceptedEpoch = 0;
   /** Appends of that epoch that arrived too early, in the order of their start. */
