@@ -112,6 +112,22 @@ describe('progress', () => {
     ]);
   });
 
+  test.each([
+    ['ok', 0],
+    ['info', 1],
+  ] as const)(
+    'counts a long operation from before the healing only if it is answered: %s',
+    (outcome, open) => {
+      const op = { f: 'changeMembers', withinUs: 3 * second };
+      const run = heal(told().see(client, { kind: 'invoked', process: client, id: 1, op }));
+      complete(run.wait(4 * second), 1, outcome)
+        .wait(20 * second)
+        .end();
+      expect(run.findings).toEqual([]);
+      expect(run.watchers.undecided).toHaveLength(open);
+    },
+  );
+
   test('is not undecided if the only healed client never asks anything', () => {
     const asking = 4;
     const run = invoke(new ObservedRun([progress], 3, 2), 1, asking);

@@ -87,7 +87,7 @@ function watchProgress(context: WatchContext): Watch {
   let target = 0;
   /** Who joins later has less time to catch up, and who leaves need not. */
   let membersAtHealing: readonly number[] = servers;
-  /** Operations that healed clients invoked since the healing. */
+  /** Operations that healed clients invoked since the healing, and earlier ones that asked to wait and were answered since. */
   let askedSince = 0;
   /** Clients that ever asked for anything. */
   const askers = new Set<number>();
@@ -193,7 +193,7 @@ function watchProgress(context: WatchContext): Watch {
     const why =
       open.length > 0
         ? 'the clients still waited for what they had asked before'
-        : "the clients' operations had run out";
+        : "the clients' operations had run out, or were not due yet";
     context.undecided(`Nothing was asked in the ${seconds(at - healedAt)} after ${phase} healed: ${why}.`);
   };
 
@@ -306,6 +306,8 @@ function watchProgress(context: WatchContext): Watch {
         waiting.delete(o.id);
         const { f, invokedAt, excused } = operation;
         const since = wholeSince[e.node] ?? Infinity;
+        // Its client could ask nothing else meanwhile, and the answer shows that the system works.
+        if (o.outcome === 'ok' && operation.patienceUs > 0 && since !== Infinity) askedSince += 1;
         if (o.outcome === 'ok' || excused || invokedAt < since) return;
         if (o.outcome === 'info' && mayBeGivenUp.has(f)) return;
         // A lease may end before its renewal can be sent: then the renewal has certainly failed.
