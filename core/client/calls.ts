@@ -3,6 +3,8 @@ import type { ClientMessage } from '../client-messages.ts';
 import type { Command } from '../machine/commands.ts';
 import { frees } from '../machine/operations.ts';
 import type { Operation } from '../machine/operations.ts';
+import { never } from '../never.ts';
+import type { GivenUp } from './withdrawal.ts';
 
 /**
  * What a client can do: an operation of the machine, or `transfer`, which gives leadership to the replica `target`.
@@ -33,8 +35,6 @@ export type ClientOperation =
    * cancelled: false }`.
    */
   | { readonly f: 'cancelOf'; readonly id: number };
-
-export const never = Number.MAX_SAFE_INTEGER;
 
 /** What the client knows of a replica. */
 export interface Peer {
@@ -103,6 +103,8 @@ export class Call {
    */
   hops = 0;
   lastRefusal: unknown = null;
+  /** The client made this call itself, to withdraw that acquire. No caller hears of it. */
+  withdraws: GivenUp | null = null;
 
   constructor(kind: Call['kind'], id: number, op: ClientOperation | null, giveUpAtUs: number) {
     this.kind = kind;
@@ -162,15 +164,19 @@ export class CallList {
   operations = 0;
   /** Calls outside the log that were started. */
   outsideLog = 0;
+  /** Operations that withdraw an acquire. */
+  withdrawals = 0;
 
   add(call: Call): void {
     this.all.push(call);
     if (call.kind === 'operation') this.operations += 1;
+    if (call.withdraws !== null) this.withdrawals += 1;
   }
 
   remove(call: Call): void {
     takeOut(this.all, this.all.indexOf(call));
     if (call.kind === 'operation') this.operations -= 1;
+    if (call.withdraws !== null) this.withdrawals -= 1;
     if (isOutsideLog(call) && call.state !== 'waiting') this.outsideLog -= 1;
   }
 

@@ -17,13 +17,13 @@
  * **Outcome.** `ok`: there is a durable answer, which may be a named refusal. After 5 s the client gives up: `fail`
  * if no attempt can have entered a log, else `info`, because the operation may have happened or may still happen.
  * If the session ends, its operations end with `info`. Giving up acknowledges the number, so it can never apply
- * after the next request.
+ * after the next request. An acquire that ends with `info` is withdrawn in the background instead (withdrawal.ts).
  *
  * The first operation opens the session through the log. The client renews it after a third of its time to live. If
  * an `open` is retried, a spare session may remain, and expires.
  */
 import { errorOf, isElsewhere, isTransferred, isWaiting, isWantOfRoom, renewsSession } from './answers.ts';
-import { Call, CallList, isOutsideLog, isWish, never, patienceOf, waitsItsTurn } from './calls.ts';
+import { Call, CallList, isOutsideLog, isWish, patienceOf, waitsItsTurn } from './calls.ts';
 import type { Attempt, ClientOperation, Peer } from './calls.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { withDefaults } from './options.ts';
@@ -31,11 +31,14 @@ import type { ClientConfig } from './options.ts';
 import { OutputQueue } from './outputs.ts';
 import type { ClientOutputs, Sent } from './outputs.ts';
 import { Session } from './session.ts';
+import { isCancelled, releaseAfter } from './withdrawal.ts';
+import type { GivenUp } from './withdrawal.ts';
 import type { ClientMessage, Refusal, ReplyMessage } from '../client-messages.ts';
 import { limits } from '../errors.ts';
-import type { Command } from '../machine/commands.ts';
+import type { Command, RequestCommand } from '../machine/commands.ts';
 import { frees, isReadOperation } from '../machine/operations.ts';
 import type { Operation } from '../machine/operations.ts';
+import { never } from '../never.ts';
 import type { Outcome } from '../observe.ts';
 import type { Random } from '../ports.ts';
 
@@ -92,7 +95,9 @@ export class Client {
   }
 
   #submitCancel(nowUs: number, id: number, of: number): void {
-    const call = this.#calls.all.find((one) => one.kind === 'operation' && one.id === of);
+    const call = this.#calls.all.find(
+      (one) => one.kind === 'operation' && one.id === of && one.withdraws === null,
+    );
     if (call !== undefined && call.number > 0) {
       this.submit(nowUs, id, { f: 'cancel', number: call.number });
       return;
@@ -200,7 +205,14 @@ export class Client {
 
   /** Operations that have not ended. */
   get pending(): number {
-    return this.#calls.all.length - (this.#opening === null ? 0 : 1) - (this.#renewing === null ? 0 : 1);
+    const own =
+      this.#calls.withdrawals + (this.#opening === null ? 0 : 1) + (this.#renewing === null ? 0 : 1);
+    return this.#calls.all.length - own;
+  }
+
+  /** Whether an acquire that was given up may still get or hold its lock. Keep driving the client until it is false. */
+  get isWithdrawing(): boolean {
+    return this.#calls.withdrawals > 0;
   }
 
   /** The state as plain data, for debugging. */
@@ -349,6 +361,7 @@ export class Client {
     else {
       if (renewsSession(error)) this.#session?.renewed(call.firstSentUs);
       this.#complete(call, 'ok', value, message.place);
+      if (call.withdraws !== null) this.#continueWithdrawal(nowUs, call, call.withdraws, value);
       // A close has ended the session, and everything in flight in it.
       if (call.op !== null && call.op.f === 'close' && error === null) this.#lose(call.session);
     }
@@ -361,7 +374,7 @@ export class Client {
     call.open.push(answered);
     if (!call.toldWaiting) {
       this.#session?.renewed(call.firstSentUs);
-      this.#outputs.waits(call.id, place);
+      if (call.withdraws === null) this.#outputs.waits(call.id, place);
     }
     call.toldWaiting = true;
     call.maybe = true;
@@ -392,7 +405,8 @@ export class Client {
       const call = calls[i]!;
       if (call.kind === 'operation' && call.number > 0) this.#complete(call, 'info', sessionLost, 0);
       // In the next session its number would name another request.
-      else if (call.op?.f === 'cancel') this.#complete(call, 'fail', sessionLost, 0);
+      else if (call.op?.f === 'cancel' || call.withdraws !== null)
+        this.#complete(call, 'fail', sessionLost, 0);
       else i += 1;
     }
     if (this.#renewing !== null) this.#remove(this.#renewing);
@@ -402,13 +416,40 @@ export class Client {
   /** `fail` is certain only if no attempt can have entered a log. */
   #giveUp(call: Call): void {
     const certain = call.open.length === 0 && !call.maybe;
-    this.#complete(call, certain ? 'fail' : 'info', call.lastRefusal, 0);
+    if (certain || call.op?.f !== 'acquire' || call.withdraws !== null) {
+      return this.#complete(call, certain ? 'fail' : 'info', call.lastRefusal, 0);
+    }
+    this.#remove(call);
+    this.#report(call, 'info', call.lastRefusal, 0);
+    const givenUp = { command: call.command as RequestCommand, firstSentUs: call.firstSentUs };
+    this.#calls.add(stepOf(givenUp, { f: 'cancel', number: call.number }));
+  }
+
+  /** One step of a withdrawal is answered: starts the next one, if there is one. */
+  #continueWithdrawal(nowUs: number, answered: Call, givenUp: GivenUp, answer: unknown): void {
+    const { command, firstSentUs } = givenUp;
+    if (answered.op?.f !== 'cancel') {
+      const release = releaseAfter(answered.op as Operation, answer);
+      if (release !== null) this.#calls.add(stepOf(givenUp, release));
+    } else if (isCancelled(answer)) this.#session?.end(command.number);
+    else {
+      const again = stepOf(givenUp, command.op);
+      again.session = command.session;
+      again.number = command.number;
+      // An answer from memory does not renew the session, so it must count from the first attempt.
+      again.firstSentUs = firstSentUs;
+      this.#startOwn(nowUs, again, command);
+    }
   }
 
   #complete(call: Call, outcome: Outcome, value: unknown, place: number): void {
     this.#remove(call);
+    if (call.number > 0 && this.#session?.id === call.session) this.#session.end(call.number);
+    if (call.withdraws === null) this.#report(call, outcome, value, place);
+  }
+
+  #report(call: Call, outcome: Outcome, value: unknown, place: number): void {
     const { id, session, number } = call;
-    if (number > 0 && this.#session?.id === session) this.#session.end(number);
     const sent: Sent = { firstUs: call.firstSentUs, roundTripUs: call.roundTripUs };
     this.#outputs.done(id, outcome, value, place, session, number, sent);
   }
@@ -427,6 +468,12 @@ export class Client {
 function mayUseReserve(call: Call, session: Session | null): boolean {
   if (session === null || session.inFlight >= limits.sessionWindow) return false;
   return call.kind === 'operation' && frees(call.op as Operation);
+}
+
+function stepOf(givenUp: GivenUp, op: Operation): Call {
+  const call = new Call('operation', 0, op, never);
+  call.withdraws = givenUp;
+  return call;
 }
 
 const cancelledTrue = { cancelled: true } as const;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ClientOperation } from './client.ts';
 import { HeldLock } from './held-lock.ts';
+import { never } from '../never.ts';
 import type { Outcome } from '../observe.ts';
 
 const s = 1_000_000;
@@ -10,14 +11,14 @@ const session = 100;
 class Bench {
   now = 0;
   sessionUntil = 1_000 * s;
-  readonly asked: { id: number; op: ClientOperation }[] = [];
+  readonly asked: { id: number; op: ClientOperation; giveUpAtUs: number | undefined }[] = [];
   readonly told: unknown[] = [];
   readonly lock: HeldLock;
 
   constructor(waitUs = 0) {
     this.lock = new HeldLock(
       {
-        submit: (_nowUs, op) => this.asked.push({ id: this.asked.length + 1, op }),
+        submit: (_nowUs, op, giveUpAtUs) => this.asked.push({ id: this.asked.length + 1, op, giveUpAtUs }),
         sessionUntilUs: () => this.sessionUntil,
       },
       { lock: 'red', holder: 'h', waitUs, rhoPpm: 10_000 },
@@ -201,5 +202,31 @@ describe('acquiring it again', () => {
     bench.answer(id, { token: 77, count: 1, ttlUs: 2 * s, nextTtlUs: 2 * s });
     expect(bench.releases()).toEqual([77]);
     expect(bench.lock.isOver).toBe(true);
+  });
+});
+
+describe('a release', () => {
+  test.each(['info', 'fail'] as const)('that ends with %s is sent again, without a time limit', (outcome) => {
+    const bench = Bench.held();
+    bench.lock.release(bench.now);
+    bench.answer(bench.take()[0]!.id, null, 0, outcome);
+    expect(bench.told.at(-1)).toBe('unknown');
+    expect(bench.take()).toMatchObject([{ op: { f: 'release', token: 3 }, giveUpAtUs: never }]);
+  });
+
+  test('of a grant that came after the abort has no time limit', () => {
+    const bench = new Bench(5 * s);
+    bench.lock.abort(bench.now);
+    bench.take();
+    bench.answer(1, { token: 3, count: 1, ttlUs: 2 * s, nextTtlUs: 2 * s, queued: true });
+    expect(bench.take()).toMatchObject([{ op: { f: 'release', token: 3 }, giveUpAtUs: never }]);
+  });
+
+  test('counts although the client has withdrawn the last holding meanwhile', () => {
+    const bench = Bench.held();
+    bench.lock.release(bench.now);
+    bench.answer(bench.take()[0]!.id, { released: true, count: 1 });
+    bench.answer(bench.take()[0]!.id, { error: 'STALE_TOKEN' });
+    expect(bench.told.at(-1)).toBe('released');
   });
 });

@@ -10,6 +10,7 @@
  */
 import type { ClientOperation, Sent } from './client.ts';
 import { Lease } from './lease.ts';
+import { never } from '../never.ts';
 import type { Outcome } from '../observe.ts';
 
 /** What a holder needs of its client. */
@@ -31,7 +32,7 @@ export type LockEnd =
   /** The lease or the session is over. The work must stop at once. */
   | 'lost'
   | 'released'
-  /** Unknown whether it was acquired. It may be held until its lease ends. */
+  /** Unknown whether it was acquired. If it was, the client releases it as soon as the group answers. */
   | 'unknown';
 
 export interface HolderEvents {
@@ -73,8 +74,6 @@ interface Released {
 /** Called with whether `again` was granted; `answer` is null if there was none. */
 export type AgainAnswered = (granted: boolean, answer: unknown) => void;
 
-const never = Number.MAX_SAFE_INTEGER;
-
 /** One acquire of one lock, up to its release. */
 export class HeldLock {
   readonly #client: LockClient;
@@ -91,6 +90,8 @@ export class HeldLock {
   #confirmations = 0;
   /** The caller no longer wants the lock. */
   #aborted = false;
+  /** A release after the work has found the token current. */
+  #heldToTheEnd = false;
   /** Unanswered acquires and releases of `again`, with the callbacks of the acquires. */
   readonly #nested = new Map<number, AgainAnswered | null>();
   /** The fencing token; 0 before the grant. Every mutation should name it. */
@@ -178,9 +179,9 @@ export class HeldLock {
     if (this.#nested.size === 0) this.#releaseId = this.#submitRelease(nowUs, this.token);
   }
 
-  #submitRelease(nowUs: number, token: number): number {
+  #submitRelease(nowUs: number, token: number, giveUpAtUs?: number): number {
     const { lock, holder } = this.#options;
-    return this.#client.submit(nowUs, { f: 'release', lock, holder, token });
+    return this.#client.submit(nowUs, { f: 'release', lock, holder, token }, giveUpAtUs);
   }
 
   /** Stops acquiring, or working. A grant that comes before the cancel is given back. */
@@ -208,12 +209,17 @@ export class HeldLock {
   }
 
   #releaseAnswered(nowUs: number, outcome: Outcome, answer: Released | null): void {
-    if (outcome !== 'ok') this.#end('unknown', answer);
-    else if (answer?.released !== true)
-      this.#end('lost', answer); // The token is stale: others may have had it while the work went on.
-    else if ((answer.count ?? 0) > 0)
-      this.#releaseOnce(nowUs); // One of `again` of which nothing was heard.
-    else this.#end('released', answer);
+    if (outcome !== 'ok') {
+      this.#giveBack(nowUs);
+      this.#end('unknown', answer);
+    } else if (answer?.released !== true) {
+      // The token is stale. Unless an earlier release found it current, others may have had the lock during the work.
+      this.#end(this.#heldToTheEnd ? 'released' : 'lost', answer);
+    } else if ((answer.count ?? 0) > 0) {
+      // An `again` got no answer. The client withdraws it too, and may be first.
+      this.#heldToTheEnd = true;
+      this.#releaseOnce(nowUs);
+    } else this.#end('released', answer);
   }
 
   #nestedAnswered(nowUs: number, id: number, outcome: Outcome, answer: Granted | null): void {
@@ -226,7 +232,7 @@ export class HeldLock {
     // The grant came after the end, or after the lease was over. A holder that is releasing already will release
     // this one too.
     else if (token !== undefined && (token !== this.token || this.#state === 'ended'))
-      this.#submitRelease(nowUs, token);
+      this.#submitRelease(nowUs, token, never);
     if (this.#state !== 'ended') then?.(granted, answer);
     if (this.#state === 'releasing' && this.#releaseId === 0) this.#releaseOnce(nowUs);
   }
@@ -297,10 +303,10 @@ export class HeldLock {
     } else this.#renewAtUs = nowUs + Math.max(0, Math.floor((this.#lease.untilUs - nowUs) / 3));
   }
 
-  /** No work runs under it, so do not wait for the answer. */
+  /** Nobody waits for these releases. They have no time limit, because a new leader starts the whole lease again. */
   #giveBack(nowUs: number): void {
     this.#lease.end();
-    for (; this.#count > 0; this.#count -= 1) this.#submitRelease(nowUs, this.token);
+    for (; this.#count > 0; this.#count -= 1) this.#submitRelease(nowUs, this.token, never);
   }
 
   #end(end: LockEnd, answer: unknown): void {

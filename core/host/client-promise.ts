@@ -9,11 +9,13 @@ import { setTimeout } from 'node:timers/promises';
 import { Client } from '../client/client.ts';
 import type { ClientConfig, ClientOperation } from '../client/client.ts';
 import { usualGiveUpUs } from '../client/options.ts';
+import { releaseAfter } from '../client/withdrawal.ts';
 import type { ClientMessage, ToldMembers } from '../client-messages.ts';
 import { replicaCodec } from '../codec.ts';
 import type { Guard } from '../machine/locks/operations.ts';
 import type { RegisterValue } from '../machine/registers/registers.ts';
 import type { Context } from '../machine/siblings/operations.ts';
+import { never } from '../never.ts';
 import type { Outcome } from '../observe.ts';
 import { parsePeers } from './address.ts';
 import { HeldLocks } from './held.ts';
@@ -319,9 +321,9 @@ export class GroupClient {
   }
 
   /** The lock was granted before the cancel came. */
-  #giveBack({ lock, holder }: Acquire, answer: unknown): void {
-    const token = (answer as { readonly token?: number } | null)?.token;
-    if (token !== undefined) this.#submit(systemClock.monotonicUs(), { f: 'release', lock, holder, token });
+  #giveBack(asked: Acquire, answer: unknown): void {
+    const release = releaseAfter(asked, answer);
+    if (release !== null) this.#submit(systemClock.monotonicUs(), release);
   }
 
   #disconnect(): void {
@@ -373,9 +375,10 @@ export class GroupClient {
       },
     });
     this.#links.flush();
-    if (this.#closed && this.#lockRequests.size === 0) return this.#disconnect();
+    if (this.#closed && this.#lockRequests.size === 0 && !this.#client.isWithdrawing)
+      return this.#disconnect();
     const atUs = Math.min(this.#client.nextWakeUs(), this.#held.nextWakeUs());
-    if (atUs === Number.MAX_SAFE_INTEGER) this.#timers.cancel(wakeKey);
+    if (atUs === never) this.#timers.cancel(wakeKey);
     else this.#timers.set(wakeKey, atUs);
   }
 

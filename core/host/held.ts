@@ -215,7 +215,7 @@ function endError(name: string, how: LockEnd, answer: unknown): LockError {
   if (how === 'unknown')
     return new LockError(
       'UNKNOWN',
-      `it is unknown whether ${name} was acquired. If it was, it becomes free when its lease ends.`,
+      `it is unknown whether ${name} was acquired. If it was, the client releases it as soon as the group answers.`,
     );
   if (told.busy === true) return new LockError('BUSY', `another client holds ${name}.`);
   if (told.timeout === true) return new LockError('TIMEOUT', `${name} did not become free in time.`);

@@ -119,6 +119,25 @@ describe('a group on real files and sockets', () => {
     expect(group.observed).toContain('n0: lockFreed');
   });
 
+  test.each(['stays', 'is closed'])(
+    'withdraws a request for a lock that it gave up in an outage, if the client %s',
+    async (then) => {
+      const all = await group.startAll();
+      const [holder, leaving] = [group.client(), group.client({ giveUpUs: 2_000_000 })];
+      const acquire = { f: 'acquire', lock: 'red', waitUs: 0, ttlUs: 20_000_000 } as const;
+      await leaving.put('a', 1);
+      const leader = all.find(({ id, leader }) => id === leader)!;
+      const followers = all.filter((one) => one !== leader);
+      // The leader appends the request, and cannot commit it.
+      await Promise.all(followers.map((one) => group.stop(one)));
+      expect(await leaving.execute({ ...acquire, holder: 'h' })).toMatchObject({ outcome: 'info' });
+      await group.start(followers[0]!.id);
+      await group.observes(leader, 'lockGranted');
+      if (then === 'is closed') leaving.close();
+      expect(await holder.withLock('red', () => Promise.resolve('mine'), { waitMs: 5_000 })).toBe('mine');
+    },
+  );
+
   test('keeps the lock of work that a closed client has begun, until its lease ends', async () => {
     await group.startAll();
     const [leaving, next] = [group.client(), group.client()];

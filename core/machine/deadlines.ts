@@ -7,6 +7,7 @@
  * full. Only a leader proposes expiry, at each heartbeat. The proposal names the version that was armed, so it does
  * nothing if a renewal was applied first.
  */
+import { never } from '../never.ts';
 import type { DeadlineId, DeadlineKind, DeadlineSink, DueDeadline } from './contract.ts';
 
 interface Armed {
@@ -18,7 +19,6 @@ interface Armed {
   proposedInTerm: number;
 }
 
-const never = Number.MAX_SAFE_INTEGER;
 const nothingDue: readonly DueDeadline[] = [];
 
 export class Deadlines implements DeadlineSink {

@@ -5,7 +5,7 @@ import { isKnown, listOfMembers, membersOfList, wasRemoved } from './members.ts'
 import { isVoter } from './quorum.ts';
 import { adoptTerm, becomeFollower, rearmElection } from './roles.ts';
 import { hold, send, sendVote, sendWhenTermDurable } from './sending.ts';
-import { never } from './sleeper.ts';
+import { never } from '../never.ts';
 import type { RaftState } from './state.ts';
 
 /** The election timeout passed without a leader, or a candidacy did not win. */

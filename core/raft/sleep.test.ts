@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { Table } from './cluster.test-support.ts';
 import type { RaftRules } from './rules.ts';
-import { never } from './sleeper.ts';
+import { never } from '../never.ts';
 
 /** What all nodes know of their hosts: the boots, and when they were heard. */
 let boots: number[];

@@ -19,7 +19,7 @@ import type { VoteResult } from './quorum.ts';
 import { probe } from './replication.ts';
 import { rearmElection } from './roles.ts';
 import { send, sendWhenTermDurable } from './sending.ts';
-import { never } from './sleeper.ts';
+import { never } from '../never.ts';
 import type { Sleeper } from './sleeper.ts';
 import type { RaftState } from './state.ts';
 

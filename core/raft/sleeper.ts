@@ -12,9 +12,6 @@ export interface Hosts {
   watch(hosts: readonly number[]): void;
 }
 
-/** All deadlines of a member that sleeps. */
-export const never = Number.MAX_SAFE_INTEGER;
-
 /** The sleep of one member, and what leads to it. */
 export class Sleeper {
   readonly hosts: Hosts;

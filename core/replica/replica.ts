@@ -28,7 +28,7 @@ import type { RaftMessage } from '../raft/messages.ts';
 import { RaftNode } from '../raft/node.ts';
 import type { ProposedCommand } from '../raft/replication.ts';
 import { raftRules } from '../raft/rules.ts';
-import { never } from '../raft/sleeper.ts';
+import { never } from '../never.ts';
 import { Applier } from './applier.ts';
 import { Changes } from './changes.ts';
 import { Reads } from './reads.ts';

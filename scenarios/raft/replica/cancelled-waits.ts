@@ -1,9 +1,8 @@
 /** Cancels requests for locks whose plan says so: `{ f: 'acquire', …, cancelAfterUs }`. A plan cannot name the request, because its number is not known yet. */
+import { never } from '../../../core/never.ts';
 import type { Client } from '../../../core/client/client.ts';
 import type { Operation } from '../../../core/machine/operations.ts';
 import type { Ask } from '../../author/scenario.ts';
-
-const never = Number.MAX_SAFE_INTEGER;
 
 /** The planned cancels in one boot of a client host. */
 export class CancelledWaits {

@@ -5,6 +5,7 @@
  * A planned turn is `{ f: 'withLock', lock, holder, waitUs, ttlUs?, steps, stepUs, key, value, again?, abortAfterUs? }`. While it holds the lock it starts `steps` pieces of work,
  * `stepUs` apart. Each writes the key under the token, and none starts after the deadline. The turn ends with `{ end, started }`.
  */
+import { never } from '../../../core/never.ts';
 import type { Client, ClientOperation, Sent } from '../../../core/client/client.ts';
 import { HeldLock, type LockClient, type LockEnd } from '../../../core/client/held-lock.ts';
 import type { Outcome } from '../../../core/observe.ts';
@@ -42,8 +43,6 @@ interface Turn {
   abortAtUs: number;
   nested: boolean;
 }
-
-const never = Number.MAX_SAFE_INTEGER;
 
 /** The turns in one boot of a client host. */
 export class LockTasks implements LockClient {
