@@ -1,4 +1,4 @@
-/** What the answers of replicas mean. */
+/** Classifies the answers of replicas. */
 
 /** The named refusal in an answer of the machine, if any. */
 export function errorOf(value: unknown): string | null {

@@ -7,7 +7,7 @@ import { never } from '../never.ts';
 import type { GivenUp } from './withdrawal.ts';
 
 /**
- * What a client can do: an operation of the machine, or `transfer`, which gives leadership to the replica `target`.
+ * A client can ask for an operation of the machine, or for `transfer`, which gives leadership to the replica `target`.
  * A transfer ends *ok* with `{ leader: target }`, or with `{ error: 'BAD_TARGET' }` if the target is not a voter.
  * Until then the client tries again.
  */
@@ -36,7 +36,7 @@ export type ClientOperation =
    */
   | { readonly f: 'cancelOf'; readonly id: number };
 
-/** What the client knows of a replica. */
+/** The client's view of a replica. */
 export interface Peer {
   readonly node: number;
   /** 0: unknown; ask before the next attempt. */

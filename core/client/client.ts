@@ -397,7 +397,7 @@ export class Client {
     this.#session = new Session(session, ttlUs, call.firstSentUs);
   }
 
-  /** The session has ended. What was in flight in it may have happened. */
+  /** The session has ended. Its requests in flight may have happened. */
   #lose(id: number): void {
     if (this.#session === null || this.#session.id !== id) return;
     const calls = this.#calls.all;

@@ -13,7 +13,7 @@ import { Lease } from './lease.ts';
 import { never } from '../never.ts';
 import type { Outcome } from '../observe.ts';
 
-/** What a holder needs of its client. */
+/** The functions of a client that a holder uses. */
 export interface LockClient {
   /**
    * Starts an operation. Its completion goes to the holder later, never within this call.

@@ -1,7 +1,7 @@
 /** The options of a client, with their defaults. */
 import { CoreError, sessionTtl } from '../errors.ts';
 
-/** Who answers reads: the leader, any replica (both by ReadIndex), or the log, like a write. */
+/** Reads go to the leader, to any replica (both by ReadIndex), or through the log, like a write. */
 export type ReadsAt = 'leader' | 'any' | 'log';
 
 /** Times in microseconds on the client's monotonic clock. */
@@ -18,7 +18,7 @@ export interface ClientConfig {
   readonly giveUpUs?: number;
   /** 10 s … 10 min (30 s). */
   readonly sessionTtlUs?: number;
-  /** Who answers reads (default: the leader). With `any`, each attempt goes to a random replica. */
+  /** The replicas that answer reads (default: the leader). With `any`, each attempt goes to a random replica. */
   readonly readsAt?: ReadsAt;
   /** How often a waiting request is repeated (1 s). */
   readonly resubscribeUs?: number;

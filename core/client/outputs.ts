@@ -1,4 +1,4 @@
-/** What a client hands out: messages, and how its operations went. */
+/** The output of a client: messages, and the outcomes of its operations. */
 import type { ClientMessage } from '../client-messages.ts';
 import type { Outcome } from '../observe.ts';
 

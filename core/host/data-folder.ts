@@ -4,7 +4,7 @@
  * | file | holds |
  * |---|---|
  * | `identity.json` | format version, cluster, replica id, and a random *instance* |
- * | `boots.json` | how often a replica started here, marks of its last starts, how many replicas founded its group, and whether the log was ever durable |
+ * | `boots.json` | how often a replica started here, marks of its last starts, the number and addresses of its group's founders, and whether the log was ever durable |
  * | `peers.json` | the instance of each known peer, by id |
  * | `known.json` | the last start of each peer, and how far its log had come (peer-memory.ts) |
  * | `joined.json` | of a replica that joined a group: its id, and where the members were (join.ts) |
@@ -28,6 +28,7 @@ import { join } from 'node:path';
 import type { Disk } from '../ports.ts';
 import { segmentsAmong } from '../wal/file-names.ts';
 import { oldCopy, requireFit } from './folder-fit.ts';
+import type { Founding } from './folder-fit.ts';
 import type { Start } from './handshake.ts';
 import { HostError, systemCode } from './host-error.ts';
 import { LockFile } from './lock-file.ts';
@@ -55,6 +56,8 @@ interface Boots {
   readonly starts?: readonly Start[];
   /** How many replicas founded the group; 0: this one joined it. */
   readonly replicas?: number;
+  /** The founders' addresses at the last start. */
+  readonly peers?: readonly string[];
   /** The log was durable once, so it must exist. */
   readonly log?: boolean;
   /** Why the folder must be an old copy, as another replica told. It is never used again. */
@@ -99,15 +102,14 @@ export class DataFolder {
 
   /**
    * Opens or creates the folder of a replica, and counts the start.
-   * @param replicas how many founded the group; 0: this one joined it
    * @throws HostError `FOLDER_…`. A folder of another replica or group is not changed
    */
-  static open(path: string, cluster: string, replica: number, replicas: number): DataFolder {
+  static open(path: string, cluster: string, replica: number, founding: Founding): DataFolder {
     try {
       mkdirSync(path, { recursive: true });
       const lock = LockFile.take(path);
       try {
-        return new DataFolder(path, lock, openLocked(path, cluster, replica, replicas));
+        return new DataFolder(path, lock, openLocked(path, cluster, replica, founding));
       } catch (error) {
         lock.release();
         throw error;
@@ -205,7 +207,7 @@ export function makeFolder(path: string, cluster: string, replica: number): void
   writeDurably(path, 'identity.json', identity);
 }
 
-function openLocked(path: string, cluster: string, replica: number, replicas: number): Contents {
+function openLocked(path: string, cluster: string, replica: number, founding: Founding): Contents {
   const found = readJson(path, 'identity.json') as Partial<Identity> | null;
   if (found === null) requireNew(path);
   else if (typeof found.format !== 'number' || typeof found.instance !== 'string') {
@@ -218,13 +220,24 @@ function openLocked(path: string, cluster: string, replica: number, replicas: nu
     peers.set(Number(id), known);
   }
   if (found !== null) {
-    const owner = { ...(found as Identity), founders: before.replicas, met: [...peers.keys()] };
-    requireFit(path, owner, { cluster, replica, founders: replicas }, folderFormat);
+    const owner = {
+      ...(found as Identity),
+      founders: before.replicas,
+      peers: before.peers,
+      met: [...peers.keys()],
+    };
+    requireFit(path, owner, { cluster, replica, ...founding }, folderFormat);
   }
   if (before.old !== undefined) throw oldCopy(path, before.old);
   const start = { boot: before.boots + 1, mark: randomInt(2 ** 32) };
   const starts = [...(before.starts ?? []), start].slice(-startsKept);
-  const boots: Boots = { ...before, boots: start.boot, starts, replicas };
+  const boots: Boots = {
+    ...before,
+    boots: start.boot,
+    starts,
+    replicas: founding.peers.length,
+    peers: founding.peers,
+  };
   writeDurably(path, 'boots.json', boots);
   if (found !== null) return { identity: found as Identity, boots, peers };
   const identity = { format: formatBeforeChanges, cluster, replica, instance: randomUUID() };
@@ -261,11 +274,12 @@ function requireNew(path: string): void {
 
 function bootsOf(path: string): Boots {
   const found = (readJson(path, 'boots.json') ?? {}) as Partial<Boots>;
-  const { boots, log = false, replicas = 0, starts = [] } = found;
+  const { boots, log = false, replicas = 0, starts = [], peers = [] } = found;
   const areCounts = [boots, replicas + 1].every(
     (count) => Number.isSafeInteger(count) && (count as number) >= 1,
   );
-  if (!areCounts || typeof log !== 'boolean' || !Array.isArray(starts)) throw damaged(path, 'boots.json');
+  if (!areCounts || typeof log !== 'boolean' || !Array.isArray(starts) || !Array.isArray(peers))
+    throw damaged(path, 'boots.json');
   return found as Boots;
 }
 

@@ -1,19 +1,29 @@
 /** Decides whether a folder fits the replica that is being started. Nothing is changed here. */
 import { HostError } from './host-error.ts';
 
-/** What a folder holds of its owner. */
+/** The replica that a folder belongs to. */
 export interface Owner {
   readonly format: number;
   readonly cluster: string;
   readonly replica: number;
   /** How many replicas founded its group; 0: it joined the group; `undefined`: an older version did not write that. */
   readonly founders: number | undefined;
+  /** The founders' addresses at its last start; `undefined`: an older version did not write them. */
+  readonly peers: readonly string[] | undefined;
   /** The replicas that it has met. */
   readonly met: readonly number[];
 }
 
+/** The founders of a group, as a start names them. Addresses are in the form of `showAddress`. */
+export interface Founding {
+  /** Their addresses, in the order of their ids; none for a replica that joined its group. */
+  readonly peers: readonly string[];
+  /** Their addresses before the group moved. */
+  readonly movedFrom?: readonly string[] | undefined;
+}
+
 /** The replica that is being started. */
-export type Starter = Pick<Owner, 'cluster' | 'replica'> & { readonly founders: number };
+export type Starter = Pick<Owner, 'cluster' | 'replica'> & Founding;
 
 /** @throws HostError `FOLDER_NEWER` | `FOLDER_OF_ANOTHER` */
 export function requireFit(path: string, owner: Owner, starter: Starter, formatMax: number): void {
@@ -36,7 +46,23 @@ export function requireFit(path: string, owner: Owner, starter: Starter, formatM
       'Give the id of that replica, or choose another folder.',
     );
   }
-  requireGroup(path, owner, starter.founders);
+  requireGroup(path, owner, starter.peers.length);
+  requireAddresses(path, owner, starter);
+}
+
+/**
+ * A mistyped address cuts a replica off from a peer, and nobody may notice that until the third one fails. A move must name the old addresses, so that
+ * an option that stays in a script excuses no later mistake.
+ */
+function requireAddresses(path: string, owner: Owner, { peers, movedFrom }: Founding): void {
+  if (owner.peers === undefined) return;
+  const known = owner.peers.join(',');
+  if (known === peers.join(',') || known === movedFrom?.join(',')) return;
+  const id = peers.findIndex((address, at) => address !== owner.peers![at]);
+  throw ofAnother(
+    `${path} belongs to the group at ${known}, and the list of peers is ${peers.join(',')}: replica ${id} was at ${owner.peers[id]}, not at ${peers[id]}.`,
+    `Give the same list as before. If the addresses have changed on purpose, start each replica with --moved-from ${known} (in a program: movedFrom).`,
+  );
 }
 
 /**

@@ -9,7 +9,7 @@ const lengthBytes = 4;
 /** Length, checksum and kind. */
 const frameBytesMin = 9;
 
-/** What is wrong with a stream. */
+/** The reason why a stream is invalid. */
 export type FrameProblem = 'a frame of more bytes than a message may have' | 'a frame too short to be one';
 
 /** Joins chunks into frames. It holds at most one incomplete frame. */

@@ -20,7 +20,7 @@ export interface Start {
 }
 
 /**
- * What a replica tells about its folder, so that its peers notice a wrong one. Versions that do not know changes of members tell
+ * A replica describes its folder, so that its peers notice a wrong one. Versions that do not know changes of members tell
  * nothing.
  */
 export interface FolderReport {

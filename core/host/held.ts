@@ -43,7 +43,7 @@ export class LockError extends Error {
   }
 }
 
-/** What the locks of a client need from it. */
+/** The functions of a client that its locks use. */
 export interface HeldHost extends LockClient {
   nowUs(): number;
   /** There is something to send, or another deadline. */

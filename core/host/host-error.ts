@@ -1,4 +1,4 @@
-/** What can be wrong with the folder, the addresses or the peers of a replica. */
+/** Errors in the folder, the addresses or the peers of a replica. */
 export type HostErrorCode =
   /** An address is invalid, not on loopback, or given twice. */
   | 'BAD_ADDRESS'
@@ -10,7 +10,7 @@ export type HostErrorCode =
   | 'FOLDER_UNUSABLE'
   /** Another process uses the folder. */
   | 'FOLDER_IN_USE'
-  /** The folder belongs to another cluster or another replica. */
+  /** The folder belongs to another cluster, another replica, or a group with other peers. */
   | 'FOLDER_OF_ANOTHER'
   /** A newer version of this package wrote the folder. */
   | 'FOLDER_NEWER'
@@ -24,9 +24,9 @@ export type HostErrorCode =
 /** Thrown before a replica runs. A folder of another replica is not changed. */
 export class HostError extends Error {
   readonly code: HostErrorCode;
-  /** What happened, without the code. */
+  /** The description of the error, without the code. */
   readonly what: string;
-  /** What the operator can do about it. */
+  /** The operator's next step. */
   readonly next: string;
   constructor(code: HostErrorCode, what: string, next: string) {
     super(`${code}: ${what} ${next}`);

@@ -164,6 +164,17 @@ describe('a group on real files and sockets', () => {
     expect(await one.update('app:sum', 'a0', add)).toBe(5);
   });
 
+  test('refuses a founder with other addresses, unless the group has moved', async () => {
+    const all = await group.startAll();
+    const { version } = await group.client().put('a', 1);
+    for (const replica of all) await group.stop(replica);
+    const movedFrom = group.peers;
+    group.peers = [...movedFrom.slice(1), movedFrom[0]!];
+    await expect(group.start(0)).rejects.toThrow('FOLDER_OF_ANOTHER');
+    await group.startAll({ movedFrom });
+    expect(await group.client().get('a')).toEqual({ value: 1, version });
+  });
+
   test('keeps acknowledged writes after all replicas have restarted', async () => {
     const all = await group.startAll();
     const { version } = await group.client().put('a', 1);

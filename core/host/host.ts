@@ -45,7 +45,7 @@ const tellReachedMs = 1_000;
 const sameNoticeMs = 60_000;
 const noticesKept = 100;
 
-/** Who this replica is, and whom it knows before its log says more. */
+/** The identity of this replica, and the members that it knows before it reads its log. */
 export interface Origin {
   readonly id: number;
   readonly cluster: string;

@@ -51,7 +51,8 @@ export async function joinGroup({
   const list = parseMemberList(joined.hosts);
   // The address may have changed since.
   const known: MemberList = { next: list.next, addresses: new Map(list.addresses).set(joined.id, own) };
-  const host = await startAs(options, { id: joined.id, cluster: clusterOf(options), known, founders: 0 });
+  const origin = { id: joined.id, cluster: clusterOf(options), known, founders: 0 };
+  const host = await startAs(options, origin, { peers: [] });
   if (before === null) writeJoined(options.folder, { ...joined, hosts: showMemberList(known) });
   return host;
 }
@@ -87,7 +88,7 @@ async function waitForId(
       'Give the address of a member of the group to join.',
     );
   }
-  // What would stop the replica later is told before the group changes.
+  // Report a bad folder or address now, before the group changes.
   requireUsable(options.folder);
   (await listenOn(listen)).close();
   const { onNotice = () => {} } = options;

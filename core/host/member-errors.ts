@@ -1,4 +1,4 @@
-/** What to do after a change of the members was refused. */
+/** The operator's next step after a change of the members was refused. */
 import type { CoreErrorCode } from '../errors.ts';
 
 const next: { readonly [Code in CoreErrorCode]?: string } = {

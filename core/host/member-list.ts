@@ -3,6 +3,7 @@
  * `next` is the id for the next new replica. An id is never used again.
  */
 import type { ToldMembers } from '../client-messages.ts';
+import { isSameWish } from '../raft/members.ts';
 import type { Wish } from '../raft/members.ts';
 import { parseAddress, showAddress } from './address.ts';
 import type { Address } from './address.ts';
@@ -41,7 +42,7 @@ export function addressesOf({ voters, learners }: ToldMembers, { addresses }: Me
   return new Map([...addresses].filter(([id]) => voters.includes(id) || learners.includes(id)));
 }
 
-/** What an operator asks for. A replica that is both removed and added at one address is replaced by a new one. */
+/** A change that an operator asks for. A replica that is both removed and added at one address is replaced by a new one. */
 export interface MemberChange {
   /** Addresses of new replicas that vote, or of members that shall vote from now on. */
   readonly add?: readonly string[];
@@ -64,11 +65,8 @@ export function mistakeIn(
 
 /** Whether a wish changes nothing. */
 export function isAsWished(told: ToldMembers, wish: Wish): boolean {
-  const isSame = (a: readonly number[], b: readonly number[]): boolean =>
-    a.length === b.length && a.every((id) => b.includes(id));
-  return (
-    isSame(told.voters, wish.voters) && isSame(told.learners, wish.learners) && told.hosts === wish.hosts
-  );
+  const { voters, learners, hosts } = told;
+  return hosts !== undefined && isSameWish({ voters, learners, hosts }, wish);
 }
 
 /** The whole list that a change leads to. @throws HostError `BAD_ADDRESS` */

@@ -2,9 +2,10 @@
 import type { Envelope, Observation } from '../observe.ts';
 import type { Disk } from '../ports.ts';
 import type { ReplicaOptions } from '../replica/options.ts';
-import { parsePeers } from './address.ts';
+import { parsePeers, showAddress } from './address.ts';
 import { DataFolder } from './data-folder.ts';
 import type { SyncEnded } from './file-disk.ts';
+import type { Founding } from './folder-fit.ts';
 import { Host } from './host.ts';
 import type { Origin } from './host.ts';
 import { HostError } from './host-error.ts';
@@ -23,9 +24,11 @@ export interface HostOptions extends StartOptions {
   readonly id: number;
   /** Addresses of all replicas that found the group, this one included, in the order of their ids: `127.0.0.1:7000`. */
   readonly peers: readonly string[];
+  /** The `peers` of the last start, if the addresses have changed on purpose. Without it, other addresses are refused (`FOLDER_OF_ANOTHER`). */
+  readonly movedFrom?: readonly string[];
 }
 
-/** What every replica on a real machine can be given. */
+/** Options of every replica on a real machine. */
 export interface StartOptions {
   /** The replica's folder. It is created if it does not exist. */
   readonly folder: string;
@@ -72,7 +75,12 @@ export interface RunningReplica {
  * @throws HostError if an address, the peers or the folder cannot be used
  * @throws CoreError `BAD_CONFIGURATION`
  */
-export async function startReplica({ id, peers, ...options }: HostOptions): Promise<RunningReplica> {
+export async function startReplica({
+  id,
+  peers,
+  movedFrom,
+  ...options
+}: HostOptions): Promise<RunningReplica> {
   const known = founderList(parsePeers(peers));
   const founders = known.addresses.size;
   if (!known.addresses.has(id)) {
@@ -82,7 +90,13 @@ export async function startReplica({ id, peers, ...options }: HostOptions): Prom
       'Give one address for each replica, in the order of their ids.',
     );
   }
-  return startAs(options, { id, cluster: clusterOf(options), known, founders });
+  const founding = { peers: normalised(peers), movedFrom: movedFrom && normalised(movedFrom) };
+  return startAs(options, { id, cluster: clusterOf(options), known, founders }, founding);
+}
+
+/** `localhost:7000` and `127.0.0.1:7000` are the same address. */
+function normalised(peers: readonly string[]): readonly string[] {
+  return parsePeers(peers).map(showAddress);
 }
 
 export function clusterOf({ cluster = 'stormglass' }: StartOptions): string {
@@ -90,12 +104,12 @@ export function clusterOf({ cluster = 'stormglass' }: StartOptions): string {
 }
 
 /** Starts a replica whose id and peers are known. */
-export async function startAs(options: StartOptions, origin: Origin): Promise<Host> {
+export async function startAs(options: StartOptions, origin: Origin, founding: Founding): Promise<Host> {
   // Bind the address first: a start that fails here must not count as a boot.
   const server = await listenOn(origin.known.addresses.get(origin.id)!);
   let folder: DataFolder | null = null;
   try {
-    folder = DataFolder.open(options.folder, origin.cluster, origin.id, origin.founders);
+    folder = DataFolder.open(options.folder, origin.cluster, origin.id, founding);
     return new Host(options, origin, folder, server);
   } catch (error) {
     server.close();

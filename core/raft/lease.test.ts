@@ -6,7 +6,7 @@ test('a lease starts when the latest answered round was sent', () => {
   for (let round = 1; round <= 3; round += 1) lease.sent(round, round * 10, 1_000);
   expect(lease.startOf(0)).toBe(-Infinity);
   expect(lease.startOf(2)).toBe(20);
-  // Other members may have answered less. What is forgotten starts no lease.
+  // Other members may have answered less. A forgotten round starts no lease.
   expect(lease.startOf(1)).toBe(-Infinity);
   expect(lease.startOf(3)).toBe(30);
 });

@@ -1,4 +1,4 @@
-/** What a Raft replica starts from. */
+/** The options and the recovered state that a Raft replica starts with. */
 import type { timings } from '../errors.ts';
 import type { Observation } from '../observe.ts';
 import type { Random } from '../ports.ts';
@@ -45,7 +45,7 @@ export interface RaftOptions {
   readonly random: Random;
   /** Receives observations; `null` to measure Raft alone. */
   readonly observe: ((observation: Observation) => void) | null;
-  /** What was read back from disk: all of it durable. */
+  /** The state that was read from disk. All of it is durable. */
   readonly recovered: KeptLog & {
     readonly snapshot: Snapshot | null;
     /** The replica lost entries that it had acknowledged, and abstains until it has them again (default: false). */

@@ -14,7 +14,7 @@
  * The paper names a repair by a random number. A replica repairs itself at most once per boot, so here the boot is the name. The leader
  * keeps two indexes for such a follower: `Progress.match` says which entries to send next, `matchIndex` what counts for a commit.
  *
- * What the replica acknowledged before the damage counts until the leader hears of the repair. That is safe: the replica abstains until
+ * The replica's acknowledgements from before the damage count until the leader hears of the repair. That is safe: the replica abstains until
  * it has those entries again.
  */
 import type { Repair, Repaired } from './messages.ts';

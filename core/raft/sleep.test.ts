@@ -3,7 +3,7 @@ import { Table } from './cluster.test-support.ts';
 import type { RaftRules } from './rules.ts';
 import { never } from '../never.ts';
 
-/** What all nodes know of their hosts: the boots, and when they were heard. */
+/** All nodes share this view of the hosts: their boots, and when they were heard. */
 let boots: number[];
 let heardAt: number;
 

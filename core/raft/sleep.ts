@@ -5,7 +5,7 @@
  * 2. It sends `sleep` in place of heartbeats. A follower that can sleep says so by answering the round.
  * 3. When all have answered whose hosts are there, a quorum among them, the leader sleeps too.
  *
- * What wakes a member: a question of a client, a message of the group, a change of the hosts that it watches. A follower watches its leader's host; the leader
+ * A member wakes when a client asks, a message of the group arrives, or a host that it watches changes. A follower watches its leader's host; the leader
  * watches those of its followers. A leader that wakes sends heartbeats at once, and so wakes the others. A follower that wakes and hears no leader asks for
  * pre-votes, which wakes the leader, or leads to a new one.
  *

@@ -1,6 +1,6 @@
 /** The sleep of one member, as state (sleep.ts has the protocol). */
 
-/** What a member must know of the hosts of its group. Without it, members never sleep. */
+/** A member's view of the hosts of its group. Without it, members never sleep. */
 export interface Hosts {
   /** The hosts do not watch each other, so that members stay awake. Their leaders still send heartbeats together. */
   readonly stayAwake?: boolean;

@@ -1,4 +1,4 @@
-/** What a follower does with every message of its leader, and how it acknowledges what it holds. */
+/** A follower's steps for every message of its leader, and its acknowledgements. */
 import { assert } from '../errors.ts';
 import type { AppendReply } from './messages.ts';
 import { becomeFollower, rearmElection } from './roles.ts';

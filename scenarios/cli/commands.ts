@@ -225,6 +225,7 @@ export const commands = {
       peers: text(
         'addresses of all replicas that found the group, in order of their ids: 127.0.0.1:7000,127.0.0.1:7001',
       ),
+      'moved-from': text('the --peers of the last start, if the addresses have changed on purpose'),
       join: text('instead of --id and --peers: join the group that has a replica at this address'),
       listen: text('with --join, and for a replica that has joined before: its address'),
       dir: text('folder for its data; created if missing'),

@@ -55,11 +55,16 @@ function tellStopped({ code, message }: Stopped): number {
 
 /** Where a replica runs: in a group that it founds, or in one that it joins. */
 type Place =
-  | { readonly folder: string; readonly id: number; readonly peers: readonly string[] }
+  | {
+      readonly folder: string;
+      readonly id: number;
+      readonly peers: readonly string[];
+      readonly movedFrom?: readonly string[];
+    }
   | { readonly folder: string; readonly join: readonly string[]; readonly address: string };
 
 /** @throws InputError for options that are missing or do not go together */
-function placeOf({ id, peers, join, listen, dir }: ArgumentsOf<'serve'>): Place {
+function placeOf({ id, peers, join, listen, dir, 'moved-from': movedFrom }: ArgumentsOf<'serve'>): Place {
   const needed = join === undefined && listen === undefined ? { id, peers, dir } : { listen, dir };
   const missing = Object.keys(needed).filter((name) => needed[name as keyof typeof needed] === undefined);
   if (missing.length > 0) {
@@ -67,6 +72,9 @@ function placeOf({ id, peers, join, listen, dir }: ArgumentsOf<'serve'>): Place 
     throw new InputError('BAD_OPTION', what, help);
   }
   const folder = dir!;
+  if (listen !== undefined && movedFrom !== undefined) {
+    throw new InputError('BAD_OPTION', '--moved-from goes with --id and --peers, not with --listen.', help);
+  }
   if (listen !== undefined) {
     if (id === undefined && peers === undefined)
       return { folder, join: join?.split(',') ?? [], address: listen };
@@ -76,7 +84,8 @@ function placeOf({ id, peers, join, listen, dir }: ArgumentsOf<'serve'>): Place 
       help,
     );
   }
-  if (/^\d{1,3}$/.test(id!)) return { folder, id: Number(id), peers: peers!.split(',') };
+  const moved = movedFrom === undefined ? {} : { movedFrom: movedFrom.split(',') };
+  if (/^\d{1,3}$/.test(id!)) return { folder, id: Number(id), peers: peers!.split(','), ...moved };
   throw new InputError(
     'BAD_ID',
     `--id takes the position of this replica in --peers, counted from 0; got "${id}".`,
