@@ -11,7 +11,14 @@ export { GroupHost } from './group-host.ts';
 export type { Group, GroupHostOptions, GroupMessage, MakeMember } from './group-host.ts';
 export type { GroupsMessage } from './group-post.ts';
 export { Client } from './client/client.ts';
-export type { ClientConfig, Sent, ClientOperation, ClientOutputs, ReadsAt } from './client/client.ts';
+export type {
+  ClientConfig,
+  Sent,
+  ClientOperation,
+  ClientOutputs,
+  OwnEnded,
+  ReadsAt,
+} from './client/client.ts';
 export type * from './client-messages.ts';
 export { replicaCodec } from './codec.ts';
 export type { ReplicaMessage } from './codec.ts';

@@ -4,6 +4,7 @@ import type { Command } from '../machine/commands.ts';
 import { frees } from '../machine/operations.ts';
 import type { Operation } from '../machine/operations.ts';
 import { never } from '../never.ts';
+import type { OwnOperation } from './outputs.ts';
 import type { GivenUp } from './withdrawal.ts';
 
 /**
@@ -103,8 +104,10 @@ export class Call {
    */
   hops = 0;
   lastRefusal: unknown = null;
-  /** The client made this call itself, to withdraw that acquire. No caller hears of it. */
+  /** The client made this call itself, to withdraw that acquire. */
   withdraws: GivenUp | null = null;
+  /** Set for the cancel and the release of a withdrawal. The repeated acquire is no new operation. */
+  own: OwnOperation | null = null;
 
   constructor(kind: Call['kind'], id: number, op: ClientOperation | null, giveUpAtUs: number) {
     this.kind = kind;

@@ -44,7 +44,7 @@ import type { Random } from '../ports.ts';
 
 export type { ClientOperation } from './calls.ts';
 export type { ClientConfig, ReadsAt } from './options.ts';
-export type { ClientOutputs, Sent } from './outputs.ts';
+export type { ClientOutputs, OwnEnded, Sent } from './outputs.ts';
 
 /**
  * Maximum of requests in flight: the session's window without the reserve for requests that free resources. Others
@@ -422,7 +422,13 @@ export class Client {
     this.#remove(call);
     this.#report(call, 'info', call.lastRefusal, 0);
     const givenUp = { command: call.command as RequestCommand, firstSentUs: call.firstSentUs };
-    this.#calls.add(stepOf(givenUp, { f: 'cancel', number: call.number }));
+    this.#beginStep(givenUp, { f: 'cancel', number: call.number });
+  }
+
+  #beginStep(givenUp: GivenUp, op: Operation): void {
+    const call = stepOf(givenUp, op);
+    call.own = this.#outputs.began(op);
+    this.#calls.add(call);
   }
 
   /** One step of a withdrawal is answered: starts the next one, if there is one. */
@@ -430,7 +436,7 @@ export class Client {
     const { command, firstSentUs } = givenUp;
     if (answered.op?.f !== 'cancel') {
       const release = releaseAfter(answered.op as Operation, answer);
-      if (release !== null) this.#calls.add(stepOf(givenUp, release));
+      if (release !== null) this.#beginStep(givenUp, release);
     } else if (isCancelled(answer)) this.#session?.end(command.number);
     else {
       const again = stepOf(givenUp, command.op);
@@ -446,6 +452,8 @@ export class Client {
     this.#remove(call);
     if (call.number > 0 && this.#session?.id === call.session) this.#session.end(call.number);
     if (call.withdraws === null) this.#report(call, outcome, value, place);
+    else if (call.own !== null)
+      this.#outputs.ended(call.own, outcome, value, place, call.session, call.number);
   }
 
   #report(call: Call, outcome: Outcome, value: unknown, place: number): void {

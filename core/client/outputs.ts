@@ -1,5 +1,6 @@
 /** The output of a client: messages, and the outcomes of its operations. */
 import type { ClientMessage } from '../client-messages.ts';
+import type { Operation } from '../machine/operations.ts';
 import type { Outcome } from '../observe.ts';
 
 /** Receives a client's output (`drain`). */
@@ -24,6 +25,26 @@ export interface ClientOutputs {
   ): void;
   /** An operation waits since the entry at `place`; called once for each wait. */
   waits?(id: number, place: number): void;
+  /**
+   * The client began an operation of its own, to withdraw an acquire. A history of operations needs these too.
+   * @returns a function that is told how the operation ended
+   */
+  began?(op: Operation): OwnEnded;
+}
+
+/** Receives the end of an operation that the client began itself. The parameters are those of `done`. */
+export type OwnEnded = (
+  outcome: Outcome,
+  value: unknown,
+  place: number,
+  session: number,
+  number: number,
+) => void;
+
+/** An operation that the client began itself. */
+export interface OwnOperation {
+  /** Set when its beginning is drained. */
+  ended: OwnEnded | undefined;
 }
 
 /** Times of a request in microseconds on the client's monotonic clock; −1 for none. */
@@ -38,7 +59,8 @@ export interface Sent {
 export class OutputQueue {
   readonly #messages: { readonly to: number; readonly message: ClientMessage }[] = [];
   readonly #waits: { readonly id: number; readonly place: number }[] = [];
-  readonly #completions: Parameters<ClientOutputs['done']>[] = [];
+  /** Completions, and reports of the client's own operations, in their order. */
+  readonly #completions: (Parameters<ClientOutputs['done']> | ((outputs: ClientOutputs) => void))[] = [];
 
   send(to: number, message: ClientMessage): void {
     this.#messages.push({ to, message });
@@ -52,6 +74,16 @@ export class OutputQueue {
     this.#completions.push(completion);
   }
 
+  began(op: Operation): OwnOperation {
+    const own: OwnOperation = { ended: undefined };
+    this.#completions.push((outputs) => (own.ended = outputs.began?.(op)));
+    return own;
+  }
+
+  ended(own: OwnOperation, ...end: Parameters<OwnEnded>): void {
+    this.#completions.push(() => own.ended?.(...end));
+  }
+
   drain(outputs: ClientOutputs): void {
     const messages = this.#messages;
     const waits = this.#waits;
@@ -63,7 +95,8 @@ export class OutputQueue {
       // Remove it first: `done` may submit the next operation, and call `drain` again.
       const completion = this.#completions.shift();
       if (completion === undefined) return;
-      outputs.done(...completion);
+      if (typeof completion === 'function') completion(outputs);
+      else outputs.done(...completion);
     }
   }
 }

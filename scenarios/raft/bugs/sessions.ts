@@ -28,6 +28,7 @@ class RepeatingClient extends Client {
     super.drain({
       send: (to, message) => outputs.send(to, message),
       waits: (id, place) => outputs.waits?.(id, place),
+      began: (op) => outputs.began?.(op) ?? (() => {}),
       done: (...completion) => {
         const [id, outcome, value] = completion;
         const op = this.operations.get(id);

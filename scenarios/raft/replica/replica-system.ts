@@ -8,6 +8,7 @@ import {
   Client,
   type ClientConfig,
   type ClientOutputs,
+  type OwnEnded,
   type ReadsAt,
   type Sent,
 } from '../../../core/client/client.ts';
@@ -261,6 +262,7 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
   readonly #cancelled: CancelledWaits;
   readonly #done: Done;
   readonly #waits: Waits;
+  readonly #ask: Ask;
   #armedAt = -1;
 
   constructor(
@@ -274,6 +276,7 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
     this.#ports = ports;
     this.#done = done;
     this.#waits = waits;
+    this.#ask = ask;
     const { servers, node, boot } = ports;
     const { readsAt = 'leader', sessionTtlUs = sessionTtl.defaultUs } = configuration;
     const make = parts.client ?? ((config, random) => new Client(config, random));
@@ -330,6 +333,11 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
 
   waits(id: number, place: number): void {
     this.#waits(id, place);
+  }
+
+  began(op: Operation): OwnEnded {
+    const id = this.#ask(op);
+    return (...end) => this.#done(id, ...end);
   }
 
   done(
