@@ -40,6 +40,13 @@ describe('three real replicas that are killed while they write', () => {
     expect(report.replaced).toBeGreaterThan(1);
   });
 
+  test('refuse old copies and wrong peers, and lose nothing while clients hang up', async () => {
+    const report = await killRun({ folder, kills: 5, disk: 'real', replace: true, slips: true });
+    expect(report.findings).toEqual([]);
+    expect({ stuck: report.stuck, complaints: report.complaints }).toEqual({ stuck: false, complaints: '' });
+    expect(report.slips).toEqual({ foldersPutBack: 1, peersMistyped: 1, hangUps: 1, missed: [] });
+  });
+
   test('lose acknowledged writes if fsync does nothing, and the checkers report it', async () => {
     const report = await killRun({ folder, kills: 6, disk: 'lying', allAtOnce: true });
     expect(report.findings.map((finding) => finding.property)).toContain('linearizable-register');

@@ -7,11 +7,13 @@ import { mkdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { systemClock } from '../../../core/host/clock.ts';
 import { GroupClient } from '../../../core/host/index.ts';
+import { hangUpInQueue } from './hang-up.ts';
 import { judge } from './judge.ts';
 import type { Judgement } from './judge.ts';
 import { Load } from './load.ts';
 import { freePorts, ReplicaProcess } from './processes.ts';
 import type { DiskMode } from './processes.ts';
+import { copyFolder, startFromCopy, startWithWrongPeers } from './slips.ts';
 
 export interface KillOptions {
   /** An empty folder; the caller removes it. */
@@ -28,8 +30,19 @@ export interface KillOptions {
   readonly allAtOnce?: boolean;
   /** Every third victim is lost, and a new replica takes its place; on a real disk only. */
   readonly replace?: boolean;
+  /** Folders are put back from copies, peers are mistyped, and clients hang up; on a real disk only. */
+  readonly slips?: boolean;
   /** Called after each kill. */
   readonly onProgress?: (kills: number) => void;
+}
+
+/** How often each slip was made. */
+export interface Slips {
+  foldersPutBack: number;
+  peersMistyped: number;
+  hangUps: number;
+  /** The slips that had a wrong result, in words. Should be empty. */
+  readonly missed: string[];
 }
 
 export interface KillReport extends Judgement {
@@ -39,10 +52,13 @@ export interface KillReport extends Judgement {
   readonly pauses: number;
   /** Replicas that were lost and replaced. */
   readonly replaced: number;
+  readonly slips: Readonly<Slips>;
   readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
   readonly acknowledgedWrites: number;
   /** Time in ms from the kill of a leader until writes are acknowledged again, in ascending order. */
   readonly downMs: readonly number[];
+  /** Time in ms from each start of a process until it knew a leader, in ascending order. */
+  readonly backMs: readonly number[];
   /** The test ended early because the group did not recover from a kill. */
   readonly stuck: boolean;
   /** Error output of the processes, and the number of processes that ended by themselves. Both should be empty. */
@@ -81,6 +97,8 @@ export async function killRun(options: KillOptions): Promise<KillReport> {
     leadersKilled: torment.leadersKilledAt.length,
     pauses: torment.pauses,
     replaced: replicas.length - founders,
+    slips: torment.slips,
+    backMs: replicas.flatMap((replica) => replica.backMs).sort((a, b) => a - b),
     operations: load.counts(),
     acknowledgedWrites: load.acknowledgedAt.length,
     downMs: torment.leadersKilledAt
@@ -101,6 +119,7 @@ class Torment {
   readonly #load: Load;
   kills = 0;
   pauses = 0;
+  readonly slips: Slips = { foldersPutBack: 0, peersMistyped: 0, hangUps: 0, missed: [] };
   readonly leadersKilledAt: number[] = [];
   readonly #disturbedAt: number[] = [];
 
@@ -117,6 +136,7 @@ class Torment {
     if (!(await this.#serves())) return false;
     for (let round = 0; this.kills < this.#options.kills; round += 1) {
       if (round % 5 === 2 && !(await this.#pause())) return false;
+      if (this.#options.slips === true && round % 3 === 0 && !(await this.#slip(round))) return false;
       if (!(await this.#kill(round))) return false;
     }
     return true;
@@ -129,12 +149,7 @@ class Torment {
 
   async #kill(round: number): Promise<boolean> {
     const victims = this.#victims(round);
-    const leader = this.#leader();
-    this.#disturbedAt.push(systemClock.monotonicUs());
-    if (victims.some((one) => one.id === leader)) this.leadersKilledAt.push(this.#disturbedAt.at(-1)!);
-    await Promise.all(victims.map((one) => one.kill()));
-    this.kills += victims.length;
-    this.#options.onProgress?.(this.kills);
+    await this.#stop(victims);
     await sleep(randomInt(150));
     if (this.#options.replace === true && round % 3 === 1) await this.#replace(victims);
     else for (const victim of victims) victim.start();
@@ -142,6 +157,42 @@ class Torment {
     // The next kill hits a complete group, or one in which a replica is still catching up.
     await sleep(randomInt(600));
     return back;
+  }
+
+  /** Clients hang up. Then an operator starts a replica wrongly: with other peers if it is a founder, and from an old copy. */
+  async #slip(round: number): Promise<boolean> {
+    const { slips } = this;
+    if (!(await this.#allAreBack())) return false;
+    const addresses = this.#members.map(({ address }) => address);
+    this.#load.hangUp(addresses);
+    slips.hangUps += 1;
+    if (!(await hangUpInQueue(addresses, `lock-${round}`)))
+      slips.missed.push('a client that hung up kept a lock');
+    const victim = this.#members.find((one) => one.isFounder) ?? this.#members[randomInt(founders)]!;
+    await this.#stop([victim]);
+    copyFolder(victim);
+    if (victim.isFounder) {
+      slips.peersMistyped += 1;
+      if (!(await startWithWrongPeers(victim)))
+        slips.missed.push(`replica ${victim.id} ran with wrong peers`);
+    }
+    // The copy is old once the others have met a later start.
+    victim.start();
+    if (!(await this.#allAreBack())) return false;
+    await this.#stop([victim]);
+    slips.foldersPutBack += 1;
+    if (!(await startFromCopy(victim))) slips.missed.push(`replica ${victim.id} ran from an old copy`);
+    victim.start();
+    return this.#allAreBack();
+  }
+
+  async #stop(victims: readonly ReplicaProcess[]): Promise<void> {
+    const leader = this.#leader();
+    this.#disturbedAt.push(systemClock.monotonicUs());
+    if (victims.some((one) => one.id === leader)) this.leadersKilledAt.push(this.#disturbedAt.at(-1)!);
+    await Promise.all(victims.map((one) => one.kill()));
+    this.kills += victims.length;
+    this.#options.onProgress?.(this.kills);
   }
 
   /** The victim never comes back: a new replica joins in its place. If all were killed, the other two come back. */
@@ -193,14 +244,24 @@ class Torment {
   }
 
   /** Waits until ten more writes are acknowledged. */
-  async #serves(): Promise<boolean> {
+  #serves(): Promise<boolean> {
     const enough = this.#load.acknowledgedAt.length + 10;
-    for (const until = systemClock.monotonicUs() + recoveryMs * 1_000; systemClock.monotonicUs() < until;) {
-      if (this.#load.acknowledgedAt.length >= enough) return true;
-      await sleep(10);
-    }
-    return false;
+    return recovers(() => this.#load.acknowledgedAt.length >= enough);
   }
+
+  /** Waits until every member knows a leader, and the group serves. */
+  async #allAreBack(): Promise<boolean> {
+    return (await recovers(() => this.#members.every((one) => one.isBack))) && this.#serves();
+  }
+}
+
+/** @returns false if the condition does not hold within the time for a recovery */
+async function recovers(holds: () => boolean): Promise<boolean> {
+  for (const until = systemClock.monotonicUs() + recoveryMs * 1_000; systemClock.monotonicUs() < until;) {
+    if (holds()) return true;
+    await sleep(10);
+  }
+  return false;
 }
 
 /** The end of the longest pause in acknowledgements between a kill and the next disturbance, in ms from the kill. Answers that were already on their way may still arrive after a kill. */

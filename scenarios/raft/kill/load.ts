@@ -21,7 +21,7 @@ export interface LoadOptions {
 /** Runs until `end` is called. */
 export class Load {
   readonly #options: LoadOptions;
-  readonly #clients: readonly GroupClient[];
+  readonly #clients: GroupClient[];
   readonly #running: Promise<void>[];
   readonly #versions = new Map<string, number>();
   readonly history: RecordedObservation[] = [];
@@ -32,11 +32,15 @@ export class Load {
 
   constructor(options: LoadOptions) {
     this.#options = options;
-    this.#clients = Array.from(
-      { length: options.clients },
-      (_, i) => new GroupClient({ peers: options.peers, readsAt: i % 2 === 0 ? 'leader' : 'any' }),
-    );
-    this.#running = this.#clients.map((client, i) => this.#run(client, i));
+    this.#clients = Array.from({ length: options.clients }, (_, i) => connect(options.peers, i));
+    this.#running = this.#clients.map((_, i) => this.#run(i));
+  }
+
+  /** One client hangs up, mostly in the middle of an operation. A new one takes its place. */
+  hangUp(peers: readonly string[]): void {
+    const process = randomInt(this.#clients.length);
+    this.#clients[process]!.close();
+    this.#clients[process] = connect(peers, process);
   }
 
   /** Waits for open operations, then reads every key once more: acknowledged writes must still be there. */
@@ -58,11 +62,11 @@ export class Load {
     return counts;
   }
 
-  async #run(client: GroupClient, process: number): Promise<void> {
+  async #run(process: number): Promise<void> {
     const { keys, thinkMs } = this.#options;
     while (!this.#ending) {
       const key = `k${randomInt(keys)}`;
-      await this.#ask(client, process, this.#draw(key));
+      await this.#ask(this.#clients[process]!, process, this.#draw(key));
       if (thinkMs > 0) await sleep(randomInt(2 * thinkMs + 1));
     }
   }
@@ -94,4 +98,8 @@ export class Load {
     const envelope: Envelope = { at, node: this.#options.servers + process, group: 0, boot: 1, seq: 0 };
     this.history.push({ observation, envelope });
   }
+}
+
+function connect(peers: readonly string[], process: number): GroupClient {
+  return new GroupClient({ peers, readsAt: process % 2 === 0 ? 'leader' : 'any' });
 }

@@ -1,4 +1,4 @@
-/** `npm run kill -- [--kills N] [--disk real|cut-back|lying] [--replace]`: runs a long kill test and prints its figures. Exit code 1: a violation or another failure. */
+/** `npm run kill -- [--kills N] [--disk real|cut-back|lying] [--replace] [--slips]`: runs a long kill test and prints its figures. Exit code 1: a violation or another failure. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ const { values } = parseArgs({
     kills: { type: 'string', default: '100' },
     disk: { type: 'string', default: 'real' },
     replace: { type: 'boolean', default: false },
+    slips: { type: 'boolean', default: false },
   },
 });
 const kills = Number(values.kills);
@@ -19,36 +20,42 @@ if (
   !Number.isSafeInteger(kills) ||
   kills < 1 ||
   !['real', 'cut-back', 'lying'].includes(values.disk) ||
-  (values.replace && values.disk !== 'real')
+  ((values.replace || values.slips) && values.disk !== 'real')
 ) {
   process.stderr.write(
-    'npm run kill -- --kills 100 --disk real|cut-back|lying\nnpm run kill -- --kills 100 --replace\n',
+    'npm run kill -- --kills 100 --disk real|cut-back|lying\nnpm run kill -- --kills 100 --replace --slips\n',
   );
   process.exit(2);
 }
 const folder = mkdtempSync(join(tmpdir(), 'stormglass-kill-'));
 try {
   const startedMs = performance.now();
-  const report = await killRun({ folder, kills, disk: values.disk as DiskMode, replace: values.replace });
+  const report = await killRun({
+    folder,
+    kills,
+    disk: values.disk as DiskMode,
+    replace: values.replace,
+    slips: values.slips,
+  });
   tell(report, performance.now() - startedMs);
-  process.exitCode =
-    report.findings.length + report.undecided.length + report.endedByThemselves + Number(report.stuck) === 0
-      ? 0
-      : 1;
+  const { findings, undecided, endedByThemselves, stuck, slips } = report;
+  const failures = findings.length + undecided.length + endedByThemselves + slips.missed.length;
+  process.exitCode = failures > 0 || stuck ? 1 : 0;
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
 
 function tell(report: KillReport, wallMs: number): void {
   const { ok, fail, info } = report.operations;
-  const down = report.downMs;
-  const at = (share: number): string =>
-    down.length === 0 ? '-' : down[Math.min(down.length - 1, Math.floor(share * down.length))]!.toFixed(0);
+  const { foldersPutBack, peersMistyped, hangUps, missed } = report.slips;
+  const slips = `slips: ${foldersPutBack} folders put back, ${peersMistyped} times wrong peers, ${hangUps} times clients hung up; ${missed.length} missed`;
   process.stdout.write(
     [
       `${report.kills} kills (${report.leadersKilled} times the leader), ${report.pauses} pauses, ${report.replaced} replicas replaced, disk ${values.disk}, ${(wallMs / 1000).toFixed(0)} s`,
       `operations: ${ok} ok, ${fail} failed, ${info} unknown; ${report.acknowledgedWrites} writes acknowledged`,
-      `down after the kill of a leader, ms: median ${at(0.5)}, p90 ${at(0.9)}, longest ${at(1)}`,
+      `down after the kill of a leader, ms: ${spread(report.downMs)}`,
+      `from the start of a process until it knows a leader, ms: ${spread(report.backMs)}`,
+      ...(values.slips ? [slips, ...missed] : []),
       `${report.observations} observations judged: ${report.findings.length} violations, ${report.undecided.length} undecided`,
       ...report.findings.map((finding) => `${finding.property}: ${finding.message}`),
       ...report.undecided.map((open) => `${open.property} undecided: ${open.message}`),
@@ -58,4 +65,11 @@ function tell(report: KillReport, wallMs: number): void {
       '',
     ].join('\n'),
   );
+}
+
+/** @param ms in ascending order */
+function spread(ms: readonly number[]): string {
+  const at = (share: number): string =>
+    ms[Math.min(ms.length - 1, Math.floor(share * ms.length))]?.toFixed(0) ?? '-';
+  return `median ${at(0.5)}, p90 ${at(0.9)}, longest ${at(1)}`;
 }

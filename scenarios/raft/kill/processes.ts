@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { randomInt } from 'node:crypto';
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
@@ -16,6 +17,9 @@ const built = fileURLToPath(new URL('../../../', import.meta.url)).replace(/(dis
 /** Systems give ports above this one to outgoing connections, so one that was free may be in use a moment later. */
 const portMax = 32_000;
 const portMin = 10_000;
+
+/** A process that still runs after this time was not refused. */
+const refusalMs = 15_000;
 
 /** Finds free ports on loopback. If another process takes one first, the replica reports an error and ends. */
 export async function freePorts(count: number): Promise<readonly number[]> {
@@ -39,7 +43,9 @@ function isFree(port: number): Promise<boolean> {
 export class ReplicaProcess {
   readonly id: number;
   readonly address: string;
-  readonly #peers: readonly string[];
+  readonly peers: readonly string[];
+  /** The folder of its data. */
+  readonly folder: string;
   readonly #folder: string;
   readonly #disk: DiskMode;
   #child: ChildProcess | null = null;
@@ -52,12 +58,17 @@ export class ReplicaProcess {
   complaints = '';
   /** Number of processes that ended by themselves. */
   endedByThemselves = 0;
+  /** For each start, the time in ms until the process knew a leader. */
+  readonly backMs: number[] = [];
+  /** When the process was started; `null` once it has known a leader. */
+  #startedMs: number | null = null;
 
   /** @param address of a replica that joins the group; one of `peers` for a founder */
   constructor(id: number, address: string, peers: readonly string[], folder: string, disk: DiskMode) {
     this.id = id;
     this.address = address;
-    this.#peers = peers;
+    this.peers = peers;
+    this.folder = join(folder, `replica-${id}`);
     this.#folder = folder;
     this.#disk = disk;
   }
@@ -67,7 +78,10 @@ export class ReplicaProcess {
     // Created here, because the process may be killed before it creates the file.
     writeFileSync(record, '');
     this.observed.push(record);
-    const child = spawn(process.execPath, this.#words(record), { stdio: ['ignore', 'pipe', 'pipe'] });
+    this.#startedMs = performance.now();
+    const child = spawn(process.execPath, this.#words(record, this.peers), {
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
     this.#child = child;
     child.stdout.setEncoding('utf8').on('data', (text: string) => this.#hear(text));
     child.stderr.setEncoding('utf8').on('data', (text: string) => (this.complaints += text));
@@ -80,6 +94,32 @@ export class ReplicaProcess {
         resolve();
       });
     });
+  }
+
+  /**
+   * Starts a process that should be refused, and kills it if it runs on. Its observations are not judged: an old copy has lost entries by design.
+   * @returns its error output
+   */
+  async startWrongly(peers = this.peers): Promise<string> {
+    const words = this.#words(join(this.#folder, 'refused.jsonl'), peers);
+    const child = spawn(process.execPath, words, {
+      stdio: ['ignore', 'ignore', 'pipe'],
+      timeout: refusalMs,
+      killSignal: 'SIGKILL',
+    });
+    let said = '';
+    child.stderr.setEncoding('utf8').on('data', (text: string) => (said += text));
+    await once(child, 'close');
+    return said;
+  }
+
+  get isFounder(): boolean {
+    return this.peers.includes(this.address);
+  }
+
+  /** Whether its process has known a leader since it started. */
+  get isBack(): boolean {
+    return this.#startedMs === null;
   }
 
   /** Sends SIGKILL and waits for the end of the process. */
@@ -100,11 +140,11 @@ export class ReplicaProcess {
     this.#child?.kill('SIGCONT');
   }
 
-  #words(record: string): string[] {
-    const folder = join(this.#folder, `replica-${this.id}`);
+  #words(record: string, addresses: readonly string[]): string[] {
+    const { folder } = this;
     const id = String(this.id);
-    const peers = this.#peers.join(',');
-    const place = this.#peers.includes(this.address)
+    const peers = addresses.join(',');
+    const place = this.isFounder
       ? ['--id', id, '--peers', peers]
       : ['--join', peers, '--listen', this.address];
     return this.#disk === 'real'
@@ -115,6 +155,8 @@ export class ReplicaProcess {
   #hear(text: string): void {
     for (const match of text.matchAll(/^term (\d+): replica (\d+) leads$/gm)) {
       this.leading = { term: Number(match[1]), leader: Number(match[2]) };
+      if (this.#startedMs !== null) this.backMs.push(performance.now() - this.#startedMs);
+      this.#startedMs = null;
     }
   }
 }
