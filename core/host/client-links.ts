@@ -3,6 +3,7 @@
  * out from a replica, and then follows the members.
  */
 import type { ClientMessage, ToldMembers } from '../client-messages.ts';
+import { showAddress } from './address.ts';
 import type { Accepted } from './handshake.ts';
 import { greetingOf } from './handshake.ts';
 import { Link } from './link.ts';
@@ -21,15 +22,17 @@ export interface ClientLinksEvents {
   notice(line: string): void;
 }
 
-/** If no replica answers for so long, the client tries the other addresses that it knows. */
+/** If no replica answers for so long, the client also tries the addresses that its caller gave. */
 const silentMs = 1_000;
+/** These addresses get ids that no member has, until their replicas have told their own. */
+const firstSpareId = 1_000_000;
 
 export class ClientLinks {
   readonly #links: LinkSet;
   readonly #events: ClientLinksEvents;
-  /** The addresses in use, and the others: those that the caller gave, or the members that were told last. */
+  readonly #given: Addresses;
+  /** The given addresses at first, and later the members that were told last. */
   #inUse: Addresses;
-  #others: Addresses | null = null;
   /** The change that made the told members what they are. A replica that is behind may tell older ones. */
   #since = -1;
   /** Replicas that have accepted this client, and the ids that they gave. */
@@ -43,6 +46,7 @@ export class ClientLinks {
 
   constructor(cluster: string, node: number, addresses: Addresses, events: ClientLinksEvents) {
     this.#events = events;
+    this.#given = addresses;
     this.#inUse = addresses;
     const from = { cluster, role: 'client', id: node, instance: '', boot: 1, report: null } as const;
     this.#links = new LinkSet(
@@ -71,7 +75,6 @@ export class ClientLinks {
     const members = addressesOf(told, parseMemberList(told.hosts ?? ''));
     if (members.size === 0 || told.since < this.#since) return;
     this.#since = told.since;
-    this.#others ??= this.#inUse;
     // A replica that was away for long may tell members of long ago. One that answers is kept, whatever others tell.
     const answering = [...this.#up].map(([id, own]) => [own, this.#inUse.get(id)!] as const);
     this.#use(new Map([...answering, ...members]));
@@ -124,14 +127,17 @@ export class ClientLinks {
     // It may have left the group for good. The others know.
     const [other] = this.#telling;
     if (other !== undefined) this.#events.mayHaveChanged(other);
-    else if (this.#up.size === 0) this.#silence ??= setTimeout(() => this.#tryOthers(), silentMs);
+    else if (this.#up.size === 0) this.#silence ??= setTimeout(() => this.#tryGiven(), silentMs);
   }
 
-  #tryOthers(): void {
+  /** The members stay in use: they may be just starting again. */
+  #tryGiven(): void {
     this.#silence = null;
-    if (this.#up.size > 0 || this.#others === null) return;
-    const others = this.#others;
-    this.#others = this.#inUse;
-    this.#use(others);
+    if (this.#up.size > 0) return;
+    const used = new Set([...this.#inUse.values()].map(showAddress));
+    const unused = [...this.#given].filter(([, address]) => !used.has(showAddress(address)));
+    this.#use(
+      new Map([...this.#inUse, ...unused.map(([id, address]) => [firstSpareId + id, address] as const)]),
+    );
   }
 }

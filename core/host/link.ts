@@ -13,8 +13,8 @@ import { decodeHandshake, encodeHandshake } from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';
 import { OutQueue } from './out-queue.ts';
 
-/** The wait before the next attempt to connect doubles up to `last`. */
-const backoffMs = { first: 20, last: 500 } as const;
+/** The wait before the next attempt to connect doubles up to `last`, which adds to each outage. A refusal will hardly change soon. */
+const backoffMs = { first: 20, last: 100, refused: 500 } as const;
 /** How long a greeting may wait for its answer. */
 const greetingMs = 2_000;
 
@@ -113,7 +113,7 @@ export class Link {
       this.#notice(`${this.#name()} refused: ${answer.code}: ${answer.text}`);
       this.#events.refused?.(answer);
     } else this.#notice(`${this.#name()} does not speak this protocol`);
-    this.#waitMs = backoffMs.last;
+    this.#waitMs = backoffMs.refused;
     return false;
   }
 

@@ -1,0 +1,44 @@
+import { createServer } from 'node:net';
+import type { AddressInfo, Server } from 'node:net';
+import { afterEach, expect, test, vi } from 'vitest';
+import type { Address } from './address.ts';
+import { ClientLinks } from './client-links.ts';
+import { showMemberList } from './member-list.ts';
+
+const servers: Server[] = [];
+afterEach(() => servers.splice(0).forEach((server) => server.close()));
+
+/** An address that hangs up on everyone, like a replica that is down. */
+async function silent(onCall: () => void): Promise<Address> {
+  const server = createServer((socket) => {
+    onCall();
+    socket.destroy();
+  });
+  servers.push(server);
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  return { host: '127.0.0.1', port: (server.address() as AddressInfo).port };
+}
+
+test('a client that reaches no member tries the given addresses too, and keeps trying the members', async () => {
+  let calls = 0;
+  const given = await silent(() => (calls += 1));
+  const member = await silent(() => {});
+  const followed: (readonly number[])[] = [];
+  const links = new ClientLinks('c', 1, new Map([[0, given]]), {
+    frame: () => true,
+    lost: () => {},
+    mayHaveChanged: () => {},
+    follows: (ids) => void followed.push(ids),
+    notice: () => {},
+  });
+  try {
+    const hosts = showMemberList({ next: 4, addresses: new Map([[3, member]]) });
+    links.learn({ voters: [3], learners: [], since: 9, hosts });
+    await vi.waitUntil(() => followed.length > 1, { timeout: 10_000 });
+    expect(followed[1]).toContain(3);
+    const before = calls;
+    await vi.waitUntil(() => calls > before, { timeout: 10_000 });
+  } finally {
+    links.close();
+  }
+});
