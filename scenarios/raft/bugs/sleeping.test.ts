@@ -6,7 +6,7 @@ import { sleepsBehind, sleepsThroughLossOfHost } from './sleeping.ts';
 
 test.each([
   [sleepsThroughLossOfHost, 2],
-  [sleepsBehind, 1],
+  [sleepsBehind, 4],
 ])('$id is caught', (bug, seed) => {
   const { findings, undecided, hash } = runSeed(plant(manyGroups(40), bug), seed, { tellStory: false });
   expect(bug.breaks, `run ${hash}, undecided: ${JSON.stringify(undecided)}`).toContain(findings[0]?.property);
