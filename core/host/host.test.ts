@@ -164,6 +164,18 @@ describe('a group on real files and sockets', () => {
     expect(await one.update('app:sum', 'a0', add)).toBe(5);
   });
 
+  // Recordings are merged by time. With time 0, a start would seem to restore a snapshot before its entries were committed.
+  test('gives the observations of a start a time after those of the start before', async () => {
+    const times: number[] = [];
+    const onObservation = (_: unknown, { at }: { readonly at: number }): void => void times.push(at);
+    const all = await group.startAll({ onObservation });
+    await group.client().put('a', 1);
+    for (const replica of all) await group.stop(replica);
+    const last = Math.max(...times.splice(0));
+    await group.start(0, { onObservation });
+    expect(times[0]).toBeGreaterThanOrEqual(last);
+  });
+
   test('refuses a founder with other addresses, unless the group has moved', async () => {
     const all = await group.startAll();
     const { version } = await group.client().put('a', 1);

@@ -91,7 +91,7 @@ export class Host implements RunningReplica {
     this.boot = boot;
     this.#options = options;
     this.#folder = folder;
-    this.#envelope = { at: 0, node: id, group, boot, seq: 0 };
+    this.#envelope = { at: systemClock.monotonicUs(), node: id, group, boot, seq: 0 };
     this.stopped = new Promise((resolve) => (this.#toldStopped = resolve));
     const synced = (token: number, error: DiskError | null): void =>
       this.#event(() => {
