@@ -1,17 +1,17 @@
 /**
- * What the members of a host share, so that there may be thousands: one timer, messages to the same host (group-post.ts), syncs of folders (group-syncs.ts), and the
- * watch of other hosts (group-watch.ts). No input costs more if there are more groups.
+ * What the members of a host share, so that there may be thousands: one timer, messages to the same host (post.ts), fsyncs (shared-disk.ts), and the
+ * watch of other hosts (watch.ts). No input costs more if there are more groups.
  */
-import { timings } from './errors.ts';
-import type { Group } from './group-host.ts';
-import { commonPorts } from './group-ports.ts';
-import { GroupPost } from './group-post.ts';
-import { GroupSyncs } from './group-syncs.ts';
-import { DeadlineQueue, MemberTimers } from './group-timers.ts';
-import type { Deadline } from './group-timers.ts';
-import { HostWatch } from './group-watch.ts';
-import type { DiskError, Ports, Process } from './ports.ts';
-import type { Hosts } from './raft/sleeper.ts';
+import { timings } from '../errors.ts';
+import type { Group } from './host.ts';
+import { commonPorts } from './ports.ts';
+import { GroupPost } from './post.ts';
+import { SharedDisk } from './shared-disk.ts';
+import { DeadlineQueue, MemberTimers } from './timers.ts';
+import type { Deadline } from './timers.ts';
+import { HostWatch } from './watch.ts';
+import type { DiskError, Ports, Process } from '../ports.ts';
+import type { Hosts } from '../raft/sleeper.ts';
 
 /** The only timer of the host that is used. */
 const sharedTimer = 0;
@@ -41,7 +41,7 @@ export class GroupSharing {
   readonly #ports: Ports;
   /** `null` is the host itself. */
   readonly #deadlines = new DeadlineQueue<SharedMember | null>();
-  readonly #syncs: GroupSyncs<SharedMember>;
+  readonly #disk: SharedDisk;
   readonly #post: GroupPost;
   /** `null`: members do not sleep. */
   readonly #watch: HostWatch | null;
@@ -52,9 +52,9 @@ export class GroupSharing {
   /** Whether an input is being handled. What members do then is carried out at its end; otherwise at once, for a caller that uses a member by itself. */
   #handles = true;
 
-  constructor(ports: Ports, sleeps: boolean) {
+  constructor(ports: Ports, sleeps: boolean, journalBytes: number) {
     this.#ports = ports;
-    this.#syncs = new GroupSyncs(ports.disk);
+    this.#disk = new SharedDisk(ports, journalBytes);
     this.#post = new GroupPost(ports.transport, ports.boot);
     this.#watch = sleeps ? new HostWatch((host) => this.#changed(host)) : null;
   }
@@ -77,7 +77,11 @@ export class GroupSharing {
           this.#acted();
         },
       },
-      disk: this.#syncs.diskOf(member, () => this.#acted()),
+      disk: this.#disk.diskOf({
+        group: group.id,
+        asked: () => this.#acted(),
+        synced: (token, error) => member.process?.synced?.(token, error),
+      }),
     };
     member.hosts = this.#watch === null ? awake : this.#hostsOf(member, this.#watch);
     this.#watch?.join(this.#neighboursOf(group));
@@ -92,8 +96,9 @@ export class GroupSharing {
     member.process = null;
     member.timers.cancel(memberTimer);
     member.hosts?.watch([]);
-    this.#syncs.leave(member);
+    this.#disk.leave(member.group.id);
     this.#watch?.leave(this.#neighboursOf(member.group));
+    this.#acted();
   }
 
   #neighboursOf({ voters }: Group): readonly number[] {
@@ -160,14 +165,16 @@ export class GroupSharing {
 
   synced(token: number, error: DiskError | null): void {
     this.begin();
-    for (const { owner, token: own } of this.#syncs.ended(token)) owner.process?.synced?.(own, error);
+    this.#disk.synced(token, error);
     this.settle();
   }
 
   /** Ends the handling of an input. */
   settle(): void {
+    // Members may act while the syncs start.
+    this.#handles = true;
+    this.#disk.start();
     this.#handles = false;
-    this.#syncs.start();
     this.#post.send();
     const next = this.#deadlines.nextAtUs();
     if (next === this.#armedAt) return;
