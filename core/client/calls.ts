@@ -3,9 +3,12 @@ import type { ClientMessage } from '../client-messages.ts';
 import type { Command } from '../machine/commands.ts';
 import { frees } from '../machine/operations.ts';
 import type { Operation } from '../machine/operations.ts';
+import { never } from '../never.ts';
+import type { OwnOperation } from './outputs.ts';
+import type { GivenUp } from './withdrawal.ts';
 
 /**
- * What a client can do: an operation of the machine, or `transfer`, which gives leadership to the replica `target`.
+ * A client can ask for an operation of the machine, or for `transfer`, which gives leadership to the replica `target`.
  * A transfer ends *ok* with `{ leader: target }`, or with `{ error: 'BAD_TARGET' }` if the target is not a voter.
  * Until then the client tries again.
  */
@@ -34,9 +37,7 @@ export type ClientOperation =
    */
   | { readonly f: 'cancelOf'; readonly id: number };
 
-export const never = Number.MAX_SAFE_INTEGER;
-
-/** What the client knows of a replica. */
+/** The client's view of a replica. */
 export interface Peer {
   readonly node: number;
   /** 0: unknown; ask before the next attempt. */
@@ -103,6 +104,10 @@ export class Call {
    */
   hops = 0;
   lastRefusal: unknown = null;
+  /** The client made this call itself, to withdraw that acquire. */
+  withdraws: GivenUp | null = null;
+  /** Set for the cancel and the release of a withdrawal. The repeated acquire is no new operation. */
+  own: OwnOperation | null = null;
 
   constructor(kind: Call['kind'], id: number, op: ClientOperation | null, giveUpAtUs: number) {
     this.kind = kind;
@@ -162,15 +167,19 @@ export class CallList {
   operations = 0;
   /** Calls outside the log that were started. */
   outsideLog = 0;
+  /** Operations that withdraw an acquire. */
+  withdrawals = 0;
 
   add(call: Call): void {
     this.all.push(call);
     if (call.kind === 'operation') this.operations += 1;
+    if (call.withdraws !== null) this.withdrawals += 1;
   }
 
   remove(call: Call): void {
     takeOut(this.all, this.all.indexOf(call));
     if (call.kind === 'operation') this.operations -= 1;
+    if (call.withdraws !== null) this.withdrawals -= 1;
     if (isOutsideLog(call) && call.state !== 'waiting') this.outsideLog -= 1;
   }
 

@@ -45,7 +45,7 @@ const tellReachedMs = 1_000;
 const sameNoticeMs = 60_000;
 const noticesKept = 100;
 
-/** Who this replica is, and whom it knows before its log says more. */
+/** The identity of this replica, and the members that it knows before it reads its log. */
 export interface Origin {
   readonly id: number;
   readonly cluster: string;
@@ -91,7 +91,7 @@ export class Host implements RunningReplica {
     this.boot = boot;
     this.#options = options;
     this.#folder = folder;
-    this.#envelope = { at: 0, node: id, group, boot, seq: 0 };
+    this.#envelope = { at: systemClock.monotonicUs(), node: id, group, boot, seq: 0 };
     this.stopped = new Promise((resolve) => (this.#toldStopped = resolve));
     const synced = (token: number, error: DiskError | null): void =>
       this.#event(() => {

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { Table } from './cluster.test-support.ts';
 import type { RaftRules } from './rules.ts';
-import { never } from './sleeper.ts';
+import { never } from '../never.ts';
 
-/** What all nodes know of their hosts: the boots, and when they were heard. */
+/** All nodes share this view of the hosts: their boots, and when they were heard. */
 let boots: number[];
 let heardAt: number;
 
@@ -78,6 +78,17 @@ describe('an idle group', () => {
     idle(group);
     expect(asleep(group)).toEqual([0, 1, 2]);
     expect(group.node(2).commitIndex).toBe(2);
+  });
+
+  test('tells the commit index with two heartbeats when the host of a member has started again', () => {
+    const group = sleeping();
+    group.restart(2);
+    boots[2] = 2;
+    group.wake(0, group.now);
+    group.settle();
+    group.timeout(0);
+    group.settle();
+    expect(group.node(2).commitIndex).toBe(1);
   });
 
   test('tells a member that has started again what is committed, and sleeps again', () => {

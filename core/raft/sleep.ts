@@ -5,7 +5,7 @@
  * 2. It sends `sleep` in place of heartbeats. A follower that can sleep says so by answering the round.
  * 3. When all have answered whose hosts are there, a quorum among them, the leader sleeps too.
  *
- * What wakes a member: a question of a client, a message of the group, a change of the hosts that it watches. A follower watches its leader's host; the leader
+ * A member wakes when a client asks, a message of the group arrives, or a host that it watches changes. A follower watches its leader's host; the leader
  * watches those of its followers. A leader that wakes sends heartbeats at once, and so wakes the others. A follower that wakes and hears no leader asks for
  * pre-votes, which wakes the leader, or leads to a new one.
  *
@@ -19,7 +19,7 @@ import type { VoteResult } from './quorum.ts';
 import { probe } from './replication.ts';
 import { rearmElection } from './roles.ts';
 import { send, sendWhenTermDurable } from './sending.ts';
-import { never } from './sleeper.ts';
+import { never } from '../never.ts';
 import type { Sleeper } from './sleeper.ts';
 import type { RaftState } from './state.ts';
 
@@ -33,7 +33,7 @@ export function askForSleep(s: RaftState, now: number): boolean {
     return false;
   }
   if (sleeper.askedSince > 0) {
-    // A follower that does not agree may not know that its whole log is committed.
+    // A follower that does not agree may not know that its whole log is committed: older versions learn that only from an append.
     for (const peer of s.peers) {
       if (s.reads.answered[peer]! < sleeper.askedSince && !isGone(s, peer)) probe(s, now, peer);
     }

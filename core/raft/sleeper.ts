@@ -1,6 +1,6 @@
 /** The sleep of one member, as state (sleep.ts has the protocol). */
 
-/** What a member must know of the hosts of its group. Without it, members never sleep. */
+/** A member's view of the hosts of its group. Without it, members never sleep. */
 export interface Hosts {
   /** The hosts do not watch each other, so that members stay awake. Their leaders still send heartbeats together. */
   readonly stayAwake?: boolean;
@@ -11,9 +11,6 @@ export interface Hosts {
   /** From now on, a change of `bootOf` for one of these hosts brings this member's deadline forward. Replaces the hosts before. */
   watch(hosts: readonly number[]): void;
 }
-
-/** All deadlines of a member that sleeps. */
-export const never = Number.MAX_SAFE_INTEGER;
 
 /** The sleep of one member, and what leads to it. */
 export class Sleeper {
