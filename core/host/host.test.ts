@@ -119,6 +119,25 @@ describe('a group on real files and sockets', () => {
     expect(group.observed).toContain('n0: lockFreed');
   });
 
+  test.each(['stays', 'is closed'])(
+    'withdraws a request for a lock that it gave up in an outage, if the client %s',
+    async (then) => {
+      const all = await group.startAll();
+      const [holder, leaving] = [group.client(), group.client({ giveUpUs: 2_000_000 })];
+      const acquire = { f: 'acquire', lock: 'red', waitUs: 0, ttlUs: 20_000_000 } as const;
+      await leaving.put('a', 1);
+      const leader = all.find(({ id, leader }) => id === leader)!;
+      const followers = all.filter((one) => one !== leader);
+      // The leader appends the request, and cannot commit it.
+      await Promise.all(followers.map((one) => group.stop(one)));
+      expect(await leaving.execute({ ...acquire, holder: 'h' })).toMatchObject({ outcome: 'info' });
+      await group.start(followers[0]!.id);
+      await group.observes(leader, 'lockGranted');
+      if (then === 'is closed') leaving.close();
+      expect(await holder.withLock('red', () => Promise.resolve('mine'), { waitMs: 5_000 })).toBe('mine');
+    },
+  );
+
   test('keeps the lock of work that a closed client has begun, until its lease ends', async () => {
     await group.startAll();
     const [leaving, next] = [group.client(), group.client()];
@@ -143,6 +162,29 @@ describe('a group on real files and sockets', () => {
       [1, 2, 3, 4].map((i) => (i % 2 === 0 ? one : other).update('app:sum', `a${i % 2}`, add)),
     );
     expect(await one.update('app:sum', 'a0', add)).toBe(5);
+  });
+
+  // Recordings are merged by time. With time 0, a start would seem to restore a snapshot before its entries were committed.
+  test('gives the observations of a start a time after those of the start before', async () => {
+    const times: number[] = [];
+    const onObservation = (_: unknown, { at }: { readonly at: number }): void => void times.push(at);
+    const all = await group.startAll({ onObservation });
+    await group.client().put('a', 1);
+    for (const replica of all) await group.stop(replica);
+    const last = Math.max(...times.splice(0));
+    await group.start(0, { onObservation });
+    expect(times[0]).toBeGreaterThanOrEqual(last);
+  });
+
+  test('refuses a founder with other addresses, unless the group has moved', async () => {
+    const all = await group.startAll();
+    const { version } = await group.client().put('a', 1);
+    for (const replica of all) await group.stop(replica);
+    const movedFrom = group.peers;
+    group.peers = [...movedFrom.slice(1), movedFrom[0]!];
+    await expect(group.start(0)).rejects.toThrow('FOLDER_OF_ANOTHER');
+    await group.startAll({ movedFrom });
+    expect(await group.client().get('a')).toEqual({ value: 1, version });
   });
 
   test('keeps acknowledged writes after all replicas have restarted', async () => {
