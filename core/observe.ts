@@ -295,6 +295,8 @@ export type ProgramObservation =
   /** A line of its log. */
   | { kind: 'printed'; level: 'log' | 'warn' | 'error'; text: string }
   | { kind: 'exited'; code: number; message: string }
+  /** A fault killed one child process. `command`: such as `node worker.js`. */
+  | { kind: 'childKilled'; pid: number; command: string }
   /** A timer of the program ran; it was set at `place` in its files. Only in recorded runs. */
   | { kind: 'timerRan'; place: string; repeats: boolean }
   /**

@@ -193,6 +193,12 @@ export interface Process {
    * and deadlines of this host, and may use the transport, the timers and the clocks of the ports. With any other value messages are lost
    */
   killed?(): unknown;
+  /**
+   * A fault kills one of the processes that this one has started. Called outside of its events.
+   * @param random chooses the process
+   * @returns whether there was one
+   */
+  killChild?(random: Random): boolean;
   /** Called after each event. Synchronous processes leave it out. */
   drain?(): void;
   /** The state as plain data, for debugging. */

@@ -39,6 +39,7 @@ export { replicaGroups } from './raft/replica/replica-groups-system.ts';
 export type { GroupDraws } from './raft/replica/replica-groups-system.ts';
 export { services } from './services/services.ts';
 export type { Environment, Service, ServicesOptions } from './services/services.ts';
+export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/processes/stubbed.ts';
 export { postgres } from './services/postgres.ts';
 export type { PostgresOptions } from './services/postgres.ts';
 export { redis } from './services/redis.ts';
@@ -99,6 +100,7 @@ export { catalogue } from './raft/catalogue/index.ts';
 export type { CatalogueEntry } from './raft/catalogue/index.ts';
 export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
 
+export { childKills } from '../sim/nemesis/children.ts';
 export { clientFaults } from '../sim/nemesis/clients.ts';
 export { crashes, majorityRestarts, minorityRestarts, outages } from '../sim/nemesis/crashes.ts';
 export { partitions } from '../sim/nemesis/partitions.ts';

@@ -158,6 +158,12 @@ export class EpisodeControl implements FaultControl {
       if (host.downs === 0) this.effects.life.bringUp(host);
     });
   }
+  killChild(number: number): void {
+    this.hasActed = true;
+    this.effects.on(number, ({ process }) => {
+      if (process?.killChild?.(this.random) === true) this.touches();
+    });
+  }
   pause(number: number): void {
     const paused = this.effects.on(number, (host) => {
       host.pauses += 1;

@@ -44,6 +44,8 @@ export interface FaultControl {
   crash(host: number, power: boolean): void;
   /** Restarts a host with the next boot number, once no episode keeps it down. */
   restart(host: number): void;
+  /** Kills one child process of the host's program with SIGKILL, chosen at random. Does nothing if there is none. */
+  killChild(host: number): void;
   /** Pauses the process, as a stop-the-world garbage collection does: inputs wait, clocks continue. */
   pause(host: number): void;
   resume(host: number): void;

@@ -127,6 +127,7 @@ const programs = {
   printed: (o) => `${printedAs[o.level]}: ${oneLine(o.text).trim()}`,
   exited: (o) =>
     o.code === 0 ? 'ended' : `ended with code ${o.code}${o.message === '' ? '' : `: ${oneLine(o.message)}`}`,
+  childKilled: (o) => `lost its child process ${o.pid} (${oneLine(o.command)}): it was killed`,
   timerRan: (o) => `ran the timer that it had set in ${oneLine(o.place)}`,
   requestTaken: (o, name) => `got from ${name(o.from)}: ${shortValue(o.text)}`,
   requestAnswered: (o) => `answered request ${o.request}`,

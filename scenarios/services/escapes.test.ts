@@ -32,10 +32,11 @@ async function linesOf(file: string, text: string, env = {}): Promise<readonly s
 
 /** The files that they name do not exist. */
 const refused = {
-  "require('child_process').exec('./none.sh')": 'Make the other program a service of its own.',
+  "require('child_process').exec('./none.sh')": "commands: { 'none.sh': () => 'its output' }",
   "new (require('worker_threads').Worker)('./none.js')":
     'Run the work in the program itself, or as a service of its own.',
-  "require('cluster').fork()": 'Give the service replicas.',
+  "require('child_process').execSync('node -e 1')": 'Use spawn, exec or execFile',
+  "require('child_process').exec('node a.js | node b.js')": 'Start one simple command at a time',
   "new (require('net').Socket)({ fd: 0 })": 'Use a port or a path.',
   "require('node:sqlite')": 'Make the database a service of its own.',
   "require('vm').runInNewContext('1')": 'Load the code with require.',
@@ -53,6 +54,7 @@ test('a program that uses something that is not simulated gets an error with an 
   expect(lines).toHaveLength(calls.length);
   for (const [i, call] of calls.entries()) {
     expect(lines[i]).toMatch(/^GUEST_UNSUPPORTED: .* cannot be simulated\. /);
+    expect(lines[i]).toMatch(new RegExp(` The call is at /app/refused\\.cjs:${i + 1}\\.$`));
     expect(lines[i]).toContain(refused[call as keyof typeof refused]);
   }
 });

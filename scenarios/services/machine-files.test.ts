@@ -147,6 +147,6 @@ test('functions that are not simulated are refused by name', async () => {
       setInterval(() => {}, 1000);`,
   });
   expect(await printed('./program.cjs')).toEqual([
-    'GUEST_UNSUPPORTED: node:worker_threads.setEnvironmentData cannot be simulated. Run the work in the program itself, or as a service of its own.',
+    'GUEST_UNSUPPORTED: node:worker_threads.setEnvironmentData cannot be simulated. Run the work in the program itself, or as a service of its own. The call is at /app/program.cjs:2.',
   ]);
 });

@@ -1,12 +1,14 @@
 /** Runs ordinary programs as a system. Each service is a file that Node could run, with its npm packages, on one or several simulated hosts. Programs connect to services by name. */
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { inspect } from 'node:util';
 import type { Ports } from '../../core/ports.ts';
 import { machineCodec } from '../../sim/guest/codec.ts';
 import { Kernel } from '../../sim/guest/kernel.ts';
 import { exportedNames } from '../../sim/guest/load/exported.ts';
 import { resolveFrom } from '../../sim/guest/load/resolve.ts';
 import type { Program } from '../../sim/guest/machine.ts';
+import type { CommandStub } from '../../sim/guest/processes/stubbed.ts';
 import { checkNames } from '../author/check-names.ts';
 import { clientName } from '../author/host-names.ts';
 import { ScenarioError } from '../author/scenario-error.ts';
@@ -25,6 +27,11 @@ export interface Service {
   readonly args?: readonly string[];
   /** Restart a program this long after it ends. Default: it stays down, and that is a violation unless it exited normally. */
   readonly restartMs?: number;
+  /**
+   * Stubs of the commands that it starts, by name: a function that answers, the file of a Node program that runs in its place, or null for a command
+   * that is not installed. Other commands than `node` are refused.
+   */
+  readonly commands?: { readonly [name: string]: CommandStub | string | null };
 }
 
 /** Environment variables of a program. */
@@ -62,6 +69,7 @@ export function services(
     const service = checkService(name, one);
     const { replicas = 1, env = {}, args = [], restartMs = null } = service;
     const entry = fileAt(from, service.run, `service "${name}"`);
+    const commands = commandsOf(name, service, from);
     const hosts: number[] = [];
     for (let replica = 1; replica <= replicas; replica += 1) {
       const own = replicas === 1 ? name : `${name}-${replica}`;
@@ -70,7 +78,7 @@ export function services(
       hosts.push(host);
       names.set(own, [host]);
       const environment = typeof env === 'function' ? env(replica) : env;
-      programs.push({ entry, name: own, names, env: environment, argv: args, restartMs });
+      programs.push({ entry, name: own, names, env: environment, argv: args, restartMs, commands });
     }
     names.set(name, hosts);
   }
@@ -131,7 +139,14 @@ function checkService(name: string, given: string | Service): Service {
     refuse(`"${name}" is not a valid host name`, 'Use lower-case letters, digits and "-": order-db.');
   }
   const service = typeof given === 'string' ? { run: given } : given;
-  const names = { run: true, replicas: true, env: true, args: true, restartMs: true } as const;
+  const names = {
+    run: true,
+    replicas: true,
+    env: true,
+    args: true,
+    restartMs: true,
+    commands: true,
+  } as const;
   checkNames(`service "${name}"`, service, names);
   if (typeof service.run !== 'string') refuse(`service "${name}" has no file to run`, EXAMPLE);
   for (const [field, least, most] of [
@@ -146,6 +161,26 @@ function checkService(name: string, given: string | Service): Service {
     );
   }
   return service;
+}
+
+/** @returns the stubs, with the full paths of their files */
+function commandsOf(service: string, { commands = {} }: Service, from: string): Program['commands'] {
+  const example = "Write commands: { git: () => 'its output', convert: './convert.ts', ffmpeg: null }.";
+  if (typeof commands !== 'object' || commands === null || Array.isArray(commands))
+    refuse(`commands of "${service}" must be an object; got ${inspect(commands)}`, example);
+  const checked = Object.entries(commands).map(([name, stub]) => {
+    const what = `the command "${name}" of "${service}"`;
+    if (!/^[^\s/]+$/.test(name))
+      refuse(
+        `${what} is not a plain name`,
+        'Leave out its folder and arguments. The stub gets the arguments.',
+      );
+    if (typeof stub === 'string') return [name, fileAt(from, stub, what)] as const;
+    if (typeof stub !== 'function' && stub !== null)
+      refuse(`${what} must be a function, a file or null; got ${inspect(stub)}`, example);
+    return [name, stub] as const;
+  });
+  return Object.fromEntries(checked);
 }
 
 function folderAt(from: string): string {

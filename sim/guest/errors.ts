@@ -1,5 +1,6 @@
 /** Errors of programs that are caused by the simulation. Each says what to do instead. */
 import { internals } from './library/internals.ts';
+import { shownCaller } from './stack.ts';
 
 export type GuestCode = 'GUEST_UNSUPPORTED' | 'GUEST_ESCAPED' | 'GUEST_IN_PROMISE' | 'GUEST_NODE';
 
@@ -12,9 +13,14 @@ export class GuestError extends Error {
   }
 }
 
-/** @param instead what to do, as a sentence */
+/**
+ * The message names the line that asked, because a program that catches the error may print nothing else.
+ * @param instead what to do, as a sentence
+ */
 export function unsupported(what: string, instead: string): GuestError {
-  return new GuestError('GUEST_UNSUPPORTED', `${what} cannot be simulated. ${instead}`);
+  const caller = shownCaller();
+  const place = caller === null ? '' : ` The call is at ${caller}.`;
+  return new GuestError('GUEST_UNSUPPORTED', `${what} cannot be simulated. ${instead}${place}`);
 }
 
 /** Error numbers of the operating system, as Node reports them. */
@@ -25,12 +31,14 @@ const numbers: { readonly [code: string]: number } = {
   EIO: -5,
   ENXIO: -6,
   EBADF: -9,
+  EAGAIN: -11,
   EACCES: -13,
   EEXIST: -17,
   ENOTDIR: -20,
   EISDIR: -21,
   EINVAL: -22,
   ENOSPC: -28,
+  EPIPE: -32,
   ENAMETOOLONG: -36,
   ENOTEMPTY: -39,
   ELOOP: -40,

@@ -32,7 +32,9 @@ export class ProgramFailure extends ProcessFailure {
 /** Call this during the program's event, because a stack is computed when it is first read. */
 export function failureOf(error: unknown, ending: Ending, situation: Situation): ProgramFailure {
   const stack = isError(error) ? realStack(String(error.stack)) : '';
-  const { name, message } = wordsOf(error);
+  const { name, message: shown } = wordsOf(error);
+  // A refusal names a line of the program.
+  const message = shown.includes('GUEST_UNSUPPORTED') ? realStack(shown) : shown;
   const advice = adviceFor(error, ending, situation);
   const about = valuesOf(error);
   const how = howEnded(error, ending);

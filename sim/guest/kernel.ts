@@ -8,28 +8,36 @@
  * Fault model: as for any host. If a program is killed, its machine closes its connections, and refuses new ones until the program
  * runs again. A machine without power is silent.
  */
-import type { DiskError, Ports, Process } from '../../core/ports.ts';
+import type { DiskError, Ports, Process, Random } from '../../core/ports.ts';
 import type { CannotRun } from '../cannot-run.ts';
 import type { Alarm } from '../streams/connection.ts';
 import type { Endpoints } from '../streams/endpoints.ts';
 import { addressOf } from './addresses.ts';
 import { noHost } from './advice.ts';
 import { runWaiting } from './after-event.ts';
+import type { Common } from './common.ts';
 import { checkDrain } from './drain.ts';
 import type { ProgramFailure } from './failure.ts';
+import { signalFirst } from './globals/signals.ts';
 import { endLeftOn } from './left-on.ts';
 import { internals } from './library/internals.ts';
 import { MachineStack } from './machine-stack.ts';
 import type { Program, ProgramEnd } from './machine.ts';
+import { Descriptors, nullDevice } from './processes/descriptors.ts';
+import { ProcessTable } from './processes/table.ts';
+import { projectOf } from './project.ts';
 import { watchRealGlobals } from './real-globals.ts';
 import { RunningProgram } from './running-program.ts';
 import type { ProgramHost } from './running-program.ts';
 import { placesIn } from './stack.ts';
+import { causeAtWork, workOn } from './tracing.ts';
 
 /** The only timer key that the kernel uses. */
 const TIMER = 0;
 /** A program that a fault has restarted may need this long until it listens. */
 const STARTS_IN_US = 5_000_000;
+/** Process ids start here, and differ between boots. */
+const PIDS = 1_000;
 
 /** The state of a machine, for reports. */
 export interface MachineState {
@@ -57,11 +65,16 @@ export class Kernel implements Process, ProgramHost {
   readonly strangers = new Set<string>();
   /** The program of the service. */
   readonly first: RunningProgram;
+  common: Common;
   /** The processes and threads that it has started, and that have not ended. */
   #others: readonly RunningProgram[] = [];
+  readonly #project: string;
   #armedAt = Infinity;
   readonly #fsyncs = new Map<number, (error: DiskError | null) => void>();
   #lastToken = 0;
+  #children = 0;
+  /** How often all programs were stopped. */
+  #stops = 0;
   #ending: string | null = null;
   #failure: ProgramFailure | CannotRun | null = null;
   /** Starts the program again after it has ended. */
@@ -72,6 +85,8 @@ export class Kernel implements Process, ProgramHost {
     this.stack = MachineStack.of(ports, TIMER);
     this.network = this.stack.endpoints;
     this.first = new RunningProgram(this, program, (end) => this.#firstEnded(end));
+    this.#project = projectOf(program.entry);
+    this.common = this.#newCommon();
     // It loads modules of Node, which is not possible during an event.
     internals();
     watchRealGlobals((machine, kind, error, promise) =>
@@ -108,6 +123,17 @@ export class Kernel implements Process, ProgramHost {
   killed(): Process {
     this.#stop();
     return this.stack;
+  }
+
+  killChild(random: Random): boolean {
+    const { children } = this.common.processes;
+    if (children.length === 0) return false;
+    const child = children[random.below(children.length)]!;
+    this.ports.emit({ kind: 'childKilled', pid: child.pid, command: child.title });
+    child.signal('SIGKILL');
+    // The other programs react in an event of their own, because the host may be paused.
+    this.#arm(this.ports.clock.monotonicUs());
+    return true;
   }
 
   describe(): MachineState {
@@ -165,8 +191,10 @@ export class Kernel implements Process, ProgramHost {
       ended(end);
     });
     this.#others = [...this.#others, other];
+    const cause = causeAtWork(this.first);
+    const boot = (): void => (cause === undefined ? other.boot() : workOn(other, cause, () => other.boot()));
     // Not at once: the promises of two programs cannot be told apart.
-    this.stack.alarm(afterUs, () => this.#others.includes(other) && other.boot());
+    this.stack.alarm(afterUs, () => this.#others.includes(other) && boot());
     return other;
   }
 
@@ -180,6 +208,25 @@ export class Kernel implements Process, ProgramHost {
     this.stack.hasSent = false;
     this.network.forgetMissed();
     this.first.boot();
+  }
+
+  #newCommon(): Common {
+    const { first, ports } = this;
+    const stops = this.#stops;
+    const pid = PIDS + ports.boot;
+    const process = {
+      ...{ pid, group: pid, title: first.program.name, hasEnded: false, isClusterWorker: false },
+      descriptors: new Descriptors([nullDevice, 'log', 'log']),
+      signal: (name: string) => signalFirst(first, name),
+    };
+    return {
+      project: this.#project,
+      processes: new ProcessTable(process, () => PIDS * (ports.boot + 1) + (this.#children += 1)),
+      watches: new Set(),
+      socketPorts: new Map(),
+      addresses: new Map(),
+      later: (us, callback) => this.stack.alarm(us, () => stops === this.#stops && callback()),
+    };
   }
 
   #firstEnded({ code, failure, isInOrder }: ProgramEnd): void {
@@ -201,7 +248,15 @@ export class Kernel implements Process, ProgramHost {
     this.#restart?.cancel();
     for (const program of [this.first, ...this.#others]) program.forget();
     this.#others = [];
+    this.#stops += 1;
+    this.common = this.#newCommon();
     this.stack.closeAll();
+  }
+
+  #arm(atUs: number): void {
+    if (atUs >= this.#armedAt) return;
+    this.#armedAt = atUs;
+    this.ports.timers.set(TIMER, atUs);
   }
 
   /** Runs callbacks that are ready, sends what was written, and sets the timer for the next event. */
@@ -211,10 +266,7 @@ export class Kernel implements Process, ProgramHost {
     this.network.flush();
     let nextAt = Math.min(this.first.nextAtUs, this.stack.alarms.nextAtUs);
     for (const other of this.#others) nextAt = Math.min(nextAt, other.nextAtUs);
-    if (nextAt < this.#armedAt) {
-      this.#armedAt = nextAt;
-      this.ports.timers.set(TIMER, nextAt);
-    }
+    this.#arm(nextAt);
     runWaiting();
     if (this.#failure === null) return;
     const failure = this.#failure;

@@ -27,6 +27,10 @@ export class MachineStack extends NetworkStack {
     else this.#datagrams.set(port, receive);
   }
 
+  hears(port: number): boolean {
+    return this.#datagrams.has(port);
+  }
+
   override closeAll(): void {
     this.#datagrams.clear();
     super.closeAll();

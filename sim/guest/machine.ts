@@ -1,8 +1,11 @@
 /** The interface between a program's environment (its globals and modules) and its machine. */
 import type { DiskError, Ports } from '../../core/ports.ts';
 import type { Alarm } from '../streams/connection.ts';
+import type { Common } from './common.ts';
 import type { ProgramFailure } from './failure.ts';
 import type { OwnSockets } from './own-sockets.ts';
+import type { CommandStub } from './processes/stubbed.ts';
+import type { OsProcess } from './processes/table.ts';
 import type { Remaining } from './remaining.ts';
 import type { Changes } from './shared/changes.ts';
 import type { Segment } from '../streams/segment.ts';
@@ -17,6 +20,12 @@ export interface Program {
   readonly names: ReadonlyMap<string, readonly number[]>;
   readonly env: { readonly [name: string]: string };
   readonly argv: readonly string[];
+  /** Stubs of other commands: a function, the path of a program, or null for a command that is not installed. */
+  readonly commands?: { readonly [name: string]: CommandStub | string | null } | undefined;
+  /** The child process that it is, or is a thread of. Default: the process of the service. */
+  readonly process?: OsProcess | undefined;
+  /** CommonJS code that runs in place of the file. */
+  readonly text?: string | undefined;
   /** The time after which an ended program is started again on the same machine; null: never. */
   readonly restartMs: number | null;
   /** Others call its functions, so it does not end when it has nothing left to do. */
@@ -44,6 +53,7 @@ export interface Machine {
   readonly program: Program;
   readonly ports: Ports;
   readonly network: OwnSockets;
+  readonly common: Common;
   readonly globals: Globals;
   /** What its program has changed in classes of JavaScript and Node. */
   readonly changes: Changes;

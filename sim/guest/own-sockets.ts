@@ -8,6 +8,7 @@ export class OwnSockets {
   readonly #listeners = new Set<number>();
   readonly #datagramPorts = new Set<number>();
   readonly #connections = new WeakSet<Connection>();
+  readonly #releases = new Set<() => void>();
 
   constructor(stack: MachineStack) {
     this.#stack = stack;
@@ -45,6 +46,24 @@ export class OwnSockets {
     if (this.#listeners.delete(port)) this.#stack.endpoints.unlisten(port);
   }
 
+  /** Other processes use this connection, too. So it does not close with this program. */
+  disown(connection: Connection): void {
+    this.#connections.delete(connection);
+  }
+  /**
+   * Calls `release` when the program ends. It must call no code of a program.
+   * @returns a function that calls it earlier
+   */
+  own(release: () => void): () => void {
+    const once = (): void => void (this.#releases.delete(once) && release());
+    this.#releases.add(once);
+    return once;
+  }
+
+  /** Whether another program of the machine receives the datagrams of this port. */
+  isHeardByOther(port: number): boolean {
+    return this.#stack.hears(port) && !this.#datagramPorts.has(port);
+  }
   /** Receives datagrams (UDP) on a port; null: stops that. */
   hear(port: number, receive: Hear | null): void {
     if (receive === null) this.#datagramPorts.delete(port);
@@ -54,6 +73,7 @@ export class OwnSockets {
 
   /** Written data is still sent, then the connections end. */
   closeAll(): void {
+    for (const release of this.#releases) release();
     for (const port of this.#listeners) this.unlisten(port);
     for (const port of this.#datagramPorts) this.hear(port, null);
     for (const connection of this.#stack.endpoints.connections)

@@ -9,6 +9,7 @@ import type { Alarm } from '../streams/connection.ts';
 import { hostOfAddress, isLocal } from './addresses.ts';
 import type { Ending } from './advice.ts';
 import { workAs } from './at-work.ts';
+import type { Common } from './common.ts';
 import { keepingContexts } from './contexts.ts';
 import { drain } from './drain.ts';
 import { unhandledRejection } from './errors.ts';
@@ -25,6 +26,7 @@ import type { Hear, MachineStack } from './machine-stack.ts';
 import type { Globals, Machine, Program, ProgramEnd, Started } from './machine.ts';
 import { makeBuiltin } from './node/builtins.ts';
 import { OwnSockets } from './own-sockets.ts';
+import { redirects } from './processes/stdio.ts';
 import { ProgramClock } from './program-clock.ts';
 import type { Uncaught } from './real-globals.ts';
 import { Remaining } from './remaining.ts';
@@ -46,6 +48,7 @@ export interface ProgramHost {
   readonly ports: Ports;
   readonly stack: MachineStack;
   readonly strangers: Set<string>;
+  readonly common: Common;
   fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void;
   add(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started;
   /** Ends the run after this event. */
@@ -130,6 +133,9 @@ export class RunningProgram implements Started {
 
   /* Called by the program's environment. */
 
+  get common(): Common {
+    return this.#host.common;
+  }
   nowUs(): number {
     return this.#clock.nowUs();
   }
@@ -210,6 +216,7 @@ export class RunningProgram implements Started {
   print(level: 'log' | 'warn' | 'error', text: string): void {
     // Code that runs when the program ends continues to its next await.
     if (this.exitCode !== null) return;
+    if (this.program.process !== undefined && redirects(this, level, text)) return;
     printsFor(this);
     for (const line of text.split('\n').map((whole) => whole.slice(0, LINE_MAX))) {
       this.ports.emit({ kind: 'printed', level, text: line });
@@ -290,7 +297,7 @@ export class RunningProgram implements Started {
       };
       const failed = (error: unknown): void => this.uncaught(error, 'uncaughtException');
       this.program.prepare?.(this);
-      this.#modules.run(this.program.entry, this.globals, ran, failed);
+      this.#modules.run(this.program.entry, this.globals, ran, failed, this.program.text);
     });
     claimUndeclared(this.globals['globalThis'] as object, names);
     this.#loop.begin(this.ports.clock.monotonicUs());

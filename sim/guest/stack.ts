@@ -6,7 +6,7 @@ import process from 'node:process';
 import { machineAtWork, workAs } from './at-work.ts';
 import { internals } from './library/internals.ts';
 import { isOwnCode } from './own-code.ts';
-import { foldersOf, projectOf } from './project.ts';
+import { foldersOf } from './project.ts';
 import type { NamedFolder } from './project.ts';
 
 type Prepare = NonNullable<typeof Error.prepareStackTrace>;
@@ -51,7 +51,7 @@ function framesOfProgram(frames: readonly NodeJS.CallSite[]): Frame[] {
 /** The path of a file as programs see it. */
 function shown(file: string): string {
   const machine = machineAtWork();
-  const project = machine === null ? process.cwd() : projectOf(machine.program.entry);
+  const project = machine === null ? process.cwd() : machine.common.project;
   const [own, ...others] = foldersOf(project);
   const at = file.lastIndexOf('/node_modules/');
   // The package manager decides which folder a package is in.
@@ -86,6 +86,21 @@ export function callerInProgram(): string | null {
 /** The line of the program's own files that called a package; null: none did. */
 export function lineInProgram(): string | null {
   return withStackOf(FRAMES, () => placesAbove((frames) => frames)[0] ?? null);
+}
+
+/** The line that called, with the path that programs see: one of the program's own files, or else of a package. Null: no program did. */
+export function shownCaller(): string | null {
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = (_, all) => {
+    const frames = framesOfProgram(all);
+    const frame = frames.find(({ file }) => !file.includes('/node_modules/')) ?? frames[0];
+    return frame === undefined ? null : `${shown(frame.file)}:${frame.line}`;
+  };
+  try {
+    return machineAtWork() === null ? null : withStackOf(FRAMES, () => new Error().stack as string | null);
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace!;
+  }
 }
 
 /** Packages have many functions between the program's call and the socket. */

@@ -72,6 +72,11 @@ export function requestAtWork({ ports: { node, boot } }: Machine): string {
   return atWork.getStore()?.request ?? `boot ${node}.${boot}`;
 }
 
+/** The request for which the program gives work to another process. Undefined: it acts by itself, or the run is not recorded. */
+export function causeAtWork(machine: Machine): string | undefined {
+  return isTraced(machine) ? atWork.getStore()?.request : undefined;
+}
+
 /** In a recorded run, `work` and all that follows from it belong to this request. */
 export function workOn<T>(machine: Machine, request: string, work: () => T): T {
   return isTraced(machine) ? atWork.run({ request, place: null }, work) : work();

@@ -1,5 +1,6 @@
 /** The built-in fault classes, by the function that draws them. */
 import type { Fault } from '../faults.ts';
+import { childKill } from './children.ts';
 import { clientCrash, clientPause, holderCrash, holderPause, waiterCrash } from './clients.ts';
 import { drift, wallJump } from './clocks.ts';
 import * as crashes from './crashes.ts';
@@ -15,6 +16,7 @@ const { bridge, isolated, isolatedAtElection, isolatedLeader, majoritiesRing } =
 /** `rest-cut-off` has no function: every plan that heals a quorum draws it. */
 export const builtInFaults: { readonly [constructor: string]: readonly Fault[] } = {
   crashes: [crash, powerCut, powerCutInFsync, powerCutInVote, leaderCrash, crashAtElection],
+  childKills: [childKill],
   minorityRestarts: [crashes.minorityRestart],
   majorityRestarts: [crashes.majorityRestart],
   outages: [crashes.outage],

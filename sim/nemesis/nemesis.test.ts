@@ -5,6 +5,7 @@ import { streamOf } from '../random.ts';
 import { crashes, majorityRestarts, minorityRestarts, outages } from './crashes.ts';
 import { clientFaults } from './clients.ts';
 import { driftingClocks, driftOf, jumpingWallClocks } from './clocks.ts';
+import { childKills } from './children.ts';
 import { damage, fsyncErrors, fullDisks, rottingSnapshots } from './disk-trouble.ts';
 import { fsyncStalls, isolatedStalledLeaders } from './disks.ts';
 import { duplicatingLinks, flappingLinks, lossyLinks, reorderingLinks, slowLinks } from './links.ts';
@@ -43,6 +44,7 @@ class Counting implements FaultControl {
   failFsyncs = (host: number, on: boolean): void => this.#add(`failing ${host}`, on ? 1 : -1);
   fillDisk = (host: number): void => this.#add(`full ${host}`, 1);
   freeSpace = (host: number): void => this.#add(`full ${host}`, -1);
+  killChild = (): void => void (this.touched += 1);
   damage = (): void => void (this.touched += 1);
 }
 
@@ -85,6 +87,7 @@ const all: { readonly [name: string]: Nemesis } = {
   fullDisks: fullDisks(),
   rottingSnapshots: rottingSnapshots(),
   damage: damage(),
+  childKills: childKills(),
 };
 
 describe.each(Object.entries(all))('%s', (_name, nemesis) => {

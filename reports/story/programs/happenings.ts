@@ -75,6 +75,7 @@ function toldOf(
       return { kind: 'log', words: oneLine(String(line)), text, isBad: level !== 'log' };
     case 'exited':
       return { kind: 'host', words: String(code), text };
+    case 'childKilled':
     case 'crashed':
     case 'threw':
       return { kind: 'host', words: text, text };

@@ -15,6 +15,15 @@ const printed: { readonly [program: string]: readonly string[] } = {
     "[ 'child 1 to child 1', 'child 2 to child 2' ]",
     '2 { completed: 8, failed: 0, waiting: 0, delayed: 0, active: 0 }',
   ],
+  'bullmq-sandboxed': [
+    'works { width: 320, isChild: true }',
+    "50 1 [ 'attempt 0' ]",
+    'throws not an image',
+    "50 2 [ 'attempt 0', 'attempt 1' ]",
+    'exits once { width: 320, isChild: true }',
+    "50 2 [ 'attempt 0', 'attempt 1' ]",
+    '{ completed: 2, failed: 1 }',
+  ],
   ioredis: [
     'warm 60 null',
     "{ user: 'ann', visits: '3' }",

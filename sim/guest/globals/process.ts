@@ -12,7 +12,7 @@ import { enterFolder } from '../library/files/working-folder.ts';
 import type { Machine } from '../machine.ts';
 import { activeResources } from './active.ts';
 import { makeEnvironment } from './environment.ts';
-import { projectOf } from '../project.ts';
+import { processOf } from '../processes/table.ts';
 import { makeOutput } from './output.ts';
 import { makeKill } from './signals.ts';
 
@@ -59,10 +59,10 @@ function newProcess(): EventEmitter {
 }
 
 export function makeProcess(machine: Machine): object {
-  const { program, ports } = machine;
+  const { program } = machine;
   const own = newProcess();
-  const pid = 1000 + ports.boot;
-  let folder = projectOf(program.entry);
+  const { pid } = processOf(machine);
+  let folder = machine.common.project;
   /** Permissions that new files do not get. */
   let mask = 0o22;
   const refuse = (what: string) => () => {
@@ -142,7 +142,7 @@ export function makeProcess(machine: Machine): object {
       machine.exit(Number(code));
       throw new Exit('process.exit');
     },
-    kill: makeKill(machine, own, pid),
+    kill: makeKill(machine),
     abort: refuse('abort'),
     dlopen: refuse('dlopen'),
     binding: (name: string) =>
@@ -180,7 +180,7 @@ export function makeProcess(machine: Machine): object {
   });
   // Created on first use, because most programs print through the console.
   return Object.defineProperties(own, {
-    stdin: { get: () => Readable.from([]), enumerable: true, configurable: true },
+    stdin: { get: () => Object.assign(Readable.from([]), { fd: 0 }), enumerable: true, configurable: true },
     stdout: { get: () => (stdout ??= makeOutput(machine, 'log', 1)), enumerable: true, configurable: true },
     stderr: { get: () => (stderr ??= makeOutput(machine, 'error', 2)), enumerable: true, configurable: true },
   });

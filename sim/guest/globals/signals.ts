@@ -1,33 +1,60 @@
-/** `process.kill`, only for the program itself. Others run on their own hosts. */
+/** Signals between the processes of a machine, and `process.kill`. */
+import { EventEmitter } from 'node:events';
 import { constants } from 'node:os';
-import { systemError } from '../errors.ts';
+import { systemError, unsupported } from '../errors.ts';
+import { Exit } from '../exit.ts';
 import type { Machine } from '../machine.ts';
+import { isHarmless } from '../processes/child.ts';
+import { processOf } from '../processes/table.ts';
 
 const numbers: { readonly [name: string]: number } = constants.signals;
 /** A shell adds this to the number of the signal that ended a program. */
 const KILLED = 128;
-/** Signals that are ignored by default. */
-const harmless = new Set(['SIGCHLD', 'SIGCONT', 'SIGURG', 'SIGWINCH']);
+/** Programs may replace it. */
+const { listenerCount } = EventEmitter.prototype;
 
-export function makeKill(
-  machine: Machine,
-  own: NodeJS.EventEmitter,
-  pid: number,
-): (target: number, signal?: string | number) => true {
+const emitterOf = ({ globals }: Machine): EventEmitter => globals['process'] as EventEmitter;
+
+export function makeKill(machine: Machine): (target: number, signal?: string | number) => true {
   return (target, signal = 'SIGTERM') => {
-    const [name, number] = signalOf(signal);
-    if (target !== pid) throw systemError('ESRCH', 'kill', {}, 'kill ESRCH');
-    if (number === 0) return true;
-    machine.io(own, () => {
-      if (!own.emit(name, name, number) && !harmless.has(name)) machine.exit(KILLED + number);
-    });
+    const name = signal === 0 ? null : checkSignal(nameOfSignal(signal));
+    const own = processOf(machine);
+    const receivers = machine.common.processes.receivers(Number(target), own);
+    if (receivers.length === 0) throw systemError('ESRCH', 'kill', {}, 'kill ESRCH');
+    if (name !== null) for (const receiver of receivers) receiver.signal(name);
+    if (own.hasEnded) throw new Exit('process.kill');
     return true;
   };
 }
 
-function signalOf(signal: string | number): readonly [string, number] {
-  const known = Object.entries(numbers).find(([name, number]) => name === signal || number === signal);
+export function nameOfSignal(signal: string | number): string {
+  const known = Object.keys(numbers).find((name) => name === signal || numbers[name] === signal);
   if (known !== undefined) return known;
-  if (signal === 0) return ['', 0];
   throw Object.assign(new TypeError(`Unknown signal: ${signal}`), { code: 'ERR_UNKNOWN_SIGNAL' });
+}
+
+/** @throws GuestError for a signal that stops a process */
+export function checkSignal(name: string): string {
+  if (name !== 'SIGSTOP') return name;
+  throw unsupported('The signal SIGSTOP', 'Use the fault pauses(), which stops a whole host.');
+}
+
+/** Whether the program has a listener that gets this signal. */
+export function hearsSignal(machine: Machine, name: string): boolean {
+  return name !== 'SIGKILL' && listenerCount.call(emitterOf(machine), name) > 0;
+}
+
+export function tellSignal(machine: Machine, name: string): void {
+  const process = emitterOf(machine);
+  machine.io(process, () => process.emit(name, name, numbers[name]));
+}
+
+/** The program of the service ends in a callback of its own, because all other programs end with it. */
+export function signalFirst(machine: Machine, name: string): void {
+  const process = emitterOf(machine);
+  const number = numbers[name]!;
+  machine.io(process, () => {
+    const isHeard = name !== 'SIGKILL' && process.emit(name, name, number);
+    if (!isHeard && !isHarmless(name)) machine.exit(KILLED + number);
+  });
 }

@@ -1,5 +1,6 @@
 /** The simulated operating system, as Node's library asks for it. A binding is made when a module first needs it, because each boot of a program has its own. */
 import type { Machine } from '../machine.ts';
+import { makeProcessWrap, makeSpawnSync } from '../processes/binding.ts';
 import { makeCryptoJobs } from './crypto-jobs.ts';
 import { makeUdp } from './datagrams.ts';
 import { surroundingsOf } from './handle.ts';
@@ -37,7 +38,15 @@ export function makeBindings(machine: Machine, require: (id: string) => unknown)
     cares_wrap: () => makeNameQueries(around, real('cares_wrap')),
     udp_wrap: () => makeUdp(around, real('udp_wrap')),
     tcp_wrap: () => makeTcp(around, real('tcp_wrap')),
-    pipe_wrap: () => makePipe(around, real('pipe_wrap'), () => filesOf().sockets),
+    pipe_wrap: () =>
+      makePipe(
+        around,
+        real('pipe_wrap'),
+        () => filesOf().sockets,
+        () => bind('tcp_wrap'),
+      ),
+    process_wrap: () => makeProcessWrap(around, real('process_wrap'), (fd) => filesOf().share(fd)),
+    spawn_sync: () => makeSpawnSync(around, (fd) => filesOf().share(fd)),
     js_stream: () => makeJsStream(around),
     tls_wrap: () => makeTlsWrap(around, real('tls_wrap')),
     crypto: () => makeSecureContext(makeCryptoJobs(machine, real('crypto'))),
@@ -50,7 +59,7 @@ export function makeBindings(machine: Machine, require: (id: string) => unknown)
     stream_pipe: () => makeStreamPipe(around),
   };
   const made = new Map<string, Binding>();
-  return (name) => {
+  const bind = (name: string): Binding => {
     let binding = made.get(name);
     if (binding === undefined) {
       binding = Object.hasOwn(simulated, name) ? simulated[name]!() : real(name);
@@ -58,4 +67,5 @@ export function makeBindings(machine: Machine, require: (id: string) => unknown)
     }
     return binding;
   };
+  return bind;
 }

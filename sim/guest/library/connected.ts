@@ -1,18 +1,21 @@
 /** Sockets and servers over simulated connections: what TCP and Unix sockets have in common. */
-import type { Broken, Connection, ConnectionEvents } from '../../streams/connection.ts';
+import { Buffer } from 'node:buffer';
+import { getSystemErrorName } from 'node:util';
+import type { Connection, ConnectionEvents } from '../../streams/connection.ts';
 import { unsupported } from '../errors.ts';
+import { brokenCodes as broken, SharedConnection, SharedSocket } from '../processes/shared-socket.ts';
+import type { Parcel, Passed } from '../processes/shared-socket.ts';
+import { processOf } from '../processes/table.ts';
+import { Transfer } from '../processes/transfer.ts';
 import type { InUse } from '../remaining.ts';
-import { connected, follow } from '../tracing.ts';
+import { causeAtWork, connected, follow, workOn } from '../tracing.ts';
 import type { Trail } from '../tracing.ts';
 import type { Request } from './handle.ts';
 import { Stream } from './stream.ts';
 import type { Arrival } from './stream.ts';
 
-const broken: { readonly [B in Broken]: string } = {
-  refused: 'ECONNREFUSED',
-  reset: 'ECONNRESET',
-  'timed-out': 'ETIMEDOUT',
-};
+/** Standard input, output and error stay open when their handles close. */
+const STANDARD = 3;
 
 export abstract class Connected extends Stream implements InUse {
   abstract readonly resource: string;
@@ -26,6 +29,10 @@ export abstract class Connected extends Stream implements InUse {
   #isConnecting = false;
   /** A write that waits for buffer space. */
   #written: Request | null = null;
+  /** What has arrived, and waits for its turn in the event loop. */
+  readonly #coming: Arrival[] = [];
+  /** Set for a pipe, and for a connection that other processes may hold, too. */
+  #transfer: Transfer | null = null;
 
   /** @param accept makes the handle of a new connection */
   protected listenOn(port: number, accept: (connection: Connection) => Connected): number {
@@ -81,10 +88,12 @@ export abstract class Connected extends Stream implements InUse {
     },
   };
   #soonArrives(what: Arrival): void {
-    this.soon(() => {
-      if (this.trail !== null && typeof what !== 'number') this.trail.data = what;
-      this.arrives(what);
-    });
+    this.#coming.push(what);
+    this.soon(() => this.#coming.length > 0 && this.hear(this.#coming.shift()!));
+  }
+  protected hear(what: Arrival): void {
+    if (this.trail !== null && typeof what !== 'number') this.trail.data = what;
+    this.arrives(what);
   }
   #wrote(status: number): void {
     const written = this.#written;
@@ -93,11 +102,22 @@ export abstract class Connected extends Stream implements InUse {
   }
 
   protected override took(length: number): void {
-    this.#connection!.consumed(length);
+    if (this.#transfer === null) this.#connection!.consumed(length);
   }
-  override put(request: Request, chunks: readonly Uint8Array[]): number | null {
+  protected override startsReading(): void {
+    this.#transfer?.wake();
+  }
+  override put(request: Request, chunks: readonly Uint8Array[], sent?: object | null): number | null {
     const connection = this.#connection;
-    const { code } = this.around;
+    const { machine, code } = this.around;
+    if (this.#transfer !== null && !this.isClosed) {
+      const passed = sent == null ? undefined : Connected.#pass(sent);
+      return this.#transfer.write(request, {
+        data: Buffer.concat(chunks),
+        request: causeAtWork(machine),
+        passed,
+      });
+    }
     if (connection === null || this.isClosed) return code('EBADF');
     for (const chunk of chunks) connection.write(chunk);
     if (!connection.isOpen) return code('EPIPE');
@@ -106,14 +126,16 @@ export abstract class Connected extends Stream implements InUse {
     return null;
   }
   override shutdown(request: Request): number {
-    this.#connection?.end();
+    if (this.#transfer === null) this.#connection?.end();
+    else this.#transfer.socket.shutdown();
     this.soon(() => request.oncomplete(0, this));
     return 0;
   }
   /** As in libuv, requests keep the program running whether or not it called `unref`. */
   get keepsRunning(): boolean {
     const isInUse = this.isReading || this.#listensOn !== null;
-    return this.#isConnecting || this.#written !== null || (isInUse && this.hasRef());
+    const isWriting = this.#written !== null || this.#transfer?.isWriting === true;
+    return this.#isConnecting || isWriting || (isInUse && this.hasRef());
   }
   protected get isServer(): boolean {
     return this.#listensOn !== null;
@@ -121,7 +143,8 @@ export abstract class Connected extends Stream implements InUse {
   protected override closes(): void {
     this.around.machine.remaining.handles.delete(this);
     if (this.#listensOn !== null) this.around.machine.network.unlisten(this.#listensOn);
-    this.#connection?.close();
+    if (this.#transfer === null) this.#connection?.close();
+    else this.#transfer.close();
     if (this.#written !== null) this.soon(() => this.#wrote(this.around.code('ECANCELED')));
   }
   reset(callback?: () => void): number {
@@ -129,13 +152,76 @@ export abstract class Connected extends Stream implements InUse {
     this.close(callback);
     return 0;
   }
-  open(): never {
-    throw unsupported('A socket for a file descriptor', 'Use a port or a path.');
+  /** Uses a pipe or a socket that the process got from its parent. */
+  open(fd: number): number {
+    const { descriptors } = processOf(this.around.machine);
+    const socket = descriptors.get(fd);
+    if (!(socket instanceof SharedSocket))
+      throw unsupported('A socket for a file descriptor', 'Use a port or a path.');
+    this.useShared(socket);
+    if (fd >= STANDARD) descriptors.close(fd);
+    return 0;
   }
   /** Below a second, the operating system's default applies: two hours. */
   setKeepAlive(enable: boolean, seconds: number): number {
     this.#connection?.keepAlive(enable && seconds > 0 ? seconds * 1_000_000 : null);
     return 0;
+  }
+
+  /* Between processes. */
+
+  /** The addresses of both ends of a TCP socket. */
+  protected get ends(): object | null {
+    return null;
+  }
+  /** Node's library asks it of the channel between two processes. */
+  get writeQueueSize(): number | undefined {
+    return this.#transfer?.waitingBytes;
+  }
+
+  useShared(socket: SharedSocket): void {
+    this.#transfer = new Transfer(this.around, socket, {
+      wantsData: () => this.isReading && !this.isClosed,
+      hear: (parcels) => this.hearParcels(parcels),
+      hearEnd: (status) => this.hear(status),
+      soon: (callback) => this.soon(callback),
+    });
+    if (socket instanceof SharedConnection) this.#uses(socket.connection, socket.isAccepted);
+    else this.around.machine.remaining.handles.add(this);
+    this.#transfer.wake();
+  }
+  /** In a recorded run, the reader works on the request of the writer. */
+  protected hearParcels(parcels: readonly Parcel[]): void {
+    const { request } = parcels[0]!;
+    const hear = (): void => this.hear(Buffer.concat(parcels.map(({ data }) => data)));
+    if (request === undefined) hear();
+    else workOn(this.around.machine, request, hear);
+  }
+
+  /** Lets other processes hold its socket, too. The one that reads gets the data. */
+  share(): SharedSocket {
+    if (this.#transfer !== null) return this.#transfer.socket;
+    const connection = this.#connection;
+    if (connection === null || this.#isConnecting || this.#written !== null)
+      throw unsupported(
+        'Giving another process a server, or a socket that still connects or writes,',
+        'Give it connected sockets, or share the port with node:cluster.',
+      );
+    const unread = [...this.takeUnread(), ...this.#coming.splice(0)];
+    const named = unread.map((what) => (typeof what === 'number' ? getSystemErrorName(what) : what));
+    const socket = new SharedConnection(connection, this.#isAccepted, named);
+    this.around.machine.network.disown(connection);
+    this.useShared(socket);
+    return socket;
+  }
+  static #pass(sent: object): Passed {
+    if (!(sent instanceof Connected))
+      throw unsupported(
+        'Sharing a UDP socket between processes',
+        'Give each process a port of its own: bind({ port, exclusive: true }).',
+      );
+    const socket = sent.share();
+    return { socket, ends: sent.ends, release: socket.hold() };
   }
 
   #uses(connection: Connection, isAccepted: boolean): void {

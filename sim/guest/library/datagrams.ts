@@ -54,7 +54,8 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       // Programs may give anything here, such as a callback.
       const port = Number(wanted) >>> 0 || machine.network.freePort();
       const others = bound.get(port) ?? [];
-      if (others.length > 0 && (flags & reuses) === 0) return code('EADDRINUSE');
+      const isTaken = others.length > 0 || machine.network.isHeardByOther(port);
+      if (isTaken && (flags & reuses) === 0) return code('EADDRINUSE');
       bound.set(port, [this, ...others]);
       this.#local = { address, port, family };
       machine.hear(port, (host, datagram) => {

@@ -1,10 +1,12 @@
 /** Evens out what differs between versions of Node, because a seed has the same run on all of them. */
+import { processDifferences } from '../processes/differences.ts';
 import { fileDifferences } from './files/differences.ts';
 
 export type Difference = readonly [module: string, text: RegExp, own: string];
 
 const differences: readonly Difference[] = [
   ...fileDifferences,
+  ...processDifferences,
   // The first versions of Node 20.19 begin the time limit of a connection anew with each part of a request.
   ['_http_server', /(function onParserExecuteCommon\([^)]*\) \{\s*)resetSocketTimeout\([^)]*\);/, '$1'],
   // Newer versions warn of delays that are no numbers, or negative.

@@ -10,13 +10,14 @@ import { Script } from 'node:vm';
 import type { Machine } from '../machine.ts';
 import { withoutFetch } from '../node/fetch-channels.ts';
 import { removeNewer } from '../node/surface.ts';
+import { processOf } from '../processes/table.ts';
 import { makeBindings } from './bindings.ts';
 import { evenedOut } from './even-out.ts';
 import { getOptionValue } from './options.ts';
 import { lazyProperties, makeBlobOf, processFor } from './files/library.ts';
 import { internals } from './internals.ts';
 import type { Binding, Primordials } from './internals.ts';
-import { isForFiles, isOwn } from './own-modules.ts';
+import { isForFiles, isForProcesses, isOwn } from './own-modules.ts';
 import { numberTimers } from './timers.ts';
 import type { InnerTimers } from './timers.ts';
 import { traceModule } from './traced.ts';
@@ -50,7 +51,7 @@ export function makeOwnLibrary(machine: Machine): Require {
   const ownPrimordials = Object.create(primordials, { Date: { value: dateOf(machine) } }) as Primordials;
   const bind = makeBindings(machine, (id) => require(id));
   const replaced: { readonly [id: string]: () => unknown } = {
-    // A program has no file descriptors of the thread. `Connected.open` refuses all.
+    // A program has no file descriptors of the thread. `Connected.open` knows those that it got from its parent.
     'internal/util': () =>
       Object.create(shared('internal/util') as object, {
         guessHandleType: { value: () => 'PIPE' },
@@ -67,10 +68,17 @@ export function makeOwnLibrary(machine: Machine): Require {
       ...(shared('internal/blob') as object),
       createBlobFromFilePath: makeBlobOf(() => require('fs') as typeof Fs),
     }),
+    // `net` and `dgram` ask for it. The whole module would slow down the start of every server.
+    cluster: () =>
+      processOf(machine).isClusterWorker ? machine.builtin('cluster') : { isPrimary: true, isWorker: false },
     diagnostics_channel: () => withoutFetch(machine.builtin('diagnostics_channel') as object),
   };
   const loaded = new Map<string, { exports: object }>();
   let files: object | undefined;
+  const processIn = (id: string): unknown => {
+    if (isForFiles(id)) return (files ??= processFor(machine));
+    return isForProcesses(id) ? machine.globals['process'] : process;
+  };
   const require: Require = (id) => {
     const known = loaded.get(id);
     if (known !== undefined) return known.exports;
@@ -82,8 +90,7 @@ export function makeOwnLibrary(machine: Machine): Require {
     if (!isOwn(id)) return shared(id);
     const module = { exports: {} };
     loaded.set(id, module);
-    const around = isForFiles(id) ? (files ??= processFor(machine)) : process;
-    bodyOf(id)(module.exports, require, module, around, bind, ownPrimordials);
+    bodyOf(id)(module.exports, require, module, processIn(id), bind, ownPrimordials);
     if (id === 'timers') numberTimers(require('internal/timers') as InnerTimers);
     // Node does so when it starts.
     if (id === 'internal/dns/utils') (module.exports as { initializeDns(): void }).initializeDns();

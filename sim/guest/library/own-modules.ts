@@ -8,16 +8,22 @@ const modules = new Set([
 ]);
 const families = /^(_http_|_tls_|internal\/(dns|http2|perf|tls)\/)/;
 const files = /^(fs|fs\/promises|internal\/fs\/.*|internal\/webstreams\/adapters)$/;
+const processes = /^(child_process|internal\/(child_process(\/.*)?|cluster\/.*))$/;
 
 function inner(name: string): string {
   return `internal/${name}`;
 }
 
 export function isOwn(id: string): boolean {
-  return modules.has(id) || families.test(id) || isForFiles(id);
+  return modules.has(id) || families.test(id) || isForFiles(id) || isForProcesses(id);
 }
 
 /** Whether it runs with the program's own `process`. */
 export function isForFiles(id: string): boolean {
   return files.test(id);
+}
+
+/** Whether it changes the program's own `process`, or listens to it. */
+export function isForProcesses(id: string): boolean {
+  return processes.test(id);
 }

@@ -2,6 +2,7 @@
 import { isIPv4, isIPv6 } from 'node:net';
 import type { Connection } from '../../streams/connection.ts';
 import { addressOf, hostOfAddress, isLocal } from '../addresses.ts';
+import type { Parcel, Passed } from '../processes/shared-socket.ts';
 import { Connected } from './connected.ts';
 import type { SocketFiles } from './files/socket-files.ts';
 import type { Binding } from './internals.ts';
@@ -14,13 +15,17 @@ interface Endpoint {
   readonly port: number;
 }
 
+interface Ends {
+  readonly local: Endpoint | null;
+  readonly remote: Endpoint | null;
+}
+
 export function makeTcp(around: Surroundings, real: Binding): Binding {
   const { machine, code } = around;
   const { node } = machine.ports;
   const ownAddressFor = (peer: number): string => (peer === node ? '127.0.0.1' : addressOf(node));
 
-  /** Where programs of this host listen, and the addresses that their clients have chosen, by port. */
-  const addresses = new Map<number, string>();
+  const { addresses } = machine.common;
 
   class TCP extends Connected {
     get resource(): string {
@@ -31,6 +36,16 @@ export function makeTcp(around: Surroundings, real: Binding): Binding {
 
     constructor() {
       super(around);
+    }
+    /** The handle of a connection that another process has sent. */
+    static of(ends: Ends): TCP {
+      const handle = new TCP();
+      handle.#local = ends.local;
+      handle.#remote = ends.remote;
+      return handle;
+    }
+    protected override get ends(): Ends {
+      return { local: this.#local, remote: this.#remote };
     }
 
     bind(address: string, port: number): number {
@@ -104,18 +119,42 @@ export function makeTcp(around: Surroundings, real: Binding): Binding {
   return { ...real, TCP, TCPConnectWrap };
 }
 
-/** Unix sockets connect programs of one host. Here, each path stands for a port. @param files returns those of the sockets */
-export function makePipe(around: Surroundings, real: Binding, files: () => SocketFiles): Binding {
+/**
+ * Unix sockets and pipes connect programs of one host. Here, each path stands for a port.
+ * @param files returns those of the sockets
+ * @param tcp returns the program's binding for TCP
+ */
+export function makePipe(
+  around: Surroundings,
+  real: Binding,
+  files: () => SocketFiles,
+  tcp: () => Binding,
+): Binding {
   const { machine, code } = around;
-  const ports = new Map<string, number>();
+  const ports = machine.common.socketPorts;
+  const { IPC } = real['constants'] as { readonly IPC: number };
 
   class Pipe extends Connected {
     readonly resource = 'PipeWrap';
     #path = '';
     #port = 0;
+    #unbind = (): void => {};
+    /** Whether it carries the messages between a parent and a child. */
+    readonly #isChannel: boolean;
+    /** Node's library takes it with the next data. */
+    pendingHandle: Connected | null = null;
 
-    constructor() {
+    constructor(type?: number) {
       super(around);
+      this.#isChannel = type === IPC;
+    }
+    /** Each message has its own request, and may bring a socket. */
+    protected override hearParcels(parcels: readonly Parcel[]): void {
+      if (!this.#isChannel) return super.hearParcels(parcels);
+      for (const parcel of parcels) {
+        if (parcel.passed !== undefined) this.pendingHandle = handleOf(parcel.passed);
+        super.hearParcels([parcel]);
+      }
     }
     bind(path: string): number {
       const name = files().nameOf(path);
@@ -124,6 +163,8 @@ export function makePipe(around: Surroundings, real: Binding, files: () => Socke
       this.#path = name;
       this.#port = machine.network.freePort();
       ports.set(name, this.#port);
+      // Another server may have taken its place.
+      this.#unbind = machine.network.own(() => ports.get(name) === this.#port && ports.delete(name));
       return 0;
     }
     listen(): number {
@@ -141,13 +182,16 @@ export function makePipe(around: Surroundings, real: Binding, files: () => Socke
       return 0;
     }
     protected override closes(): void {
-      if (this.#path !== '') {
-        // Another server may have taken its place.
-        if (ports.get(this.#path) === this.#port) ports.delete(this.#path);
-        files().remove(this.#path);
-      }
+      this.#unbind();
+      if (this.#path !== '') files().remove(this.#path);
       super.closes();
     }
+  }
+  function handleOf({ socket, ends, release }: Passed): Connected {
+    const handle = ends === null ? new Pipe() : (tcp()['TCP'] as { of(ends: object): Connected }).of(ends);
+    handle.useShared(socket);
+    release();
+    return handle;
   }
   tellOwner(Pipe, around, (handle, socket) => handle.owned(socket));
   class PipeConnectWrap {}

@@ -26,8 +26,12 @@ export abstract class Stream extends Handle {
   /** The program's own buffer (`onread`), if it gave one. */
   #buffer: Uint8Array | null = null;
 
-  /** Sends data. @returns the number of an error; 0: none; null: the request completes later */
-  abstract put(request: Request, chunks: readonly Uint8Array[]): number | null;
+  /**
+   * Sends data.
+   * @param sent a handle that goes with it to another process
+   * @returns the number of an error; 0: none; null: the request completes later
+   */
+  abstract put(request: Request, chunks: readonly Uint8Array[], sent?: object | null): number | null;
   /** The program has read this much. */
   protected took(_length: number): void {}
   protected startsReading(): void {}
@@ -49,6 +53,11 @@ export abstract class Stream extends Handle {
   protected arrives(what: Arrival): void {
     this.#arrived.push(what);
     this.#read();
+  }
+
+  /** Removes what the program has not read. */
+  protected takeUnread(): readonly Arrival[] {
+    return this.#arrived.splice(0);
   }
 
   /** Gives the program what has arrived, while it reads. */
@@ -112,19 +121,19 @@ export abstract class Stream extends Handle {
 
   /* Writing. */
 
-  #write(request: Request, chunks: readonly Uint8Array[]): number {
+  #write(request: Request, chunks: readonly Uint8Array[], sent?: object | null): number {
     const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
     this.bytesWritten += length;
-    const error = this.put(request, chunks);
+    const error = this.put(request, chunks, sent);
     const { state, places } = this.around;
     state[places.kBytesWritten] = length;
     state[places.kLastWriteWasAsync] = error === null ? 1 : 0;
     return error ?? 0;
   }
-  writeBuffer(request: Request, chunk: Uint8Array): number {
+  writeBuffer(request: Request, chunk: Uint8Array, sent?: object | null): number {
     if (!ArrayBuffer.isView(chunk))
       throw nodeError('ERR_INVALID_ARG_TYPE', 'Second argument must be a buffer', TypeError);
-    return this.#write(request, [copied(chunk)]);
+    return this.#write(request, [copied(chunk)], sent);
   }
   /** @param chunks buffers, or each followed by its encoding */
   writev(request: Request, chunks: readonly (Uint8Array | string)[], areBuffers: boolean): number {
@@ -136,8 +145,8 @@ export abstract class Stream extends Handle {
     }
     return this.#write(request, all);
   }
-  writeUtf8String(request: Request, text: string): number {
-    return this.#write(request, [bytesOf(text)]);
+  writeUtf8String(request: Request, text: string, sent?: object | null): number {
+    return this.#write(request, [bytesOf(text)], sent);
   }
   writeAsciiString(request: Request, text: string): number {
     return this.#write(request, [bytesOf(text, 'latin1')]);

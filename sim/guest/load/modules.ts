@@ -76,14 +76,21 @@ export class Modules {
   /**
    * @param ran called with the program's first module when it has run, up to its first await
    * @param failed called with errors that it throws later
+   * @param text CommonJS code that runs in place of the file
    */
-  run(entry: string, globals: Globals, ran: (main: Module) => void, failed: (error: unknown) => void): void {
-    if (!existsSync(entry)) throw new Error(`there is no file ${entry} to run`);
+  run(
+    entry: string,
+    globals: Globals,
+    ran: (main: Module) => void,
+    failed: (error: unknown) => void,
+    text?: string,
+  ): void {
+    if (text === undefined && !existsSync(entry)) throw new Error(`there is no file ${entry} to run`);
     this.#globals = globals;
     this.#global = globals['globalThis'] as Globals;
-    const isModule = kindOf(entry) === 'module';
+    const isModule = text === undefined && kindOf(entry) === 'module';
     const load = (): Promise<void> | null => {
-      const main = isModule ? this.#load(entry) : this.#runCommonJs(entry);
+      const main = isModule ? this.#load(entry) : this.#runCommonJs(entry, text);
       ran(main);
       return main.ready;
     };
@@ -101,8 +108,9 @@ export class Modules {
     await load();
   }
 
-  #runCommonJs(entry: string): Module {
-    this.#Module._load(entry, null, true);
+  #runCommonJs(entry: string, text?: string): Module {
+    if (text === undefined) this.#Module._load(entry, null, true);
+    else this.#standIn(entry, {})._compile(text, entry);
     const main = this.#Module._cache[entry];
     return {
       get exports() {

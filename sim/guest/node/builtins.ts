@@ -1,11 +1,11 @@
 /** Node's modules for programs. Modules without outside effects are Node's own, others are simulated, and the rest is refused with an error. */
-import { EventEmitter } from 'node:events';
 import { createRequire } from 'node:module';
 import type net from 'node:net';
 import { addressOf } from '../addresses.ts';
 import type { Machine } from '../machine.ts';
 import { makeOwnLibrary } from '../library/own-library.ts';
 import { isOwn } from '../library/own-modules.ts';
+import { processOf } from '../processes/table.ts';
 import { makePostgresHost } from '../servers/postgres/host.ts';
 import { makeTracer } from '../tracing.ts';
 import { makeAsyncHooks } from './async-hooks.ts';
@@ -72,9 +72,9 @@ const simulated: { readonly [module: string]: Make } = {
       threadId: 0,
       MessageChannel: globals['MessageChannel'],
     }),
-  cluster: () => {
-    const alone = { isMaster: true, isPrimary: true, isWorker: false, workers: {} };
-    return refusing('cluster', Object.assign(new EventEmitter(), alone) as never);
+  cluster: (machine) => {
+    const role = processOf(machine).isClusterWorker ? 'child' : 'primary';
+    return (machine.builtin('library') as Require)(`internal/cluster/${role}`);
   },
 };
 

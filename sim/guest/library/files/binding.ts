@@ -1,7 +1,8 @@
 /** The bindings through which Node's library uses files: `fs`, `fs_dir` and `fs_event_wrap`, on the disk of the machine. */
 import type * as Fs from 'node:fs';
 import type { Machine } from '../../machine.ts';
-import { projectOf } from '../../project.ts';
+import type { Device } from '../../processes/descriptors.ts';
+import { processOf } from '../../processes/table.ts';
 import type { Binding } from '../internals.ts';
 import type { Surroundings } from '../handle.ts';
 import { makeContentCalls } from './content.ts';
@@ -9,6 +10,7 @@ import { makeFolders } from './folders.ts';
 import { makeForms } from './forms.ts';
 import type { Start } from './forms.ts';
 import { makeFileHandle } from './file-handle.ts';
+import { HostWatches } from './host-watches.ts';
 import { makeNameCalls } from './names.ts';
 import { OpenFiles } from './open-files.ts';
 import { makeSocketFiles } from './socket-files.ts';
@@ -17,7 +19,6 @@ import { FileTrace } from './trace.ts';
 import { makeTreeCalls } from './trees.ts';
 import { Volume } from './volume.ts';
 import { makeFsEvent, makeStatWatcher } from './watchers.ts';
-import { Watches } from './watches.ts';
 
 /** The functions with all three forms, by the position of the request among their arguments. */
 const requests: readonly (readonly [at: number, names: string])[] = [
@@ -39,6 +40,8 @@ export interface FileBindings {
   readonly fs_event_wrap: Binding;
   /** Not a binding of Node. */
   readonly sockets: SocketFiles;
+  /** Gives an open file to a child process. Null: there is none with this descriptor. */
+  share(descriptor: number): Device | null;
 }
 
 /** @param real Node's own binding `fs`, for its symbols */
@@ -46,11 +49,15 @@ export function makeFileBindings(machine: Machine, streams: Surroundings, real: 
   const { ports, program } = machine;
   const { newAsyncId } = streams;
   const process = (): NodeJS.Process => machine.globals['process'] as NodeJS.Process;
-  const source = {};
-  const watches = new Watches((callback) => machine.io(source, callback));
-  const volume = new Volume(ports, projectOf(program.entry), program.name, watches, () => process().umask());
+  const watches = new HostWatches(machine);
+  const volume = new Volume(ports, machine.common.project, program.name, watches, () => process().umask());
   const trace = FileTrace.of(machine, volume);
-  const files = new OpenFiles(volume, (text) => machine.print('log', text.trimEnd()), trace);
+  const files = new OpenFiles(
+    volume,
+    (text) => machine.print('log', text.trimEnd()),
+    trace,
+    processOf(machine).descriptors,
+  );
   const at = (path: string): string =>
     path === '' || path.startsWith('/') ? path : `${process().cwd()}/${path}`;
   const surroundings = { volume, files, at, trace };
@@ -95,5 +102,6 @@ export function makeFileBindings(machine: Machine, streams: Surroundings, real: 
       return { FSEvent: makeFsEvent(watching) };
     },
     sockets: makeSocketFiles(volume, at),
+    share: (descriptor) => files.share(descriptor),
   };
 }

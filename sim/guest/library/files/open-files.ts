@@ -2,6 +2,8 @@
 import { dirname } from 'node:path';
 import type { FileHandle } from '../../../../core/ports.ts';
 import { unsupported } from '../../errors.ts';
+import { readNow, writeNow } from '../../processes/descriptors.ts';
+import type { Descriptors, Device } from '../../processes/descriptors.ts';
 import { constants } from './constants.ts';
 import { newNotes } from './notes.ts';
 import type { Notes } from './notes.ts';
@@ -52,10 +54,20 @@ export class OpenFiles {
   readonly #volume: Volume;
   readonly #print: (text: string) => void;
   readonly #trace: FileTrace | null;
+  readonly #inherited: Descriptors;
   readonly #files: (OpenFile | null)[] = [];
 
-  /** @param print receives text for the standard output */
-  constructor(volume: Volume, print: (text: string) => void, trace: FileTrace | null) {
+  /**
+   * @param print receives text for the log
+   * @param inherited the descriptors that the process got from its parent
+   */
+  constructor(
+    volume: Volume,
+    print: (text: string) => void,
+    trace: FileTrace | null,
+    inherited: Descriptors,
+  ) {
+    this.#inherited = inherited;
     this.#volume = volume;
     this.#trace = trace;
     this.#print = print;
@@ -75,7 +87,28 @@ export class OpenFiles {
     return FIRST + at;
   }
 
+  /** Gives an open file to a child process. It stays open there when this program closes it. Null: there is none. */
+  share(descriptor: number): Device | null {
+    const file = this.#files[descriptor - FIRST];
+    if (file === undefined || file === null) return null;
+    const volume = this.#volume;
+    const copy = new OpenFiles(volume, this.#print, this.#trace, this.#inherited);
+    const handle = file.handle === null ? null : volume.disk.open(volume.nameOf(file.path));
+    copy.#files.push({ ...file, handle, use: null });
+    let holders = 0;
+    return {
+      read: (length) => copy.read(FIRST, length, null),
+      write: (bytes) => void copy.write(FIRST, bytes, null),
+      hold() {
+        holders += 1;
+        return () => void ((holders -= 1) === 0 && copy.close(FIRST));
+      },
+    };
+  }
+
   close(descriptor: number): void {
+    if (descriptor >= STANDARD && this.#inherited.get(descriptor) !== undefined)
+      return this.#inherited.close(descriptor);
     const { handle, path, flags, use } = this.#file(descriptor);
     if (use?.after !== undefined) {
       this.#trace!.used(
@@ -92,8 +125,10 @@ export class OpenFiles {
 
   /** @param position null: the current position */
   read(descriptor: number, length: number, position: number | null): Uint8Array {
-    if (descriptor === 0) return new Uint8Array(0);
+    const inherited = this.#inherited.get(descriptor);
+    if (inherited !== undefined) return readNow(inherited, length) ?? refuseWaiting(descriptor);
     const file = this.#file(descriptor);
+    if (file.path === standard[0]) return this.read(0, length, null);
     if ((file.flags & 3) === O_WRONLY) throw new Problem('EBADF');
     if (file.found.kind === 'folder') throw new Problem('EISDIR');
     const from = position ?? file.position;
@@ -112,7 +147,14 @@ export class OpenFiles {
 
   /** @returns the number of bytes that fit */
   write(descriptor: number, bytes: Uint8Array, position: number | null): number {
-    if (descriptor === 1 || descriptor === 2) {
+    const inherited = this.#inherited.get(descriptor);
+    if (typeof inherited === 'object') {
+      const written = writeNow(inherited, bytes);
+      if (written === null) throw new Problem('EPIPE');
+      if (written === 0 && bytes.length > 0) throw new Problem('EAGAIN');
+      return written;
+    }
+    if (inherited === 'log') {
       if (bytes.length > 0) this.#print(new TextDecoder().decode(bytes));
       return bytes.length;
     }
@@ -152,7 +194,7 @@ export class OpenFiles {
 
   /** The `stat` of an open file. */
   look(descriptor: number): Found {
-    if (descriptor >= 0 && descriptor < STANDARD) return terminal;
+    if (this.#inherited.get(descriptor) !== undefined) return terminal;
     const { found, handle } = this.#file(descriptor);
     return handle === null ? found : { ...found, size: this.#volume.disk.size(handle) };
   }
@@ -235,6 +277,13 @@ export class OpenFiles {
   #touch(notes: Notes): void {
     notes.mtimeMs = notes.ctimeMs = this.#volume.nowMs;
   }
+}
+
+function refuseWaiting(descriptor: number): never {
+  throw unsupported(
+    `Waiting in node:fs for data on descriptor ${descriptor}`,
+    'Read it as a stream: process.stdin, or new net.Socket({ fd }).',
+  );
 }
 
 /** Files are kept in memory, with their holes. */

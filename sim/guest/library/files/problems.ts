@@ -4,6 +4,7 @@ import { systemError } from '../../errors.ts';
 
 const texts = {
   EACCES: 'permission denied',
+  EAGAIN: 'resource temporarily unavailable',
   EBADF: 'bad file descriptor',
   EEXIST: 'file already exists',
   EINVAL: 'invalid argument',
@@ -17,6 +18,7 @@ const texts = {
   ENOTEMPTY: 'directory not empty',
   ENXIO: 'no such device or address',
   EPERM: 'operation not permitted',
+  EPIPE: 'broken pipe',
 } as const;
 
 export type ProblemCode = keyof typeof texts;

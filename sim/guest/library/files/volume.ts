@@ -7,13 +7,13 @@ import type { Disk, FileHandle, Ports } from '../../../../core/ports.ts';
 import { unsupported } from '../../errors.ts';
 import { foldersOf } from '../../project.ts';
 import type { NamedFolder } from '../../project.ts';
+import type { HostWatches } from './host-watches.ts';
 import { Image, isIn } from './image.ts';
 import { kindOfMode, newNotes } from './notes.ts';
 import type { Kind, Notes } from './notes.ts';
 import { Problem } from './problems.ts';
 import { walk } from './walk.ts';
 import type { Existing, Found, Place } from './walk.ts';
-import type { Watches } from './watches.ts';
 
 const COPY_BYTES = 1 << 20;
 /** Folders that an installer would create for a program. */
@@ -24,14 +24,14 @@ export class Volume {
   /** Names on the disk for folders whose real path differs between machines. */
   readonly #names: readonly NamedFolder[];
   readonly #image: Image;
-  readonly watches: Watches;
+  readonly watches: HostWatches;
   readonly #maskOf: () => number;
 
   /**
    * @param host the name of the machine
    * @param maskOf returns the permissions that the program takes from new files
    */
-  constructor(ports: Ports, project: string, host: string, watches: Watches, maskOf: () => number) {
+  constructor(ports: Ports, project: string, host: string, watches: HostWatches, maskOf: () => number) {
     this.#ports = ports;
     this.watches = watches;
     this.#maskOf = maskOf;

@@ -1,0 +1,18 @@
+/** The state that all processes and threads of a machine share. It lasts as long as the program of the service. */
+import type { Alarm } from '../streams/connection.ts';
+import type { Watches } from './library/files/watches.ts';
+import type { ProcessTable } from './processes/table.ts';
+
+export interface Common {
+  /** The folder of the service's project. It decides the names of files on the disk. */
+  readonly project: string;
+  readonly processes: ProcessTable;
+  /** One for each program that uses files. */
+  readonly watches: Set<Watches>;
+  /** The port that stands for the path of each Unix socket. */
+  readonly socketPorts: Map<string, number>;
+  /** Where programs listen, and the addresses that their clients have chosen, by port. */
+  readonly addresses: Map<number, string>;
+  /** Sets a deadline of the machine. Its callback runs as no program. */
+  later(us: number, callback: () => void): Alarm;
+}

@@ -1,0 +1,24 @@
+/** Fault model: the operating system kills one process of a host, as it does when memory runs out. The other processes go on, and the parent decides what follows. */
+import type { Nemesis } from '../faults.ts';
+import { hosts } from '../targets.ts';
+import { drawServer, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
+import type { Span } from './storm.ts';
+
+export const childKill = onEachHost(
+  { id: 'child-kill', sentence: 'One child process of a service is killed. Its other processes go on.' },
+  (control, host) => control.killChild(host),
+  () => {},
+);
+
+/**
+ * Kills single child processes of services with SIGKILL, such as workers of `cluster`. The seed chooses the host and the process. A host without a child
+ * process stays as it is.
+ * @param options.everyMs time between two attempts (default 0.2–1.5 s)
+ */
+export function childKills(options: { readonly everyMs?: Span } = {}): Nemesis {
+  return storm({
+    ...withDefaults('childKills()', options, { everyMs: [200, 1_500] }),
+    lastMs: [1, 1],
+    kinds: [startsAt(childKill, 1, (context) => ({ target: hosts(drawServer(context)) }))],
+  });
+}
