@@ -49,11 +49,25 @@ export function whyOf(record: RunRecord, finding: Finding, until: number, room: 
     finders.map((find) => strongest(find(known).toReversed())).filter((one) => one !== null),
   );
   const told = new Map<string, Told>();
-  for (const one of [...(best?.tell() ?? [])].sort((a, b) => b.weight - a.weight)) {
+  const steps = best?.tell() ?? [];
+  for (const one of [...steps, ...killsAmong(known, steps)].sort((a, b) => b.weight - a.weight)) {
     const key = `${one.step} ${one.order ?? ''}`;
     if (!told.has(key) && one.step <= until && told.size < room) told.set(key, one);
   }
   return [...told.values()].sort((a, b) => a.step - b.step || (a.order ?? 0) - (b.order ?? 0));
+}
+
+/** A story has room for this many killed child processes. */
+const killsMax = 2;
+
+/** The first child processes that were killed between the steps of a cause, on their hosts. */
+function killsAmong(known: Case, told: readonly Told[]): readonly Told[] {
+  const steps = told.map(({ step }) => step);
+  const hosts = steps.map((step) => known.record.steps.host[step]!);
+  return known
+    .killsBetween(hosts, Math.min(...steps), Math.max(...steps))
+    .slice(0, killsMax)
+    .map(({ step, observation }) => ({ step, text: known.tell(observation), weight: 90 }));
 }
 
 /** Of equal ones, the first. A finder's last cause comes first: it is closer to the state that the check found. */

@@ -62,6 +62,7 @@ export class Case {
   readonly #causes: ReadonlySet<string>;
   /** Keys that are only created and removed, and so serve as locks. */
   readonly #locks: ReadonlySet<string>;
+  #kills: readonly ObservedStep[] | undefined;
 
   /** @param isOfCheck whether a task belongs to the check that failed */
   constructor(
@@ -176,6 +177,20 @@ export class Case {
         one.fromUs <= this.at(to),
     );
     return span === undefined ? null : this.beginningOf(span);
+  }
+
+  /** The first crash of a task's host between two steps. If the task never answered, also the death of a child process, which may have worked on it. */
+  endOfProcess({ host, begunBy }: Task, from: number, to: number): ObservedStep | null {
+    const crash = this.crashBetween(host, from, to);
+    if (begunBy !== null && begunBy.answered >= 0) return crash;
+    const [kill] = this.killsBetween([host], from, Math.min(to, crash?.step ?? to));
+    return kill ?? crash;
+  }
+
+  /** The child processes that faults killed on these hosts between two steps. */
+  killsBetween(hosts: readonly number[], from: number, to: number): readonly ObservedStep[] {
+    this.#kills ??= this.record.observations.filter(({ observation }) => observation.kind === 'childKilled');
+    return this.#kills.filter(({ step }) => step >= from && step <= to && hosts.includes(this.record.steps.host[step]!));
   }
 
   /** The step at which a Redis server took over from its master, the last one before `until`; null: it never did. It prints that. */

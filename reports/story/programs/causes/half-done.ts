@@ -27,7 +27,7 @@ function failureIn(
   const bad = task.requests.find(
     (one) => one.order >= first.order && (one.heard < 0 || known.statusOf(one) >= 400),
   );
-  const crash = known.crashBetween(task.host, first.sent, task.begunBy?.answered === -1 ? Infinity : task.to);
+  const crash = known.endOfProcess(task, first.sent, task.begunBy?.answered === -1 ? Infinity : task.to);
   if (crash !== null) {
     const next = known.missingIn(task);
     const text = `${known.tell(crash.observation)}${next === null ? '' : ` before it sent ${next}`}`;

@@ -73,7 +73,7 @@ function tellTwice(known: Case, first: Done, second: Done): readonly Told[] {
     ];
   const { begunBy, to } = first.task;
   const wasOpen = begunBy === null ? to < until : begunBy.answered < 0;
-  const crash = wasOpen ? known.crashBetween(first.task.host, first.request.sent, until) : null;
+  const crash = wasOpen ? known.endOfProcess(first.task, first.request.sent, until) : null;
   const isTold = (request: Request): boolean => request === first.request || request === second.request;
   const others = twoTasks(known, names, first.task, second.task, until, isTold);
   if (crash !== null) {
