@@ -186,11 +186,15 @@ function mixFields(hash: number, object: object, depth: number): number {
   return mixWord(h, count);
 }
 
+const unitsOf = (name: string): readonly number[] => Array.from(name, (letter) => letter.charCodeAt(0));
+const valueUnits = unitsOf('value');
+const versionUnits = unitsOf('version');
+
 /** Mixes `{ value, version }` like `mixPlain`. */
 export function mixVersioned(hash: number, value: unknown, version: number): number {
   let h = mixWord(hash, tag.object);
-  if (value !== undefined) h = mixPlain(mixText(h, 'value'), value);
-  h = mixInteger(mixText(h, 'version') ^ tag.integer, version);
+  if (value !== undefined) h = mixPlain(mixUnits(h, valueUnits), value);
+  h = mixInteger(mixUnits(h, versionUnits) ^ tag.integer, version);
   return mixWord(h, value === undefined ? 1 : 2);
 }
 
@@ -198,7 +202,7 @@ export function mixVersioned(hash: number, value: unknown, version: number): num
 const knownNames = new Map(
   'value version error token count ttlUs nextTtlUs generation creation key clock actor counter context siblings'
     .split(' ')
-    .map((name) => [name, Array.from(name, (letter) => letter.charCodeAt(0))]),
+    .map((name) => [name, unitsOf(name)]),
 );
 
 function mixName(hash: number, name: string): number {
