@@ -299,7 +299,7 @@ export type ProgramObservation =
   | { kind: 'timerRan'; place: string; repeats: boolean }
   /**
    * A server took a request of the host `from`. `cause`: what that host was working on: another request, `call 12` (a client's operation), `check NAME`,
-   * `timer 3.1.4` (a timer of its own), or `boot 3.1` (its own program). `values`: of the parameters of an SQL statement. This and the next five only in recorded runs.
+   * `timer 3.1.4` (a timer of its own), or `boot 3.1` (its own program). `values`: of the parameters of an SQL statement. This and the next six only in recorded runs.
    */
   | {
       kind: 'requestTaken';
@@ -311,7 +311,11 @@ export type ProgramObservation =
       protocol: 'http' | 'redis' | 'postgres';
       text: string;
       values: readonly string[];
+      /** Names its stream of HTTP/2 within the run. */
+      stream?: string;
     }
+  /** The host has cancelled a request of HTTP/2, as gRPC does at a deadline. The server may take it later. */
+  | { kind: 'requestCancelled'; stream: string }
   /** `text` is missing if the message says it. */
   | { kind: 'requestAnswered'; request: string; text?: string }
   /**

@@ -36,6 +36,8 @@ export interface Request {
   readonly taken: number;
   readonly answered: number;
   readonly heard: number;
+  /** The step in which the asker cancelled it. Only known for HTTP/2. */
+  readonly cancelled?: number;
   /** Null: there is none. */
   readonly answer: string | null;
   readonly used: readonly DataUse[];
@@ -50,6 +52,7 @@ export function requestsOf(record: RunRecord): readonly Request[] {
   const { steps, messages } = record;
   const exchange = new Exchange(record);
   const found = new Map<string, Found>();
+  const cancels = cancelsOf(record);
   for (const { step, observation } of record.observations) {
     if (observation.kind === 'requestTaken') {
       const {
@@ -60,6 +63,7 @@ export function requestsOf(record: RunRecord): readonly Request[] {
         protocol,
         text,
         values,
+        stream = '',
       } = observation as ObservationOf<'requestTaken'>;
       const server = steps.host[step]!;
       const message = exchange.lastRequest(from, server, step);
@@ -78,6 +82,7 @@ export function requestsOf(record: RunRecord): readonly Request[] {
         taken: step,
         answered: -1,
         heard: -1,
+        ...(cancels.has(stream) && { cancelled: cancels.get(stream)! }),
         answer: null,
         used: [],
         rows: [],
@@ -116,6 +121,15 @@ export function requestsOf(record: RunRecord): readonly Request[] {
     }
   }
   return withRightCauses([...found.values()]);
+}
+
+/** The steps in which requests were cancelled, by their streams. */
+function cancelsOf({ observations }: RunRecord): ReadonlyMap<string, number> {
+  const cancels = new Map<string, number>();
+  for (const { step, observation } of observations)
+    if (observation.kind === 'requestCancelled')
+      cancels.set((observation as ObservationOf<'requestCancelled'>).stream, step);
+  return cancels;
 }
 
 /** A program uses a file: a request to its own host, which is answered at once. */
@@ -196,7 +210,7 @@ export function wholeText({ text, values }: Pick<Request, 'text' | 'values'>): s
 
 /** Finds the messages that carried requests and answers. */
 class Exchange {
-  /** The first step that received a message. */
+  /** The first step that received a message, or a repetition of it. */
   readonly #received = new Map<number, number>();
   readonly #answers = new Map<string, number>();
   /** Received requests, by sender and receiver, in the order in which they arrived. */
@@ -204,7 +218,8 @@ class Exchange {
 
   constructor(record: RunRecord) {
     const { steps, messages } = record;
-    steps.message.forEach((message, step) => {
+    steps.message.forEach((copy, step) => {
+      const message = record.firstCopies.get(copy) ?? copy;
       if (message < 0 || this.#received.has(message)) return;
       this.#received.set(message, step);
       if (messages.label[message] !== 'request') return;

@@ -84,6 +84,7 @@ export class RecordBuilder {
       log: log.columns,
       texts: this.#texts,
       lostTexts: new Map(),
+      firstCopies: new Map(),
     };
   }
 }

@@ -98,6 +98,8 @@ export interface RunRecord extends RunHosts {
   readonly texts: ReadonlyMap<number, string>;
   /** By index: the texts of lost messages. Of a long run, only for the last ones. */
   readonly lostTexts: ReadonlyMap<number, string>;
+  /** By index, for messages that a sender may repeat: the index of the first one. */
+  readonly firstCopies: ReadonlyMap<number, number>;
 }
 
 /**

@@ -97,14 +97,15 @@ function tellProgramStory(record: RunRecord, conflict: readonly ConflictStep[], 
   return inOrder(record, [...found, ...told], []);
 }
 
-/** Faults of the network between hosts of the cause, up to the step that decides. */
+/** Faults of the network between hosts of the cause, up to the step that decides. If that is a request, up to its answer. */
 function networkFaults(
   { steps, faults, ...run }: RunRecord,
-  why: readonly { readonly step: number; readonly decides?: true }[],
+  why: readonly { readonly step: number; readonly decides?: true; readonly waitedUntil?: number }[],
 ): StoryFault[] {
-  const hosts = new Set(why.map(({ step }) => steps.host[step]!));
+  const hosts = new Set(why.map((one) => steps.host[one.step]!));
   const fromUs = steps.at[why[0]!.step]!;
-  const untilUs = steps.at[(why.find(({ decides }) => decides === true) ?? why.at(-1)!).step]!;
+  const { step, waitedUntil = step } = why.find(({ decides }) => decides === true) ?? why.at(-1)!;
+  const untilUs = steps.at[Math.max(step, waitedUntil)]!;
   return faults
     .filter((one) => one.cut !== null && one.cut.some(([from, to]) => hosts.has(from) && hosts.has(to)))
     .filter((one) => one.fromUs <= untilUs && one.toUs >= fromUs)

@@ -129,6 +129,7 @@ const programs = {
     o.code === 0 ? 'ended' : `ended with code ${o.code}${o.message === '' ? '' : `: ${oneLine(o.message)}`}`,
   timerRan: (o) => `ran the timer that it had set in ${oneLine(o.place)}`,
   requestTaken: (o, name) => `got from ${name(o.from)}: ${shortValue(o.text)}`,
+  requestCancelled: () => 'cancelled a request',
   requestAnswered: (o) => `answered request ${o.request}`,
   dataUsed: (o) =>
     o.before === o.after

@@ -56,7 +56,7 @@ function captureOf(command: string): string {
 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'stormglass-readme-'));
-  installPackage(folder, 'vitest', 'express', 'ioredis', '@types');
+  installPackage(folder, 'vitest', 'express', 'ioredis', '@types', '@grpc');
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }\n');
   // The configuration names a folder that this project does not have.
   for (const [name, text] of files) if (!name.endsWith('.js')) writeFileSync(join(folder, name), text);
@@ -99,15 +99,19 @@ describe('README.md and docs/', () => {
   test('its code type-checks under strict flags', () => {
     const sources = [...files.keys()].filter((name) => name.endsWith('.ts'));
     expect(sources.sort()).toEqual([
+      'bank-api.ts',
+      'bank-server.ts',
       'box-office.ts',
       'bully.ts',
       'early-acks.ts',
       'failover.ts',
       'figure-8.ts',
       'hall.ts',
+      'invoices.ts',
       'kv.test.ts',
       'kv.ts',
       'one-step.ts',
+      'payer.ts',
       'seats.test.ts',
       'tickets.ts',
       'two-leaders.ts',
@@ -167,6 +171,21 @@ describe('README.md and docs/', () => {
     writeFileSync(join(folder, 'hall.ts'), files.get('hall.ts')!.replace(believing, refusal));
     const mended = await stormglass('run', '--scenario', 'failover.ts', '--seeds', '7', '--workers', '1');
     expect(mended.out).toContain('All held: 7 runs');
+  });
+
+  test('a gRPC service loses an answer as the page shows, and the bank that remembers invoices holds', async () => {
+    const [, proto] = /<!-- file: bank\.proto -->\n\n```proto\n([\s\S]*?)```/.exec(documents)!;
+    writeFileSync(join(folder, 'bank.proto'), proto as string);
+    const command = ['run', '--scenario', 'invoices.ts', '--workers', '1', '--no-shrink', '--seeds'];
+    const { out } = await stormglass(...command, '1');
+    const story = (text: string): string => text.slice(text.indexOf('  story '), text.indexOf('  Replay:'));
+    const shown = story(captureOf('npx stormglass run --scenario invoices.ts --seeds 10'));
+    expect(shown).toContain('The network failed');
+    expect(story(out)).toBe(shown);
+    const [mend] = /^if \(!payments\.some.*$/m.exec(documents)!;
+    const server = files.get('bank-server.ts')!.replace('payments.push(request);', mend);
+    writeFileSync(join(folder, 'bank-server.ts'), server);
+    expect((await stormglass(...command, '5')).out).toContain('All held: 5 runs');
   });
 
   test('the scenario of the built-in Raft holds, and reaches what it names', async () => {

@@ -184,6 +184,7 @@ export class RunRecorder {
       log: this.#log.columns,
       texts: this.#texts,
       lostTexts: this.#lostTexts,
+      firstCopies: this.#copyOf,
     };
   }
 

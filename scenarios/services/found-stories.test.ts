@@ -29,7 +29,11 @@ describe.skipIf(!existsSync(given))('found mistakes (skipped without ../shared/f
       'invoices',
       /^redis answered invoices-\d.*: SET lock:invoices .* The lock of .* had ended after 15\d ms/,
     ],
-    ['stale', /^catalog got from shop: PUT \/(\w+) .*After that, shop sent no DEL price:\1,/, 31],
+    [
+      'stale',
+      /^catalog got from shop(?:, sent at [\d.]+ s)?: PUT \/(\w+) .*After that, shop sent no DEL price:\1,/,
+      31,
+    ],
     ['orders', /^warehouse got from orders: POST \/parcels .* and did not answer$/],
     ['points', /^db answered points for the second request: SELECT points FROM members WHERE id = \d →/],
   ])('%s', async (service, decides, from = 1) => {

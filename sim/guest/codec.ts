@@ -2,7 +2,6 @@
 import type { Codec } from '../../core/ports.ts';
 import { mixed } from '../digest.ts';
 import { digestOfBytes, digestOfSegment, isSegment } from '../streams/segment.ts';
-import type { Segment } from '../streams/segment.ts';
 import type { Datagram } from './machine.ts';
 import { spoken } from './wire/spoken.ts';
 
@@ -23,14 +22,14 @@ export const machineCodec: Codec = {
     if (type === 'probe') return `asks :${to} for room`;
     if (type !== 'data') return `${type} :${type === 'connect' ? to : from}`;
     if (data === null) return fin ? `:${from} closes` : `ack :${to}`;
-    return `${spoken(data, asks(message))}${fin ? ' and closes' : ''}`;
+    return `${spoken(data, message.isFromClient)}${fin ? ' and closes' : ''}`;
   },
   label(message) {
     if (!isSegment(message)) return (message as Datagram).isRefusal === true ? 'refusal' : 'datagram';
     const { type, data, fin } = message;
     if (type !== 'data') return type;
     if (data === null) return fin ? 'close' : 'ack';
-    return asks(message) ? 'request' : 'answer';
+    return message.isFromClient ? 'request' : 'answer';
   },
   identity(message) {
     if (!isSegment(message) || message.data === null) return null;
@@ -38,8 +37,3 @@ export const machineCodec: Codec = {
     return `${from}>${to} ${connection} ${seq}`;
   },
 };
-
-/** Clients get a high port from the machine, servers choose theirs. */
-function asks({ from, to }: Segment): boolean {
-  return to < from;
-}

@@ -40,12 +40,22 @@ export interface Trail {
   readonly own: Mark[];
   /** What the other end has written. Only known at the accepting end. */
   peers: readonly Mark[];
+  /** Names its connection within the run; both ends know it. */
+  connection: string;
   /** The host at the other end. */
   peer: number;
   /** The latest data that arrived. */
   data: Uint8Array;
   /** The request that the next data answers, for protocols with one request at a time. */
   answers: string | null;
+}
+
+/** The content of a request. */
+interface Asked {
+  readonly protocol: 'http' | 'redis' | 'postgres';
+  readonly text: string;
+  readonly values: readonly string[];
+  readonly stream?: string;
 }
 
 /** Reports compare whole requests, and show them. */
@@ -109,7 +119,14 @@ function numberOf(machine: Machine): string {
 export function follow(machine: Machine, socket: object): Trail | null {
   if (!isTraced(machine)) return null;
   const followed = socket as Followed;
-  const trail: Trail = { own: [], peers: [], peer: -1, data: new Uint8Array(), answers: null };
+  const trail: Trail = {
+    own: [],
+    peers: [],
+    connection: '',
+    peer: -1,
+    data: new Uint8Array(),
+    answers: null,
+  };
   trails.set(socket, trail);
   const traced = (...args: unknown[]): boolean => {
     const request = requestAtWork(machine);
@@ -129,8 +146,9 @@ export function follow(machine: Machine, socket: object): Trail | null {
 /** The socket uses this connection. @param isAccepted whether it is the accepting end */
 export function connected(trail: Trail, { address }: Connection, isAccepted: boolean): void {
   trail.peer = address.peer;
-  if (isAccepted) trail.peers = written.get(`${address.peerPort} ${address.id}`) ?? [];
-  else written.set(`${address.port} ${address.id}`, trail.own);
+  trail.connection = `${isAccepted ? address.peerPort : address.port} ${address.id}`;
+  if (isAccepted) trail.peers = written.get(trail.connection) ?? [];
+  else written.set(trail.connection, trail.own);
 }
 
 /** A server has taken an HTTP request from a socket. Runs `work` as a part of it. */
@@ -147,6 +165,12 @@ export function sendsOnStream(machine: Machine, socket: object, stream: number):
   const from = stream;
   trails.get(socket)?.own.push({ from, request: requestAtWork(machine), place: placeOf(machine) });
 }
+/** In a recorded run, the program cancels its request on this stream. */
+export function cancelsOnStream(machine: Machine, socket: object, stream: number): void {
+  const trail = trails.get(socket);
+  if (trail !== undefined)
+    note(machine, { kind: 'requestCancelled', stream: `${trail.connection} ${stream}` });
+}
 /** A server has taken a request from a stream of HTTP/2. @returns its id; null: the run is not recorded */
 export function takesFromStream(
   machine: Machine,
@@ -154,8 +178,10 @@ export function takesFromStream(
   stream: number,
   text: () => string,
 ): string | null {
-  if (!trails.has(socket)) return null;
-  return takenAt(machine, socket, stream, 'http', text().slice(0, REQUEST_MAX), []);
+  const trail = trails.get(socket);
+  if (trail === undefined) return null;
+  const asked = { text: text().slice(0, REQUEST_MAX), values: [], stream: `${trail.connection} ${stream}` };
+  return takenAt(machine, socket, stream, { protocol: 'http', ...asked });
 }
 export function noteAnswer(machine: Machine, request: string): void {
   note(machine, { kind: 'requestAnswered', request });
@@ -175,25 +201,18 @@ function taken(
   left = 1,
 ): string {
   const at = (socket as Followed).bytesRead - left;
-  return takenAt(machine, socket, at, protocol, text, values);
+  return takenAt(machine, socket, at, { protocol, text, values });
 }
 
 /** @param at the place on the connection, as marks tell it */
-function takenAt(
-  machine: Machine,
-  socket: object,
-  at: number,
-  protocol: 'http' | 'redis' | 'postgres',
-  text: string,
-  values: readonly string[],
-): string {
+function takenAt(machine: Machine, socket: object, at: number, asked: Asked): string {
   const { peers, peer } = trails.get(socket)!;
   const request = numberOf(machine);
   const { request: cause, place } = peers.findLast(({ from }) => from <= at) ?? {
     request: `boot ${peer}`,
     place: '',
   };
-  note(machine, { kind: 'requestTaken', request, cause, from: peer, place, protocol, text, values });
+  note(machine, { kind: 'requestTaken', request, cause, from: peer, place, ...asked });
   return request;
 }
 

@@ -279,6 +279,7 @@ export class Connection<D extends Data = Uint8Array> {
       from: port,
       to: peerPort,
       connection: id,
+      isFromClient: this.#greeting === 'connect',
       seq,
       ack: next,
       room,

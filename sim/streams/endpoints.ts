@@ -160,8 +160,8 @@ export class Endpoints<D extends Data = Uint8Array> {
   }
 
   /** There is no listener, or the connection belongs to an earlier boot. */
-  #refuse(to: number, { from, to: port, connection }: Segment<D>): void {
-    const nothing = { seq: 0, ack: 0, room: 0, fin: false, data: null };
+  #refuse(to: number, { from, to: port, connection, isFromClient }: Segment<D>): void {
+    const nothing = { isFromClient: !isFromClient, seq: 0, ack: 0, room: 0, fin: false, data: null };
     this.#host.send(to, { type: 'reset', from: port, to: from, connection, ...nothing });
   }
 }

@@ -31,6 +31,8 @@ export interface Segment<D extends Data = Uint8Array> extends Piece<D> {
   readonly to: number;
   /** Distinguishes a connection from earlier ones between the same ports. */
   readonly connection: number;
+  /** Whether its sender has requested the connection. Only descriptions need it. */
+  readonly isFromClient: boolean;
   /** Everything before this was received. */
   readonly ack: number;
   /** How much more data the sender accepts. */

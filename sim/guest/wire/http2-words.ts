@@ -16,6 +16,7 @@ import {
 } from '../library/http2/frames.ts';
 import type { Frame } from '../library/http2/frames.ts';
 import { headersIn } from '../library/http2/message.ts';
+import { grpcWords } from './grpc-words.ts';
 
 /** Names of frames that belong to no message. */
 const names: { readonly [type: number]: string } = {
@@ -61,11 +62,10 @@ export function http2Words(data: Uint8Array, only?: number): string | null {
 }
 
 function partWords({ type, payload }: Frame): string {
-  if (type === DATA)
-    return payload
-      .toString('utf8', 0, TEXT_MAX)
-      .replace(/[^\x20-\x7e\u00a0-\uffff]+/g, ' ')
-      .trim();
+  if (type === DATA) {
+    const text = grpcWords(payload)?.slice(0, TEXT_MAX) ?? payload.toString('utf8', 0, TEXT_MAX);
+    return text.replace(/[^\x20-\x7e\u00a0-\uffff]+/g, ' ').trim();
+  }
   const { list } = headersIn(payload.toString('latin1')) ?? { list: [] };
   const all = new Map<string, string>();
   for (let i = 0; i < list.length; i += 2) all.set(list[i]!, list[i + 1]!);

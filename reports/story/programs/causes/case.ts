@@ -17,6 +17,8 @@ export interface Told {
   readonly step: number;
   /** The order of the request that it tells, because one step may take several. */
   readonly order?: number;
+  /** The step until which the asker waited for the answer, if it is known; else −1. */
+  readonly waitedUntil?: number;
   /** The line that sent it: `shop.ts:14`. */
   readonly place?: string;
   readonly text: string;
@@ -26,8 +28,9 @@ export interface Told {
   readonly decides?: true;
 }
 
-export function placeOf({ taken, order, place }: Request): Pick<Told, 'step' | 'order' | 'place'> {
-  return { step: taken, order, place };
+export function placeOf(request: Request): Pick<Told, 'step' | 'order' | 'place' | 'waitedUntil'> {
+  const { taken, order, place, heard, cancelled } = request;
+  return { step: taken, order, place, waitedUntil: cancelled ?? heard };
 }
 
 /** A story has room for this many printed lines. */

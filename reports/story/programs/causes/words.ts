@@ -90,8 +90,13 @@ export class Names {
   }
 
   #fateOf(request: Request): string {
-    const { taken, answered, heard } = request;
+    const { asker, taken, answered, heard, cancelled } = request;
     const { steps } = this.#record;
+    if (cancelled !== undefined) {
+      const gaveUp = `gave up at ${instant(steps.at[cancelled]!)}`;
+      const when = cancelled < taken ? 'before the request arrived' : 'before the answer was complete';
+      return `; ${hostName(asker, this.#record)} ${gaveUp}, ${when}`;
+    }
     if (heard < 0) return answered < 0 ? ', and did not answer' : ', and its answer did not arrive';
     const us = steps.at[heard]! - steps.at[taken]!;
     const status = /^[45]\d\d [\w ]+/.exec(answerOf(this.#record, request) ?? '')?.[0].trim();

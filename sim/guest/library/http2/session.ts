@@ -1,6 +1,6 @@
 /** A session of HTTP/2, as Node's library sees it: it takes over a socket, and calls the program when something arrives. */
 import { Buffer } from 'node:buffer';
-import { sendsOnStream, takesFromStream, workOn } from '../../tracing.ts';
+import { cancelsOnStream, sendsOnStream, takesFromStream, workOn } from '../../tracing.ts';
 import { http2Words } from '../../wire/http2-words.ts';
 import { Handle } from '../handle.ts';
 import type { Surroundings } from '../handle.ts';
@@ -191,6 +191,10 @@ export class Http2Session extends Handle {
     sendsOnStream(this.around.machine, this.#socket, id);
     this.transport.schedule();
     return stream;
+  }
+  /** The program has cancelled a stream. */
+  cancelled(id: number): void {
+    if (!this.connection.isServer) cancelsOnStream(this.around.machine, this.#socket, id);
   }
   /** A server answers a request that the client has not made. @param to the stream of another request. @returns as `request` */
   promise(to: number, headers: Block, options: number): Http2Stream | number {

@@ -3,6 +3,7 @@ import type { Request, Surroundings } from '../handle.ts';
 import { Stream } from '../stream.ts';
 import { blockOf } from './message.ts';
 import type { Piece, Source, StreamState } from './connection.ts';
+import { CANCEL } from './codes.ts';
 import type { Http2Session } from './session.ts';
 import type { Transport } from './transport.ts';
 
@@ -174,6 +175,7 @@ export class Http2Stream extends Stream {
 
   rstStream(code: number): void {
     this.#resetCode = code;
+    if (code === CANCEL) this.#session.cancelled(this.#id);
     this.#transport.resets(this);
   }
   /** What was written before was sent. */
