@@ -8,6 +8,10 @@ export function journalSegmentName(boot: number, segment: number): string {
   return `${String(boot).padStart(10, '0')}-${String(segment).padStart(10, '0')}`;
 }
 
+export function isJournalSegment(name: string): boolean {
+  return /^\d{10,}-\d{10,}$/.test(name);
+}
+
 export function journalPath(name: string): string {
   return `${journalFolder}/${name}`;
 }

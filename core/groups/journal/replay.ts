@@ -13,7 +13,7 @@ import { syncAll } from '../syncs.ts';
 import type { Done, Syncs } from '../syncs.ts';
 import { readJournal } from './frames.ts';
 import type { JournalWrite } from './frames.ts';
-import { copyPath, folderOf, journalFolder, journalPath, nameOf } from './names.ts';
+import { copyPath, folderOf, isJournalSegment, journalFolder, journalPath, nameOf } from './names.ts';
 
 export function hasJournal(disk: Disk): boolean {
   return disk.list('').includes(journalFolder);
@@ -65,7 +65,8 @@ export class Replay {
   constructor(ports: Ports, syncs: Syncs) {
     this.#ports = ports;
     this.#syncs = syncs;
-    this.#segments = ports.disk.list(journalFolder);
+    // Any other file would look like a damaged segment, and would be removed.
+    this.#segments = ports.disk.list(journalFolder).filter(isJournalSegment);
   }
 
   holds(path: string): boolean {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { GroupHostOptions } from '../../../core/groups/host.ts';
 import { JournalHost } from './journal-host.test-support.ts';
 
 const small = { shares: true, journalBytes: 1_500 };
@@ -191,6 +192,26 @@ describe('a damaged journal', () => {
     under.restart(true);
     expect(repairing(under)).toEqual([false, false]);
     expect(under.members.map(({ recovered }) => recovered!.entries.length)).toEqual([3, 3]);
+  });
+});
+
+describe('a file of somebody else in the folder of the journal', () => {
+  function withNotes(options: GroupHostOptions): JournalHost {
+    const under = new JournalHost(2, options).rounds(2);
+    const { port } = under.bench;
+    port.makeFolder('journal');
+    port.append(port.create('journal/.notes'), Uint8Array.of(1, 2, 3), 3);
+    under.restart(false);
+    return under.finish();
+  }
+
+  test('is kept, and is no damage', () => {
+    const under = withNotes({ shares: true });
+    expect([under.journal, repairing(under)]).toEqual([['journal/.notes'], [false, false]]);
+  });
+
+  test('is kept on a host whose members do not share', () => {
+    expect(withNotes({}).journal).toEqual(['journal/.notes']);
   });
 });
 
