@@ -204,6 +204,33 @@ describe('an observation of the world', () => {
     ]);
   });
 
+  describe('about a refusal of the disk, when the journal fails,', () => {
+    const journaled = {
+      kind: 'journaled',
+      file: '1/log',
+      end: 8,
+      journal: 'journal/1',
+      journalEnd: 9,
+    } as const;
+    const stopAfter = (run: GroupsRun, file: string): readonly string[] =>
+      run
+        .see(0, 1, { kind: 'diskRefused', file, code: 'EIO' })
+        .see(0, 1, { kind: 'journalFailed', code: 'EIO' })
+        .see(2, 1, { kind: 'stopped', code: 'DISK_FAILED', message: 'EIO' }).messages;
+    const inUse = (): GroupsRun => new GroupsRun([processAlive]).see(1, 1, journaled);
+
+    test('excuses all groups if it hit the journal or its replay', () => {
+      expect(stopAfter(inUse(), 'journal/1')).toEqual([]);
+      expect(stopAfter(new GroupsRun([processAlive]), '1/replayed-log')).toEqual([]);
+    });
+
+    test("excuses no other group if it hit a group's file in a checkpoint", () => {
+      expect(stopAfter(inUse(), '1/log')).toEqual([
+        expect.stringMatching(/^Group 2: n1 stopped for good with DISK_FAILED/),
+      ]);
+    });
+  });
+
   test('about a process that throws is reported once, without a group', () => {
     const run = new GroupsRun(raftSafety).see(0, 1, { kind: 'threw', message: 'Error: x' });
     expect(run.messages).toEqual(['n1 threw: Error: x']);

@@ -6,7 +6,7 @@
 import type { ObservationOf } from '../core/observe.ts';
 import { evidence, side } from './finding.ts';
 import { namesOf } from './words.ts';
-import { topOf } from './per-group.ts';
+import { journalFolder, topOf } from './per-group.ts';
 import type { Property } from './property.ts';
 
 type Threw = ObservationOf<'threw'>;
@@ -40,16 +40,21 @@ export const processAlive: Property = {
     /** By disk: the boot in which it last refused an operation. */
     const refusedIn = new Map<string, number>();
     const hostRefusedIn = new Map<number, number>();
+    /** By host: the boot in which it last wrote to its journal. Its replay had ended by then. */
+    const journaledIn = new Map<number, number>();
     const damaged = new Set<string>();
     return {
       on: {
         diskRefused: (o, e) => {
-          refusedIn.set(diskOf(e.node, o.file), e.boot);
+          // All groups of a host depend on its journal.
+          refusedIn.set(diskOf(e.node, topOf(o.file) === journalFolder ? '' : o.file), e.boot);
           hostRefusedIn.set(e.node, e.boot);
         },
-        // All groups of a host depend on its journal.
+        journaled: (_o, e) => journaledIn.set(e.node, e.boot),
+        // A refusal in any group's folder ends the replay for all groups. In a checkpoint it concerns only that group.
         journalFailed: (_o, e) => {
-          if (hostRefusedIn.get(e.node) === e.boot) refusedIn.set(diskOf(e.node, ''), e.boot);
+          const isReplay = journaledIn.get(e.node) !== e.boot;
+          if (isReplay && hostRefusedIn.get(e.node) === e.boot) refusedIn.set(diskOf(e.node, ''), e.boot);
         },
         damaged: (o, e) => damaged.add(diskOf(e.node, o.file)),
         threw: (o, e) => {
