@@ -17,10 +17,11 @@ const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'ut
 
 /** What `package.json` names. */
 const published = [...Object.values(bin), ...Object.values(exports).flatMap((entry) => entry.default ?? [])];
-/** Programs, threads, and code that the benchmark measures in processes of its own; without their extension. */
+/** Programs, threads, code that the benchmark measures in processes of its own, and a scenario outside the catalogue; without their extension. */
 const programs = [
   ...['campaign/worker', 'golden/main', 'raft/kill/main', 'raft/kill/replica-process'],
   ...['bench/main', 'bench/own-process-main', 'bench/host/replica'],
+  'raft/catalogue/thousand-groups',
   ...['bench/checker', 'bench/sections'].flatMap((folder) =>
     readdirSync(join(root, 'scenarios', folder)).map((file) => `${folder}/${file.replace(/\.ts$/, '')}`),
   ),

@@ -13,9 +13,9 @@ import { replicated } from './standards.ts';
  * Most groups sleep when their leader's host crashes, starts again, or is cut off, and must serve the next client all the same.
  * @param count of groups
  */
-export function manyGroups(count: number): Scenario {
+export function manyGroups(count: number, name = 'many-groups'): Scenario {
   return replicated({
-    name: 'many-groups',
+    name,
     summary: `${count} groups share five hosts. A few are busy, and the others sleep while hosts crash and are cut off.`,
     nodes: 5,
     clients: [2, 3],
