@@ -24,7 +24,7 @@ export interface ClientLinksEvents {
 
 /** If no replica answers for so long, the client also tries the addresses that its caller gave. */
 const silentMs = 1_000;
-/** These addresses get ids that no member has, until their replicas have told their own. */
+/** These addresses get ids that no member has, until their replicas have named their own ids. */
 const firstSpareId = 1_000_000;
 
 export class ClientLinks {

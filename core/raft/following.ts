@@ -111,7 +111,7 @@ export function onHeartbeat(s: RaftState, now: number, from: number, m: Heartbea
 function commitIndexOf(s: RaftState, { commit, term }: Heartbeat): number {
   const { rules, log, acceptedIndex } = s;
   if (commit > acceptedIndex) {
-    // In a busy group the next append checks the log. The same index twice means that none may come.
+    // In a busy group the next append checks the log. The same index twice shows an idle group, which may send no append.
     const isIdle = commit === s.uncheckedCommit;
     s.uncheckedCommit = commit;
     if (isIdle && rules.heartbeatCommitsLog(commit, term, log.lastIndex, log.lastTerm)) return commit;

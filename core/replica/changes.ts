@@ -55,7 +55,7 @@ export class Changes {
     return this.#waiting.length > 0;
   }
 
-  /** Only while one `isAsked`. */
+  /** Call this only while `isAsked` is true. */
   answer(): void {
     const { raft, replies } = this.#parts;
     const end = raft.takeChangeEnd();

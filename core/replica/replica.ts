@@ -291,7 +291,7 @@ export class Replica implements Process {
     const raft = this.#raft;
     if (this.#toldMembers !== null) this.#tellMembers();
     if (this.#applier.applied < raft.commitIndex) this.#applyCommitted(now);
-    // This runs after every input, and mostly none of these has work. Asking here saves the calls.
+    // This runs after every input, and usually no part has work. These checks cost less than the calls.
     if (this.#reads.areDue) this.#reads.answer();
     if (this.#transfers.isAsked) this.#transfers.answer();
     if (this.#changes.isAsked) this.#changes.answer();

@@ -37,7 +37,7 @@ export class Transfers {
     return this.#pending !== null;
   }
 
-  /** Only while one `isAsked`. */
+  /** Call this only while `isAsked` is true. */
   answer(): void {
     const asked = this.#pending!;
     const { raft, replies } = this.#parts;
