@@ -76,6 +76,9 @@ export const atChange: Moment = {
   nthMax: 1,
 };
 
+/** The same, at any step of a change. Each member tells each of the three steps, and the leader tells it first. */
+export const inChange: Moment = { ...atChange, delayUs: [0, 2_000], nthMax: 12 };
+
 /** Draws the trigger of a moment, armed from `afterUs` on. Always two draws. */
 export function drawTrigger(moment: Moment, afterUs: number, random: Random): When {
   const nth = random.between(1, moment.nthMax);

@@ -14,7 +14,15 @@ const { bridge, isolated, isolatedAtElection, isolatedLeader, majoritiesRing } =
 
 /** `rest-cut-off` has no function: every plan that heals a quorum draws it. */
 export const builtInFaults: { readonly [constructor: string]: readonly Fault[] } = {
-  crashes: [crash, powerCut, powerCutInFsync, powerCutInVote, leaderCrash, crashAtElection],
+  crashes: [
+    crash,
+    powerCut,
+    powerCutInFsync,
+    powerCutInVote,
+    leaderCrash,
+    crashAtElection,
+    crashes.powerCutInChange,
+  ],
   minorityRestarts: [crashes.minorityRestart],
   majorityRestarts: [crashes.majorityRestart],
   outages: [crashes.outage],

@@ -14,6 +14,7 @@ import {
   atVote,
   drawTrigger,
   hosts,
+  inChange,
   inFsync,
   matched,
   selected,
@@ -67,6 +68,11 @@ export const crashAtElection = down(
   "A leader's process dies just after its election.",
   false,
 );
+export const powerCutInChange = down(
+  'power-cut-in-change',
+  'A server loses its power just after a step of a change of the members has reached it.',
+  true,
+);
 export const leaderCrash = down('leader-crash', "The leader's process dies.", false);
 export const minorityRestart = down(
   'minority-restart',
@@ -104,10 +110,11 @@ export function aimedKind(fault: Fault, weight: number, moments: readonly Moment
  * @param options.everyMs start to start (default 1–4 s)
  * @param options.downMs how long each stays down (default 0.2–2 s)
  * @param options.power share of power cuts among the crashes of random servers, 0 … 1 (default 0.5). Leaders lose their process, and
- * crashes aimed at an fsync or a vote are power cuts.
+ * crashes aimed at an fsync, a vote or a change are power cuts.
  * @param options.aimedAtFsync share of power cuts aimed at an fsync in flight (default 0)
  * @param options.aimedAtVote share aimed at a vote that is being written or given (default 0)
  * @param options.aimedAtElection share that hits a leader within 60 ms of its election (default 0)
+ * @param options.aimedAtChange share that hits a server at any step of a change of the members (default 0)
  * @param options.leader share that hits the current leader (default 0)
  * @param options.downMax how many of these crashes may overlap (default: no limit), as planned. An aimed crash counts from when it is
  * armed, so it may overlap the next one if its moment comes late.
@@ -120,26 +127,41 @@ export function crashes(
     readonly aimedAtFsync?: number;
     readonly aimedAtVote?: number;
     readonly aimedAtElection?: number;
+    readonly aimedAtChange?: number;
     readonly leader?: number;
     readonly downMax?: number;
   } = {},
 ): Nemesis {
-  const { everyMs, downMs, power, aimedAtFsync, aimedAtVote, aimedAtElection, leader, downMax } =
-    withDefaults('crashes()', options, {
-      everyMs: [1_000, 4_000],
-      downMs: [200, 2_000],
-      power: 0.5,
-      aimedAtFsync: 0,
-      aimedAtVote: 0,
-      aimedAtElection: 0,
-      leader: 0,
-      downMax: Infinity,
-    });
+  const {
+    everyMs,
+    downMs,
+    power,
+    aimedAtFsync,
+    aimedAtVote,
+    aimedAtElection,
+    aimedAtChange,
+    leader,
+    downMax,
+  } = withDefaults('crashes()', options, {
+    everyMs: [1_000, 4_000],
+    downMs: [200, 2_000],
+    power: 0.5,
+    aimedAtFsync: 0,
+    aimedAtVote: 0,
+    aimedAtElection: 0,
+    aimedAtChange: 0,
+    leader: 0,
+    downMax: Infinity,
+  });
   const inFsyncShare = share(aimedAtFsync);
   const inVoteShare = share(aimedAtVote);
   const atElectionShare = share(aimedAtElection);
+  const inChangeShare = share(aimedAtChange);
   const leaderShare = share(leader);
-  const rest = Math.max(0, 1_000 - inFsyncShare - inVoteShare - atElectionShare - leaderShare);
+  const rest = Math.max(
+    0,
+    1_000 - inFsyncShare - inVoteShare - atElectionShare - inChangeShare - leaderShare,
+  );
   const cuts = Math.round((rest * share(power)) / 1_000);
   return storm({
     everyMs,
@@ -151,6 +173,7 @@ export function crashes(
       aimedKind(powerCutInFsync, inFsyncShare, [inFsync]),
       aimedKind(powerCutInVote, inVoteShare, [atTermChange, atVote]),
       aimedKind(crashAtElection, atElectionShare, [atElection, afterElection]),
+      aimedKind(powerCutInChange, inChangeShare, [inChange]),
       crashKind(leaderCrash, leaderShare, selected('leader')),
     ],
   });

@@ -25,7 +25,7 @@ export const members: readonly Scenario[] = [
       partitions({ everyMs: [1_500, 4_000], lastMs: [300, 1_500] }),
     ],
     properties: [...safetyAndProgress, configurationOrder],
-    reach: ['members-changed', 'leader-removed', 're-elected'],
+    reach: ['members-changed', 'leader-removed', 'removed-unaware', 'promoted-in-failure', 're-elected'],
   }),
   replicated({
     name: 'group-grows-and-shrinks',
@@ -80,6 +80,21 @@ export const members: readonly Scenario[] = [
     ],
     properties: [...safetyAndProgress, configurationOrder],
     reach: ['members-disjoint', 'leader-removed', 're-elected'],
+  }),
+  replicated({
+    name: 'power-cuts-in-changes',
+    summary: 'Leaders and followers lose their power at each step of a change of the members.',
+    nodes: 7,
+    clients: [2, 3],
+    durationMs: 10_000,
+    process: replica({ founders: 3 }),
+    workload: memberChanges(
+      { founders: 3, voters: [3, 5], everyMs: [300, 1_000] },
+      mix({ put: 4, get: 4, cas: 1 }, { thinkMs: [20, 200] }),
+    ),
+    faults: [crashes({ everyMs: [300, 1_000], downMs: [50, 600], aimedAtChange: 1 })],
+    properties: [...safetyAndProgress, configurationOrder],
+    reach: ['crashed-in-learners-step', 'crashed-in-joint-step', 'crashed-in-final-step'],
   }),
   /** Slow links and small windows hold the entry of the change back, so that it reaches no other disk. Snapshots are taken all the time. */
   scenario({

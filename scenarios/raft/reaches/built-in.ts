@@ -14,6 +14,7 @@ import { leaderLeaseReaches } from './leader-leases.ts';
 import { leaseReaches } from './leases.ts';
 import { limitReaches } from './limits.ts';
 import { holderReaches } from './lock-holders.ts';
+import { memberReaches } from './members.ts';
 import { follow, reach, seen, type On, type Reach } from '../../author/reach.ts';
 
 /** A reach that watches all groups of a run together. */
@@ -223,27 +224,7 @@ export const builtInReaches: readonly Reach[] = [
       },
     };
   }),
-  seen(
-    'members-changed',
-    'Old and new voters of a group decided together.',
-    'membersChanged',
-    (o) => o.outgoing.length > 0,
-  ),
-  seen(
-    'members-disjoint',
-    'A group got members of which none had been one before.',
-    'membersChanged',
-    ({ voters, outgoing }) => outgoing.length > 0 && !voters.some((voter) => outgoing.includes(voter)),
-  ),
-  reach('leader-removed', 'A leader removed itself from the group.', (hit) => {
-    const leaders = new Leaders();
-    return {
-      ...follow(leaders, Leaders.kinds),
-      membersChanged({ voters, outgoing }, { node }) {
-        if (leaders.termOf(node) > 0 && outgoing.length === 0 && !voters.includes(node)) hit();
-      },
-    };
-  }),
+  ...memberReaches,
   seen(
     'reply-remembered',
     'A retried request was answered from memory instead of being executed again.',
