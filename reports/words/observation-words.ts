@@ -130,6 +130,7 @@ const programs = {
   childKilled: (o) => `lost its child process ${o.pid} (${oneLine(o.command)}): it was killed`,
   timerRan: (o) => `ran the timer that it had set in ${oneLine(o.place)}`,
   requestTaken: (o, name) => `got from ${name(o.from)}: ${shortValue(o.text)}`,
+  requestCancelled: () => 'cancelled a request',
   requestAnswered: (o) => `answered request ${o.request}`,
   dataUsed: (o) =>
     o.before === o.after
