@@ -188,6 +188,18 @@ describe('README.md and docs/', () => {
     expect((await stormglass(...command, '5')).out).toContain('All held: 5 runs');
   });
 
+  test('a killed child process pays twice as the page shows, and the job that looks first holds', async () => {
+    const command = ['run', '--scenario', 'payouts-scenario.ts', '--workers', '1', '--seeds'];
+    const { out } = await stormglass(...command, '1');
+    expect(out).toContain(captureOf('npx stormglass run --scenario payouts-scenario.ts --seeds 20'));
+    const again = await stormglass('replay', 'stormglass-out/payouts-1.shrunk.json');
+    expect(again.out).toContain('lost its child process');
+    const [mend] = /^if \(!readFileSync\('\/data\/paid'[^;]*;/m.exec(documents)!;
+    const job = files.get('payout-job.ts')!.replace(/appendFileSync\(.*;/, () => mend);
+    writeFileSync(join(folder, 'payout-job.ts'), job);
+    expect((await stormglass(...command, '5')).out).toContain('All held: 5 runs');
+  });
+
   test('the scenario of the built-in Raft holds, and reaches what it names', async () => {
     // Coverage is judged after fewer seeds, which takes less time.
     const soon = files.get('kv.ts')!.replace('minSeeds: 50', 'minSeeds: 20');

@@ -19,7 +19,7 @@ import type { Common } from './common.ts';
 import { checkDrain } from './drain.ts';
 import type { ProgramFailure } from './failure.ts';
 import { signalFirst } from './globals/signals.ts';
-import { endLeftOn } from './left-on.ts';
+import { endLeftOn, endLeftOnBy } from './left-on.ts';
 import { internals } from './library/internals.ts';
 import { MachineStack } from './machine-stack.ts';
 import type { Program, ProgramEnd } from './machine.ts';
@@ -68,6 +68,8 @@ export class Kernel implements Process, ProgramHost {
   common: Common;
   /** The processes and threads that it has started, and that have not ended. */
   #others: readonly RunningProgram[] = [];
+  /** Their last callback may still be running. */
+  readonly #justEnded: RunningProgram[] = [];
   readonly #project: string;
   #armedAt = Infinity;
   readonly #fsyncs = new Map<number, (error: DiskError | null) => void>();
@@ -188,6 +190,7 @@ export class Kernel implements Process, ProgramHost {
     const other = new RunningProgram(this, program, (end) => {
       this.#others = this.#others.filter((one) => one !== other);
       other.network.closeAll();
+      this.#justEnded.push(other);
       ended(end);
     });
     this.#others = [...this.#others, other];
@@ -215,7 +218,7 @@ export class Kernel implements Process, ProgramHost {
     const stops = this.#stops;
     const pid = PIDS + ports.boot;
     const process = {
-      ...{ pid, group: pid, title: first.program.name, hasEnded: false, isClusterWorker: false },
+      ...{ pid, group: pid, title: first.program.name, hasEnded: false },
       descriptors: new Descriptors([nullDevice, 'log', 'log']),
       signal: (name: string) => signalFirst(first, name),
     };
@@ -253,6 +256,14 @@ export class Kernel implements Process, ProgramHost {
     this.stack.closeAll();
   }
 
+  /** Promises of a program go on after `process.exit`, and may have opened more. */
+  #cleanUp(): void {
+    for (const other of this.#justEnded.splice(0)) {
+      other.network.closeAll();
+      endLeftOnBy(other);
+    }
+  }
+
   #arm(atUs: number): void {
     if (atUs >= this.#armedAt) return;
     this.#armedAt = atUs;
@@ -263,6 +274,7 @@ export class Kernel implements Process, ProgramHost {
   #endEvent(): void {
     this.first.turn();
     for (const other of this.#others) other.turn();
+    if (this.#justEnded.length > 0) this.#cleanUp();
     this.network.flush();
     let nextAt = Math.min(this.first.nextAtUs, this.stack.alarms.nextAtUs);
     for (const other of this.#others) nextAt = Math.min(nextAt, other.nextAtUs);

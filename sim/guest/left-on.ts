@@ -12,13 +12,14 @@ export interface LeftOn {
 }
 
 /** By the random stream of their host, which stays the same across boots. */
-const hosts = new Map<Random, Set<LeftOn>>();
+const hosts = new Map<Random, Map<LeftOn, Machine>>();
 
-/** A program uses `one` until its host boots again, or the run ends. */
-export function turnedOn({ ports }: Machine, one: LeftOn): void {
-  const ofHost = hosts.get(ports.random);
-  if (ofHost === undefined) hosts.set(ports.random, new Set([one]));
-  else ofHost.add(one);
+/** A program uses `one` until it ends, its host boots again, or the run ends. */
+export function turnedOn(machine: Machine, one: LeftOn): void {
+  const { random } = machine.ports;
+  const ofHost = hosts.get(random);
+  if (ofHost === undefined) hosts.set(random, new Map([[one, machine]]));
+  else ofHost.set(one, machine);
 }
 
 /** The program has ended it itself. */
@@ -28,13 +29,22 @@ export function turnedOff({ ports }: Machine, one: LeftOn): void {
 
 /** Ends what earlier programs of this host have left on. */
 export function endLeftOn({ ports }: Machine): void {
-  for (const one of hosts.get(ports.random) ?? []) one.close();
+  for (const one of hosts.get(ports.random)?.keys() ?? []) one.close();
   hosts.delete(ports.random);
+}
+
+/** Ends what one child process or thread has left on. A host may start thousands of them. */
+export function endLeftOnBy(machine: Machine): void {
+  for (const [one, user] of hosts.get(machine.ports.random) ?? []) {
+    if (user !== machine) continue;
+    turnedOff(machine, one);
+    one.close();
+  }
 }
 
 /** Ends what all programs of this thread have left on. Call it only when no world is running. */
 export function endAllLeftOn(): void {
-  for (const ofHost of hosts.values()) for (const one of ofHost) one.close();
+  for (const ofHost of hosts.values()) for (const one of ofHost.keys()) one.close();
   hosts.clear();
   endTracing();
 }

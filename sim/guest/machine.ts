@@ -24,14 +24,21 @@ export interface Program {
   readonly commands?: { readonly [name: string]: CommandStub | string | null } | undefined;
   /** The child process that it is, or is a thread of. Default: the process of the service. */
   readonly process?: OsProcess | undefined;
-  /** CommonJS code that runs in place of the file. */
-  readonly text?: string | undefined;
   /** The time after which an ended program is started again on the same machine; null: never. */
   readonly restartMs: number | null;
   /** Others call its functions, so it does not end when it has nothing left to do. */
   readonly isCalled?: boolean;
   /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */
   readonly prepare?: (machine: Machine) => void;
+  /** The module to run in place of `entry`. */
+  readonly first?: FirstModule;
+}
+
+export interface FirstModule {
+  /** An absolute path. The extension may be missing. */
+  readonly file: string;
+  /** CommonJS code, if there is no such file. */
+  readonly text?: string;
 }
 
 /** How a program ended. */

@@ -184,7 +184,8 @@ export class RunningProgram implements Started {
     });
   }
   start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started {
-    return this.#host.add(program, afterUs, ended);
+    const { process, commands } = this.program;
+    return this.#host.add({ process, commands, ...program }, afterUs, ended);
   }
   atEnd(listener: () => void): void {
     this.#atEnd.push(listener);
@@ -297,7 +298,9 @@ export class RunningProgram implements Started {
       };
       const failed = (error: unknown): void => this.uncaught(error, 'uncaughtException');
       this.program.prepare?.(this);
-      this.#modules.run(this.program.entry, this.globals, ran, failed, this.program.text);
+      const { entry, first } = this.program;
+      if (first === undefined) this.#modules.run(entry, this.globals, ran, failed);
+      else this.#modules.runFirst(first, this.globals, ran, failed);
     });
     claimUndeclared(this.globals['globalThis'] as object, names);
     this.#loop.begin(this.ports.clock.monotonicUs());

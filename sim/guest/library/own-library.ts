@@ -10,7 +10,7 @@ import { Script } from 'node:vm';
 import type { Machine } from '../machine.ts';
 import { withoutFetch } from '../node/fetch-channels.ts';
 import { removeNewer } from '../node/surface.ts';
-import { processOf } from '../processes/table.ts';
+import { isClusterWorker } from '../processes/table.ts';
 import { makeBindings } from './bindings.ts';
 import { evenedOut } from './even-out.ts';
 import { getOptionValue } from './options.ts';
@@ -70,7 +70,7 @@ export function makeOwnLibrary(machine: Machine): Require {
     }),
     // `net` and `dgram` ask for it. The whole module would slow down the start of every server.
     cluster: () =>
-      processOf(machine).isClusterWorker ? machine.builtin('cluster') : { isPrimary: true, isWorker: false },
+      isClusterWorker(machine) ? machine.builtin('cluster') : { isPrimary: true, isWorker: false },
     diagnostics_channel: () => withoutFetch(machine.builtin('diagnostics_channel') as object),
   };
   const loaded = new Map<string, { exports: object }>();

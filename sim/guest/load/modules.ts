@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, extname } from 'node:path';
 import { globalNames } from '../globals/names.ts';
-import type { Globals } from '../machine.ts';
+import type { FirstModule, Globals } from '../machine.ts';
 import { isAbsent } from '../node/surface.ts';
 import { codeOf, kindOf } from './code.ts';
 import type { Code } from './code.ts';
@@ -76,21 +76,14 @@ export class Modules {
   /**
    * @param ran called with the program's first module when it has run, up to its first await
    * @param failed called with errors that it throws later
-   * @param text CommonJS code that runs in place of the file
    */
-  run(
-    entry: string,
-    globals: Globals,
-    ran: (main: Module) => void,
-    failed: (error: unknown) => void,
-    text?: string,
-  ): void {
-    if (text === undefined && !existsSync(entry)) throw new Error(`there is no file ${entry} to run`);
+  run(entry: string, globals: Globals, ran: (main: Module) => void, failed: (error: unknown) => void): void {
+    if (!existsSync(entry)) throw new Error(`there is no file ${entry} to run`);
     this.#globals = globals;
     this.#global = globals['globalThis'] as Globals;
-    const isModule = text === undefined && kindOf(entry) === 'module';
+    const isModule = kindOf(entry) === 'module';
     const load = (): Promise<void> | null => {
-      const main = isModule ? this.#load(entry) : this.#runCommonJs(entry, text);
+      const main = isModule ? this.#load(entry) : this.#runCommonJs(entry);
       ran(main);
       return main.ready;
     };
@@ -102,15 +95,31 @@ export class Modules {
     else void load();
   }
 
+  /** As `run`, for a file that a program names, or for code without a file. */
+  runFirst(
+    { file, text }: FirstModule,
+    globals: Globals,
+    ran: (main: Module) => void,
+    failed: (error: unknown) => void,
+  ): void {
+    this.#globals = globals;
+    this.#global = globals['globalThis'] as Globals;
+    if (text === undefined) return this.run(this.#Module._resolveFilename(file, null), globals, ran, failed);
+    this.#Module._preloadModules(preloadsOf(globals).required);
+    this.#loads();
+    const main = this.#standIn(file, {});
+    main._compile(text, file);
+    ran({ exports: main.exports, ready: null });
+  }
+
   async #loadAfter(imported: readonly string[], entry: string, load: () => unknown): Promise<void> {
     for (const specifier of imported) await this.#import(`${this.#folder()}/program`, specifier);
     await this.#hooks?.link(null, urlOf(entry));
     await load();
   }
 
-  #runCommonJs(entry: string, text?: string): Module {
-    if (text === undefined) this.#Module._load(entry, null, true);
-    else this.#standIn(entry, {})._compile(text, entry);
+  #runCommonJs(entry: string): Module {
+    this.#Module._load(entry, null, true);
     const main = this.#Module._cache[entry];
     return {
       get exports() {

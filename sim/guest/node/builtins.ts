@@ -5,7 +5,7 @@ import { addressOf } from '../addresses.ts';
 import type { Machine } from '../machine.ts';
 import { makeOwnLibrary } from '../library/own-library.ts';
 import { isOwn } from '../library/own-modules.ts';
-import { processOf } from '../processes/table.ts';
+import { isClusterWorker } from '../processes/table.ts';
 import { makePostgresHost } from '../servers/postgres/host.ts';
 import { makeTracer } from '../tracing.ts';
 import { makeAsyncHooks } from './async-hooks.ts';
@@ -73,7 +73,7 @@ const simulated: { readonly [module: string]: Make } = {
       MessageChannel: globals['MessageChannel'],
     }),
   cluster: (machine) => {
-    const role = processOf(machine).isClusterWorker ? 'child' : 'primary';
+    const role = isClusterWorker(machine) ? 'child' : 'primary';
     return (machine.builtin('library') as Require)(`internal/cluster/${role}`);
   },
 };

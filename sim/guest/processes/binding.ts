@@ -1,6 +1,7 @@
 /** The bindings through which Node's library starts processes: `process_wrap` and `spawn_sync`. */
 import { Buffer } from 'node:buffer';
 import { resolve } from 'node:path';
+import { CannotRun } from '../../cannot-run.ts';
 import { unsupported } from '../errors.ts';
 import { checkSignal, nameOfSignal } from '../globals/signals.ts';
 import type { Connected } from '../library/connected.ts';
@@ -175,6 +176,13 @@ export function makeSpawnSync({ machine, code }: Surroundings, shareFile: ShareF
       if (!isLate && !isLong) return { status: result.code, signal: null, output, pid };
       const error = code(isLate ? 'ETIMEDOUT' : 'ENOBUFS');
       return { error, status: null, signal: nameOfSignal(killSignal), output, pid };
+    } catch (error) {
+      // A mistake in a stub ends the run, even if the program catches it.
+      if (error instanceof CannotRun)
+        machine.io(error, () => {
+          throw error;
+        });
+      throw error;
     } finally {
       descriptors.closeAll();
     }

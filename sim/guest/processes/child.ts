@@ -27,7 +27,7 @@ export abstract class Child implements OsProcess {
   readonly group: number;
   readonly title: string;
   readonly descriptors: Descriptors;
-  abstract readonly isClusterWorker: boolean;
+  clusterWorker?: Machine;
   hasEnded = false;
   protected readonly launch: Launch;
 

@@ -14,7 +14,6 @@ const START_US = [20_000, 80_000] as const;
 type Library = (id: string) => unknown;
 
 export class NodeProcess extends Child {
-  readonly isClusterWorker: boolean;
   readonly #started: Started;
   #isPrepared = false;
   /** The signal that ended it. */
@@ -23,13 +22,12 @@ export class NodeProcess extends Child {
   constructor(command: NodeCommand, launch: Launch) {
     super(command, launch);
     const { parent } = launch;
-    const { name, names, commands } = parent.program;
+    const { name, names } = parent.program;
     const { entry, args: argv, env, script } = command;
-    this.isClusterWorker = 'NODE_UNIQUE_ID' in env && 'NODE_CHANNEL_FD' in env;
     this.#started = parent.start(
       {
-        ...{ entry, name, names, commands, env, argv, restartMs: null, process: this },
-        ...(script !== undefined && { text: textOf(script) }),
+        ...{ entry, name, names, env, argv, restartMs: null, process: this },
+        ...(script !== undefined && { first: { file: entry, text: textOf(script) } }),
         prepare: (machine) => this.#prepare(machine, command),
       },
       parent.ports.random.between(...START_US),
@@ -60,8 +58,10 @@ export class NodeProcess extends Child {
     for (const name of Object.keys(process.env)) if (!(name in env)) delete process.env[name];
     if (cwd !== process.cwd()) process.chdir(cwd);
     connectStdio(machine, this.descriptors);
-    if ('NODE_CHANNEL_FD' in env) openChannel(machine.builtin('library') as Library, process.env);
-    if (!this.isClusterWorker) return;
+    if (!('NODE_CHANNEL_FD' in env)) return;
+    openChannel(machine.builtin('library') as Library, process.env);
+    if (!('NODE_UNIQUE_ID' in env)) return;
+    this.clusterWorker = machine;
     (machine.builtin('cluster') as { _setupWorker(): void })._setupWorker();
     delete process.env['NODE_UNIQUE_ID'];
   }

@@ -108,7 +108,6 @@ export function log({ ports }: Machine, fd: number, bytes: Buffer): void {
 }
 
 export class StubProcess extends Child {
-  readonly isClusterWorker = false;
   readonly #releases: (() => void)[] = [];
   /** Continues with reading or writing, when a pipe has data or room. */
   #goOn: (() => void) | null = null;

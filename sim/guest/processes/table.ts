@@ -11,7 +11,8 @@ export interface OsProcess {
   readonly descriptors: Descriptors;
   /** An ended process stays in the table until its parent has heard of it. */
   readonly hasEnded: boolean;
-  readonly isClusterWorker: boolean;
+  /** Its main thread, if `cluster.fork` has started it. */
+  readonly clusterWorker?: Machine;
   /** Delivers a signal. It calls code of the process only through `io`. */
   signal(name: string): void;
 }
@@ -49,6 +50,10 @@ export class ProcessTable {
     const group = target === 0 ? sender.group : -target;
     return [...this.#all.values()].filter((one) => (target > 0 ? one.pid === target : one.group === group));
   }
+}
+
+export function isClusterWorker(machine: Machine): boolean {
+  return processOf(machine).clusterWorker === machine;
 }
 
 /** The process that a program is, or is a thread of. */

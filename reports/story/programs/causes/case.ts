@@ -193,7 +193,9 @@ export class Case {
   /** The child processes that faults killed on these hosts between two steps. */
   killsBetween(hosts: readonly number[], from: number, to: number): readonly ObservedStep[] {
     this.#kills ??= this.record.observations.filter(({ observation }) => observation.kind === 'childKilled');
-    return this.#kills.filter(({ step }) => step >= from && step <= to && hosts.includes(this.record.steps.host[step]!));
+    return this.#kills.filter(
+      ({ step }) => step >= from && step <= to && hosts.includes(this.record.steps.host[step]!),
+    );
   }
 
   /** The step at which a Redis server took over from its master, the last one before `until`; null: it never did. It prints that. */
