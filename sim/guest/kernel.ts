@@ -218,7 +218,10 @@ export class Kernel implements Process, ProgramHost {
     const stops = this.#stops;
     const pid = PIDS + ports.boot;
     const process = {
-      ...{ pid, group: pid, title: first.program.name, hasEnded: false },
+      pid,
+      group: pid,
+      title: first.program.name,
+      hasEnded: false,
       descriptors: new Descriptors([nullDevice, 'log', 'log']),
       signal: (name: string) => signalFirst(first, name),
     };

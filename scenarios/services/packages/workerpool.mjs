@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import workerpool from 'workerpool';
 
-const script = fileURLToPath(new URL('children/pool-worker.cjs', import.meta.url));
+const script = fileURLToPath(new URL('children/pool-worker.mjs', import.meta.url));
 const pool = workerpool.pool(script, { workerType: 'process', maxWorkers: 2 });
 
 console.log(await pool.exec('square', [7], { on: (event) => console.log(event) }));

@@ -26,7 +26,13 @@ export class NodeProcess extends Child {
     const { entry, args: argv, env, script } = command;
     this.#started = parent.start(
       {
-        ...{ entry, name, names, env, argv, restartMs: null, process: this },
+        entry,
+        name,
+        names,
+        env,
+        argv,
+        restartMs: null,
+        process: this,
         ...(script !== undefined && { first: { file: entry, text: textOf(script) } }),
         prepare: (machine) => this.#prepare(machine, command),
       },
