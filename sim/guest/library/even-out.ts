@@ -23,6 +23,12 @@ const differences: readonly Difference[] = [
     /if \(status < 0\)(?= \{\s*const error = new ErrnoException\(status, 'write')/,
     'if (status < 0 && !stream.destroyed)',
   ],
+  // Newer versions let the binding create the request of a write, and return it if the write has not ended.
+  [
+    'internal/stream_base_commons',
+    /\bhandle\.(write\w+)\(null, ([^)]*)\)/g,
+    "handle.writeWithRequest('$1', $2)",
+  ],
   // The first versions of Node 20.19 end a closed session before its last frames are sent.
   [
     'internal/http2/core',

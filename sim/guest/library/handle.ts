@@ -22,6 +22,8 @@ export interface Surroundings {
     readonly kArrayBufferOffset: number;
     readonly kBytesWritten: number;
     readonly kLastWriteWasAsync: number;
+    /** Only in newer versions of Node. */
+    readonly kLastWriteErr: number;
   };
   readonly newAsyncId: () => number;
   /** The property in which Node's library keeps the socket of a handle. */

@@ -130,6 +130,17 @@ export abstract class Stream extends Handle {
     state[places.kLastWriteWasAsync] = error === null ? 1 : 0;
     return error ?? 0;
   }
+  /** A write of newer versions of Node, which bring no request. @returns the request; 0: the write has succeeded */
+  writeWithRequest(method: 'writeBuffer', ...args: [Uint8Array]): Request | number {
+    const request: Request & { writeStatus: number | null } = {
+      writeStatus: null,
+      oncomplete: (status) => void (request.writeStatus = status),
+    };
+    const error = this[method](request, ...args);
+    const { state, places } = this.around;
+    state[places.kLastWriteErr] = error;
+    return error !== 0 || state[places.kLastWriteWasAsync] === 1 ? request : 0;
+  }
   writeBuffer(request: Request, chunk: Uint8Array, sent?: object | null): number {
     if (!ArrayBuffer.isView(chunk))
       throw nodeError('ERR_INVALID_ARG_TYPE', 'Second argument must be a buffer', TypeError);
