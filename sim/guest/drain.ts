@@ -15,10 +15,35 @@ interface Inner {
 const inner = process as unknown as Inner;
 const tick = inner._tickCallback;
 
+let done = 0;
+let instead: (() => void) | null = null;
+
+/** The number of drains that have ended. */
+export function drainsDone(): number {
+  return done;
+}
+
+/** During `work`, each drain calls `other` and nothing else. A blocked thread needs that (`threads/queues.ts`). */
+export function drainInstead(other: () => void, work: () => void): void {
+  const before = instead;
+  instead = other;
+  try {
+    work();
+  } finally {
+    instead = before;
+  }
+}
+
+export function isDrainReplaced(): boolean {
+  return instead !== null;
+}
+
 export function drain(): void {
+  if (instead !== null) return instead();
   for (;;) {
     try {
       tick!.call(process);
+      done += 1;
       return;
     } catch (error) {
       // Node's own handler for a tick that threw. It also restores the stack of asynchronous contexts, without which the process

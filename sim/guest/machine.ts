@@ -1,5 +1,6 @@
 /** The interface between a program's environment (its globals and modules) and its machine. */
 import type { DiskError, Ports } from '../../core/ports.ts';
+import type { CannotRun } from '../cannot-run.ts';
 import type { Alarm } from '../streams/connection.ts';
 import type { ProgramFailure } from './failure.ts';
 import type { OwnSockets } from './own-sockets.ts';
@@ -23,6 +24,17 @@ export interface Program {
   readonly isCalled?: boolean;
   /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */
   readonly prepare?: (machine: Machine) => void;
+  /** The module to run in place of `entry`. */
+  readonly first?: FirstModule;
+  /** Gets an uncaught error, which is then not printed. It runs as the program. */
+  readonly failed?: (error: unknown) => void;
+}
+
+export interface FirstModule {
+  /** An absolute path. The extension may be missing. */
+  readonly file: string;
+  /** CommonJS code, if there is no such file. */
+  readonly text?: string;
 }
 
 /** How a program ended. */
@@ -38,6 +50,17 @@ export interface ProgramEnd {
 export interface Started extends Machine {
   /** Ends it at once: nothing of it runs any more, and its sockets close. */
   end(end: ProgramEnd): void;
+
+  /* While a thread is blocked, the others of its process take turns inside its callback. */
+
+  /** Other programs are about to run inside the current callback of this one. */
+  pause(): void;
+  /** The time of its next turn, if nothing arrives from the world; Infinity: never. */
+  readonly readyAtUs: number;
+  /** Whether it waits for an fsync. */
+  readonly isSyncing: boolean;
+  /** Takes a turn at a time that the world has not reached. @param mayGoOn asked before each callback; if not, that one waits */
+  turnAhead(atUs: number, mayGoOn: () => boolean): void;
 }
 
 export interface Machine {
@@ -51,6 +74,8 @@ export interface Machine {
   /** Local monotonic time, and the time since the program started. */
   nowUs(): number;
   uptimeUs(): number;
+  /** As `nowUs`, for the machine itself: it does not count as a look of the program at its clock. */
+  readonly clockUs: number;
   /** The time of the event loop since the program started, which timers use. */
   loopMs(): number;
   wallMs(): number;
@@ -75,6 +100,12 @@ export interface Machine {
   holds(lines: () => readonly string[]): void;
   print(level: 'log' | 'warn' | 'error', text: string): void;
   exit(code: number): void;
+  /** If `isNeeded` says so, the listeners of `exit` run after the promises of the current callback. */
+  postponeExitIf(isNeeded: () => boolean): void;
+  /** The program is about to end. @returns whether `exit` will be called later; otherwise the caller ends it now */
+  postponesExit(exit: () => void): boolean;
+  /** Ends the run after this event, without a verdict. */
+  cannotRun(error: CannotRun): void;
   /** The program has called `exit` during this event, or failed. Nothing else of it may run. */
   readonly hasEnded: boolean;
   /** Ends the program because of an error that its code cannot catch. */

@@ -37,6 +37,7 @@ const belongings = [
   ...['process', 'console', 'performance', 'crypto', 'Atomics', 'WebAssembly'],
   ...classNames,
   ...['WeakRef', 'FinalizationRegistry', 'MessageChannel', 'BroadcastChannel', 'WebSocket', 'EventSource'],
+  'MessagePort',
 ];
 
 let installed = false;

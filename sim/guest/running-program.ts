@@ -52,6 +52,12 @@ export interface ProgramHost {
   cannotRun(error: CannotRun): void;
 }
 
+/** Work of the machine for a program. */
+interface Work {
+  readonly atUs: number;
+  readonly finish: () => void;
+}
+
 export class RunningProgram implements Started {
   readonly program: Program;
   readonly ports: Ports;
@@ -82,6 +88,13 @@ export class RunningProgram implements Started {
   #isFailing = false;
   #lastLines: string[] = [];
   #atEnd: (() => void)[] = [];
+  #works = new Set<Work>();
+  #fsyncs = 0;
+  #mustPostponeExit: (() => boolean) | null = null;
+  /** The program has begun to end, but its listeners of `exit` have not run yet. */
+  #postponed: { readonly exit: () => void; readonly call: Error } | null = null;
+  /** Has the stack of a postponed `process.exit`. */
+  #exitCall: Error | null = null;
 
   constructor(host: ProgramHost, program: Program, ended: (end: ProgramEnd) => void) {
     this.#host = host;
@@ -125,13 +138,43 @@ export class RunningProgram implements Started {
     this.holding = null;
     this.#hasBooted = false;
     this.#atEnd = [];
+    this.#works = new Set();
+    this.#mustPostponeExit = null;
+    this.#postponed = null;
+    this.#exitCall = null;
     this.#loop = new EventLoop(this.ports.random);
+  }
+
+  /* Called by a blocked thread of the same process. */
+
+  pause(): void {
+    // The next program would take what this one has changed for its own.
+    if (this.#isLoading) this.changes = afterLoading();
+  }
+  get readyAtUs(): number {
+    if (!this.#hasBooted) return 0;
+    let atUs = this.#loop.nextAtUs;
+    for (const work of this.#works) atUs = Math.min(atUs, work.atUs);
+    return atUs;
+  }
+  get isSyncing(): boolean {
+    return this.#fsyncs > 0;
+  }
+  turnAhead(atUs: number, mayGoOn: () => boolean): void {
+    this.#clock.spend(Math.max(0, atUs - this.#clock.us));
+    if (!this.#hasBooted) return this.boot();
+    for (const work of this.#works) if (work.atUs <= atUs) work.finish();
+    this.#loop.turn(atUs, (callback) => (mayGoOn() ? this.run(callback) : this.io(this, callback)));
+    if (mayGoOn() && this.#isDone) this.#finish();
   }
 
   /* Called by the program's environment. */
 
   nowUs(): number {
     return this.#clock.nowUs();
+  }
+  get clockUs(): number {
+    return this.#clock.us;
   }
   uptimeUs(): number {
     return this.#clock.uptimeUs();
@@ -158,21 +201,27 @@ export class RunningProgram implements Started {
     const own = {};
     const loop = this.#loop;
     const end = this.remaining.begin();
-    const alarm = this.#host.stack.alarm(us, () => {
-      end();
-      // Otherwise the program has ended, and another one runs in its place.
-      if (loop === this.#loop) this.io(own, callback);
-    });
     const cancel = (): void => {
       end();
+      this.#works.delete(work);
       alarm.cancel();
     };
+    const finish = (): void => {
+      cancel();
+      // Otherwise the program has ended, and another one runs in its place.
+      if (loop === this.#loop) this.io(own, callback);
+    };
+    const work = { atUs: this.#clock.us + us, finish };
+    const alarm = this.#host.stack.alarm(us, finish);
+    this.#works.add(work);
     return { cancel };
   }
   fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void {
     const loop = this.#loop;
     const end = this.remaining.begin();
+    this.#fsyncs += 1;
     this.#host.fsync(start, (error) => {
+      this.#fsyncs -= 1;
       end();
       if (loop === this.#loop) ended(error);
     });
@@ -209,7 +258,7 @@ export class RunningProgram implements Started {
   }
   print(level: 'log' | 'warn' | 'error', text: string): void {
     // Code that runs when the program ends continues to its next await.
-    if (this.exitCode !== null) return;
+    if (this.hasEnded) return;
     printsFor(this);
     for (const line of text.split('\n').map((whole) => whole.slice(0, LINE_MAX))) {
       this.ports.emit({ kind: 'printed', level, text: line });
@@ -231,14 +280,32 @@ export class RunningProgram implements Started {
     const isInOrder = code === 0 && port === undefined;
     const served = port === undefined ? '' : ` while it listened on port ${port}`;
     const error = Object.assign(new Error(`exit code ${code}${served}`), { name: 'process.exit' });
+    if (this.#exitCall !== null) error.stack = this.#exitCall.stack!;
     this.end({ code, failure: this.#failureOf(error, 'exit'), isInOrder });
   }
+  postponeExitIf(isNeeded: () => boolean): void {
+    this.#mustPostponeExit = isNeeded;
+  }
+  postponesExit(exit: () => void): boolean {
+    if (this.#postponed !== null) return true;
+    const process = this.globals['process'] as NodeJS.Process & { readonly _exiting?: boolean };
+    if (this.#mustPostponeExit === null || process._exiting === true) return false;
+    if (process.listenerCount('exit') === 0 || !this.#mustPostponeExit()) return false;
+    this.#postponed = { exit, call: new Error('process.exit') };
+    return true;
+  }
+  cannotRun(error: CannotRun): void {
+    this.#host.cannotRun(error);
+  }
   get hasEnded(): boolean {
-    return this.exitCode !== null;
+    return this.exitCode !== null || this.#postponed !== null;
   }
   fail(error: unknown, kind: Uncaught = 'uncaughtException'): void {
     if (this.exitCode !== null || error instanceof Exit) return;
-    this.print('error', `Uncaught ${String(error)}`);
+    if (this.postponesExit(() => this.fail(error, kind))) return;
+    const { failed } = this.program;
+    if (failed === undefined) this.print('error', `Uncaught ${String(error)}`);
+    else failed(kind === 'unhandledRejection' && !isError(error) ? unhandledRejection(error) : error);
     const failure = this.#failureOf(error, kind);
     this.#isFailing = true;
     try {
@@ -265,6 +332,8 @@ export class RunningProgram implements Started {
 
   /** Runs the first module; again after `end`, for a restart. */
   boot(): void {
+    // A blocked thread has started it ahead of the world.
+    if (this.#hasBooted) return;
     this.exitCode = null;
     this.#hasBooted = true;
     this.network = new OwnSockets(this.#host.stack);
@@ -290,7 +359,9 @@ export class RunningProgram implements Started {
       };
       const failed = (error: unknown): void => this.uncaught(error, 'uncaughtException');
       this.program.prepare?.(this);
-      this.#modules.run(this.program.entry, this.globals, ran, failed);
+      const { entry, first } = this.program;
+      if (first === undefined) this.#modules.run(entry, this.globals, ran, failed);
+      else this.#modules.runFirst(first, this.globals, ran, failed);
     });
     claimUndeclared(this.globals['globalThis'] as object, names);
     this.#loop.begin(this.ports.clock.monotonicUs());
@@ -316,6 +387,12 @@ export class RunningProgram implements Started {
       this.#stackTraceLimit = Error.stackTraceLimit;
       Error.stackTraceLimit = stackTraceLimit;
     }
+    if (this.#postponed === null) return;
+    const { exit, call } = this.#postponed;
+    this.#postponed = null;
+    this.#mustPostponeExit = null;
+    this.#exitCall = call;
+    this.run(exit);
   }
 
   #loads(): void {
@@ -346,7 +423,7 @@ export class RunningProgram implements Started {
   /** An uncaught error ends the program, unless it listens for such errors. */
   uncaught(error: unknown, kind: Uncaught, promise?: unknown): void {
     if (error instanceof CannotRun) this.#host.cannotRun(error);
-    if (this.exitCode !== null || error instanceof Exit || error instanceof CannotRun) return;
+    if (this.hasEnded || error instanceof Exit || error instanceof CannotRun) return;
     const process = this.globals['process'] as NodeJS.Process;
     if (kind === 'unhandledRejection' && process.listenerCount(kind) > 0) {
       process.emit('unhandledRejection', error, promise as Promise<unknown>);

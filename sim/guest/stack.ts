@@ -38,7 +38,7 @@ interface Frame {
 /** Removes the frames of Node and of this package. */
 function framesOfProgram(frames: readonly NodeJS.CallSite[]): Frame[] {
   // The kernel enters a program through `workAs`, so the frames after it are the world's. A stack of ten frames may not reach that far.
-  const enteredAt = frames.findLastIndex(
+  const enteredAt = frames.findIndex(
     (frame) => frame.getFunctionName() === workAs.name && isOwnCode(frame.getFileName() ?? ''),
   );
   return frames.slice(0, enteredAt < 0 ? frames.length : enteredAt).flatMap((frame) => {

@@ -18,6 +18,7 @@ export const folder = resolve('scenarios/services/packages');
 /** Other hosts that a program needs, by their names. */
 export const otherHosts: { readonly [program: string]: Services } = {
   bullmq: { redis: redis() },
+  'bullmq-threads': { redis: redis() },
   ioredis: { redis: redis() },
   'node-redis': { redis: redis() },
   pg: { db: postgres() },

@@ -1,9 +1,7 @@
 /**
  * Replaces parts of the language whose results depend on timing, or on the version of Node: garbage collection, compilation on
- * other threads, message channels, texts of errors.
+ * other threads, texts of errors.
  */
-import { unsupported } from '../errors.ts';
-import type { Machine } from '../machine.ts';
 
 /** A `WeakRef` that keeps its target, because the seed does not control garbage collection. */
 export class KeptReference {
@@ -82,53 +80,3 @@ export const WebAssembly: object = Object.create(real, {
     },
   },
 });
-
-/** Programs use `Atomics.wait` to sleep. There is no other thread that could wake them. */
-export function makeAtomics(machine: Machine): object {
-  const own = Object.create(Object.prototype, Object.getOwnPropertyDescriptors(Atomics)) as Record<
-    string,
-    unknown
-  >;
-  own['wait'] = (values: Int32Array, at: number, value: number, ms = Infinity): string => {
-    if (Atomics.load(values, at) !== value) return 'not-equal';
-    if (!Number.isFinite(ms))
-      throw unsupported('Atomics.wait without a time limit', 'No other thread could end it.');
-    machine.spend(Math.max(0, ms) * 1000);
-    return 'timed-out';
-  };
-  return own;
-}
-
-/** Each message of a channel is a separate callback. */
-export function makeMessageChannel(machine: Machine): new () => object {
-  class Port extends EventTarget {
-    other: Port | null = null;
-    onmessage: ((event: Event) => void) | null = null;
-    postMessage(message: unknown): void {
-      const event = Object.assign(new Event('message'), { data: structuredClone(message) });
-      machine.io(this, () => {
-        this.other?.dispatchEvent(event);
-        this.other?.onmessage?.(event);
-      });
-    }
-    on(name: string, listener: (data: unknown) => void): this {
-      this.addEventListener(name, (event) => listener((event as Event & { data: unknown }).data));
-      return this;
-    }
-    close(): void {
-      if (this.other !== null) this.other.other = null;
-      this.other = null;
-    }
-    start(): void {}
-    ref(): void {}
-    unref(): void {}
-  }
-  return class MessageChannel {
-    readonly port1 = new Port();
-    readonly port2 = new Port();
-    constructor() {
-      this.port1.other = this.port2;
-      this.port2.other = this.port1;
-    }
-  };
-}

@@ -2,10 +2,13 @@
 import type timers from 'node:timers';
 import { performanceClasses, performanceOf } from './performance.ts';
 import { makeConsole } from './console.ts';
-import { KeptReference, NoFinalization, WebAssembly, makeAtomics, makeMessageChannel } from './engine.ts';
+import { KeptReference, NoFinalization, WebAssembly } from './engine.ts';
 import { makeGlobalObject } from './global-object.ts';
 import { makeProcess } from './process.ts';
 import type { Globals, Machine } from '../machine.ts';
+import { makeAtomics } from '../threads/atomics.ts';
+import { channelsOf } from '../threads/channels.ts';
+import { notePromise } from '../threads/queues.ts';
 
 export function makeGlobals(machine: Machine): Globals {
   const own: Record<string, unknown> = {
@@ -18,13 +21,15 @@ export function makeGlobals(machine: Machine): Globals {
     Buffer,
     Date,
     Function,
-    queueMicrotask,
+    queueMicrotask(callback: () => void): void {
+      notePromise();
+      queueMicrotask(callback);
+    },
     WebAssembly,
     Atomics: makeAtomics(machine),
     WeakRef: KeptReference,
     FinalizationRegistry: NoFinalization,
-    MessageChannel: makeMessageChannel(machine),
-    BroadcastChannel: undefined,
+    ...channelsOf(machine).classes,
     WebSocket: undefined,
     EventSource: undefined,
     navigator: undefined,

@@ -4,5 +4,5 @@ export const globalNames = [
   ...['Math', 'Date', 'Function', 'WebAssembly', 'WeakRef', 'FinalizationRegistry', 'Atomics'],
   ...['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate'],
   ...['queueMicrotask', 'fetch', 'MessageChannel', 'BroadcastChannel', 'WebSocket', 'EventSource'],
-  'navigator',
+  ...['navigator', 'MessagePort'],
 ] as const;

@@ -135,6 +135,8 @@ export function makeProcess(machine: Machine): object {
     /** In Node's steps, because packages replace `emit` and `reallyExit` to clean up before the end. */
     exit(code?: unknown) {
       const ending = own as Ending;
+      const last = code ?? ending.exitCode ?? 0;
+      if (machine.postponesExit(() => (own as NodeJS.Process).exit(last as number))) throw new Exit('process.exit');
       tellExit(ending, code);
       ending.reallyExit(ending.exitCode ?? 0);
     },

@@ -112,11 +112,16 @@ function wrapped(file: string, text: string): Code {
 }
 
 function compile(file: string, source = readFileSync(file, 'utf8'), kind = kindOf(file)): Code {
-  const text = source.replace(/^\uFEFF/, '').replace(/^#!/, '//');
+  const text = withOwnImport(source.replace(/^\uFEFF/, '').replace(/^#!/, '//'));
   if (kind === 'commonjs' && extname(file) !== '.jsx' && !/ts/.test(extname(file)) && !importsLater(text))
     return { imports: [], exports: null, awaits: false, make: functionOf(file, text, kind, false) };
   const { code, ...about } = transformed(file, text, kind === 'module');
   return { ...about, make: functionOf(file, code, kind, about.awaits) };
+}
+
+/** Packages hide `import(…)` from compilers in `new Function`. There it would be the real one, which cannot load a program's modules. */
+function withOwnImport(text: string): string {
+  return text.replace(/new Function\((['"])(\w+)\1, *(['"])return import\(\2\);?\3\)/g, '(($2) => import($2))');
 }
 
 /** Whether CommonJS code may call `import(…)`. Mostly it occurs only in type comments. */

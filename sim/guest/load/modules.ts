@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, extname } from 'node:path';
 import { globalNames } from '../globals/names.ts';
-import type { Globals } from '../machine.ts';
+import type { FirstModule, Globals } from '../machine.ts';
 import { isAbsent } from '../node/surface.ts';
 import { codeOf, kindOf } from './code.ts';
 import type { Code } from './code.ts';
@@ -93,6 +93,23 @@ export class Modules {
     if (imported.length > 0) this.#loadAfter(imported, entry, load).catch(failed);
     else if (isModule) Promise.resolve().then(load).catch(failed);
     else void load();
+  }
+
+  /** As `run`, for a file that a program names, or for code without a file. */
+  runFirst(
+    { file, text }: FirstModule,
+    globals: Globals,
+    ran: (main: Module) => void,
+    failed: (error: unknown) => void,
+  ): void {
+    this.#globals = globals;
+    this.#global = globals['globalThis'] as Globals;
+    if (text === undefined) return this.run(this.#Module._resolveFilename(file, null), globals, ran, failed);
+    this.#Module._preloadModules(preloadsOf(globals).required);
+    this.#loads();
+    const main = this.#standIn(file, {});
+    main._compile(text, file);
+    ran({ exports: main.exports, ready: null });
   }
 
   async #loadAfter(imported: readonly string[], entry: string, load: () => unknown): Promise<void> {

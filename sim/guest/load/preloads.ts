@@ -7,8 +7,8 @@ export interface Preloads {
 }
 
 export function preloadsOf(globals: Globals): Preloads {
-  const { env } = globals['process'] as NodeJS.Process;
-  const options = 'NODE_OPTIONS' in env ? String(env['NODE_OPTIONS']) : '';
+  const { env, execArgv } = globals['process'] as NodeJS.Process;
+  const options = ['NODE_OPTIONS' in env ? String(env['NODE_OPTIONS']) : '', ...execArgv].join(' ');
   const named = (names: string): readonly string[] =>
     [...options.matchAll(new RegExp(`(?:^|\\s)(?:${names})(?:=|\\s+)("[^"]*"|\\S+)`, 'g'))].map(([, value]) =>
       value!.replaceAll('"', ''),

@@ -7,6 +7,8 @@ import type { Machine } from '../machine.ts';
 import { makeOwnLibrary } from '../library/own-library.ts';
 import { isOwn } from '../library/own-modules.ts';
 import { makePostgresHost } from '../servers/postgres/host.ts';
+import { makeChannels } from '../threads/channels.ts';
+import { makeWorkerThreads } from '../threads/worker-threads.ts';
 import { makeTracer } from '../tracing.ts';
 import { makeAsyncHooks } from './async-hooks.ts';
 import { makeCrypto } from './crypto/crypto.ts';
@@ -64,14 +66,9 @@ const simulated: { readonly [module: string]: Make } = {
     const statistics = { getHeapStatistics: () => heap, getHeapSpaceStatistics: () => [] };
     return refusing('v8', { serialize, deserialize, ...statistics });
   },
-  worker_threads: ({ globals }) =>
-    refusing('worker_threads', {
-      isMainThread: true,
-      parentPort: null,
-      workerData: null,
-      threadId: 0,
-      MessageChannel: globals['MessageChannel'],
-    }),
+  worker_threads: makeWorkerThreads,
+  /** Not a module of Node: `worker_threads` and the globals share its classes. */
+  channels: makeChannels,
   cluster: () => {
     const alone = { isMaster: true, isPrimary: true, isWorker: false, workers: {} };
     return refusing('cluster', Object.assign(new EventEmitter(), alone) as never);

@@ -8,7 +8,7 @@ const real = createRequire(import.meta.url);
 /** Alternatives to modules that cannot be simulated. */
 const instead: { readonly [module: string]: string } = {
   child_process: 'Make the other program a service of its own.',
-  worker_threads: 'Run the work in the program itself, or as a service of its own.',
+  worker_threads: 'Send messages through a MessagePort.',
   cluster: 'Give the service replicas.',
   sqlite: 'Make the database a service of its own.',
   vm: 'Its contexts would have their own clock and random numbers. Load the code with require.',

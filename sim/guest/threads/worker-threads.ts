@@ -1,0 +1,25 @@
+/** `node:worker_threads` for one program. */
+import type { Machine } from '../machine.ts';
+import { refusing } from '../node/refusing.ts';
+import { channelsOf } from './channels.ts';
+import { markAsUntransferable } from './clone.ts';
+import { SHARE_ENV } from './options.ts';
+import { threadOf } from './thread.ts';
+import { makeWorkerClass } from './worker.ts';
+
+export function makeWorkerThreads(machine: Machine): object {
+  const { id, parentPort, workerData, resourceLimits, environmentData } = threadOf(machine);
+  const { classes, receiveMessageOnPort } = channelsOf(machine);
+  return refusing('worker_threads', {
+    ...classes,
+    ...{ parentPort, workerData, resourceLimits, SHARE_ENV, markAsUntransferable, receiveMessageOnPort },
+    isMainThread: id === 0,
+    threadId: id,
+    Worker: makeWorkerClass(machine),
+    getEnvironmentData: (key: unknown): unknown => environmentData.get(key),
+    setEnvironmentData(key: unknown, value: unknown): void {
+      if (value === undefined) environmentData.delete(key);
+      else environmentData.set(key, value);
+    },
+  });
+}
