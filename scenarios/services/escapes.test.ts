@@ -33,8 +33,7 @@ async function linesOf(file: string, text: string, env = {}): Promise<readonly s
 /** The files that they name do not exist. */
 const refused = {
   "require('child_process').exec('./none.sh')": 'Make the other program a service of its own.',
-  "new (require('worker_threads').Worker)('./none.js')":
-    'Run the work in the program itself, or as a service of its own.',
+  "new (require('worker_threads').Worker)(new URL('data:text/javascript,1'))": 'or use the option eval.',
   "require('cluster').fork()": 'Give the service replicas.',
   "new (require('net').Socket)({ fd: 0 })": 'Use a port or a path.',
   "require('node:sqlite')": 'Make the database a service of its own.',

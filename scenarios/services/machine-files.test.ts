@@ -143,10 +143,10 @@ test('the file of a Unix socket outlives a program that does not close it', asyn
 test('functions that are not simulated are refused by name', async () => {
   write({
     'program.cjs': `
-      try { require('worker_threads').setEnvironmentData('a', 1); } catch (error) { console.log(error.message); }
+      try { require('worker_threads').moveMessagePortToContext(); } catch (error) { console.log(error.message); }
       setInterval(() => {}, 1000);`,
   });
   expect(await printed('./program.cjs')).toEqual([
-    'GUEST_UNSUPPORTED: node:worker_threads.setEnvironmentData cannot be simulated. Run the work in the program itself, or as a service of its own.',
+    'GUEST_UNSUPPORTED: node:worker_threads.moveMessagePortToContext cannot be simulated. Send messages through a MessagePort.',
   ]);
 });

@@ -15,6 +15,13 @@ const printed: { readonly [program: string]: readonly string[] } = {
     "[ 'child 1 to child 1', 'child 2 to child 2' ]",
     '2 { completed: 8, failed: 0, waiting: 0, delayed: 0, active: 0 }',
   ],
+  'bullmq-threads': [
+    'plain [{"width":320,"isMainThread":false},50,["attempt 0"]]',
+    'fails once [{"width":320,"isMainThread":false},50,["attempt 0","attempt 1"]]',
+    'exits ["Unexpected exit code: 3 signal: null",0,["attempt 0"]]',
+    'after [{"width":320,"isMainThread":false},50,["attempt 0"]]',
+    'closed',
+  ],
   ioredis: [
     'warm 60 null',
     "{ user: 'ann', visits: '3' }",

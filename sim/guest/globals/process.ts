@@ -136,7 +136,8 @@ export function makeProcess(machine: Machine): object {
     exit(code?: unknown) {
       const ending = own as Ending;
       const last = code ?? ending.exitCode ?? 0;
-      if (machine.postponesExit(() => (own as NodeJS.Process).exit(last as number))) throw new Exit('process.exit');
+      if (machine.postponesExit(() => (own as NodeJS.Process).exit(last as number)))
+        throw new Exit('process.exit');
       tellExit(ending, code);
       ending.reallyExit(ending.exitCode ?? 0);
     },

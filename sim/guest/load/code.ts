@@ -121,7 +121,10 @@ function compile(file: string, source = readFileSync(file, 'utf8'), kind = kindO
 
 /** Packages hide `import(…)` from compilers in `new Function`. There it would be the real one, which cannot load a program's modules. */
 function withOwnImport(text: string): string {
-  return text.replace(/new Function\((['"])(\w+)\1, *(['"])return import\(\2\);?\3\)/g, '(($2) => import($2))');
+  return text.replace(
+    /new Function\((['"])(\w+)\1, *(['"])return import\(\2\);?\3\)/g,
+    '(($2) => import($2))',
+  );
 }
 
 /** Whether CommonJS code may call `import(…)`. Mostly it occurs only in type comments. */

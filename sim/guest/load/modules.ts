@@ -1,6 +1,7 @@
 /** Loads the modules of one boot of a program, as Node would. CommonJS is the work of its class `Module` (`module-class.ts`). */
 import { existsSync } from 'node:fs';
 import { dirname, extname } from 'node:path';
+import { isDrainReplaced } from '../drain.ts';
 import { globalNames } from '../globals/names.ts';
 import type { FirstModule, Globals } from '../machine.ts';
 import { isAbsent } from '../node/surface.ts';
@@ -91,6 +92,8 @@ export class Modules {
     this.#Module._preloadModules(required);
     // Node runs the first module inside a promise if it is an ECMAScript module, so its microtasks come before its ticks.
     if (imported.length > 0) this.#loadAfter(imported, entry, load).catch(failed);
+    // While another thread is blocked, promises may have to wait, and that thread may wait for this one.
+    else if (isModule && isDrainReplaced()) void load()?.catch(failed);
     else if (isModule) Promise.resolve().then(load).catch(failed);
     else void load();
   }

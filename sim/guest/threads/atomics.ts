@@ -61,7 +61,8 @@ function wait(thread: Thread, place: Place, us: number): Outcome {
   if (us === 0 || !isShared(thread, place.buffer)) {
     // Programs also use it to sleep.
     if (us === Infinity && wasSent(place.buffer)) refuse(thread, 'Atomics.wait', 'nobody');
-    if (us === Infinity) throw unsupported('Atomics.wait without a time limit', 'No other thread could end it.');
+    if (us === Infinity)
+      throw unsupported('Atomics.wait without a time limit', 'No other thread could end it.');
     machine.spend(us);
     return 'timed-out';
   }
@@ -145,7 +146,9 @@ function newOutcome(): { readonly promise: Promise<Outcome>; readonly settle: (o
 function notify(thread: Thread, { buffer, offset }: Place, count: number): number {
   const { waiters } = thread.process;
   const isHere = (one: Waiter): boolean =>
-    one.offset === offset && one.untilUs >= thread.machine.clockUs && isSameMemory(one.buffer, buffer, offset);
+    one.offset === offset &&
+    one.untilUs >= thread.machine.clockUs &&
+    isSameMemory(one.buffer, buffer, offset);
   const woken = types.isSharedArrayBuffer(buffer) ? [...waiters].filter(isHere).slice(0, count) : [];
   for (const waiter of woken) {
     waiters.delete(waiter);

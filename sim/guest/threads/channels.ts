@@ -131,7 +131,9 @@ export function makeChannels(machine: Machine): Channels {
     /* Node's class calls these. The first listener for messages starts a port, and the program then waits for it. */
 
     [targets.kCreateEvent](value: unknown, type: string): Event {
-      return type === 'message' ? new MessageEvent(type, value, this.#arrived) : inherited(this, targets.kCreateEvent, [value, type]);
+      return type === 'message'
+        ? new MessageEvent(type, value, this.#arrived)
+        : inherited(this, targets.kCreateEvent, [value, type]);
     }
     [targets.kNewListener](...args: unknown[]): void {
       if (args[0] === 1 && args[1] === 'message') {
@@ -207,7 +209,8 @@ export function makeChannels(machine: Machine): Channels {
       if (!subscribers.has(this.#subscriber))
         throw new DOMException('BroadcastChannel is closed.', 'InvalidStateError');
       const { value } = copyOf(given);
-      for (const one of subscribers) if (one !== this.#subscriber && one.name === this.name) one.post(thread, value);
+      for (const one of subscribers)
+        if (one !== this.#subscriber && one.name === this.name) one.post(thread, value);
     }
     close(): void {
       threadOf(machine).process.subscribers.delete(this.#subscriber);
@@ -229,7 +232,11 @@ export function makeChannels(machine: Machine): Channels {
   const receiveMessageOnPort: Channels['receiveMessageOnPort'] = (given) => {
     const port = receivers.get(given as object) ?? given;
     if (!(port instanceof MessagePort))
-      throw nodeError('ERR_INVALID_ARG_TYPE', 'The "port" argument must be a MessagePort instance', TypeError);
+      throw nodeError(
+        'ERR_INVALID_ARG_TYPE',
+        'The "port" argument must be a MessagePort instance',
+        TypeError,
+      );
     const message = open.get(port)?.take();
     return message === undefined ? undefined : { message: unpack(message) };
   };

@@ -80,7 +80,8 @@ export function withPorts(value: unknown, ports: readonly object[]): unknown {
 }
 
 function listOf(transfer: unknown): readonly object[] {
-  const given = isObject(transfer) && !(Symbol.iterator in transfer) ? Reflect.get(transfer, 'transfer') : transfer;
+  const given =
+    isObject(transfer) && !(Symbol.iterator in transfer) ? Reflect.get(transfer, 'transfer') : transfer;
   if (given === undefined || given === null) return [];
   if (!isObject(given) || !(Symbol.iterator in given))
     throw nodeError('ERR_INVALID_ARG_TYPE', 'Optional transferList argument must be an iterable', TypeError);

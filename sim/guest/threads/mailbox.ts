@@ -18,11 +18,17 @@ export interface Reader {
   readonly closed: () => void;
 }
 
+interface Sent {
+  readonly message: Message;
+  readonly from: Thread;
+  readonly atUs: number;
+}
+
 export class Mailbox {
   /** Null when one of the ends has closed. */
   peer: Mailbox | null = null;
   #reader: Reader | null = null;
-  readonly #messages: Message[] = [];
+  readonly #messages: Sent[] = [];
   #hasPeerClosed = false;
 
   static pair(): readonly [Mailbox, Mailbox] {
@@ -40,12 +46,14 @@ export class Mailbox {
 
   /** The message can be taken at once. The reader's loop hears of it a little later. */
   put(from: Thread, message: Message): void {
-    this.#messages.push(message);
+    this.#messages.push({ message, from, atUs: from.nowUs });
     this.#signal(from);
   }
 
   take(): Message | undefined {
-    return this.#messages.shift();
+    for (let next = this.#messages.shift(); next !== undefined; next = this.#messages.shift())
+      if (next.from.livedAt(next.atUs)) return next.message;
+    return undefined;
   }
 
   /** Schedules a callback for each message that waits. */
@@ -60,7 +68,7 @@ export class Mailbox {
     const { peer } = this;
     this.peer = null;
     this.#reader = null;
-    for (const { moved } of this.#messages.splice(0)) for (const one of moved) one.close(by);
+    for (const { message } of this.#messages.splice(0)) for (const one of message.moved) one.close(by);
     if (peer === null) return;
     peer.peer = null;
     peer.#hasPeerClosed = true;
@@ -72,9 +80,9 @@ export class Mailbox {
     if (reader === null) return;
     from.signal(reader.thread, () => {
       if (reader !== this.#reader) return;
-      if (this.#messages.length === 0) {
-        if (this.#hasPeerClosed) reader.closed();
-      } else if (reader.isStarted()) reader.receive(this.take()!);
+      const message = reader.isStarted() ? this.take() : undefined;
+      if (message !== undefined) reader.receive(message);
+      else if (this.#hasPeerClosed && this.#messages.length === 0) reader.closed();
     });
   }
 }

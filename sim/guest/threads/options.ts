@@ -31,7 +31,12 @@ export function errorOf(code: string, ...args: unknown[]): Error {
 export function firstModuleOf(given: unknown, options: WorkerOptions, folder: string): FirstModule {
   if (options.eval) {
     if (typeof given === 'string') return { file: resolve(folder, '[worker eval]'), text: given };
-    throw errorOf('ERR_INVALID_ARG_VALUE', 'options.eval', options.eval, "must be false when 'filename' is not a string");
+    throw errorOf(
+      'ERR_INVALID_ARG_VALUE',
+      'options.eval',
+      options.eval,
+      "must be false when 'filename' is not a string",
+    );
   }
   if (given instanceof URL) {
     if (given.protocol !== 'data:') return { file: fileURLToPath(given) };
@@ -54,7 +59,14 @@ export function checkOptions(options: WorkerOptions): void {
 
 /** Node's defaults, with the limits that are given. They are only reported. */
 export function limitsOf({ resourceLimits }: WorkerOptions): object {
-  const usual = { maxYoungGenerationSizeMb: 48, maxOldGenerationSizeMb: 4096, codeRangeSizeMb: 0, stackSizeMb: 4 };
-  const given = Object.entries(resourceLimits ?? {}).filter(([name, mb]) => name in usual && typeof mb === 'number');
+  const usual = {
+    maxYoungGenerationSizeMb: 48,
+    maxOldGenerationSizeMb: 4096,
+    codeRangeSizeMb: 0,
+    stackSizeMb: 4,
+  };
+  const given = Object.entries(resourceLimits ?? {}).filter(
+    ([name, mb]) => name in usual && typeof mb === 'number',
+  );
   return { ...usual, ...Object.fromEntries(given) };
 }

@@ -24,6 +24,7 @@ export interface Listener {
 
 export interface StartedThread {
   readonly thread: Thread;
+  readonly terminate: () => void;
   /** @param chunk null: the input ends */
   readonly input: (chunk: Buffer | null) => void;
 }
@@ -46,7 +47,10 @@ export function startThread(
   const inherited = inheritedFrom(machine.globals['process'] as NodeJS.Process, first, options);
   const environmentData = copyOf(parent.environmentData).value as Map<unknown, unknown>;
   const data = channelsOf(machine).pack(options.workerData, options.transferList);
-  const tell = (callback: () => void): void => thread.signal(parent, callback);
+  const tell = (callback: () => void): void => {
+    const atUs = thread.nowUs;
+    thread.signal(parent, () => thread.livedAt(atUs) && callback());
+  };
   const stdin = new Readable({ read() {} });
   const output = (stream: 'stdout' | 'stderr'): Writable =>
     new Writable({
@@ -94,7 +98,7 @@ export function startThread(
   const thread = new Thread(started, process, process.lastId, startsAtUs);
   thread.environmentData = environmentData;
   thread.resourceLimits = limitsOf(options);
-  machine.atEnd(() => started.end({ code: 1, failure: null, isInOrder: true }));
+  machine.atEnd(() => thread.terminate(parent));
   // Listeners of `exit` may wait for threads, whose promises must then be able to run.
   if (parent.id === 0) machine.postponeExitIf(() => process.all.size > 1 && !canRunPromises());
 
@@ -103,7 +107,12 @@ export function startThread(
       endInput();
       stdin.push(chunk);
     });
-  return { thread, input };
+  const terminate = (): void => {
+    const { hasEnded } = thread;
+    // Its own end was ahead of the parent's clock, and no longer counts.
+    if (thread.terminate(parent) && hasEnded) tell(() => listener.exited(1));
+  };
+  return { thread, input, terminate };
 }
 
 /** Keeps the class and the properties of an error, which a structured clone does not. @returns makes the parent's copy */

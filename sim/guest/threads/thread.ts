@@ -49,7 +49,9 @@ export class Thread {
   workerData: unknown = null;
   resourceLimits: object = {};
   /** The time at which its last signal reaches each other thread. Signals keep their order. */
-  readonly #arrivals = new WeakMap<Thread, number>();
+  #arrivals = new WeakMap<Thread, number>();
+  /** Its clock may be ahead when it is terminated. What it has sent after this time does not count. */
+  #terminatedAtUs = Infinity;
 
   constructor(machine: Started, process: Threads, id: number, startsAtUs: number) {
     this.machine = machine;
@@ -72,9 +74,30 @@ export class Thread {
     if (to === this) return machine.io(this, callback);
     const { random } = machine.ports;
     const [min, max] = random.below(SLOW_EVERY) === 0 ? SLOW_US : SIGNAL_US;
-    const atUs = Math.max(this.machine.clockUs + random.between(min, max), this.#arrivals.get(to) ?? 0);
+    const atUs = Math.max(this.nowUs + random.between(min, max), this.#arrivals.get(to) ?? 0);
     this.#arrivals.set(to, atUs);
     machine.timer(atUs - machine.clockUs, () => machine.io(this, callback));
+  }
+
+  get nowUs(): number {
+    return Math.min(this.machine.clockUs, this.#terminatedAtUs);
+  }
+  livedAt(us: number): boolean {
+    return us <= this.#terminatedAtUs;
+  }
+
+  /**
+   * Ends it at once. Its listeners of `exit` do not run.
+   * @returns whether it was still running on the clock of `by`
+   */
+  terminate(by: Thread): boolean {
+    if (this.#terminatedAtUs < Infinity || (this.hasEnded && this.nowUs <= by.nowUs)) return false;
+    this.#terminatedAtUs = by.nowUs;
+    // Signals that count arrive before the following ones.
+    this.#arrivals = new WeakMap();
+    this.#arrivals.set(by, by.nowUs + SLOW_US[1]);
+    this.machine.end({ code: 1, failure: null, isInOrder: true });
+    return true;
   }
 
   /** In a recorded run, the returned function runs work as a part of the request that this thread works on now. */

@@ -2,6 +2,7 @@
 import { EventEmitter } from 'node:events';
 import { Readable, Writable } from 'node:stream';
 import { unsupported } from '../errors.ts';
+import { Exit } from '../exit.ts';
 import type { Machine } from '../machine.ts';
 import type { InUse } from '../remaining.ts';
 import { channelsOf } from './channels.ts';
@@ -24,21 +25,26 @@ export function makeWorkerClass(machine: Machine): unknown {
     readonly #output = { stdout: new Readable({ read() {} }), stderr: new Readable({ read() {} }) };
     readonly #stdin: Writable | null;
     readonly #port: Port;
+    readonly #terminate: () => void;
     /** Null after the event `exit`. */
     #thread: Thread | null;
 
     constructor(file: unknown, options: WorkerOptions = {}) {
       super();
+      // Promises of a program still run to their next await after its end.
+      if (machine.hasEnded) throw new Exit('the program has ended');
       checkOptions(options);
       const first = firstModuleOf(file, options, process.cwd());
       const [own, theirs] = Mailbox.pair();
-      const { thread, input } = startThread(threadOf(machine), first, options, theirs, {
+      const { thread, input, terminate } = startThread(threadOf(machine), first, options, theirs, {
         online: machine.bound(() => void this.emit('online')),
-        printed: (name, chunk) => void (options[name] ? this.#output[name].push(chunk) : process[name].write(chunk)),
+        printed: (name, chunk) =>
+          void (options[name] ? this.#output[name].push(chunk) : process[name].write(chunk)),
         failed: machine.bound((error: unknown) => void this.emit('error', error)),
         exited: machine.bound((code: number) => this.#exited(code)),
       });
       this.#thread = thread;
+      this.#terminate = terminate;
       this.#stdin = options.stdin ? inputTo(input) : null;
       this.#port = portOf(own).on('message', (value) => this.emit('message', value));
       this.#port.unref();
@@ -72,7 +78,7 @@ export function makeWorkerClass(machine: Machine): unknown {
     terminate(): Promise<number | undefined> {
       if (this.#thread === null) return Promise.resolve(undefined);
       this.ref();
-      this.#thread.machine.end({ code: 1, failure: null, isInOrder: true });
+      this.#terminate();
       return new Promise((resolve) => this.once('exit', resolve));
     }
     ref(): void {
