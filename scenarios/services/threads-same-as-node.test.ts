@@ -183,14 +183,15 @@ const programs: { readonly [what: string]: Files } = {
       log.info('only line');
       process.exit(0);`,
   },
-  'the lines of pino arrive at the natural end, also through a transport with promises': {
+  'the lines of pino arrive at the natural end, also with transports that need promises and the disk': {
     'upper.mjs': `
       import { writeSync } from 'node:fs';
       import build from 'pino-abstract-transport';
       export default () => build(async (lines) => { for await (const { msg } of lines) writeSync(1, msg.toUpperCase() + '\\n'); });`,
     'program.mjs': `
       import pino from 'pino';
-      const log = pino({ transport: { target: './upper.mjs' } });
+      const file = { target: 'pino/file', options: { destination: 'lines.log' } };
+      const log = pino({ transport: { targets: [{ target: './upper.mjs' }, file] } });
       log.info('first');
       setTimeout(() => log.info('last'), 300);`,
   },

@@ -79,6 +79,8 @@ export interface Machine {
   /** The time of the event loop since the program started, which timers use. */
   loopMs(): number;
   wallMs(): number;
+  /** Whether it takes a turn inside the callback of a blocked thread. */
+  readonly isAhead: boolean;
   timer(us: number, callback: () => void): Alarm;
   immediate(callback: () => void): Alarm;
   /** Schedules a callback in the event loop. Callbacks of one source keep their order. */

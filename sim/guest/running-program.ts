@@ -71,6 +71,7 @@ export class RunningProgram implements Started {
   exitCode: number | null = null;
   /** Lists the keys, rows or requests of a built-in server. */
   holding: (() => readonly string[]) | null = null;
+  isAhead = false;
   readonly #host: ProgramHost;
   readonly #ended: (end: ProgramEnd) => void;
   readonly #clock: ProgramClock;
@@ -161,6 +162,14 @@ export class RunningProgram implements Started {
     return this.#fsyncs > 0;
   }
   turnAhead(atUs: number, mayGoOn: () => boolean): void {
+    this.isAhead = true;
+    try {
+      this.#turnAt(atUs, mayGoOn);
+    } finally {
+      this.isAhead = false;
+    }
+  }
+  #turnAt(atUs: number, mayGoOn: () => boolean): void {
     this.#clock.spend(Math.max(0, atUs - this.#clock.us));
     if (!this.#hasBooted) return this.boot();
     for (const work of this.#works) if (work.atUs <= atUs) work.finish();

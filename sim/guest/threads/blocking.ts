@@ -3,6 +3,7 @@
  * the world's. Their timers, files and messages go on. The network does not, because the world's event is not over.
  */
 import { CannotRun } from '../../cannot-run.ts';
+import { machineAtWork } from '../at-work.ts';
 import { drainsDone } from '../drain.ts';
 import { Exit } from '../exit.ts';
 import { lineInProgram } from '../stack.ts';
@@ -39,6 +40,8 @@ const stalled = new WeakMap<Thread, number>();
  */
 export function runOthers(thread: Thread): Reason | null {
   const { machine } = thread;
+  // Its promises had to wait, and now run in the callback of another thread, which must not get a turn.
+  if (machineAtWork() !== machine) return 'promises';
   const isExiting = (machine.globals['process'] as { _exiting?: boolean })._exiting === true;
   const hasPromises = canRunPromises(isExiting);
   let reason: Reason | null = null;

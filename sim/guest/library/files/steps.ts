@@ -99,9 +99,14 @@ function perform(machine: Machine, step: Step, resume: (error: unknown, value?: 
   });
 }
 
-function startSync(machine: Machine, name: string, { start }: Sync, resume: (error: unknown) => void): void {
+function startSync(machine: Machine, name: string, { start, now }: Sync, resume: (error: unknown) => void): void {
   if (start === null) {
     resume(null);
+    return;
+  }
+  if (machine.isAhead) {
+    // The disk's answer would be an event of the world, which stands still.
+    machine.work(systemCall(name, now), () => resume(null));
     return;
   }
   const own = {};
