@@ -44,6 +44,8 @@ export function makeCryptoJobs(machine: Machine, real: Binding): Binding {
   });
   return Object.create(real, {
     RandomBytesJob: { value: simulated(durations.RandomBytesJob, draw) },
+    // Newer versions of Node fill buffers without a job.
+    randomFillSync: { value: (...args: Parameters<typeof draw>) => void draw(...args).run() },
     PBKDF2Job: { value: nodes('PBKDF2Job') },
     ScryptJob: { value: nodes('ScryptJob') },
     HKDFJob: { value: nodes('HKDFJob') },
