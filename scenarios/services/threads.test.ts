@@ -120,7 +120,8 @@ test('a recorded run follows a request through a thread, and has the same hash',
   expect((await runOf(world)).hash).toBe(hash);
 });
 
-const waits = 'try { start(shared); Atomics.wait(shared, 0, 0, 5_000); } catch {}';
+/** The program's reaction to the error must not count as a violation. */
+const waits = 'try { start(shared); Atomics.wait(shared, 0, 0, 5_000); } catch { process.exit(1); }';
 const refused: { readonly [why: string]: string } = {
   'another thread needs its promises to run': `
     if (isMainThread) { ${waits} } else { await null; Atomics.notify(shared, 0); }`,

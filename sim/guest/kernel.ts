@@ -193,7 +193,7 @@ export class Kernel implements Process, ProgramHost {
     if (failure === null) return;
     const { restartMs } = this.first.program;
     if (restartMs !== null) this.#restart = this.stack.alarm(restartMs * 1000, () => this.#boot());
-    else if (!isInOrder) this.#failure = failure;
+    else if (!isInOrder) this.#failure ??= failure;
   }
 
   /** Nothing of any program goes on. */

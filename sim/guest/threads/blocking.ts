@@ -6,7 +6,7 @@ import { CannotRun } from '../../cannot-run.ts';
 import { machineAtWork } from '../at-work.ts';
 import { drainsDone } from '../drain.ts';
 import { Exit } from '../exit.ts';
-import { lineInProgram } from '../stack.ts';
+import { lineInProgram, placesIn, realStack, withStackOf } from '../stack.ts';
 import { canRunPromises, promiseUses, withPromises, withoutPromises } from './queues.ts';
 import type { Thread } from './thread.ts';
 
@@ -14,6 +14,8 @@ import type { Thread } from './thread.ts';
 const TURNS_MAX = 100_000;
 /** While a thread is held up, the others go on for this long at most. After that, their time limits might end by mistake. */
 const AHEAD_MAX_US = 100_000;
+/** Enough to get past the frames of the simulation. */
+const FRAMES = 20;
 /** Resources that go on during a wait. */
 const local = new Set(['Timeout', 'Immediate', 'MessagePort', 'Worker']);
 
@@ -57,11 +59,17 @@ export function refuse(thread: Thread, what: string, reason: Reason): never {
   const [why, instead] = reasons[reason];
   const { machine, id } = thread;
   const who = `${id === 0 ? 'the main thread' : `thread ${id}`} of ${machine.program.name}`;
-  const line = lineInProgram();
+  const line = lineInProgram() ?? lineInPackage();
   const message = `${what} in ${who}${line === null ? '' : ` (${line})`} cannot be simulated: ${why}`;
   const error = new CannotRun('CANNOT_RUN', message, instead);
   machine.cannotRun(error);
   throw error;
+}
+
+/** A package may wait in a callback of its own, such as a listener of `exit`. */
+function lineInPackage(): string | null {
+  const [first = ''] = placesIn(realStack(withStackOf(FRAMES, () => new Error().stack ?? '')));
+  return /\((.*)\)$/.exec(first)?.[1] ?? null;
 }
 
 function takeTurns(thread: Thread, hasPromises: boolean): Reason | null {
