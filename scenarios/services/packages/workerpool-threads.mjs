@@ -3,7 +3,7 @@ import workerpool from 'workerpool';
 
 const options = { workerType: 'thread', maxWorkers: 2 };
 const pool = workerpool.pool(
-  fileURLToPath(new URL('./threads/workerpool-tasks.cjs', import.meta.url)),
+  fileURLToPath(new URL('./threads/workerpool-tasks.mjs', import.meta.url)),
   options,
 );
 

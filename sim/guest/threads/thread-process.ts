@@ -19,7 +19,12 @@ export function inheritedFrom(parent: NodeJS.Process, first: FirstModule, option
   if (first.file.includes('/piscina/dist/')) Object.assign(env, { PISCINA_DISABLE_ATOMICS: '1' });
   const script = first.text === undefined ? first.file : '[worker eval]';
   return {
-    ...{ pid, ppid, cwd, kill, uptime, env },
+    pid,
+    ppid,
+    cwd,
+    kill,
+    uptime,
+    env,
     argv: [parent.execPath, script, ...(options.argv ?? []).map(String)],
     execArgv: [...(options.execArgv ?? parent.execArgv)],
     chdir: () => refuse('process.chdir()'),

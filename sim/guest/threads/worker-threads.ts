@@ -12,7 +12,12 @@ export function makeWorkerThreads(machine: Machine): object {
   const { classes, receiveMessageOnPort } = channelsOf(machine);
   return refusing('worker_threads', {
     ...classes,
-    ...{ parentPort, workerData, resourceLimits, SHARE_ENV, markAsUntransferable, receiveMessageOnPort },
+    parentPort,
+    workerData,
+    resourceLimits,
+    SHARE_ENV,
+    markAsUntransferable,
+    receiveMessageOnPort,
     isMainThread: id === 0,
     threadId: id,
     Worker: makeWorkerClass(machine),

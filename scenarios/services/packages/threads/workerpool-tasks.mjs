@@ -1,4 +1,4 @@
-const workerpool = require('workerpool');
+import workerpool from 'workerpool';
 
 workerpool.worker({
   fibonacci: function fibonacci(n) {
