@@ -99,7 +99,12 @@ function perform(machine: Machine, step: Step, resume: (error: unknown, value?: 
   });
 }
 
-function startSync(machine: Machine, name: string, { start, now }: Sync, resume: (error: unknown) => void): void {
+function startSync(
+  machine: Machine,
+  name: string,
+  { start, now }: Sync,
+  resume: (error: unknown) => void,
+): void {
   if (start === null) {
     resume(null);
     return;
