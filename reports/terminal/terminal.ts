@@ -208,7 +208,7 @@ export function verdictSentence(campaign: CampaignTally): string {
     case 'nondeterministic':
       return `Not deterministic: the same seed ran in two ways, so that no result here can be trusted; ${did}${cut}`;
     case 'internal-error':
-      return `Internal error: ${counted(campaign.failures.length, 'run')} ended in an error outside the simulated world; ${did}${cut}`;
+      return `No verdict: Stormglass could not finish ${counted(campaign.failures.length, 'run')}; ${did}${cut}`;
   }
 }
 

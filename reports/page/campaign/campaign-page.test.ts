@@ -64,7 +64,7 @@ describe('the verdict', () => {
       'runs that ended outside the simulated world',
       campaignOf([states.held], { failures: [trouble, trouble] }),
       'internal-error',
-      '2 runs ended in an error outside the simulated world',
+      'Stormglass could not finish 2 runs',
     ],
   ])('%s', (_, tally, state, sentence) => {
     expect(told(tally)).toEqual([state, sentence]);

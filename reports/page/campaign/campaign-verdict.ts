@@ -95,7 +95,7 @@ function leading(state: Verdict, tally: CampaignTally, sentence: string): string
     return `${counted(nondeterminism.length, 'seed')} ran in two ways, so that no result here can be trusted`;
   }
   if (state === 'internal-error') {
-    return `${counted(failures.length, 'run')} ended in an error outside the simulated world`;
+    return `Stormglass could not finish ${counted(failures.length, 'run')}`;
   }
   return sentence;
 }
