@@ -33,8 +33,7 @@ async function linesOf(file: string, text: string, env = {}): Promise<readonly s
 /** The files that they name do not exist. */
 const refused = {
   "require('child_process').exec('./none.sh')": "commands: { 'none.sh': () => 'its output' }",
-  "new (require('worker_threads').Worker)('./none.js')":
-    'Run the work in the program itself, or as a service of its own.',
+  "new (require('worker_threads').Worker)(new URL('data:text/javascript,1'))": 'or use the option eval.',
   "require('child_process').execSync('node -e 1')": 'Use spawn, exec or execFile',
   "require('child_process').exec('node a.js | node b.js')": 'Start one simple command at a time',
   "new (require('net').Socket)({ fd: 0 })": 'Use a port or a path.',

@@ -54,6 +54,11 @@ test('children start with their arguments, environment and folder, and end with 
     shell: () => promisify(exec)(\`WHO='a b' node -p "process.env.WHO + process.argv.slice(1)" $WORDS "$WORDS" ''\`, { env: { ...process.env, WORDS: 'x  y' } }),
     failing: () => promisify(exec)('node -e "console.error(path.sep); process.exit(259)"').catch(({ message, code }) => [message, code]),
     tooMuch: () => promisify(execFile)('node', ['-p', '"x".repeat(99)'], { maxBuffer: 5 }).catch(({ code, stdout }) => [code, stdout]),
+    async thread() {
+      const inner = 'require("worker_threads").parentPort.postMessage(process.pid)';
+      const code = 'new worker_threads.Worker(process.argv[1], { eval: true }).on("message", (pid) => console.log(pid === process.pid))';
+      return textOf(spawn('node', ['-e', code, inner]).stdout);
+    },
     async grandchild() {
       return textOf(node('child_process.spawn(process.execPath, ["-p", "6 * 7"], { stdio: "inherit" }).unref()').stdout);
     },`,

@@ -24,6 +24,13 @@ const printed: { readonly [program: string]: readonly string[] } = {
     "50 2 [ 'attempt 0', 'attempt 1' ]",
     '{ completed: 2, failed: 1 }',
   ],
+  'bullmq-threads': [
+    'plain [{"width":320,"isMainThread":false},50,["attempt 0"]]',
+    'fails once [{"width":320,"isMainThread":false},50,["attempt 0","attempt 1"]]',
+    'exits ["Unexpected exit code: 3 signal: null",0,["attempt 0"]]',
+    'after [{"width":320,"isMainThread":false},50,["attempt 0"]]',
+    'closed',
+  ],
   ioredis: [
     'warm 60 null',
     "{ user: 'ann', visits: '3' }",

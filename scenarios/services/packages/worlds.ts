@@ -19,6 +19,7 @@ export const folder = resolve('scenarios/services/packages');
 export const otherHosts: { readonly [program: string]: Services } = {
   bullmq: { redis: redis() },
   'bullmq-sandboxed': { redis: redis() },
+  'bullmq-threads': { redis: redis() },
   ioredis: { redis: redis() },
   'node-redis': { redis: redis() },
   pg: { db: postgres() },
