@@ -3,8 +3,12 @@ import { outputsOf } from './same-as-node.test-support.ts';
 
 const programs = {
   'ticks, promises, immediates and timers': `
-    setTimeout(() => console.log('timeout'), 2);
-    setImmediate(() => console.log('immediate'));
+    import { stat } from 'node:fs';
+    // Only after I/O does Node promise this order, however busy its machine is.
+    stat('.', () => {
+      setTimeout(() => console.log('timeout'));
+      setImmediate(() => console.log('immediate'));
+    });
     process.nextTick(() => console.log('tick'));
     Promise.resolve().then(() => console.log('promise'));
     console.log('first');`,

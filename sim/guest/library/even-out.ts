@@ -65,6 +65,18 @@ const differences: readonly Difference[] = [
     /if \(state\.flags & STREAM_FLAGS_HAS_TRAILERS\)(?= \{[^}]*writePending = 1)/,
     'if (false)',
   ],
+  // Newer versions let the other end go on only when the program has read the data, not when its stream has got it.
+  ['internal/http2/core', /(?<=handle\.onread = )onHttp2StreamRead/, 'onStreamRead'],
+  // Newer versions drop a request whose socket was destroyed meanwhile.
+  ['internal/http2/core', /(?<=process\.nextTick\()emitStream, session,/, "emit, session, 'stream',"],
+  // Newer versions send a reset that waits for the end of a stream also if the stream is destroyed first.
+  ['internal/http2/core', /state\.flags \|= STREAM_FLAGS_RST_DEFERRED;/, ''],
+  // Newer versions let a program read complete streams after the socket has closed.
+  [
+    'internal/http2/core',
+    /(state\.pendingStreams\.forEach\(.*\);)[^{]*\bif \(err === null && session\.closed(?= && state\.streams)/,
+    'state.streams.forEach((stream) => stream.close(NGHTTP2_CANCEL)); $1 if (false',
+  ],
 ];
 
 /** @param source of a module of Node */

@@ -341,6 +341,9 @@ export function makeTlsWrap(around: Surroundings, real: Binding): Binding {
       const { trusted: own, usesRoots } = this.#context;
       return verifyChain(this.#peer, { own, usesRoots }, machine.wallMs());
     }
+    hasPeerCertificate(): boolean {
+      return this.#peer.length > 0;
+    }
     getPeerCertificate(isDetailed: boolean): object | undefined {
       return legacyOf(this.#peer, isDetailed);
     }
@@ -431,7 +434,7 @@ export function makeTlsWrap(around: Surroundings, real: Binding): Binding {
   tellOwner(TLSWrap, around, (handle, socket) => handle.owned(socket));
   // OCSP and logs of keys do not exist here. Programs that ask get nothing.
   for (const name of [
-    ...['enableTrace', 'enableKeylogCallback', 'endParser'],
+    ...['enableTrace', 'enableKeylogCallback', 'endParser', 'clientHelloDone'],
     ...['loadSession', 'getTLSTicket', 'getFinished', 'getPeerFinished'],
     ...['requestOCSP', 'setOCSPResponse', 'enablePskCallback', 'setPskIdentityHint'],
     ...['writesIssuedByPrevListenerDone'],
