@@ -117,6 +117,7 @@ export default tseslint.config(
       'dist-test/**',
       'node_modules/**',
       'stormglass-out/**',
+      'real-bugs-out/**',
       'docs-out/**',
       'coverage/**',
     ],
