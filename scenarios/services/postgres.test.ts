@@ -109,6 +109,29 @@ test('if they lock the row, no account is overdrawn, also after crashes', async 
   expect(await messagesOf(bank('careful', [crashes()]))).toEqual([]);
 });
 
+test('the first connection can listen while another one notifies', async () => {
+  writeFileSync(
+    join(from, 'listening.ts'),
+    `import assert from 'node:assert';
+     import pg from 'pg';
+
+     const [first, second] = [1, 2].map(() => new pg.Client({ host: 'db', user: 'bank' }));
+     const heard = [];
+     await first.on('notification', ({ payload }) => heard.push(payload)).connect();
+     await second.connect();
+     await first.query('LISTEN payments');
+
+     export async function pay() {}
+
+     export async function paymentIsHeard() {
+       await second.query("NOTIFY payments, 'paid'");
+       await first.query('SELECT 1');
+       assert.fail(\`heard: \${heard}\`);
+     }`,
+  );
+  expect(await messagesOf(bank('listening', [], [atEnd('paymentIsHeard')]))).toEqual(['heard: paid']);
+});
+
 test('lostUpdates() finds a balance that another request overwrites, unless its row is locked', async () => {
   const found = (client: string): Promise<string[]> => messagesOf(bank(client, [], [lostUpdates()]));
   expect(await found('overwriting')).toEqual([

@@ -172,6 +172,8 @@ export class PostgresModule {
     Module.callMain([...this.#arguments, '-D', '/pglite/data', 'postgres']);
     if (this.#joins !== null) throw new Error('PostgreSQL could not start another backend.');
     Module._pgl_startPGlite();
+    // The first backend has the number of the process, so a signal to it would reach this one, and end it. `signal()` calls the handler instead.
+    this.#exports['pqsignal_be']!(SIGUSR1, SIG_IGN);
   }
 
   /** Tells the current backend that another one has left it a message. */
@@ -316,6 +318,8 @@ const WRAPPER = Buffer.from('0061736d0100000001070160027f7f017f02070101660166000
 const RTLD_NOW = 2;
 const RTLD_GLOBAL = 256;
 const SIGUSR1 = 10;
+/** As Emscripten defines it. */
+const SIG_IGN = -2;
 const RANDOM_STATE_BYTES = 16;
 /** The result of `getpid` in Emscripten. */
 export const PROCESS = 42;
