@@ -19,7 +19,7 @@ const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'ut
 const published = [...Object.values(bin), ...Object.values(exports).flatMap((entry) => entry.default ?? [])];
 /** Programs, threads, and code that the benchmark measures in processes of its own; without their extension. */
 const programs = [
-  ...['campaign/worker', 'golden/main', 'raft/kill/main', 'raft/kill/replica-process'],
+  ...['campaign/worker', 'golden/main', 'real-bugs/main', 'raft/kill/main', 'raft/kill/replica-process'],
   ...['bench/main', 'bench/own-process-main', 'bench/host/replica'],
   ...['bench/checker', 'bench/sections'].flatMap((folder) =>
     readdirSync(join(root, 'scenarios', folder)).map((file) => `${folder}/${file.replace(/\.ts$/, '')}`),

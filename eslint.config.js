@@ -89,7 +89,7 @@ const floors = {
     ['campaign'],
     ['page'],
     ['output'],
-    ['testing', 'bench', 'golden'],
+    ['testing', 'bench', 'golden', 'real-bugs'],
     ['cli'],
   ],
   'scenarios/raft': [['reaches'], ['replica'], ['catalogue', 'kill'], ['bugs']],
@@ -165,7 +165,13 @@ export default tseslint.config(
     },
   },
   {
-    files: ['scenarios/cli/**', 'scenarios/output/**', 'scenarios/bench/**', 'scenarios/golden/main.ts'],
+    files: [
+      'scenarios/cli/**',
+      'scenarios/output/**',
+      'scenarios/bench/**',
+      'scenarios/{golden,real-bugs}/main.ts',
+      'scenarios/real-bugs/programs/**',
+    ],
     rules: { 'no-console': 'off' },
   },
 );

@@ -1,9 +1,9 @@
-/** Answers up to ten requests a second. */
+/** Answers up to ten requests a second, and refuses the others. */
 import { createServer } from 'node:http';
 import limiter from 'limiter';
 
-const limit = new limiter.RateLimiter(10, 'second');
+const limit = new limiter.RateLimiter(10, 'second', true);
 
-createServer((_request, response) => response.writeHead(limit.tryRemoveTokens(1) ? 200 : 429).end()).listen(
-  80,
-);
+createServer((_request, response) => {
+  limit.removeTokens(1, (_error: unknown, left: number) => response.writeHead(left < 0 ? 429 : 200).end());
+}).listen(80);

@@ -1,7 +1,7 @@
 import { createClient } from 'redis';
 import { eventually } from '../common/eventually.ts';
 
-const redis = createClient({ url: 'redis://proxy' }).on('error', console.error);
+const redis = createClient({ url: 'redis://proxy', password: 'example' }).on('error', console.error);
 await redis.connect();
 
 export function visit(): Promise<number> {

@@ -6,7 +6,7 @@ export default scenario({
   clients: 1,
   durationMs: 6_000,
   process: services(
-    { redis: redis({ appendonly: true }), proxy: '../common/proxy.ts' },
+    { redis: redis({ appendonly: true, requirepass: 'example' }), proxy: '../common/proxy.ts' },
     { client: './client.ts' },
   ),
   workload: calls({ visit: {} }, { thinkMs: [200, 600] }),

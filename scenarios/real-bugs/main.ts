@@ -1,0 +1,50 @@
+/** `npm run real-bugs`: runs public bugs of npm packages in their bad and their mended version, and prints the table. `--help` has the options and exit codes. */
+import { exitCodes } from '../../reports/result/verdict.ts';
+import { tellBadInput } from '../../reports/terminal/terminal.ts';
+import { style } from '../../reports/words/style.ts';
+import { InputError } from '../input/input-error.ts';
+import { stopOnSignal } from '../input/stop-on-signal.ts';
+import { install, isInstalled } from './folders.ts';
+import { help, optionsOf } from './options.ts';
+import { type Row, surprises } from './outcome.ts';
+import { runVersion } from './run-version.ts';
+import { table, total } from './table.ts';
+
+async function main(): Promise<number> {
+  const { bugs, seeds, wantsHelp } = optionsOf(process.argv.slice(2));
+  if (wantsHelp) {
+    console.log(help);
+    return 0;
+  }
+  if (!isInstalled()) {
+    console.error('Installing the packages in real-bugs-out/ …');
+    if (!install()) return exitCodes.interrupted;
+  }
+  const stop = stopOnSignal();
+  const rows: Row[] = [];
+  for (const bug of bugs) {
+    console.error(`${rows.length + 1}/${bugs.length} ${bug.name}: ${bug.summary}`);
+    const bad = await runVersion(bug, bug.bad, seeds, stop);
+    if (stop.aborted) break;
+    const mended = bug.mended === undefined ? undefined : await runVersion(bug, bug.mended, seeds, stop);
+    if (stop.aborted) break;
+    rows.push({ bug, seeds, bad, mended });
+  }
+  const unexpected = rows.flatMap(surprises);
+  if (rows.length > 0)
+    console.log(
+      ['', ...table(rows), '', total(rows), 'Stories: real-bugs-out/NAME-VERSION/output.txt'].join('\n'),
+    );
+  for (const line of unexpected) console.log(`Unexpected: ${line}`);
+  if (!stop.aborted) return unexpected.length > 0 ? 1 : 0;
+  console.log(`Interrupted after ${rows.length} of ${bugs.length}.`);
+  return exitCodes.interrupted;
+}
+
+try {
+  process.exitCode = await main();
+} catch (error) {
+  if (!(error instanceof InputError)) throw error;
+  console.error(tellBadInput(error.problem, style(false)).join('\n'));
+  process.exitCode = 2;
+}

@@ -1,0 +1,73 @@
+/** The arguments of `npm run real-bugs`. */
+import { parseArgs } from 'node:util';
+import { nearest } from '../../core/text/nearest.ts';
+import { InputError } from '../input/input-error.ts';
+import { wholeNumber } from '../input/whole-number.ts';
+import { type RealBug, realBugs } from './list.ts';
+
+/** The list's expectations are for this many seeds. */
+export const usualSeeds = 100;
+
+const command = 'npm run real-bugs --';
+
+export const help = `${command} [NAME...] [--seeds N]
+
+Runs public bugs of npm packages: the bad version until a seed finds the bug,
+and the mended version with all seeds. The first run installs the packages in
+real-bugs-out/, without their install scripts.
+
+  NAME       the bugs to run (all)
+  --seeds N  the most seeds for each version (${usualSeeds})
+  --help     print this
+
+Exit code 0: all results are as the list expects; 1: some are not; 2: bad input,
+or the installation failed; 130: interrupted.
+
+Names:
+${realBugs.map(({ name }) => `  ${name}`).join('\n')}`;
+
+export interface Options {
+  readonly bugs: readonly RealBug[];
+  readonly seeds: number;
+  readonly wantsHelp: boolean;
+}
+
+/** @throws InputError */
+export function optionsOf(args: readonly string[]): Options {
+  const { values, positionals, tokens } = parseArgs({
+    args: [...args],
+    options: { seeds: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
+    strict: false,
+    tokens: true,
+  });
+  for (const token of tokens)
+    if (token.kind === 'option' && !['seeds', 'help'].includes(token.name))
+      throw new InputError('UNKNOWN_OPTION', `there is no option ${token.rawName}.`, [
+        `try: ${command} --help`,
+      ]);
+  const { seeds = String(usualSeeds) } = values;
+  return {
+    bugs: positionals.length === 0 ? realBugs : [...new Set(positionals)].map(bugNamed),
+    seeds: wholeNumber(
+      seeds === true ? '' : String(seeds),
+      '--seeds',
+      'BAD_SEEDS',
+      10_000,
+      `${command} --seeds 10`,
+    ),
+    wantsHelp: values.help !== undefined,
+  };
+}
+
+function bugNamed(given: string): RealBug {
+  const bug = realBugs.find(({ name }) => name === given);
+  if (bug !== undefined) return bug;
+  const near = nearest(
+    given,
+    realBugs.map(({ name }) => name),
+  );
+  throw new InputError('UNKNOWN_BUG', `there is no real bug "${given}".`, [
+    ...(near.length > 0 ? [`nearest: ${near.join(', ')}`] : []),
+    `all names: ${command} --help`,
+  ]);
+}
