@@ -151,7 +151,7 @@ export const realBugs: readonly RealBug[] = [
     bad: '3.3.0',
     mended: '3.3.1',
     report: 'https://github.com/porsager/postgres/issues/490',
-    summary: 'After a reconnect, only one listener of a channel still gets notifications.',
+    summary: 'A listener is lost for ever if the first attempt to reconnect fails.',
     symptom: /gets no notifications 25 s after the last fault$/,
   },
   {

@@ -109,7 +109,7 @@ test('if they lock the row, no account is overdrawn, also after crashes', async 
   expect(await messagesOf(bank('careful', [crashes()]))).toEqual([]);
 });
 
-test('the first connection can listen while another one notifies', async () => {
+test('an idle listener hears a NOTIFY that writes nothing, also on the first connection', async () => {
   writeFileSync(
     join(from, 'listening.ts'),
     `import assert from 'node:assert';
@@ -125,7 +125,7 @@ test('the first connection can listen while another one notifies', async () => {
 
      export async function paymentIsHeard() {
        await second.query("NOTIFY payments, 'paid'");
-       await first.query('SELECT 1');
+       await new Promise((resolve) => setTimeout(resolve, 500));
        assert.fail(\`heard: \${heard}\`);
      }`,
   );

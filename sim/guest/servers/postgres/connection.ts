@@ -146,7 +146,7 @@ export class Connection {
         if (isGuarded && this.#state === 'E') this.#failTransaction();
         if (answer.waitedMs > 0) await sleep(answer.waitedMs);
         if (answer.isDurable) await this.#shared.commit();
-        if (this.#state === 'I') this.#tellOthers(answer.isDurable);
+        if (this.#state === 'I') this.#tellOthers(true);
         else if (this.#state === 'E') this.#tellOthersLater();
         return answer.bytes;
       }
@@ -214,10 +214,10 @@ export class Connection {
     return { ...answer, messages };
   }
 
-  /** After a transaction: its locks are free, and others may have notifications. */
-  #tellOthers(isDurable: boolean): void {
+  /** After a transaction: its locks are free, and others may have notifications. A transaction can notify without writing anything. */
+  #tellOthers(mayHaveNotified: boolean): void {
     this.#shared.locks.released(this.#backend);
-    if (isDurable) for (const other of this.#shared.connections) if (other !== this) other.#notice();
+    if (mayHaveNotified) for (const other of this.#shared.connections) if (other !== this) other.#notice();
   }
 
   /** An error frees the locks although the client has not rolled back yet. It gets its answer first. */
