@@ -17,11 +17,13 @@ export function importFile({
 /** A lock with a timeout cannot prevent every overlap. But its owner must learn of the loss at the next refresh, so within ten rows. */
 export async function overtakenImportsStop(): Promise<void> {
   const redis = new Redis('redis://redis');
-  const rows: string[] = await redis.lrange('rows', 0, -1);
-  const files = [...new Set(rows)];
-  for (const [index, file] of files.slice(0, -1).entries()) {
-    const next = files[index + 1]!;
-    const late = rows.slice(rows.indexOf(next)).filter((row) => row === file).length;
+  const log: string[] = await redis.lrange('log', 0, -1);
+  const files = [...new Set(log)].filter((entry) => !entry.endsWith('waits'));
+  for (const file of files) {
+    // An import that began to wait after this one's first row has certainly got the lock later.
+    const next = files.find((other) => log.indexOf(`${other} waits`) > log.indexOf(file));
+    if (next === undefined) continue;
+    const late = log.slice(log.indexOf(next)).filter((entry) => entry === file).length;
     assert(late <= 10, `import ${file} wrote ${late} more rows after import ${next} had taken the lock`);
   }
   await redis.quit();

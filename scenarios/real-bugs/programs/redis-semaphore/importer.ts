@@ -13,9 +13,10 @@ createServer(async (request, response) => {
     retryInterval: 100,
     onLockLost: console.error,
   });
+  await redis.rpush('log', `${file} waits`);
   if (!(await mutex.tryAcquire())) return void response.writeHead(409).end();
   for (let row = 0; row < Number(rows) && mutex.isAcquired; row += 1) {
-    await redis.rpush('rows', file);
+    await redis.rpush('log', file);
     await sleep(100);
   }
   await mutex.release();

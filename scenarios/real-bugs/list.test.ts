@@ -1,0 +1,58 @@
+/** The list, the programs, the pinned packages and the page agree. Nothing is installed. */
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { realBugs } from './list.ts';
+import { usualSeeds } from './options.ts';
+
+const here = (path: string): URL => new URL(path, import.meta.url);
+const read = (path: string): string => readFileSync(here(path), 'utf8');
+
+test('each bug has a scenario, and each folder a bug', () => {
+  const names = realBugs.map(({ name }) => name);
+  expect(readdirSync(here('programs')).sort()).toEqual([...names, 'common'].sort());
+  expect(names.filter((name) => !existsSync(here(`programs/${name}/scenario.ts`)))).toEqual([]);
+});
+
+test('the lock pins exactly the versions of the list, and names no registry', () => {
+  const { dependencies } = JSON.parse(read('packages/package.json')) as {
+    dependencies: Record<string, string>;
+  };
+  const lock = read('packages/package-lock.json');
+  const { packages } = JSON.parse(lock) as { packages: Record<string, { dependencies?: object }> };
+  const aliases = realBugs.flatMap((bug) =>
+    [bug.bad, bug.mended ?? bug.bad].map((version) => [
+      `${bug.package}-${version}`,
+      `npm:${bug.package}@${version}`,
+    ]),
+  );
+  const pinned = Object.entries(dependencies).filter(([, asked]) => asked.startsWith('npm:'));
+  expect(Object.fromEntries(pinned)).toEqual(Object.fromEntries(aliases));
+  expect(packages['']!.dependencies).toEqual(dependencies);
+  expect(lock).not.toContain('"resolved"');
+});
+
+test('the page has the results that the list expects', () => {
+  const page = read('../../docs/real-bugs.md');
+  const rows = page
+    .split('\n')
+    .filter((line) => line.startsWith('|') && line.includes('https://'))
+    .map((line) =>
+      line
+        .split('|')
+        .slice(1, -1)
+        .map((cell) => cell.trim()),
+    );
+  expect(rows).toEqual(
+    realBugs.map((bug) => [
+      bug.name,
+      `${bug.package}@${bug.bad}`,
+      bug.report,
+      bug.isOutOfReach ? 'not found' : expect.stringMatching(/^(\d\d?|100)$/),
+      expect.stringMatching(/^\d+\.\d$/),
+      bug.mended === undefined ? 'no release' : `${bug.mended} holds for ${usualSeeds} seeds`,
+    ]),
+  );
+  const found = realBugs.filter(({ isOutOfReach }) => !isOutOfReach);
+  const mended = found.filter((bug) => bug.mended !== undefined);
+  expect(page).toContain(`${realBugs.length} tried, ${found.length} found, ${mended.length} of these`);
+});
