@@ -33,6 +33,7 @@ export class RecordBuilder {
   };
   readonly #observations: { step: number; group: number; observation: Observation }[] = [];
   readonly #texts = new Map<number, string>();
+  readonly #firstCopies = new Map<number, number>();
   readonly faults: RecordedFault[] = [];
 
   constructor(servers: number, hosts = servers) {
@@ -66,6 +67,13 @@ export class RecordBuilder {
     return steps.length - 1;
   }
 
+  /** A step sends a message again. @returns the index of the copy */
+  repeat(step: number, message: number): number {
+    const copy = this.send(step, this.#messages.to[message]!, this.#messages.label[message]);
+    this.#firstCopies.set(copy, message);
+    return copy;
+  }
+
   record(): RunRecord {
     const log = new LogRecorder();
     for (const { step, group, observation } of this.#observations)
@@ -84,7 +92,7 @@ export class RecordBuilder {
       log: log.columns,
       texts: this.#texts,
       lostTexts: new Map(),
-      firstCopies: new Map(),
+      firstCopies: this.#firstCopies,
     };
   }
 }

@@ -119,6 +119,21 @@ test('a request is sent again because its answer got lost', () => {
   ]);
 });
 
+test('a request is sent again because its server crashed', () => {
+  const run = new RecordedServices('warehouse', 'orders', 'client');
+  const cause = run.ask('client', 'orders', 'POST /orders/7', { cause: run.call({ f: 'order' }) });
+  run.ask('orders', 'warehouse', 'POST /parcels {"order":7}', { cause });
+  run.happens('warehouse', 'crashed');
+  run.happens('warehouse', 'started');
+  run.ask('orders', 'warehouse', 'POST /parcels {"order":7}', { cause, answer: '200 OK' });
+  run.ask('client', 'warehouse', 'GET /-/requests', { cause: 'check check', answer: '[…]' });
+  expect(run.why('2 !== 1').slice(2)).toEqual([
+    '► warehouse got from orders: POST /parcels {"order":7}, and did not answer',
+    'warehouse crashed',
+    'warehouse got from orders: POST /parcels {"order":7}. This was the second time',
+  ]);
+});
+
 test('a request that the server refused was not done', () => {
   const run = new RecordedServices('warehouse', 'orders', 'client');
   const order = (id: number, first?: string): void => {

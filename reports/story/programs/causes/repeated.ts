@@ -70,6 +70,7 @@ function tellTwice(known: Case, first: Done, second: Done): readonly Told[] {
       ...beginnings(known, names, first.task),
       ...linesBetween(known, first, second),
       ...stoppedHosts(known, [first.task], until),
+      ...crashOfServer(known, first.request, until),
     ];
   const { begunBy, to } = first.task;
   const wasOpen = begunBy === null ? to < until : begunBy.answered < 0;
@@ -84,6 +85,12 @@ function tellTwice(known: Case, first: Done, second: Done): readonly Told[] {
   }
   const isDecided = others.some(({ decides }) => decides === true);
   return [told(first), isDecided ? again : { ...again, decides: true }, ...others];
+}
+
+/** The crash that explains why a request got no answer. */
+function crashOfServer(known: Case, { server, taken, heard }: Request, until: number): readonly Told[] {
+  const crash = heard < 0 ? known.crashBetween(server, taken, until) : null;
+  return crash === null ? [] : [{ step: crash.step, text: known.tell(crash.observation), weight: 50 }];
 }
 
 /** What programs printed between the two, for example why it was done again. */
