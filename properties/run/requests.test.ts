@@ -49,18 +49,8 @@ test('a request that was lost and sent again has the time of its first copy', ()
   expect(requestsOf(run.record())).toMatchObject([{ sent }]);
 });
 
-test('a request knows when its asker gave up, whichever connections ended before and after', () => {
-  const run = new RecordBuilder(1, 2);
-  const closes = (): number => run.step(client, { message: run.send(run.step(server), client, 'close') });
-  closes();
-  const cancelled = asked(run).step(client, cancels);
-  closes();
-  expect(requestsOf(run.record())).toMatchObject([{ cancelled }]);
-});
-
-test.each(['close', 'reset'])('the asker did not give up if the server sent a %s first', (label) => {
+test('a request knows when its asker gave up', () => {
   const run = asked();
-  run.step(client, { message: run.send(run.step(server), client, label) });
-  run.step(client, cancels);
-  expect(requestsOf(run.record())[0]).not.toHaveProperty('cancelled');
+  const cancelled = run.step(client, cancels);
+  expect(requestsOf(run.record())).toMatchObject([{ cancelled }]);
 });

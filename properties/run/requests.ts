@@ -68,9 +68,6 @@ export function requestsOf(record: RunRecord): readonly Request[] {
       const server = steps.host[step]!;
       const message = exchange.lastRequest(from, server, step);
       const sent = messages.step[message] ?? -1;
-      const cancelled = cancels.get(stream);
-      // Node also cancels all streams of a connection that the server has ended. Then the asker did not give up.
-      const gaveUp = cancelled !== undefined && !exchange.wasClosed(server, from, sent, cancelled);
       found.set(id, {
         id,
         cause,
@@ -85,7 +82,7 @@ export function requestsOf(record: RunRecord): readonly Request[] {
         taken: step,
         answered: -1,
         heard: -1,
-        ...(gaveUp && { cancelled }),
+        ...(cancels.has(stream) && { cancelled: cancels.get(stream)! }),
         answer: null,
         used: [],
         rows: [],
@@ -198,12 +195,6 @@ function addTo(sets: Map<string, Set<string>>, key: string, value: string): void
   else known.add(value);
 }
 
-function append(lists: Map<string, number[]>, key: string, value: number): void {
-  const known = lists.get(key);
-  if (known === undefined) lists.set(key, [value]);
-  else known.push(value);
-}
-
 function valuesIn(request: Request | undefined): readonly string[] {
   return request === undefined ? [] : (wholeText(request).match(/[\w-]*\d[\w-]*/g) ?? []);
 }
@@ -224,8 +215,6 @@ class Exchange {
   readonly #answers = new Map<string, number>();
   /** Received requests, by sender and receiver, in the order in which they arrived. */
   readonly #requests = new Map<string, number[]>();
-  /** The steps that received the end of a connection, by sender and receiver. */
-  readonly #closes = new Map<string, number[]>();
 
   constructor(record: RunRecord) {
     const { steps, messages } = record;
@@ -233,11 +222,11 @@ class Exchange {
       const message = record.firstCopies.get(copy) ?? copy;
       if (message < 0 || this.#received.has(message)) return;
       this.#received.set(message, step);
-      const label = messages.label[message];
-      if (label !== 'request' && label !== 'close' && label !== 'reset') return;
+      if (messages.label[message] !== 'request') return;
       const link = `${steps.host[messages.step[message]!]!} ${steps.host[step]!}`;
-      if (label === 'request') append(this.#requests, link, message);
-      else append(this.#closes, link, step);
+      const known = this.#requests.get(link);
+      if (known === undefined) this.#requests.set(link, [message]);
+      else known.push(message);
     });
     messages.label.forEach((label, message) => {
       if (label === 'answer')
@@ -250,13 +239,6 @@ class Exchange {
     const all = this.#requests.get(`${from} ${to}`) ?? [];
     const arrived = countWhile(all.length, (i) => this.#received.get(all[i]!)! <= step);
     return all[arrived - 1] ?? -1;
-  }
-
-  /** Whether the end of a connection arrived on a link between two steps. A record does not say which connection it was. */
-  wasClosed(from: number, to: number, after: number, until: number): boolean {
-    const steps = this.#closes.get(`${from} ${to}`) ?? [];
-    const arrived = countWhile(steps.length, (i) => steps[i]! <= until);
-    return arrived > 0 && steps[arrived - 1]! > after;
   }
 
   sentIn(step: number, to: number): number {

@@ -153,3 +153,44 @@ test('a program that exits handles no request after that, although it has arrive
   await inMacrotask(() => runSeed(exits, 1, { listener: { printed: ({ text }) => void lines.push(text) } }));
   expect(lines).toEqual(['/1/2']);
 });
+
+test('a request knows that its client cancelled it, but not the end of its connection; also on a high port', async () => {
+  writeFileSync(
+    join(from, 'slow.ts'),
+    `import http2 from 'node:http2';
+     http2.createServer(({ url }, response) => {
+       if (url === '/answered') response.end();
+       if (url === '/dropped') setTimeout(() => globalThis.process.exit(0), 200);
+     }).listen(50051);`,
+  );
+  writeFileSync(
+    join(from, 'impatient.ts'),
+    `import http2 from 'node:http2';
+     const session = http2.connect('http://slow:50051').on('error', () => {});
+     const ask = (path: string, signal?: AbortSignal) =>
+       session.request({ ':path': path }, { signal }).on('error', () => {}).resume();
+     ask('/answered');
+     ask('/cancelled', AbortSignal.timeout(100));
+     ask('/dropped');`,
+  );
+  const slow = scenario({
+    name: 'slow',
+    nodes: 2,
+    durationMs: 1_000,
+    process: services({ slow: { run: './slow.ts', restartMs: 10 }, impatient: './impatient.ts' }, { from }),
+    properties: [],
+  });
+  const plan = slow.plan(1);
+  const recorder = recorderOf(slow, plan);
+  await inMacrotask(() => runSeed(slow, 1, { recorder }));
+  const fates = requestsOf(recorder.record('slow', 1, plan.world)).map(({ text, heard, cancelled }) => ({
+    text,
+    isHeard: heard >= 0,
+    isCancelled: cancelled !== undefined,
+  }));
+  expect(fates).toEqual([
+    { text: 'GET /answered', isHeard: true, isCancelled: false },
+    { text: 'GET /cancelled', isHeard: false, isCancelled: true },
+    { text: 'GET /dropped', isHeard: false, isCancelled: false },
+  ]);
+});

@@ -192,9 +192,10 @@ export class Http2Session extends Handle {
     this.transport.schedule();
     return stream;
   }
-  /** The program has cancelled a stream. */
+  /** A stream is cancelled. Node also cancels all streams of a socket that has closed; then the program has not given up. */
   cancelled(id: number): void {
-    if (!this.connection.isServer) cancelsOnStream(this.around.machine, this.#socket, id);
+    const isClosed = (this.#socket as { readonly destroyed?: boolean }).destroyed === true;
+    if (!this.connection.isServer && !isClosed) cancelsOnStream(this.around.machine, this.#socket, id);
   }
   /** A server answers a request that the client has not made. @param to the stream of another request. @returns as `request` */
   promise(to: number, headers: Block, options: number): Http2Stream | number {
