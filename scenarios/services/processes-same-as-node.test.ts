@@ -205,3 +205,66 @@ test('processes of a host share its sockets and files', () =>
           .listen(AT.endsWith('.sock') ? AT : { port: Number(AT), host: '127.0.0.1' });`,
     },
   ));
+
+test('a child may exit or throw in its listener for errors, and its parent goes on', () =>
+  expectSame(`
+    async ends() {
+      const exits = '() => process.exit(4)';
+      const throws = '(error) => { throw error; }';
+      const cases = [
+        ['uncaughtException', exits, 'throw new Error()'],
+        ['uncaughtException', exits, 'process.nextTick(() => { throw new Error(); })'],
+        ['uncaughtException', throws, 'setTimeout(() => { throw new Error(); })'],
+        ['unhandledRejection', exits, 'Promise.reject(new Error())'],
+        ['unhandledRejection', throws, 'Promise.reject(new Error())'],
+      ];
+      return Promise.all(cases.map(async ([name, listener, code]) => {
+        const child = node(\`process.on('exit', console.log).on('\${name}', \${listener}); \${code}\`);
+        return Promise.all([textOf(child.stdout), once(child, 'close')]);
+      }));
+    },`));
+
+test('the code around process.exit reaches no other process', () =>
+  expectSame(
+    `
+    async signal() {
+      let signals = 0;
+      process.on('SIGUSR2', () => (signals += 1));
+      await once(node('try { process.exit(); } finally { process.kill(process.ppid, "SIGUSR2"); }'), 'close');
+      return signals;
+    },
+    async message() {
+      const messages = [];
+      await once(fork('job.mjs').on('message', (message) => messages.push(message)), 'close');
+      return messages;
+    },
+    async file() {
+      await once(node('fs.writeFileSync("lock", ""); try { process.exit(); } finally { fs.unlinkSync("lock"); }'), 'close');
+      const isLeft = fs.existsSync('lock');
+      fs.rmSync('lock', { force: true });
+      return isLeft;
+    },`,
+    {
+      'job.mjs': `
+        import { Worker } from 'node:worker_threads';
+        new Worker('setInterval(() => {}, 1000)', { eval: true });
+        process.on('exit', () => process.send('exit'));
+        try {
+          await null;
+          process.exit(0);
+        } catch {
+          process.send('failed');
+        }`,
+    },
+  ));
+
+test('a child gets the umask of its parent, and its end raises SIGCHLD', () =>
+  expectSame(`
+    async both() {
+      process.umask(0o77);
+      const timer = setInterval(() => {}, 1000);
+      const child = node('console.log(process.umask())');
+      const results = await Promise.all([textOf(child.stdout), once(process, 'SIGCHLD')]);
+      clearInterval(timer);
+      return results;
+    },`));

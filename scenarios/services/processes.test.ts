@@ -128,6 +128,32 @@ test('children end with the first process, and their ports are free after its re
   expect(await linesOf(text, { restartMs: 600 })).toEqual(['listens', 'listens']);
 });
 
+test('a program that has ended starts no child', async () => {
+  const text = `
+    try {
+      process.exit(1);
+    } finally {
+      spawn('node', ['-e', 'console.log("survived")'], { stdio: 'inherit' });
+    }`;
+  expect(await linesOf(text, { restartMs: 600 })).toEqual([]);
+});
+
+test('a service that exits in its listener for errors is started again', async () => {
+  const text = `
+    console.log('started');
+    process.on('uncaughtException', () => process.exit(1));
+    process.nextTick(() => JSON.parse('{'));`;
+  expect(await linesOf(text, { restartMs: 1_500 })).toEqual(['started', 'started']);
+});
+
+test.each([
+  ['child', "spawn('node', ['-e', code], { stdio: 'ignore' });"],
+  ['thread', "new (await import('node:worker_threads')).Worker(code, { eval: true }).on('error', () => {});"],
+])('a refusal that ends a %s is reported, although its parent ignores the end', async (_name, start) => {
+  const lines = await linesOf(`const code = "require('child_process').execSync('git')"; ${start}`);
+  expect(lines).toEqual([expect.stringContaining('The command "git" cannot be simulated.')]);
+});
+
 test('a child that has ended leaves no port open and no hook on', async () => {
   const text = `
     const code = \`

@@ -40,6 +40,17 @@ async function runOf(world: Scenario, seed = 1): Promise<Run> {
   return { hash, lines, violations: findings.map(({ message }) => message) };
 }
 
+// Newer versions of Node throw an error here, so this is not compared with the real one.
+test('the transfer of a short buffer copies it, because other buffers use the same memory', async () => {
+  const world = worldOf(`
+    for (const given of ['abc', [97, 98, 99]]) {
+      const [sent, kept] = [Buffer.from(given), Buffer.from(given)];
+      new MessageChannel().port1.postMessage(sent, [sent.buffer]);
+      console.log(String(sent), String(kept));
+    }`);
+  expect((await runOf(world)).lines).toEqual(['abc abc', 'abc abc']);
+});
+
 test('some seeds find a lost update between two threads, and none does with an atomic addition', async () => {
   const sumsOf = async (add: string): Promise<readonly string[]> => {
     const world = worldOf(`

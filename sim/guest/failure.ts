@@ -6,6 +6,8 @@ import { adviceFor, isAssertion, withCauses } from './advice.ts';
 import type { Ending, Situation } from './advice.ts';
 import { realStack } from './stack.ts';
 
+const REFUSAL = 'GUEST_UNSUPPORTED';
+
 /** Thrown by the kernel. The program's own error may be any value, and belongs to the program. */
 export class ProgramFailure extends ProcessFailure {
   /** Sentences and steps for the user. */
@@ -27,6 +29,11 @@ export class ProgramFailure extends ProcessFailure {
     this.stack = stack;
     this.advice = advice;
   }
+
+  /** Whether the program asked for something that cannot be simulated. */
+  get isRefusal(): boolean {
+    return this.message.includes(REFUSAL);
+  }
 }
 
 /** Call this during the program's event, because a stack is computed when it is first read. */
@@ -34,7 +41,7 @@ export function failureOf(error: unknown, ending: Ending, situation: Situation):
   const stack = isError(error) ? realStack(String(error.stack)) : '';
   const { name, message: shown } = wordsOf(error);
   // A refusal names a line of the program.
-  const message = shown.includes('GUEST_UNSUPPORTED') ? realStack(shown) : shown;
+  const message = shown.includes(REFUSAL) ? realStack(shown) : shown;
   const advice = adviceFor(error, ending, situation);
   const about = valuesOf(error);
   const how = howEnded(error, ending);

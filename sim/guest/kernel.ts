@@ -191,6 +191,8 @@ export class Kernel implements Process, ProgramHost {
       this.#others = this.#others.filter((one) => one !== other);
       other.network.closeAll();
       this.#justEnded.push(other);
+      // Its parent may hide the reason, and then be blamed for what follows.
+      if (end.failure?.isRefusal === true) this.#failure ??= end.failure;
       ended(end);
     });
     this.#others = [...this.#others, other];

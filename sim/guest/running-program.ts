@@ -40,6 +40,8 @@ const LINE_MAX = 500;
 const LAST_LINES = 5;
 /** Node's exit code for a program whose first module still awaits something. */
 const UNSETTLED = 13;
+/** Node's exit code for a process whose listener of `uncaughtException` throws. */
+const LISTENER_FAILED = 7;
 /** The number of frames in Node's stacks. */
 const FRAMES = 10;
 
@@ -317,21 +319,21 @@ export class RunningProgram implements Started {
   get hasEnded(): boolean {
     return this.exitCode !== null || this.#postponed !== null;
   }
-  fail(error: unknown, kind: Uncaught = 'uncaughtException'): void {
+  fail(error: unknown, kind: Uncaught = 'uncaughtException', code = 1): void {
     if (this.exitCode !== null || error instanceof Exit) return;
-    if (this.postponesExit(() => this.fail(error, kind))) return;
+    if (this.postponesExit(() => this.fail(error, kind, code))) return;
     const { failed } = this.program;
     if (failed === undefined) this.print('error', `Uncaught ${String(error)}`);
     else failed(kind === 'unhandledRejection' && !isError(error) ? unhandledRejection(error) : error);
     const failure = this.#failureOf(error, kind);
     this.#isFailing = true;
     try {
-      tellExit(this.globals['process'] as object, 1);
+      if (code !== LISTENER_FAILED) tellExit(this.globals['process'] as object, code);
     } catch {
       // Node ends here, whatever a listener throws.
     }
     this.#isFailing = false;
-    this.end({ code: 1, failure, isInOrder: false });
+    this.end({ code, failure, isInOrder: false });
   }
   /** A check of the program's author failed. */
   failAssertion(error: unknown): void {
@@ -441,16 +443,26 @@ export class RunningProgram implements Started {
   uncaught(error: unknown, kind: Uncaught, promise?: unknown): void {
     if (error instanceof CannotRun) this.#host.cannotRun(error);
     if (this.hasEnded || error instanceof Exit || error instanceof CannotRun) return;
-    const process = this.globals['process'] as NodeJS.Process;
-    if (kind === 'unhandledRejection' && process.listenerCount(kind) > 0) {
-      process.emit('unhandledRejection', error, promise as Promise<unknown>);
-      return;
+    const process = this.globals['process'] as NodeJS.EventEmitter;
+    const hearsRejection = kind === 'unhandledRejection' && process.listenerCount(kind) > 0;
+    try {
+      if (hearsRejection) process.emit(kind, error, promise);
+      else if (!tellUncaught(process, error, kind)) this.fail(error, kind);
+    } catch (thrown) {
+      // A listener has thrown, or called `process.exit`. That must not reach the kernel, or Node's own handler.
+      if (hearsRejection || thrown instanceof CannotRun) this.uncaught(thrown, 'uncaughtException');
+      // Only threads have `failed`. They end as after any other error.
+      else this.fail(thrown, 'uncaughtException', this.program.failed === undefined ? LISTENER_FAILED : 1);
     }
-    const isWrapped = kind === 'unhandledRejection' && !isError(error);
-    const given = isWrapped ? unhandledRejection(error) : error;
-    (process as NodeJS.EventEmitter).emit('uncaughtExceptionMonitor', given, kind);
-    const capture = captureOf(process);
-    if (capture !== undefined) capture(given);
-    else if (!(process as NodeJS.EventEmitter).emit('uncaughtException', given, kind)) this.fail(error, kind);
   }
+}
+
+/** @returns whether the program has handled the error */
+function tellUncaught(process: NodeJS.EventEmitter, error: unknown, kind: Uncaught): boolean {
+  const given = kind === 'unhandledRejection' && !isError(error) ? unhandledRejection(error) : error;
+  process.emit('uncaughtExceptionMonitor', given, kind);
+  const capture = captureOf(process);
+  if (capture === undefined) return process.emit('uncaughtException', given, kind);
+  capture(given);
+  return true;
 }

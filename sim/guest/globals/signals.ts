@@ -2,7 +2,7 @@
 import { EventEmitter } from 'node:events';
 import { constants } from 'node:os';
 import { systemError, unsupported } from '../errors.ts';
-import { Exit } from '../exit.ts';
+import { Exit, stopIfEnded } from '../exit.ts';
 import type { Machine } from '../machine.ts';
 import { isHarmless } from '../processes/child.ts';
 import { processOf } from '../processes/table.ts';
@@ -18,6 +18,7 @@ const emitterOf = ({ globals }: Machine): EventEmitter => globals['process'] as 
 export function makeKill(machine: Machine): (target: number, signal?: string | number) => true {
   return (target, signal = 'SIGTERM') => {
     const name = signal === 0 ? null : checkSignal(nameOfSignal(signal));
+    stopIfEnded(machine);
     const own = processOf(machine);
     const receivers = machine.common.processes.receivers(Number(target), own);
     if (receivers.length === 0) throw systemError('ESRCH', 'kill', {}, 'kill ESRCH');

@@ -4,6 +4,7 @@
  */
 import { machineAtWork } from '../at-work.ts';
 import type { Globals } from '../machine.ts';
+import { markAsUntransferable } from '../threads/clone.ts';
 
 interface Memory {
   bytes: Buffer;
@@ -29,8 +30,11 @@ export function shareTextBuffers(): void {
     const most = text.length * 4 < size / 2 ? text.length * 4 : Buffer.byteLength(text, encoding);
     if (most >= size / 2) return null;
     let memory = memories.get(globals);
-    if (memory === undefined || memory.used + most > memory.bytes.length)
+    if (memory === undefined || memory.used + most > memory.bytes.length) {
       memories.set(globals, (memory = { bytes: Buffer.alloc(size), used: 0 }));
+      // The transfer of one buffer must not empty the others.
+      markAsUntransferable(memory.bytes.buffer);
+    }
     const { bytes, used } = memory;
     const written = bytes.write(text, used, most, encoding);
     // Node aligns them to eight bytes.

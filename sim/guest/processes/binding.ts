@@ -3,7 +3,8 @@ import { Buffer } from 'node:buffer';
 import { resolve } from 'node:path';
 import { CannotRun } from '../../cannot-run.ts';
 import { unsupported } from '../errors.ts';
-import { checkSignal, nameOfSignal } from '../globals/signals.ts';
+import { stopIfEnded } from '../exit.ts';
+import { checkSignal, hearsSignal, nameOfSignal, tellSignal } from '../globals/signals.ts';
 import type { Connected } from '../library/connected.ts';
 import { Handle } from '../library/handle.ts';
 import type { Surroundings } from '../library/handle.ts';
@@ -50,6 +51,7 @@ const READ_BYTES = 65_536;
 const isPipe = ({ type }: Stdio): boolean => type === 'pipe' || type === 'overlapped';
 
 function commandFor(machine: Machine, { file, args = [], cwd, envPairs = [] }: Options): Command | null {
+  stopIfEnded(machine);
   const env = Object.fromEntries(envPairs.map((pair) => pair.split(/=([^]*)/, 2) as [string, string]));
   const own = (machine.globals['process'] as NodeJS.Process).cwd();
   return commandOf(machine, { file, args: args.slice(1), env, cwd: resolve(own, String(cwd ?? '')) });
@@ -120,6 +122,7 @@ export function makeProcessWrap(around: Surroundings, real: Binding, shareFile: 
     }
 
     kill(signal: number): number {
+      stopIfEnded(machine);
       if (this.#child === null) return code('ESRCH');
       if (signal !== 0) this.#child.signal(checkSignal(nameOfSignal(signal)));
       return 0;
@@ -128,6 +131,7 @@ export function makeProcessWrap(around: Surroundings, real: Binding, shareFile: 
     #ended(status: number, signal: string): void {
       const reap = (): void => processes.remove(this.pid!);
       if (machine.hasEnded) return reap();
+      if (hearsSignal(machine, 'SIGCHLD')) tellSignal(machine, 'SIGCHLD');
       const stop = machine.network.own(reap);
       const tell = (): void => {
         stop();

@@ -24,6 +24,7 @@ export class NodeProcess extends Child {
     const { parent } = launch;
     const { name, names } = parent.program;
     const { entry, args: argv, env, script } = command;
+    const umask = (parent.globals['process'] as NodeJS.Process).umask();
     this.#started = parent.start(
       {
         entry,
@@ -34,7 +35,7 @@ export class NodeProcess extends Child {
         restartMs: null,
         process: this,
         ...(script !== undefined && { first: { file: entry, text: textOf(script) } }),
-        prepare: (machine) => this.#prepare(machine, command),
+        prepare: (machine) => this.#prepare(machine, command, umask),
       },
       parent.ports.random.between(...START_US),
       ({ code }) => this.ends(code, this.#killedBy),
@@ -51,7 +52,7 @@ export class NodeProcess extends Child {
   }
 
   /** Does what Node does before it runs the first module. */
-  #prepare(machine: Machine, { env, cwd, args, execArgv, script }: NodeCommand): void {
+  #prepare(machine: Machine, { env, cwd, args, execArgv, script }: NodeCommand, umask: number): void {
     this.#isPrepared = true;
     const process = machine.globals['process'] as NodeJS.Process;
     const { parent, argv0 } = this.launch;
@@ -63,6 +64,7 @@ export class NodeProcess extends Child {
       Object.assign(process, { argv: [process.execPath, ...args], _eval: script.text });
     for (const name of Object.keys(process.env)) if (!(name in env)) delete process.env[name];
     if (cwd !== process.cwd()) process.chdir(cwd);
+    process.umask(umask);
     connectStdio(machine, this.descriptors);
     if (!('NODE_CHANNEL_FD' in env)) return;
     openChannel(machine.builtin('library') as Library, process.env);

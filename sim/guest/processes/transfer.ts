@@ -48,6 +48,11 @@ export class Transfer {
 
   /** @returns the number of an error; 0: none; null: the request completes later */
   write(request: Request, parcel: Parcel): number | null {
+    // The code around `process.exit` still runs. An error would block the stream for the listeners of `exit`.
+    if (this.#around.machine.hasEnded) {
+      parcel.passed?.release();
+      return 0;
+    }
     const write = { request, parcel };
     const status = this.#writes.length === 0 ? this.#try(write) : null;
     if (status === null) this.#writes.push(write);

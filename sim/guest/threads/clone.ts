@@ -1,6 +1,7 @@
 /** Copies a value for another thread, with the structured clone algorithm. Ports move with the copy, and shared memory stays shared. */
 import { types } from 'node:util';
 import { nodeError, unsupported } from '../errors.ts';
+import { internals } from '../library/internals.ts';
 
 /** The engine does not know simulated ports. It copies this property of a port instead, which holds the position in the transfer list. */
 export const PORT_MARK = '\0port';
@@ -35,7 +36,7 @@ export function markOf(port: object): number | undefined {
 
 /** @param transfer a list, or an object with the list as `transfer` */
 export function copyOf(value: unknown, transfer?: unknown): Copy {
-  const list = listOf(transfer).filter((one) => !untransferable.has(one));
+  const list = listOf(transfer).filter(isTransferable);
   const buffers = list.filter((one) => types.isArrayBuffer(one));
   const ports = list.filter((one) => Object.hasOwn(one, PORT_MARK));
   if (new Set(ports).size < ports.length)
@@ -77,6 +78,15 @@ export function withPorts(value: unknown, ports: readonly object[]): unknown {
     }
   }
   return portOf(value);
+}
+
+/** Node marks the memory that its short buffers share. Newer versions would throw for it, where Node 20 makes a copy. */
+function isTransferable(object: object): boolean {
+  const { privateSymbols } = internals().internalBinding('util') as {
+    readonly privateSymbols: { readonly untransferable_object_private_symbol: symbol };
+  };
+  const mark: unknown = Reflect.get(object, privateSymbols.untransferable_object_private_symbol);
+  return mark === undefined && !untransferable.has(object);
 }
 
 function listOf(transfer: unknown): readonly object[] {

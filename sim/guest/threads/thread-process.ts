@@ -13,7 +13,7 @@ export interface Streams {
 
 /** The properties that a new thread gets from its parent. Call it when the thread is made, because the parent may change them. */
 export function inheritedFrom(parent: NodeJS.Process, first: FirstModule, options: WorkerOptions): object {
-  const { pid, ppid, cwd, kill, umask, uptime } = parent;
+  const { pid, ppid, cwd, umask, uptime } = parent;
   const env = options.env === SHARE_ENV ? parent.env : makeEnvironment(textsOf(options.env ?? parent.env));
   // Its threads block between tasks, which cannot be simulated. With its own switch, they wait for messages.
   if (first.file.includes('/piscina/dist/')) Object.assign(env, { PISCINA_DISABLE_ATOMICS: '1' });
@@ -22,7 +22,6 @@ export function inheritedFrom(parent: NodeJS.Process, first: FirstModule, option
     pid,
     ppid,
     cwd,
-    kill,
     uptime,
     env,
     argv: [parent.execPath, script, ...(options.argv ?? []).map(String)],

@@ -2,7 +2,7 @@
 import { EventEmitter } from 'node:events';
 import { Readable, Writable } from 'node:stream';
 import { unsupported } from '../errors.ts';
-import { Exit } from '../exit.ts';
+import { stopIfEnded } from '../exit.ts';
 import type { Machine } from '../machine.ts';
 import type { InUse } from '../remaining.ts';
 import { channelsOf } from './channels.ts';
@@ -31,8 +31,7 @@ export function makeWorkerClass(machine: Machine): unknown {
 
     constructor(file: unknown, options: WorkerOptions = {}) {
       super();
-      // Promises of a program still run to their next await after its end.
-      if (machine.hasEnded) throw new Exit('the program has ended');
+      stopIfEnded(machine);
       checkOptions(options);
       const first = firstModuleOf(file, options, process.cwd());
       const [own, theirs] = Mailbox.pair();

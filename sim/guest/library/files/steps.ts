@@ -4,6 +4,7 @@
  * file.
  */
 import type { DiskError } from '../../../../core/ports.ts';
+import { stopIfEnded } from '../../exit.ts';
 import type { Machine } from '../../machine.ts';
 import type { Sync } from './open-files.ts';
 import { named, systemCall } from './problems.ts';
@@ -36,6 +37,7 @@ export function* fsync(name: string, find: () => Sync): Steps<void> {
  * @param isFree whether a system call takes no time
  */
 export function runNow<T>(machine: Machine, steps: Steps<T>, isFree: (name: string) => boolean): T {
+  stopIfEnded(machine);
   let result = steps.next();
   while (result.done !== true) {
     const step = result.value;
