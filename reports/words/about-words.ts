@@ -21,8 +21,13 @@ export function sidesOf({
   if (expected === undefined || observed === undefined || wrongAnswer !== undefined) return [];
   const named = aboutWords(about);
   return [
-    ['expected', `${expected.answer}. ${expected.reason}`],
-    ['observed', `${observed.answer}. ${observed.reason}`],
+    ['expected', sideWords(expected)],
+    ['observed', sideWords(observed)],
     ...(named === '' ? [] : [['about', named] as [string, string]]),
   ];
+}
+
+/** An answer may be the message of an error, which has its own full stop. */
+function sideWords({ answer, reason }: { readonly answer: string; readonly reason: string }): string {
+  return `${answer.replace(/(?<!\.)\.$/, '')}. ${reason}`;
 }
