@@ -178,7 +178,7 @@ describe('README.md and docs/', () => {
   });
 
   test('a gRPC service loses an answer as the page shows, and the bank that remembers invoices holds', async () => {
-    const [, proto] = /<!-- file: bank\.proto -->\n\n```proto\n([\s\S]*?)```/.exec(documents)!;
+    const [, proto] = /<!-- file: bank\.proto -->\n\n```text\n([\s\S]*?)```/.exec(documents)!;
     writeFileSync(join(folder, 'bank.proto'), proto as string);
     const command = ['run', '--scenario', 'invoices.ts', '--workers', '1', '--no-shrink', '--seeds'];
     const { out } = await stormglass(...command, '1');

@@ -76,12 +76,17 @@ export class Group {
 
   /** The answer to a command, with names in place of ports and ids. */
   async ask(name: string, ...words: readonly string[]): Promise<string> {
+    return this.named(await this.askPlainly(name, ...words));
+  }
+
+  /** The answer as it is. Offsets need that, because they may equal a port; and digests, because they look like ids. */
+  async askPlainly(name: string, ...words: readonly string[]): Promise<string> {
     const [answer] = await answersOf(
       this.portOf(name),
       [words],
       name.startsWith('sentinel') ? afterOne : undefined,
     );
-    return this.named(answer!);
+    return answer!;
   }
 
   /** Messages that a server publishes from now on, as `channel message`. */

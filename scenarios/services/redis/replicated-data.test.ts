@@ -17,15 +17,19 @@ beforeAll(async () => {
 });
 afterAll(() => group.end());
 
+async function offsetOf(name: string): Promise<number> {
+  return Number(/master_repl_offset:(\d+)/.exec(await group.askPlainly(name, 'INFO', 'replication'))![1]);
+}
+
 async function expectSameData(commands: readonly (readonly string[])[]): Promise<void> {
   const port = group.portOf('master');
   await answersOf(port, [['FLUSHALL'], ...commands]);
-  await group.until('master_repl_offset:', 'master', 'INFO', 'replication');
-  const offset = /master_repl_offset:\d+/.exec(await group.ask('master', 'INFO', 'replication'))![0];
-  const digest = await group.ask('master', 'DEBUG', 'DIGEST');
+  const offset = await offsetOf('master');
+  const digest = await group.askPlainly('master', 'DEBUG', 'DIGEST');
   for (const name of ['replica', 'chained']) {
-    await group.until(offset, name, 'INFO', 'replication');
-    expect([commands, await group.ask(name, 'DEBUG', 'DIGEST')]).toEqual([commands, digest]);
+    // A ping of the master may have raised it since.
+    await expect.poll(() => offsetOf(name), { interval: 20, timeout: 20_000 }).toBeGreaterThanOrEqual(offset);
+    expect([commands, await group.askPlainly(name, 'DEBUG', 'DIGEST')]).toEqual([commands, digest]);
   }
 }
 
@@ -41,7 +45,7 @@ test('scripts', async () => {
 test('a replica that was cut off for a moment gets only what it missed', async () => {
   await answersOf(group.portOf('master'), [['SET', 'a', '1']]);
   const first = async (): Promise<string> =>
-    /first_byte_offset:\d+/.exec(await group.ask('replica', 'INFO', 'replication'))![0];
+    /first_byte_offset:\d+/.exec(await group.askPlainly('replica', 'INFO', 'replication'))![0];
   const before = await first();
   await group.ask('master', 'CLIENT', 'KILL', 'TYPE', 'replica');
   await expectSameData([['SET', 'b', '1']]);
