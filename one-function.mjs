@@ -1,6 +1,6 @@
 /**
  * V8 assumes that a name at the top of a module may change, unless it is a `const` that is not exported. esbuild declares all with `var`, so V8 loads and checks each
- * constant, class and function at every use. Inside a function V8 sees that they never change, and folds them into the code. Long worlds run a tenth faster.
+ * constant, class and function at every use. Inside a function V8 sees that they never change, and folds them into the code. Long worlds run some per cent faster.
  */
 import { parse } from 'acorn';
 
