@@ -1,9 +1,10 @@
-/**
- * Ends a run without a verdict: the simulation cannot go on, and its processes are not the reason. `BAD_SCHEMA` and `BAD_STUB` are mistakes in the
- * user's files; `CANNOT_RUN` is a failure of Stormglass or of the machine that it runs on.
- */
+/** Ends a run without a verdict: the simulation cannot go on, and its processes are not the reason. */
 export class CannotRun extends Error {
-  readonly code: 'BAD_SCHEMA' | 'BAD_STUB' | 'CANNOT_RUN';
+  /**
+   * `BAD_SCHEMA` and `BAD_STUB` are mistakes in the user's files. `UNSUPPORTED`: a program needs something that is not simulated. `UNSUPPORTED_NODE`:
+   * Stormglass does not work on this Node. Commands end with exit code 2 for these, and with 3 for `CANNOT_RUN`, a failure of Stormglass.
+   */
+  readonly code: 'BAD_SCHEMA' | 'BAD_STUB' | 'UNSUPPORTED' | 'UNSUPPORTED_NODE' | 'CANNOT_RUN';
   /** What the user can do, as a sentence. */
   readonly next: string;
   constructor(code: CannotRun['code'], message: string, next: string) {
