@@ -1,7 +1,6 @@
 /** Node's modules for programs. Modules without outside effects are Node's own, others are simulated, and the rest is refused with an error. */
 import { createRequire } from 'node:module';
 import type net from 'node:net';
-import { addressOf } from '../addresses.ts';
 import type { Machine } from '../machine.ts';
 import { makeOwnLibrary } from '../library/own-library.ts';
 import { isOwn } from '../library/own-modules.ts';
@@ -16,6 +15,7 @@ import { makeDiagnosticsChannel } from './diagnostics-channel.ts';
 import { makeFetch } from './fetch.ts';
 import { makeHttp2Module } from './http2.ts';
 import { makeObjectUrls } from './object-urls.ts';
+import { makeOs } from './os.ts';
 import { refusing } from './refusing.ts';
 import { classNames, makeUserTiming } from './user-timing.ts';
 import { makeZlib } from './zlib.ts';
@@ -110,39 +110,5 @@ function makeTerminal(machine: Machine): object {
     get WriteStream() {
       return class WriteStream extends socket() {};
     },
-  };
-}
-
-function makeOs(machine: Machine): unknown {
-  const address = addressOf(machine.ports.node);
-  const eth0 = {
-    address,
-    family: 'IPv4',
-    internal: false,
-    netmask: '255.255.0.0',
-    mac: '02:00:00:00:00:01',
-    cidr: `${address}/16`,
-  };
-  return {
-    ...(real('os') as object),
-    hostname: () => machine.program.name,
-    networkInterfaces: () => ({ eth0: [eth0] }),
-    cpus: () => [{ model: 'simulated', speed: 1000, times: {} }],
-    availableParallelism: () => 1,
-    loadavg: () => [0, 0, 0],
-    totalmem: () => 1e9,
-    freemem: () => 5e8,
-    uptime: () => machine.uptimeUs() / 1_000_000,
-    arch: () => 'x64',
-    platform: () => 'linux',
-    type: () => 'Linux',
-    release: () => '6.1.0',
-    version: () => '#1',
-    machine: () => 'x86_64',
-    homedir: () => '/root',
-    tmpdir: () => '/tmp',
-    getPriority: () => 0,
-    setPriority() {},
-    userInfo: () => ({ username: 'app', uid: 1000, gid: 1000, homedir: '/root', shell: '/bin/sh' }),
   };
 }
