@@ -1,6 +1,7 @@
 /** Evens out what differs between versions of Node, because a seed has the same run on all of them. */
 import { processDifferences } from '../processes/differences.ts';
 import { fileDifferences } from './files/differences.ts';
+import { sourceOf } from './own-modules.ts';
 
 export type Difference = readonly [module: string, text: RegExp, own: string];
 
@@ -82,6 +83,6 @@ const differences: readonly Difference[] = [
 /** @param source of a module of Node */
 export function evenedOut(id: string, source: string): string {
   return differences
-    .filter(([module]) => module === id)
+    .filter(([module]) => sourceOf(module) === id)
     .reduce((text, [, from, to]) => text.replace(from, to), source);
 }

@@ -1,4 +1,5 @@
 /** The modules of Node's library of which each program has its own instance, because they keep state, or ask the operating system for something. */
+import { internals } from './internals.ts';
 
 const modules = new Set([
   ...['dgram', 'dns', 'dns/promises', 'http', 'http2', 'https', 'net', 'timers', 'timers/promises', 'tls'],
@@ -6,7 +7,7 @@ const modules = new Set([
   ...['stream_base_commons', 'timers'].map(inner),
   ...['hkdf', 'pbkdf2', 'random', 'scrypt'].map((name) => inner(`crypto/${name}`)),
 ]);
-const families = /^(_http_|_tls_|internal\/(dns|http2|perf|tls)\/)/;
+const families = /^(_http_|_tls_|internal\/(dns|http|http2|perf|tls)\/)/;
 const files = /^(fs|fs\/promises|internal\/fs\/.*|internal\/webstreams\/adapters)$/;
 const processes = /^(child_process|internal\/(child_process(\/.*)?|cluster\/.*))$/;
 
@@ -26,4 +27,10 @@ export function isForFiles(id: string): boolean {
 /** Whether it changes the program's own `process`, or listens to it. */
 export function isForProcesses(id: string): boolean {
   return processes.test(id);
+}
+
+/** The module that holds the code of `id`. Newer versions have moved `_http_agent` to `internal/http/agent`, and its siblings with it. */
+export function sourceOf(id: string): string {
+  const moved = id.replace(/^_http_/, 'internal/http/');
+  return moved in internals().sources ? moved : id;
 }

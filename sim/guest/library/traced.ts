@@ -4,6 +4,7 @@ import real from 'node:process';
 import type { Machine } from '../machine.ts';
 import { callerInProgram } from '../stack.ts';
 import { isTraced, sends, serve, workAlone } from '../tracing.ts';
+import { sourceOf } from './own-modules.ts';
 
 type Class = new (...args: unknown[]) => object;
 type Callback = (...args: unknown[]) => void;
@@ -19,9 +20,9 @@ type Timer = new (
 export function traceModule(machine: Machine, id: string, exports: object): void {
   if (!isTraced(machine)) return;
   if (id === 'internal/timers') noteTimers(machine, exports as { Timeout: Timer });
-  if (id === '_http_server')
+  if (id === sourceOf('_http_server'))
     traceRequests(machine, (exports as { Server: { prototype: Server } }).Server.prototype);
-  if (id === '_http_client') {
+  if (id === sourceOf('_http_client')) {
     const module = exports as { ClientRequest: Class };
     const { ClientRequest } = module;
     const traced: Class = new Proxy(ClientRequest, {

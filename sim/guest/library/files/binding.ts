@@ -11,6 +11,7 @@ import { makeForms } from './forms.ts';
 import type { Start } from './forms.ts';
 import { makeFileHandle } from './file-handle.ts';
 import { HostWatches } from './host-watches.ts';
+import { makeListings } from './listing.ts';
 import { makeNameCalls } from './names.ts';
 import { OpenFiles } from './open-files.ts';
 import { makeSocketFiles } from './socket-files.ts';
@@ -94,6 +95,7 @@ export function makeFileBindings(machine: Machine, streams: Surroundings, real: 
     fs: Object.assign(
       fs,
       makeTreeCalls(() => machine.builtin('fs') as typeof Fs),
+      makeListings((path) => names.internalModuleStat(path) === 1),
     ),
     get fs_dir() {
       return makeFolders(surroundings, forms, newAsyncId);
