@@ -17,7 +17,7 @@ inputs:
     description: The folder to run in.
     default: .
   out:
-    description: Folder for the result, reports and repro files, from the working directory.
+    description: Folder for the result, reports and repro files; absolute, or relative to the working directory.
     default: stormglass-out
   artifact:
     description: Name under which that folder is kept; empty to keep nothing. Each shard needs a name of its own.
@@ -38,6 +38,8 @@ runs:
         ARGUMENTS: ${{ inputs.arguments }}
         OUT: ${{ inputs.out }}
       run: |
+        # upload-artifact takes a pattern: it refuses `.` and `..` in it, and expands `*`, `?` and `[`.
+        node -p '"pattern=" + path.resolve(process.env.OUT).replace(/[*?[]/g, "[$&]")' >> "$GITHUB_OUTPUT"
         at=$PWD
         while [ "$at" != / ] && [ ! -x "$at/node_modules/.bin/stormglass" ]; do at=$(dirname "$at"); done
         if [ "$at" != / ]; then
@@ -57,9 +59,9 @@ runs:
         echo "exit-code=$code" >> "$GITHUB_OUTPUT"
         if [ -f "$OUT/summary.md" ]; then cat "$OUT/summary.md" >> "$GITHUB_STEP_SUMMARY"; fi
         exit "$code"
-    - if: ${{ always() && inputs.artifact != '' }}
+    - if: ${{ always() && inputs.artifact != '' && steps.stormglass.outputs.pattern != '' }}
       uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
-        path: ${{ inputs.working-directory }}/${{ inputs.out }}
+        path: ${{ steps.stormglass.outputs.pattern }}
         if-no-files-found: ignore

@@ -21,7 +21,7 @@ spec:
       description: Installs the project.
       default: npm ci
     out:
-      description: Folder for results, reports and repro files.
+      description: Folder for results, reports and repro files, inside the project. GitLab keeps no other files.
       default: stormglass-out
 ---
 stormglass:
@@ -31,6 +31,14 @@ stormglass:
   variables:
     STORMGLASS_ARGUMENTS: $[[ inputs.arguments ]]
   script:
+    # GitLab would only warn, and the report would find no results.
+    - |
+      node -e '
+        const [out] = process.argv.slice(1);
+        if (path.relative(".", out).split(path.sep)[0] === "..") {
+          console.error(`The folder ${out} is outside the project, where GitLab keeps no artifacts. Set "out" to a folder inside it.`);
+          process.exit(2);
+        }' -- "$[[ inputs.out ]]"
     - $[[ inputs.install ]]
     - part="${CI_NODE_INDEX:-1}/${CI_NODE_TOTAL:-1}"
     - npx --no-install stormglass run $STORMGLASS_ARGUMENTS --shard "$part" --reporter terminal,html --out "$[[ inputs.out ]]/${CI_NODE_INDEX:-1}"

@@ -1,6 +1,14 @@
 /** The action for GitHub is valid, and its script works as a runner starts it. `npm test` builds first. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
@@ -12,10 +20,14 @@ const text = readFileSync(join(root, 'action.yml'), 'utf8');
 const action = parse(text) as {
   readonly inputs: { readonly [name: string]: { readonly default: string } };
   readonly runs: {
-    readonly steps: readonly { readonly run?: string; readonly env?: { readonly [n: string]: string } }[];
+    readonly steps: readonly {
+      readonly run?: string;
+      readonly env?: { readonly [n: string]: string };
+      readonly with?: { readonly path: string };
+    }[];
   };
 };
-const [step] = action.runs.steps;
+const [step, upload] = action.runs.steps;
 
 /** A CommonJS module without types. */
 const { validateAction } = createRequire(import.meta.url)('@action-validator/core') as {
@@ -79,7 +91,21 @@ describe('its script', () => {
     expect(out).toMatch(/^::error file=own\/violates\.mjs,line=\d+,title=seen violated in own\/violates/m);
     expect(summary).toMatch(/^## ✗ Violated\n[\s\S]*```mermaid\nsequenceDiagram\n/);
     expect(existsSync(join(folder, 'of the job/junit.xml'))).toBe(true);
-    expect({ code, output }).toEqual({ code: 1, output: 'exit-code=1\n' });
+    expect(code).toBe(1);
+    expect(output).toMatch(/^exit-code=1$/m);
+  });
+
+  test.each([
+    ['./x', '.', 'x'],
+    ['x/', 'own', 'own/x'],
+    ['../x', 'own', 'x'],
+    ['FOLDER/y/../x', 'own', 'x'],
+    ['x[1]*?', '.', 'x[[]1][*][?]'],
+  ])('keeps the folder %s, from the working directory %s', (out, directory, kept) => {
+    const inputs = { arguments: '--no-such-option', out: out.replace('FOLDER', realpathSync(folder)) };
+    const { output } = runStep(inputs, join(folder, directory));
+    const [, name] = /^\$\{\{ steps\.stormglass\.outputs\.(\w+) \}\}$/.exec(upload!.with!.path)!;
+    expect(output.split('\n')).toContain(`${name}=${join(realpathSync(folder), kept)}`);
   });
 
   test('reads all lines of its arguments, adds up shards, and writes no summary if a shard is missing', () => {
@@ -112,4 +138,21 @@ describe('its script', () => {
       rmSync(elsewhere, { recursive: true, force: true });
     }
   });
+});
+
+test.each([
+  ['./x', 0],
+  [join(root, 'x'), 0],
+  ['..x', 0],
+  ['../x', 2],
+  ['/x', 2],
+])('the component for GitLab refuses a folder that GitLab would not keep: %s', (out, code) => {
+  const [, jobs] = readFileSync(join(root, 'templates/stormglass.yml'), 'utf8').split('\n---\n');
+  const [first] = (parse(jobs!) as { stormglass: { script: string[] } }).stormglass.script;
+  const ran = spawnSync('bash', ['-c', first!.replace('$[[ inputs.out ]]', out)], {
+    cwd: root,
+    encoding: 'utf8',
+  });
+  expect(ran.status).toBe(code);
+  expect(ran.stderr.includes(`The folder ${out} is outside the project`)).toBe(code === 2);
 });

@@ -2,13 +2,13 @@
  * Scenarios as properties of fast-check: plans are arbitrary values, and shrink to the smallest one that still fails.
  *
  * ```ts
- * fc.assert(fc.property(planArbitrary(scenario), (run) => holds(scenario, run)), { numRuns: 200 });
+ * await fc.assert(fc.property(planArbitrary(scenario), (run) => holds(scenario, run)), { numRuns: 200 });
  * ```
  *
  * The seed of fast-check decides which seeds of the scenario are drawn, so the `{ seed, path }` that it prints finds the same runs again. This is a separate entry,
  * `stormglass/fast-check`, because the package works without fast-check.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { sidesOf } from '../../reports/words/about-words.ts';
 import { counted, duration, instant } from '../../reports/words/figures.ts';
 import { hostName } from '../../properties/run/hosts.ts';
@@ -16,6 +16,7 @@ import { whyIdle } from '../../reports/result/tally.ts';
 import { reduce, sizeOf } from '../replay/reduce.ts';
 import { runSeed } from '../run/run-seed.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { asShrinks, type Shrinks } from './fast-check-versions.ts';
 
 /** A run to try: the plan, and the seed of the random streams for everything that the plan leaves open. Plain data. */
 export interface PlannedRun {
@@ -70,17 +71,16 @@ class PlanArbitrary extends fc.Arbitrary<PlannedRun> {
     return value instanceof Planned && value.scenario === this.#scenario.name;
   }
 
-  override shrink(run: PlannedRun): fc.Stream<fc.Value<PlannedRun>> {
+  override shrink(run: PlannedRun): Shrinks<PlannedRun> {
     const { scenario, seed, plan } = run;
     const larger = (run as Planned).tried;
     const declared = this.#scenario;
-    return fc.stream(
-      (function* smaller(): Generator<fc.Value<PlannedRun>> {
-        for (const one of reduce(plan, declared)) {
-          yield new fc.Value(new Planned(scenario, seed, one, larger), undefined);
-        }
-      })(),
-    );
+    function* smaller(): Generator<fc.Value<PlannedRun>> {
+      for (const one of reduce(plan, declared)) {
+        yield new fc.Value(new Planned(scenario, seed, one, larger), undefined);
+      }
+    }
+    return asShrinks(smaller());
   }
 }
 

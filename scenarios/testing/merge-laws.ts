@@ -2,18 +2,18 @@
  * Tests merge functions before a replica starts. Replicas merge the same values in different orders and groupings, and some more than once, so a function must be
  * commutative, associative and idempotent. The values come from the fast-check arbitrary that is registered with the function.
  */
-import fc from 'fast-check';
-import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { isError } from '../../core/text/realms.ts';
 import { CoreError } from '../../core/errors.ts';
 import type { RegisterValue } from '../../core/machine/registers/registers.ts';
 import type { MergeFunction, MergeFunctions } from '../../core/machine/siblings/strategies.ts';
+import { checkNow } from './fast-check-versions.ts';
 
 /** A merge function and an arbitrary for its values. */
 export interface MergeRegistration {
   readonly merge: MergeFunction;
   /** Realistic values, as the application writes them. */
-  readonly values: Arbitrary<RegisterValue>;
+  readonly values: fc.Arbitrary<RegisterValue>;
 }
 
 /** A fixed seed, so that every start runs the same test. */
@@ -57,11 +57,7 @@ export function counterexample(name: string, { merge, values }: MergeRegistratio
     }),
   ];
   for (const law of laws) {
-    // All of it is synchronous.
-    const { failed, errorInstance } = fc.check(
-      law as fc.IRawProperty<unknown>,
-      trial,
-    ) as fc.RunDetails<unknown>;
+    const { failed, errorInstance } = checkNow(law, trial);
     if (failed) return isError(errorInstance) ? errorInstance.message : String(errorInstance);
   }
   return null;
