@@ -17,6 +17,7 @@ import type { Machine } from './machine.ts';
 import { shareKeyExport } from './node/crypto/encrypted-key.ts';
 import { deprecateIn } from './node/deprecate.ts';
 import { shareForms } from './node/form-data.ts';
+import { shareNotANumber } from './node/not-a-number.ts';
 import { classNames } from './node/user-timing.ts';
 import type { ObjectUrls } from './node/object-urls.ts';
 import { shareTextBuffers } from './node/text-buffers.ts';
@@ -77,6 +78,7 @@ export function watchRealGlobals(uncaught: HearUncaught): void {
   share(Buffer as unknown as Holder, 'allocUnsafe', () => Buffer.alloc as Call);
   share(Buffer as unknown as Holder, 'allocUnsafeSlow', () => Buffer.alloc as Call);
   shareTextBuffers();
+  shareNotANumber();
   shareKeyExport();
   refuse(net.Socket.prototype, 'connect', 'a real socket');
   refuse(net.Server.prototype, 'listen', 'a real server');

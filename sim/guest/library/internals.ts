@@ -13,12 +13,15 @@ export type Binding = Record<string, unknown>;
 export interface Primordials {
   readonly [name: string]: unknown;
 }
+export interface Sources {
+  readonly [id: string]: string;
+}
 export interface Internals {
   /** The thread's own instance of a module of Node. */
   readonly require: (id: string) => unknown;
   readonly internalBinding: (name: string) => Binding;
   readonly primordials: Primordials;
-  readonly sources: { readonly [id: string]: string };
+  readonly sources: Sources;
 }
 
 let known: Internals | null = null;
@@ -36,7 +39,7 @@ export function internals(): Internals {
       'internalBinding' | 'primordials'
     >;
     const { binding } = process as unknown as { binding(name: string): unknown };
-    const natives = binding('natives') as Internals['sources'];
+    const natives = binding('natives') as Sources;
     known = { require, internalBinding, primordials, sources: natives };
   } finally {
     process.emitWarning = emitWarning;

@@ -38,7 +38,7 @@ function bodyOf(id: string): Body {
   let body = compiled.get(id);
   if (body === undefined) {
     const parameters = 'exports, require, module, process, internalBinding, primordials';
-    const text = `(function (${parameters}) {${evenedOut(id, internals().sources[id]!)}\n})`;
+    const text = `(function (${parameters}) {${evenedOut(id)}\n})`;
     body = new Script(text, { filename: `node:${id}` }).runInThisContext() as Body;
     compiled.set(id, body);
   }

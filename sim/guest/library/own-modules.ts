@@ -30,7 +30,7 @@ export function isForProcesses(id: string): boolean {
 }
 
 /** The module that holds the code of `id`. Newer versions have moved `_http_agent` to `internal/http/agent`, and its siblings with it. */
-export function sourceOf(id: string): string {
+export function sourceOf(id: string, sources = internals().sources): string {
   const moved = id.replace(/^_http_/, 'internal/http/');
-  return moved in internals().sources ? moved : id;
+  return moved in sources ? moved : id;
 }

@@ -3,10 +3,16 @@
  * at once, and reported a moment later.
  */
 import real from 'node:zlib';
+import type { ZlibOptions } from 'node:zlib';
 import { machineAtWork } from '../at-work.ts';
+import { share } from '../share.ts';
+import type { Holder } from '../share.ts';
 import { withoutNewer } from './surface.ts';
 
 const WORK_US = 100;
+/** The functions that take a whole buffer and a callback. */
+const ofBuffers =
+  'brotliCompress brotliDecompress deflate deflateRaw gunzip gzip inflate inflateRaw unzip'.split(' ');
 
 type Call = (this: Handle, ...args: unknown[]) => unknown;
 
@@ -26,12 +32,25 @@ export function makeZlib(): object {
 /** Once for each thread. `CompressionStream` uses it, too. */
 export function shareZlib(): void {
   for (const stream of [real.createDeflate(), real.createBrotliCompress(), real.createBrotliDecompress()]) {
-    share(Object.getPrototypeOf((stream as unknown as { _handle: object })._handle) as Handle);
+    shareHandle(Object.getPrototypeOf((stream as unknown as { _handle: object })._handle) as Handle);
     stream.destroy();
   }
+  for (const name of ofBuffers) share(real as unknown as Holder, name, (_, whole) => asStream(whole));
 }
 
-function share(prototype: Handle): void {
+/** Newer versions of Node compress a whole buffer in fewer steps, unless the caller asks for `info`. */
+function asStream(whole: (...args: unknown[]) => unknown): () => unknown {
+  return (...args: unknown[]) => {
+    const [input, options, callback] = typeof args[1] === 'function' ? [args[0], undefined, args[1]] : args;
+    if (typeof callback !== 'function' || (options as ZlibOptions | undefined)?.info) return whole(...args);
+    const withInfo = { __proto__: Object(options) as object, info: true };
+    return whole(input, withInfo, function (this: unknown, error: unknown, result?: { buffer: Buffer }) {
+      Reflect.apply(callback, this, result === undefined ? [error] : [error, result.buffer]);
+    });
+  };
+}
+
+function shareHandle(prototype: Handle): void {
   const { init } = prototype;
   prototype.init = function (...args) {
     const machine = machineAtWork();

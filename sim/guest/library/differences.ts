@@ -1,0 +1,67 @@
+/** What other versions of Node do differently in their modules for timers, sockets and HTTP, and how to undo it: see `even-out.ts`. */
+import { since } from './patch.ts';
+import type { Patch } from './patch.ts';
+
+export const networkDifferences: readonly Patch[] = [
+  // The first versions of Node 20.19 begin the time limit of a connection anew with each part of a request.
+  [
+    '_http_server',
+    'time limit of a request',
+    [
+      ['20.19', '20.20.0'],
+      ['22.12', '22.17'],
+    ],
+    /(function onParserExecuteCommon\([^)]*\) \{\s*)resetSocketTimeout\([^)]*\);/,
+    '$1',
+  ],
+  // Newer versions warn of delays that are no numbers, or negative.
+  [
+    'internal/timers',
+    'no warning of delays',
+    since('24.11', '26.10'),
+    /let (warnedNegativeNumber|warnedNotNumber) = false;/g,
+    'let $1 = true;',
+    2,
+  ],
+  // Newer versions close an unused connection at once when the other end does, without ending it first.
+  [
+    '_http_agent',
+    'end of an unused connection',
+    since('22.23.1', '24.18', '26.10'),
+    /if \(nread === 0\) return;(?=\s*debug\('READ on FREE)/,
+    'if (nread <= 0) return onStreamRead.call(this);',
+  ],
+  // Newer versions tell an error to the callback of a write whose socket was destroyed meanwhile.
+  [
+    'internal/stream_base_commons',
+    'write to a destroyed socket',
+    since('22.12', '24.11', '26.10'),
+    /if \(status < 0\)(?= \{\s*const error = new ErrnoException\(status, 'write')/,
+    'if (status < 0 && !stream.destroyed)',
+  ],
+  // Newer versions let the binding create the request of a write, and return it if the write has not ended.
+  [
+    'internal/stream_base_commons',
+    'request of a write',
+    since('24.22', '26.10'),
+    /\bhandle\.(write\w+)\(null, ([^)]*)\)/g,
+    "handle.writeWithRequest('$1', $2)",
+    7,
+  ],
+  // Newer versions do not use a connection again whose time limit is over, though its timer has not run yet.
+  [
+    '_http_agent',
+    'use an expired connection',
+    since('26.15.1'),
+    / \|\| isFreeSocketExpired\(socket, now\)/,
+    '',
+  ],
+  // Newer versions name the target of a tunnel as its host.
+  [
+    '_http_client',
+    'host of CONNECT',
+    since('26.10'),
+    /(?<=const hostHeader = )method === 'CONNECT'/,
+    'false',
+  ],
+];
