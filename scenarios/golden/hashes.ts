@@ -9,7 +9,7 @@ import type { Scenario } from '../author/scenario.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { runSeed } from '../run/run-seed.ts';
-import { names, worldOf } from '../services/packages/worlds.ts';
+import { allNames, names, worldOf } from '../services/packages/worlds.ts';
 
 /** Seeds whose plans are hashed: the first ones, and the largest possible one. */
 const planSeeds = [1, 2, 3, Number.MAX_SAFE_INTEGER] as const;
@@ -40,10 +40,17 @@ export function runHashes(): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** One line for each program that uses packages, with the trace hash of its first seed. */
-export async function packageHashes(): Promise<string> {
+/**
+ * One line for each program that uses packages, with the trace hash of its first seed.
+ * @param committed a program that needs a newer Node keeps its line from here
+ */
+export async function packageHashes(committed: string): Promise<string> {
   const lines: string[] = [];
-  for (const name of names) {
+  for (const name of allNames) {
+    if (!names.includes(name)) {
+      lines.push(`${committed.split('\n').find((line) => line.startsWith(`${name} `)) ?? name}\n`);
+      continue;
+    }
     const { hash } = await inMacrotask(() => runSeed(worldOf(name), 1));
     lines.push(`${name} ${hash}\n`);
   }

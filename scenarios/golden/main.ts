@@ -27,13 +27,14 @@ const files = [
 
 let differ = false;
 for (const { path, hashes, means } of files) {
-  const now = await hashes();
+  const committed = readFileSync(path, 'utf8');
+  const now = await hashes(committed);
   if (process.argv.includes('--renew')) {
     writeFileSync(path, now);
     console.log(`Written: ${path}`);
     continue;
   }
-  const lines = differences(readFileSync(path, 'utf8'), now);
+  const lines = differences(committed, now);
   if (lines.length === 0) continue;
   differ = true;
   console.log(`${path} differs on Node ${process.versions.node}. ${means} Then: npm run golden -- --renew`);

@@ -5,6 +5,7 @@ import { Watchers } from '../../properties/watchers.ts';
 import type { Assumption, Handlers, Property } from '../../properties/property.ts';
 import { endAllLeftOn } from '../../sim/guest/left-on.ts';
 import { checkDrain } from '../../sim/guest/drain.ts';
+import { hideGlobals } from '../../sim/guest/globals/global-object.ts';
 import { beginRun, endRun, undoLate } from '../../sim/guest/shared/changes.ts';
 import { lockstep, type Divergence } from '../../sim/lockstep.ts';
 import { driftOf } from '../../sim/nemesis/clocks.ts';
@@ -221,6 +222,7 @@ function ledTo(scenario: Scenario, plan: ScenarioPlan, options: RunOptions, find
 function watched<T>({ system }: Scenario, work: () => T): T {
   if (system.runsPrograms !== true) return leftBehind.during(work);
   checkDrain();
+  hideGlobals();
   beginRun();
   try {
     return work();

@@ -16,6 +16,7 @@ import type { Done, System } from '../author/scenario.ts';
 import { callerFolder } from './caller-folder.ts';
 import { clientOf } from './client.ts';
 import { problemOfMaster } from './masters.ts';
+import { nodeOption } from './node-option.ts';
 
 /** A program and its settings. */
 export interface Service {
@@ -45,6 +46,8 @@ export interface ServicesOptions {
   readonly client?: string;
   /** Folder for relative paths, or a file in it (`import.meta.url`). Default: the folder of the file that calls `services()`. */
   readonly from?: string;
+  /** The version of Node that the programs see: `22`, or `'22.14.0'`. From 20 up to that of the running Node. Default: 20.19. */
+  readonly node?: number | string;
 }
 
 /** Most hosts of a system: the limit of servers in a scenario. */
@@ -60,9 +63,10 @@ export function services(
   given: { readonly [name: string]: string | Service },
   options: ServicesOptions = {},
 ): System {
-  checkNames('options of services()', options, { client: true, from: true });
+  checkNames('options of services()', options, { client: true, from: true, node: true });
   const { client } = options;
   const from = options.from === undefined ? callerFolder(services) : folderAt(options.from);
+  const node = nodeOption(options.node);
   const names = new Map<string, readonly number[]>();
   const programs: Program[] = [];
   for (const [name, one] of Object.entries(given)) {
@@ -78,7 +82,7 @@ export function services(
       hosts.push(host);
       names.set(own, [host]);
       const environment = typeof env === 'function' ? env(replica) : env;
-      programs.push({ entry, name: own, names, env: environment, argv: args, restartMs, commands });
+      programs.push({ entry, name: own, names, env: environment, argv: args, restartMs, commands, node });
     }
     names.set(name, hosts);
   }
@@ -108,7 +112,7 @@ export function services(
     },
     client: (ports: Ports, _configuration: unknown, done: Done) => {
       const name = clientName(ports.node - programs.length + 1);
-      const program = { entry, name, names, env: {}, argv: [], restartMs: null, isCalled: true };
+      const program = { entry, name, names, env: {}, argv: [], restartMs: null, isCalled: true, node };
       return clientOf(ports, done, knowing(ports, program));
     },
   };

@@ -9,6 +9,7 @@ import type { CommandStub } from './processes/stubbed.ts';
 import type { OsProcess } from './processes/table.ts';
 import type { Remaining } from './remaining.ts';
 import type { Changes } from './shared/changes.ts';
+import type { SeenNode } from './versions/seen.ts';
 import type { Segment } from '../streams/segment.ts';
 import type { Hear } from './machine-stack.ts';
 
@@ -25,6 +26,8 @@ export interface Program {
   readonly commands?: { readonly [name: string]: CommandStub | string | null } | undefined;
   /** The child process that it is, or is a thread of. Default: the process of the service. */
   readonly process?: OsProcess | undefined;
+  /** The version of Node that it sees. Default: `unnamedNode`. */
+  readonly node?: SeenNode | undefined;
   /** The time after which an ended program is started again on the same machine; null: never. */
   readonly restartMs: number | null;
   /** Others call its functions, so it does not end when it has nothing left to do. */
@@ -120,7 +123,7 @@ export interface Machine {
   readonly hasEnded: boolean;
   /** Ends the program because of an error that its code cannot catch. */
   fail(error: unknown): void;
-  /** This program's version of a Node module. */
+  /** This program's version of a Node module, or one of `node/inner-modules.ts`. */
   builtin(name: string): unknown;
   /** `require` for a file that the program names itself. */
   requireOf(file: string): (specifier: string) => unknown;

@@ -20,6 +20,7 @@ import { shareForms } from './node/form-data.ts';
 import { shareNotANumber } from './node/not-a-number.ts';
 import { classNames } from './node/user-timing.ts';
 import type { ObjectUrls } from './node/object-urls.ts';
+import { shareHistograms } from './node/perf-hooks.ts';
 import { shareTextBuffers } from './node/text-buffers.ts';
 import { shareZlib } from './node/zlib.ts';
 import { settle } from './place.ts';
@@ -37,8 +38,7 @@ export type Uncaught = 'uncaughtException' | 'unhandledRejection';
 const belongings = [
   ...['process', 'console', 'performance', 'crypto', 'Atomics', 'WebAssembly'],
   ...classNames,
-  ...['WeakRef', 'FinalizationRegistry', 'MessageChannel', 'BroadcastChannel', 'WebSocket', 'EventSource'],
-  'MessagePort',
+  ...['WeakRef', 'FinalizationRegistry', 'MessageChannel', 'BroadcastChannel', 'MessagePort'],
 ];
 
 let installed = false;
@@ -63,6 +63,7 @@ export function watchRealGlobals(uncaught: HearUncaught): void {
   for (const name of classNames) void global[name];
   for (const name of belongings) lend(global, name);
   shareZlib();
+  shareHistograms();
   share(Math as unknown as Holder, 'random', ({ globals }) => (globals['Math'] as Math).random);
   shareForms();
   shareObjectUrls();

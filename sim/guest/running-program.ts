@@ -25,6 +25,8 @@ import type { Module } from './load/modules.ts';
 import type { Hear, MachineStack } from './machine-stack.ts';
 import type { Globals, Machine, Program, ProgramEnd, Started } from './machine.ts';
 import { makeBuiltin } from './node/builtins.ts';
+import { innerModulesOf, isInner } from './node/inner-modules.ts';
+import { completeModuleClass } from './node/module.ts';
 import { OwnSockets } from './own-sockets.ts';
 import { redirects } from './processes/stdio.ts';
 import { ProgramClock } from './program-clock.ts';
@@ -34,6 +36,7 @@ import { afterLoading, beforeLoading, none, ranUnseen } from './shared/changes.t
 import type { Changes } from './shared/changes.ts';
 import { programStack } from './stack.ts';
 import { isTraced, printsFor } from './tracing.ts';
+import { seenBy } from './versions/seen.ts';
 
 const LINE_MAX = 500;
 /** The last lines that a program prints before it ends often give the reason. */
@@ -82,6 +85,7 @@ export class RunningProgram implements Started {
   readonly #clock: ProgramClock;
   #loop: EventLoop;
   #modules!: Modules;
+  #inner!: (name: string) => unknown;
   #hasBooted = false;
   /** Whether the first module still awaits something at its top level. */
   #isAwaiting = false;
@@ -244,8 +248,8 @@ export class RunningProgram implements Started {
     });
   }
   start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started {
-    const { process, commands } = this.program;
-    return this.#host.add({ process, commands, ...program }, afterUs, ended);
+    const { process, commands, node } = this.program;
+    return this.#host.add({ process, commands, node, ...program }, afterUs, ended);
   }
   atEnd(listener: () => void): void {
     this.#atEnd.push(listener);
@@ -286,7 +290,7 @@ export class RunningProgram implements Started {
     }
   }
   builtin(name: string): unknown {
-    return this.#modules.builtin(name);
+    return isInner(name) ? this.#inner(name) : this.#modules.builtin(name);
   }
   requireOf(file: string): (specifier: string) => unknown {
     return this.#modules.requireOf(file);
@@ -365,6 +369,8 @@ export class RunningProgram implements Started {
       (name) => makeBuiltin(this, name),
       () => this.#loads(),
     );
+    this.#inner = innerModulesOf(this);
+    completeModuleClass(this.builtin('module') as object, seenBy(this));
     // Requests are followed through the program's contexts.
     if (isTraced(this)) this.builtin('async_hooks');
     this.globals = makeGlobals(this);

@@ -48,6 +48,27 @@ function framesOfProgram(frames: readonly NodeJS.CallSite[]): Frame[] {
   });
 }
 
+/** `util.getCallSites` */
+export function callSites(count: number): readonly object[] {
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = (_, frames) =>
+    framesOfProgram(frames)
+      .slice(0, count)
+      .map(({ file, line, name }) => ({
+        functionName: name ?? '',
+        scriptId: '0',
+        scriptName: file,
+        lineNumber: line,
+        column: 1,
+        columnNumber: 1,
+      }));
+  try {
+    return withStackOf(FRAMES + count, () => new Error().stack as unknown as readonly object[]);
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace!;
+  }
+}
+
 /** The path of a file as programs see it. */
 function shown(file: string): string {
   const machine = machineAtWork();

@@ -2,8 +2,9 @@
  * Programs that use npm packages in typical ways. Each file of this folder runs in its own world. Most need only one host and connect to themselves; these must print the
  * same as on Node.
  */
-import { readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { compareVersions, runningVersion } from '../../../sim/guest/versions/version.ts';
 import { scenario } from '../../author/define.ts';
 import type { Scenario } from '../../author/scenario.ts';
 import { postgres } from '../postgres.ts';
@@ -27,19 +28,32 @@ export const otherHosts: { readonly [program: string]: Services } = {
   redlock: { redis: { ...redis(), replicas: 3 } },
 };
 
-export const names: readonly string[] = readdirSync(folder)
-  .filter((file) => file.endsWith('.mjs'))
-  .map((file) => file.slice(0, -'.mjs'.length))
-  .sort((a, b) => (a < b ? -1 : 1));
+/** All programs. Those of the folder `newer` name the version of Node that they need in their first line. */
+export const allNames: readonly string[] = ['', 'newer/'].flatMap((part) =>
+  readdirSync(resolve(folder, part))
+    .filter((file) => file.endsWith('.mjs'))
+    .map((file) => part + file.slice(0, -'.mjs'.length))
+    .sort((a, b) => (a < b ? -1 : 1)),
+);
+
+/** Those that the running Node can run. */
+export const names: readonly string[] = allNames.filter(
+  (name) => compareVersions(nodeOf(name) ?? '20', runningVersion) <= 0,
+);
+
+function nodeOf(name: string): string | undefined {
+  return /^\/\/ Node ([\d.]+)/.exec(readFileSync(resolve(folder, `${name}.mjs`), 'utf8'))?.[1];
+}
 
 export function worldOf(name: string): Scenario {
   const hosts = { program: `./${name}.mjs`, ...otherHosts[name] };
+  const node = nodeOf(name);
   return scenario({
-    name,
+    name: name.replace('/', '-'),
     nodes: hostsOf(hosts),
     durationMs: 10_000,
     properties: [],
-    process: services(hosts, { from: folder }),
+    process: services(hosts, { from: folder, ...(node !== undefined && { node }) }),
   });
 }
 

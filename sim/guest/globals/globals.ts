@@ -4,13 +4,16 @@ import { performanceClasses, performanceOf } from './performance.ts';
 import { makeConsole } from './console.ts';
 import { KeptReference, NoFinalization, WebAssembly } from './engine.ts';
 import { makeGlobalObject } from './global-object.ts';
+import { navigatorGlobals } from './navigator.ts';
 import { makeProcess } from './process.ts';
 import type { Globals, Machine } from '../machine.ts';
 import { makeAtomics } from '../threads/atomics.ts';
 import { channelsOf } from '../threads/channels.ts';
 import { notePromise } from '../threads/queues.ts';
+import { seenBy } from '../versions/seen.ts';
 
 export function makeGlobals(machine: Machine): Globals {
+  const seen = seenBy(machine);
   const own: Record<string, unknown> = {
     ...timersOf(machine),
     process: makeProcess(machine),
@@ -31,15 +34,14 @@ export function makeGlobals(machine: Machine): Globals {
     FinalizationRegistry: NoFinalization,
     ...channelsOf(machine).classes,
     WebSocket: undefined,
-    EventSource: undefined,
-    navigator: undefined,
+    ...navigatorGlobals(seen),
     crypto: (machine.builtin('crypto') as { webcrypto: unknown }).webcrypto,
     fetch: function fetch(input: unknown, ...init: unknown[]): unknown {
       return (machine.builtin('fetch') as (...args: unknown[]) => unknown)(input, ...init);
     },
     abortAfter: (ms: number) => abortAfter(machine, ms),
   };
-  const global = makeGlobalObject(own);
+  const global = makeGlobalObject(own, seen);
   return Object.assign(own, { globalThis: global, global });
 }
 

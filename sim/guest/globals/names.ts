@@ -3,6 +3,5 @@ export const globalNames = [
   ...['globalThis', 'global', 'process', 'Buffer', 'console', 'performance', 'crypto'],
   ...['Math', 'Date', 'Function', 'WebAssembly', 'WeakRef', 'FinalizationRegistry', 'Atomics'],
   ...['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate'],
-  ...['queueMicrotask', 'fetch', 'MessageChannel', 'BroadcastChannel', 'WebSocket', 'EventSource'],
-  ...['navigator', 'MessagePort'],
+  ...['queueMicrotask', 'fetch', 'MessageChannel', 'BroadcastChannel', 'MessagePort'],
 ] as const;

@@ -1,6 +1,5 @@
 /** A program's `process`, with its own environment, working directory and exit. */
 import { EventEmitter } from 'node:events';
-import { isBuiltin } from 'node:module';
 import type * as Fs from 'node:fs';
 import real from 'node:process';
 import { Readable } from 'node:stream';
@@ -10,14 +9,15 @@ import { nodeError, unsupported } from '../errors.ts';
 import { Exit } from '../exit.ts';
 import { enterFolder } from '../library/files/working-folder.ts';
 import type { Machine } from '../machine.ts';
+import { admit } from '../names/exports.ts';
+import { isBuiltin } from '../node/module.ts';
+import { isOwnCode } from '../own-code.ts';
+import { describeNode, seenBy } from '../versions/seen.ts';
 import { activeResources } from './active.ts';
 import { makeEnvironment } from './environment.ts';
 import { processOf } from '../processes/table.ts';
 import { makeOutput } from './output.ts';
 import { makeKill } from './signals.ts';
-
-/** Programs check the version. It must not depend on the Node that runs them. */
-const VERSION = '20.19.0';
 
 /** No modules of Node: the built-in servers ask for them. */
 const inner = ['postgres', 'tracing', 'holds'];
@@ -27,6 +27,9 @@ interface Ending extends EventEmitter {
   _exiting?: boolean;
   reallyExit(code: unknown): void;
 }
+
+/** Something that may keep a program running. */
+type Counted = Record<string | symbol, (() => void) | undefined>;
 
 type Capture = (error: unknown) => void;
 
@@ -61,6 +64,7 @@ function newProcess(): EventEmitter {
 export function makeProcess(machine: Machine): object {
   const { program } = machine;
   const own = newProcess();
+  const seen = seenBy(machine);
   const { pid } = processOf(machine);
   let folder = machine.common.project;
   /** Permissions that new files do not get. */
@@ -97,16 +101,7 @@ export function makeProcess(machine: Machine): object {
       HOSTNAME: program.name,
       ...program.env,
     }),
-    version: `v${VERSION}`,
-    versions: {
-      node: VERSION,
-      v8: '11.3.244.8-node.26',
-      uv: '1.46.0',
-      modules: '115',
-      openssl: '3.0.15+quic',
-    },
-    release: { name: 'node', lts: 'Iron' },
-    features: real.features,
+    ...describeNode(seen),
     config: {
       target_defaults: { default_configuration: 'Release' },
       variables: { v8_enable_i18n_support: 1 },
@@ -129,6 +124,10 @@ export function makeProcess(machine: Machine): object {
     uptime: () => machine.uptimeUs() / 1_000_000,
     memoryUsage: Object.assign(() => ({ ...memory }), { rss: () => memory.rss }),
     cpuUsage: () => ({ user: machine.uptimeUs(), system: 0 }),
+    threadCpuUsage: () => ({ user: machine.uptimeUs(), system: 0 }),
+    ref: (handle?: Counted) => void (handle?.[Symbol.for('nodejs.ref')] ?? handle?.['ref'])?.call(handle),
+    unref: (handle?: Counted) =>
+      void (handle?.[Symbol.for('nodejs.unref')] ?? handle?.['unref'])?.call(handle),
     resourceUsage: () => ({}),
     availableMemory: () => 1e9,
     constrainedMemory: () => 1e9,
@@ -146,8 +145,6 @@ export function makeProcess(machine: Machine): object {
       throw new Exit('process.exit');
     },
     kill: makeKill(machine),
-    abort: refuse('abort'),
-    dlopen: refuse('dlopen'),
     binding: (name: string) =>
       bindingOf(machine, name) ?? new Proxy({}, { get: () => refuse(`binding('${name}')`) }),
     emitWarning: real.emitWarning,
@@ -176,17 +173,18 @@ export function makeProcess(machine: Machine): object {
     allowedNodeEnvironmentFlags: new Set(),
     report: { getReport: () => ({ header: { glibcVersionRuntime: '2.36' }, sharedObjects: [] }) },
     getBuiltinModule: (name: string) => {
-      const isOwn = isBuiltin(String(name)) || inner.includes(name);
-      return isOwn ? machine.builtin(name.replace(/^node:/, '')) : undefined;
+      const isKnown = isBuiltin(String(name)) || (inner.includes(name) && isOwnCode(program.entry));
+      return isKnown ? machine.builtin(name.replace(/^node:/, '')) : undefined;
     },
     [Symbol.toStringTag]: 'process',
   });
   // Created on first use, because most programs print through the console.
-  return Object.defineProperties(own, {
+  Object.defineProperties(own, {
     stdin: { get: () => Object.assign(Readable.from([]), { fd: 0 }), enumerable: true, configurable: true },
     stdout: { get: () => (stdout ??= makeOutput(machine, 'log', 1)), enumerable: true, configurable: true },
     stderr: { get: () => (stderr ??= makeOutput(machine, 'error', 2)), enumerable: true, configurable: true },
   });
+  return admit('process', own, seen);
 }
 
 /** Inner parts of Node that old packages read. */

@@ -9,8 +9,9 @@ import process from 'node:process';
 import { Script } from 'node:vm';
 import type { Machine } from '../machine.ts';
 import { withoutFetch } from '../node/fetch-channels.ts';
-import { removeNewer } from '../node/surface.ts';
+import { admitLoaded } from '../names/exports.ts';
 import { isClusterWorker } from '../processes/table.ts';
+import { seenBy } from '../versions/seen.ts';
 import { makeBindings } from './bindings.ts';
 import { evenedOut } from './even-out.ts';
 import { getOptionValue } from './options.ts';
@@ -48,7 +49,10 @@ function bodyOf(id: string): Body {
 /** @returns the `require` of the instance */
 export function makeOwnLibrary(machine: Machine): Require {
   const { require: shared, primordials } = internals();
-  const ownPrimordials = Object.create(primordials, { Date: { value: dateOf(machine) } }) as Primordials;
+  const ownPrimordials = Object.create(primordials, {
+    Date: { value: dateOf(machine) },
+    DateNow: { value: () => machine.wallMs() },
+  }) as Primordials;
   const bind = makeBindings(machine, (id) => require(id));
   const replaced: { readonly [id: string]: () => unknown } = {
     // A program has no file descriptors of the thread. `Connected.open` knows those that it got from its parent.
@@ -94,7 +98,7 @@ export function makeOwnLibrary(machine: Machine): Require {
     if (id === 'timers') numberTimers(require('internal/timers') as InnerTimers);
     // Node does so when it starts.
     if (id === 'internal/dns/utils') (module.exports as { initializeDns(): void }).initializeDns();
-    removeNewer(id, module.exports);
+    admitLoaded(id, module.exports, seenBy(machine));
     traceModule(machine, id, module.exports);
     return module.exports;
   };

@@ -5,9 +5,10 @@ const modules = new Set([
   ...['dgram', 'dns', 'dns/promises', 'http', 'http2', 'https', 'net', 'timers', 'timers/promises', 'tls'],
   ...['blocklist', 'dgram', 'freelist', 'http', 'js_stream_socket', 'net', 'socketaddress'].map(inner),
   ...['stream_base_commons', 'timers'].map(inner),
+  ...['readline', 'readline/promises', inner('util/debounce'), inner('util/throttle')],
   ...['hkdf', 'pbkdf2', 'random', 'scrypt'].map((name) => inner(`crypto/${name}`)),
 ]);
-const families = /^(_http_|_tls_|internal\/(dns|http|http2|perf|tls)\/)/;
+const families = /^(_http_|_tls_|internal\/(dns|http|http2|perf|readline|tls)\/)/;
 const files = /^(fs|fs\/promises|internal\/fs\/.*|internal\/webstreams\/adapters)$/;
 const processes = /^(child_process|internal\/(child_process(\/.*)?|cluster\/.*))$/;
 

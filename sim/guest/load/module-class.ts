@@ -3,11 +3,12 @@
  * change what is loaded: tracing (`_load`, `prototype.require`), aliases (`_resolveFilename`), compilers (`_extensions`, `prototype._compile`).
  */
 import { readFileSync } from 'node:fs';
-import { builtinModules, isBuiltin, SourceMap } from 'node:module';
+import { SourceMap } from 'node:module';
 import { dirname, extname, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { unsupported } from '../errors.ts';
 import { internals } from '../library/internals.ts';
+import { isBuiltin } from '../node/module.ts';
 import { codeFrom, codeOf, jsonOf, kindOf } from './code.ts';
 import type { Code } from './code.ts';
 import { findInFolders, foldersOfPackages, resolveFrom } from './resolve.ts';
@@ -266,7 +267,6 @@ export function makeModuleClass(loader: Loader): Made {
     wrap,
     wrapper: wrapper as readonly string[],
     _debug() {},
-    isBuiltin,
     _findPath: (request: string, folders: readonly string[] | null) =>
       findInFolders(folders ?? [''], request) ?? false,
     _nodeModulePaths: (folder: string) => [...foldersOfPackages(join(folder, 'file'))],
@@ -281,7 +281,6 @@ export function makeModuleClass(loader: Loader): Made {
       for (const request of requests) module.require(request);
     },
     syncBuiltinESMExports: () => loader.syncBuiltinExports(),
-    builtinModules,
     findSourceMap: () => undefined,
     register: (specifier: unknown, parent?: unknown, options?: unknown) =>
       loader.register(specifier, parent, options),

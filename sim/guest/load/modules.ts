@@ -4,7 +4,7 @@ import { dirname, extname } from 'node:path';
 import { isDrainReplaced } from '../drain.ts';
 import { globalNames } from '../globals/names.ts';
 import type { FirstModule, Globals } from '../machine.ts';
-import { isAbsent } from '../node/surface.ts';
+import { verdictOf } from '../names/verdicts.ts';
 import { codeOf, kindOf } from './code.ts';
 import type { Code } from './code.ts';
 import { checkNames, findGraph, graphOf } from './graph.ts';
@@ -287,7 +287,8 @@ export class Modules {
     this.#graphs.push(graph);
     for (const { name, by } of graph.builtins) {
       const facade = this.#facadeOf(name);
-      checkNames(by, (one) => one in facade || isAbsent(name, one));
+      // Every version of Node 20 has these names, so a program may import them, as long as it does not call them.
+      checkNames(by, (one) => one in facade || verdictOf(name, one)?.since === 20);
     }
     return graph.awaiting.has(target);
   }

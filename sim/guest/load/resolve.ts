@@ -3,10 +3,10 @@
  * must not select other files of a package, and so change a run.
  */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { isBuiltin } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { exports as exported, imports as imported } from 'resolve.exports';
+import { isBuiltin } from '../node/module.ts';
 import { aliasedPaths, tellAlias } from './aliases.ts';
 
 /** How a file is imported. Some packages have different files for each. */

@@ -20,16 +20,16 @@ export function makeDiagnosticsChannel(): object {
     }
     return known;
   };
-  const tracingChannel = (name: unknown): unknown =>
-    real.tracingChannel(
-      typeof name === 'string'
-        ? (Object.fromEntries(phases.map((one) => [one, channel(`tracing:${name}:${one}`)])) as never)
-        : (name as never),
-    );
+  const channelsOf = (name: unknown): never =>
+    (typeof name === 'string'
+      ? Object.fromEntries(phases.map((one) => [one, channel(`tracing:${name}:${one}`)]))
+      : name) as never;
+  const { boundedChannel } = real as { readonly boundedChannel?: (channels: never) => unknown };
   return {
     ...real,
     channel,
-    tracingChannel,
+    tracingChannel: (name: unknown) => real.tracingChannel(channelsOf(name)),
+    ...(boundedChannel && { boundedChannel: (name: unknown) => boundedChannel(channelsOf(name)) }),
     hasSubscribers: (name: Name) => channels.get(name)?.hasSubscribers ?? false,
     subscribe: (name: Name, listener: ChannelListener) => channel(name).subscribe(listener),
     unsubscribe: (name: Name, listener: ChannelListener) => channel(name).unsubscribe(listener),

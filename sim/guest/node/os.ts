@@ -3,7 +3,7 @@ import os from 'node:os';
 import { addressOf } from '../addresses.ts';
 import type { Machine } from '../machine.ts';
 
-export function makeOs(machine: Machine): unknown {
+export function makeOs(machine: Machine): object {
   const address = addressOf(machine.ports.node);
   const eth0 = {
     address,

@@ -2,17 +2,19 @@
  * `node:zlib` without threads, because they finish at unpredictable times. Node's streams request the work as usual. It is done
  * at once, and reported a moment later.
  */
+import type { Duplex } from 'node:stream';
 import real from 'node:zlib';
 import type { ZlibOptions } from 'node:zlib';
 import { machineAtWork } from '../at-work.ts';
 import { share } from '../share.ts';
 import type { Holder } from '../share.ts';
-import { withoutNewer } from './surface.ts';
 
 const WORK_US = 100;
 /** The functions that take a whole buffer and a callback. */
 const ofBuffers =
-  'brotliCompress brotliDecompress deflate deflateRaw gunzip gzip inflate inflateRaw unzip'.split(' ');
+  'brotliCompress brotliDecompress deflate deflateRaw gunzip gzip inflate inflateRaw unzip zstdCompress zstdDecompress'
+    .split(' ')
+    .filter((name) => name in real);
 
 type Call = (this: Handle, ...args: unknown[]) => unknown;
 
@@ -25,13 +27,12 @@ interface Handle {
   onerror: Call;
 }
 
-export function makeZlib(): object {
-  return withoutNewer('zlib', real);
-}
-
 /** Once for each thread. `CompressionStream` uses it, too. */
 export function shareZlib(): void {
-  for (const stream of [real.createDeflate(), real.createBrotliCompress(), real.createBrotliDecompress()]) {
+  const kinds = ['Deflate', 'BrotliCompress', 'BrotliDecompress', 'ZstdCompress', 'ZstdDecompress'];
+  for (const kind of kinds) {
+    const stream = (real as unknown as Record<string, (() => Duplex) | undefined>)[`create${kind}`]?.();
+    if (stream === undefined) continue;
     shareHandle(Object.getPrototypeOf((stream as unknown as { _handle: object })._handle) as Handle);
     stream.destroy();
   }

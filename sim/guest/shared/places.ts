@@ -2,8 +2,8 @@
 import { SourceMap, createRequire } from 'node:module';
 import os from 'node:os';
 import { constants as ofPerformance, createHistogram } from 'node:perf_hooks';
-import process from 'node:process';
 import { WebAssembly } from '../globals/engine.ts';
+import { verdictOf } from '../names/verdicts.ts';
 import { nameIn } from './changes.ts';
 import type { Shared } from './changes.ts';
 
@@ -21,7 +21,7 @@ const modules = [
     'diagnostics_channel',
     'events',
   ],
-  ...['path', 'path/posix', 'path/win32', 'querystring', 'readline', 'readline/promises', 'stream'],
+  ...['path', 'path/posix', 'path/win32', 'querystring', 'stream'],
   ...['stream/consumers', 'stream/promises', 'stream/web', 'string_decoder', 'url', 'util', 'zlib'],
 ];
 /** Parts of simulated modules that are Node's own. */
@@ -29,7 +29,6 @@ const parts = {
   'module.SourceMap': SourceMap,
   'os.constants': os.constants,
   'perf_hooks.constants': ofPerformance,
-  'process.features': process.features,
   WebAssembly,
 };
 /** Each program has its own, or they are above. */
@@ -60,7 +59,8 @@ export function sharedObjects(): readonly Shared[] {
     }
   };
   const global = globalThis as unknown as Record<string, unknown>;
-  for (const name of Object.getOwnPropertyNames(global)) if (!own.includes(name)) visit(name, global[name]);
+  for (const name of Object.getOwnPropertyNames(global))
+    if (!own.includes(name) && isJudged(name)) visit(name, global[name]);
   for (const module of modules) {
     const exports = real(`node:${module}`) as object;
     // Node creates some of them when they are first read. That would look like a change.
@@ -70,6 +70,11 @@ export function sharedObjects(): readonly Shared[] {
   for (const [name, part] of Object.entries(parts)) visit(name, part);
   for (const [name, one] of Object.entries(nameless)) visit(name, Object.getPrototypeOf(one));
   return found;
+}
+
+/** Programs find no other global. Node warns when `localStorage` is read. */
+function isJudged(name: string): boolean {
+  return (verdictOf('globalThis', name)?.kind ?? 'absent') !== 'absent';
 }
 
 /** Objects whose prototypes no global names. */

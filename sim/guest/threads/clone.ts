@@ -21,6 +21,10 @@ export function markAsUntransferable(object: unknown): void {
   if (isObject(object)) untransferable.add(object);
 }
 
+export function isMarkedAsUntransferable(object: unknown): boolean {
+  return isObject(object) && untransferable.has(object);
+}
+
 /** Whether this buffer was sent or received, so that another thread may use its memory. */
 export function wasSent(buffer: SharedArrayBuffer): boolean {
   return sent.has(buffer);

@@ -1,8 +1,7 @@
 /** `node:worker_threads` for one program. */
 import type { Machine } from '../machine.ts';
-import { refusing } from '../node/refusing.ts';
 import { channelsOf } from './channels.ts';
-import { markAsUntransferable } from './clone.ts';
+import { isMarkedAsUntransferable, markAsUntransferable } from './clone.ts';
 import { SHARE_ENV } from './options.ts';
 import { threadOf } from './thread.ts';
 import { makeWorkerClass } from './worker.ts';
@@ -10,13 +9,18 @@ import { makeWorkerClass } from './worker.ts';
 export function makeWorkerThreads(machine: Machine): object {
   const { id, parentPort, workerData, resourceLimits, environmentData } = threadOf(machine);
   const { classes, receiveMessageOnPort } = channelsOf(machine);
-  return refusing('worker_threads', {
+  return {
     ...classes,
     parentPort,
     workerData,
     resourceLimits,
     SHARE_ENV,
     markAsUntransferable,
+    isMarkedAsUntransferable,
+    // Only `structuredClone` and real ports would look at the mark.
+    markAsUncloneable() {},
+    isInternalThread: false,
+    threadName: '',
     receiveMessageOnPort,
     isMainThread: id === 0,
     threadId: id,
@@ -26,5 +30,5 @@ export function makeWorkerThreads(machine: Machine): object {
       if (value === undefined) environmentData.delete(key);
       else environmentData.set(key, value);
     },
-  });
+  };
 }

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import type { Machine } from '../../machine.ts';
 import { internals } from '../../library/internals.ts';
 import { checkRange } from './ranges.ts';
-import { makeExchanges } from './key-exchange.ts';
+import { classLike, makeExchanges } from './key-exchange.ts';
 import { makePair, makePrime, makeSecret } from './key-pairs.ts';
 import type { Pair } from './key-pairs.ts';
 import { fillFrom } from './numbers.ts';
@@ -136,6 +136,7 @@ export function makeCrypto(machine: Machine): object {
     );
   const wait = (): Promise<void> => new Promise((resolve) => work(SIGN_US, resolve));
   const seeded = { generateKeyPairSync, sign, randomBytes, publicEncrypt: publicEncrypt.bind(null, fill) };
+  const { argon2Sync } = real as { readonly argon2Sync?: () => unknown };
   const subtle = makeSubtle(seeded as unknown as Seeded, wait);
   return {
     ...real,
@@ -154,6 +155,12 @@ export function makeCrypto(machine: Machine): object {
     randomFillSync: node('randomFillSync'),
     randomFill: node('randomFill'),
     createSign,
+    Sign: classLike(real.Sign, createSign),
+    diffieHellman: either(SIGN_US, real.diffieHellman),
+    ...(argon2Sync && { argon2: later(KEYS_US, argon2Sync) }),
+    ...('randomUUIDv7' in real && {
+      randomUUIDv7: () => node('randomUUIDv7')({ disableEntropyCache: true }),
+    }),
     sign: either(SIGN_US, sign),
     verify: either(SIGN_US, real.verify as (...args: never[]) => unknown),
     checkPrime: ofPrimes(SIGN_US, real.checkPrimeSync),

@@ -72,7 +72,7 @@ function hidden(exchange: Exchange, functions: object): Exchange {
 }
 
 /** Node's classes may be called with `new`, or without it. Static functions need no random numbers. */
-function classLike(Class: { readonly prototype: object }, create: Call): unknown {
+export function classLike(Class: { readonly prototype: object }, create: Call): unknown {
   const own = function (...args: unknown[]): unknown {
     return create(...(args as never[]));
   };

@@ -1,0 +1,83 @@
+/** Applies the verdicts to the exports of a module. */
+import { createRequire } from 'node:module';
+import { unsupported } from '../errors.ts';
+import type { SeenNode } from '../versions/seen.ts';
+import { isVisible, verdictOf, verdictsOf } from './verdicts.ts';
+
+type Names = Record<string, unknown>;
+
+const real = createRequire(import.meta.url);
+
+/** What to do instead of a refused call, by module or by name. */
+const instead: { readonly [name: string]: string } = {
+  'worker_threads.moveMessagePortToContext': 'Send messages through a MessagePort.',
+  vm: 'Its contexts would have their own clock and random numbers. Load the code with require.',
+};
+
+/** What every function has. */
+const ofFunctions = ['length', 'name', 'prototype', 'arguments', 'caller'];
+
+/** Removes the names that the program must not find, and puts in the refusals. @param exports an object of this program alone */
+export function admit<T extends object>(module: string, exports: T, seen: SeenNode): T {
+  for (const name of hiddenIn(module, exports, seen)) Reflect.deleteProperty(exports, name);
+  for (const name of refusedIn(module, seen)) {
+    const nodes = (name in exports ? exports : real(`node:${module}`)) as Names;
+    if (!(name in nodes)) continue;
+    const advice = instead[`${module}.${name}`] ?? instead[module] ?? 'Leave it out in simulated runs.';
+    const value = refusal(`${module === 'process' ? '' : 'node:'}${module}.${name}`, nodes[name], advice);
+    Object.defineProperty(exports, name, { value, writable: true, enumerable: true, configurable: true });
+  }
+  return exports;
+}
+
+/** As `admit`, for an object that others use, too. A module that is a class keeps its statics: `hide.ts` sees to those. */
+export function admitShared(module: string, exports: object, seen: SeenNode): object {
+  const isWhole = hiddenIn(module, exports, seen).length + refusedIn(module, seen).length === 0;
+  return isWhole || typeof exports === 'function' ? exports : admit(module, copyOf(exports), seen);
+}
+
+/** As `admit`, for a module that the program's instance of Node's library has just loaded. */
+export function admitLoaded(id: string, exports: object, seen: SeenNode): void {
+  // `fs.promises` and `dns.promises` come from private modules.
+  if (id === 'internal/fs/promises') admit('fs/promises', (exports as { exports: object }).exports, seen);
+  else if (id === 'internal/dns/promises') admit('dns/promises', exports, seen);
+  else if (!/^(_|internal\/)/.test(id)) admit(id, exports, seen);
+}
+
+/** A copy whose properties can be replaced and removed. */
+export function copyOf(exports: object): Names {
+  const properties = Object.getOwnPropertyDescriptors(exports);
+  for (const property of Object.values(properties)) property.configurable = true;
+  return Object.defineProperties({}, properties);
+}
+
+function hiddenIn(module: string, exports: object, seen: SeenNode): readonly string[] {
+  const isClass = typeof exports === 'function';
+  return Object.getOwnPropertyNames(exports).filter(
+    (name) => !isVisible(verdictOf(module, name), seen) && !(isClass && ofFunctions.includes(name)),
+  );
+}
+
+function refusedIn(module: string, seen: SeenNode): readonly string[] {
+  const names: string[] = [];
+  for (const [name, verdict] of verdictsOf(module))
+    if (verdict.kind === 'refused' && isVisible(verdict, seen)) names.push(name);
+  return names;
+}
+
+/** Many packages load a module that they never use, so only calls are refused. */
+function refusal(what: string, like: unknown, advice: string): unknown {
+  if (typeof like === 'function')
+    return function () {
+      throw unsupported(what, advice);
+    };
+  if (typeof like !== 'object' || like === null) return like;
+  if (Array.isArray(like)) return [];
+  const methods = Object.getOwnPropertyNames(Object.getPrototypeOf(like) ?? {}).filter(
+    (name) => !(name in Object.prototype),
+  );
+  return Object.fromEntries([
+    ...methods.map((name) => [name, refusal(`${what}.${name}`, refusal, advice)]),
+    ...Object.entries(like).map(([name, value]) => [name, refusal(`${what}.${name}`, value, advice)]),
+  ]) as unknown;
+}

@@ -1,0 +1,34 @@
+/** Parts of a program's environment that are made on first use, as Node's modules are. A program cannot import them. */
+import { makeOwnLibrary } from '../library/own-library.ts';
+import type { Machine } from '../machine.ts';
+import { makePostgresHost } from '../servers/postgres/host.ts';
+import { makeChannels } from '../threads/channels.ts';
+import { makeTracer } from '../tracing.ts';
+import { makeFetch } from './fetch.ts';
+import { makeObjectUrls } from './object-urls.ts';
+import { makeUserTiming } from './user-timing.ts';
+
+const inner: { readonly [name: string]: (machine: Machine) => unknown } = {
+  library: makeOwnLibrary,
+  fetch: makeFetch,
+  channels: makeChannels,
+  'object URLs': makeObjectUrls,
+  'user timing': makeUserTiming,
+  // For the built-in servers.
+  postgres: makePostgresHost,
+  tracing: makeTracer,
+  holds: (machine) => (lines: () => readonly string[]) => machine.holds(lines),
+};
+
+export function isInner(name: string): boolean {
+  return Object.hasOwn(inner, name);
+}
+
+/** @returns a function that finds them for one boot */
+export function innerModulesOf(machine: Machine): (name: string) => unknown {
+  const made = new Map<string, unknown>();
+  return (name) => {
+    if (!made.has(name)) made.set(name, inner[name]!(machine));
+    return made.get(name);
+  };
+}

@@ -1,0 +1,42 @@
+/** `node:util`. Most of it is pure; the rest uses the program's timers, clock, stack and signals. */
+import type os from 'node:os';
+import real from 'node:util';
+import type { Machine } from '../machine.ts';
+import { copyOf } from '../names/exports.ts';
+import { callSites } from '../stack.ts';
+
+/** A shell adds this to the number of the signal that ended a program. */
+const KILLED = 128;
+
+export function makeUtil(machine: Machine): object {
+  const nodes = real as unknown as Record<string, (...args: unknown[]) => unknown>;
+  /** Its module is loaded on first use. */
+  const withTimers =
+    (name: string) =>
+    (...args: unknown[]): unknown =>
+      (machine.builtin('library') as (id: string) => (typeof nodes)[string])(`internal/util/${name}`)(
+        ...args,
+      );
+  const simulated = {
+    debounce: withTimers('debounce'),
+    throttle: withTimers('throttle'),
+    getCallSites: (frames: unknown) => callSites(typeof frames === 'number' ? frames : 10),
+    log(...args: unknown[]): void {
+      const [, month, day, , time] = String(new Date()).split(' ');
+      (machine.globals['console'] as Console).log(
+        '%s - %s',
+        `${Number(day)} ${month} ${time}`,
+        real.format(...args),
+      );
+    },
+    convertProcessSignalToExitCode(signal: NodeJS.Signals): unknown {
+      const number = (machine.builtin('os') as typeof os).constants.signals[signal] as number | undefined;
+      // Node's own function has the error for a wrong name.
+      return number === undefined ? nodes['convertProcessSignalToExitCode']!(signal) : KILLED + number;
+    },
+  };
+  const own = copyOf(real);
+  for (const [name, value] of Object.entries(simulated))
+    if (name in real) Object.defineProperty(own, name, { value, writable: true });
+  return own;
+}
