@@ -2,6 +2,7 @@
 import { processAlive } from '../../properties/process-alive.ts';
 import { delayTable } from '../../sim/distributions.ts';
 import type { NamesOf } from '../../sim/nemesis/option-names.ts';
+import { inUtc } from '../../sim/guest/time-zone/in-force.ts';
 import type { DelaySpec } from '../../sim/plan.ts';
 import { isAtEnd } from './at-end.ts';
 import { checkNames } from './check-names.ts';
@@ -272,6 +273,6 @@ export function scenario(spec: ScenarioSpec): Scenario {
     reach,
     progressBoundUs: progressBoundMs * 1_000,
     rhoPpm,
-    plan: (seed) => drawPlan(source, seed),
+    plan: (seed) => inUtc(() => drawPlan(source, seed)),
   };
 }

@@ -140,6 +140,8 @@ function problemOf(error: unknown): InputProblem {
   };
 }
 
+// Workers load the scenario files, and have the zone of the process when they start.
+process.env['TZ'] = 'UTC';
 endWithReader();
 endWithNpm();
 // yargs drops an argument that is only a dash.

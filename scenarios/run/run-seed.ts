@@ -7,6 +7,7 @@ import { endAllLeftOn } from '../../sim/guest/left-on.ts';
 import { checkDrain } from '../../sim/guest/drain.ts';
 import { hideGlobals } from '../../sim/guest/globals/global-object.ts';
 import { beginRun, endRun, undoLate } from '../../sim/guest/shared/changes.ts';
+import { inUtc } from '../../sim/guest/time-zone/in-force.ts';
 import { lockstep, type Divergence } from '../../sim/lockstep.ts';
 import { driftOf } from '../../sim/nemesis/clocks.ts';
 import { partitionFaults } from '../../sim/nemesis/partitions.ts';
@@ -218,9 +219,12 @@ function ledTo(scenario: Scenario, plan: ScenarioPlan, options: RunOptions, find
   });
 }
 
-/** Programs may leave timers and promises when they return, because their kernels run them later. */
 function watched<T>({ system }: Scenario, work: () => T): T {
-  if (system.runsPrograms !== true) return leftBehind.during(work);
+  return inUtc(() => (system.runsPrograms === true ? withPrograms(work) : leftBehind.during(work)));
+}
+
+/** Programs may leave timers and promises when they return, because their kernels run them later. */
+function withPrograms<T>(work: () => T): T {
   checkDrain();
   hideGlobals();
   beginRun();

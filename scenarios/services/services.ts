@@ -9,6 +9,8 @@ import { exportedNames } from '../../sim/guest/load/exported.ts';
 import { resolveFrom } from '../../sim/guest/load/resolve.ts';
 import type { Program } from '../../sim/guest/machine.ts';
 import type { CommandStub } from '../../sim/guest/processes/stubbed.ts';
+import { ZONE_ADVICE } from '../../sim/guest/time-zone/in-force.ts';
+import { zoneNamed } from '../../sim/guest/time-zone/zone.ts';
 import { checkNames } from '../author/check-names.ts';
 import { clientName } from '../author/host-names.ts';
 import { ScenarioError } from '../author/scenario-error.ts';
@@ -82,6 +84,7 @@ export function services(
       hosts.push(host);
       names.set(own, [host]);
       const environment = typeof env === 'function' ? env(replica) : env;
+      checkZone(own, environment);
       programs.push({ entry, name: own, names, env: environment, argv: args, restartMs, commands, node });
     }
     names.set(name, hosts);
@@ -165,6 +168,11 @@ function checkService(name: string, given: string | Service): Service {
     );
   }
   return service;
+}
+
+function checkZone(host: string, { TZ: zone = 'UTC' }: Environment): void {
+  if (zoneNamed(String(zone)) === null)
+    refuse(`TZ of "${host}" names no time zone; got ${inspect(zone)}`, ZONE_ADVICE);
 }
 
 /** @returns the stubs, with the full paths of their files */

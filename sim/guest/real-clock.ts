@@ -3,39 +3,23 @@ import realBuffer from 'node:buffer';
 import { inspect } from 'node:util';
 import { machineAtWork } from './at-work.ts';
 import type { Machine } from './machine.ts';
+import { shareTemporal } from './node/temporal.ts';
 import { share, shareClass } from './share.ts';
 import type { Call, Holder } from './share.ts';
+import { simulateZones, zoneOf } from './time-zone/in-force.ts';
 
 const nowMs = (machine: Machine): number => machine.wallMs();
 const sinceStartMs = (machine: Machine): number => machine.uptimeUs() / 1000;
 
 export function shareClock(): void {
-  shareDate();
+  // It replaces `Date`.
+  simulateZones();
+  shareTemporal(zoneOf);
   shareFormats();
   shareTimeStamps();
   shareClass([globalThis, realBuffer], 'File', timed(2, 'lastModified', nowMs));
   shareClass([globalThis], 'PerformanceMark', timed(1, 'startTime', sinceStartMs));
   shareFormFiles();
-}
-
-function shareDate(): void {
-  const Real = Date;
-  const now = (): number => machineAtWork()?.wallMs() ?? Real.now();
-  function Shared(...args: unknown[]): unknown {
-    if (!new.target) return new Real(now()).toString();
-    const given = args.length === 0 ? [now()] : args;
-    return Reflect.construct(Real, given, new.target === (Shared as unknown) ? Real : new.target);
-  }
-  Object.defineProperties(Shared, {
-    name: { value: 'Date' },
-    length: { value: 7 },
-    prototype: { value: Real.prototype },
-    now: { value: now, writable: true, configurable: true },
-    parse: { value: Real.parse, writable: true, configurable: true },
-    UTC: { value: Real.UTC, writable: true, configurable: true },
-  });
-  Real.prototype.constructor = Shared;
-  (globalThis as unknown as Holder)['Date'] = Shared;
 }
 
 /** Without a date, `Intl.DateTimeFormat` formats the current one. */

@@ -13,6 +13,7 @@ import util from 'node:util';
 import { machineAtWork } from './at-work.ts';
 import { GuestError } from './errors.ts';
 import { parseJson } from './globals/engine.ts';
+import { simulateLocale } from './locale.ts';
 import type { Machine } from './machine.ts';
 import { shareKeyExport } from './node/crypto/encrypted-key.ts';
 import { deprecateIn } from './node/deprecate.ts';
@@ -23,7 +24,6 @@ import type { ObjectUrls } from './node/object-urls.ts';
 import { shareHistograms } from './node/perf-hooks.ts';
 import { shareTextBuffers } from './node/text-buffers.ts';
 import { shareZlib } from './node/zlib.ts';
-import { settle } from './place.ts';
 import { shareClock } from './real-clock.ts';
 import { watchShared } from './shared/changes.ts';
 import { watchDefinitions } from './shared/definitions.ts';
@@ -49,9 +49,9 @@ type HearUncaught = (machine: Machine, kind: Uncaught, error: unknown, promise: 
 /** @param uncaught called with errors that no code of a program catches */
 export function watchRealGlobals(uncaught: HearUncaught): void {
   if (installed) return;
-  settle();
   installed = true;
   shareClock();
+  simulateLocale();
   const global = globalThis as unknown as Holder;
   for (const name of [
     ...['setTimeout', 'setInterval', 'setImmediate'],

@@ -50,3 +50,18 @@ export function shareClass(
       configurable: true,
     });
 }
+
+/** Replaces a function or a class by one that gets other arguments. */
+export function adaptArguments(
+  holder: Holder,
+  name: string,
+  adapt: (args: readonly unknown[]) => readonly unknown[],
+): void {
+  const real = holder[name] as Call;
+  const own: Call = new Proxy(real, {
+    apply: (_, self, args) => Reflect.apply(real, self, adapt(args)) as unknown,
+    construct: (_, args, self) => Reflect.construct(real, adapt(args), self === own ? real : self) as object,
+  });
+  Object.defineProperty(holder, name, { value: own });
+  if (real.prototype !== undefined) Object.defineProperty(real.prototype, 'constructor', { value: own });
+}

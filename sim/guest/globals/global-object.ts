@@ -86,7 +86,10 @@ function forward(name: string): void {
       const global = machine?.globals?.['globalThis'] as Holder | undefined;
       if (global !== undefined && Object.hasOwn(global, name)) return global[name];
       if (machine !== null && !isInherited(name, seenBy(machine))) return undefined;
-      return Reflect.get(real, name, globalThis);
+      const value: unknown = Reflect.get(real, name, globalThis);
+      // Some getters of Node replace the property when they are first read.
+      if (before?.get !== undefined) Object.defineProperty(globalThis, name, own);
+      return value;
     },
     set(value: unknown) {
       const global = machineAtWork()?.globals['globalThis'] as object | undefined;

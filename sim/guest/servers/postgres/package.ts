@@ -90,7 +90,11 @@ export function initdb(main: string, file: string): void {
   const own = `${file}.${randomUUID()}`;
   const args = ['--input-type=module', '--eval', script, pathToFileURL(main).href, own];
   // Without a time limit: on a busy machine it takes as long as it takes.
-  const ended = spawnSync(process.execPath, args, { encoding: 'utf8', stdio: ['ignore', 'ignore', 'pipe'] });
+  const ended = spawnSync(process.execPath, args, {
+    env: { ...process.env, TZ: 'UTC' },
+    encoding: 'utf8',
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
   if (ended.status === 0) {
     renameSync(own, file);
     return;
