@@ -16,6 +16,7 @@ import { makeJsStream } from './js-stream.ts';
 import { makeSecureContext } from './secure-context.ts';
 import { makeNameQueries } from './name-queries.ts';
 import { makePerformance } from './performance.ts';
+import { baseOf, completed } from './refusals.ts';
 import { makePipe, makeTcp } from './sockets.ts';
 import { makeTimerBinding } from './timers.ts';
 import type { InnerTimers } from './timers.ts';
@@ -23,21 +24,21 @@ import { makeTlsWrap } from './tls.ts';
 
 /**
  * @param require the program's instance of Node's modules
- * @returns the `internalBinding` of one program. Bindings that are not simulated touch nothing outside the program
+ * @returns the `internalBinding` of one program. It refuses what is neither simulated nor harmless (`refusals.ts`)
  */
 export function makeBindings(machine: Machine, require: (id: string) => unknown): (name: string) => Binding {
   const { internalBinding: real } = internals();
-  const stream_wrap = { ...real('stream_wrap'), streamBaseState: new Int32Array(8) };
-  const around = surroundingsOf(machine, stream_wrap);
+  const stream_wrap = { streamBaseState: new Int32Array(8) };
+  const around = surroundingsOf(machine, stream_wrap.streamBaseState);
   let files: FileBindings | undefined;
   const filesOf = (): FileBindings => (files ??= makeFileBindings(machine, around, real('fs')));
   const simulated: { readonly [name: string]: () => Binding } = {
     timers: () => makeTimerBinding(machine, () => require('internal/timers') as InnerTimers),
     performance: () => makePerformance(machine, real('performance')),
     stream_wrap: () => stream_wrap,
-    cares_wrap: () => makeNameQueries(around, real('cares_wrap')),
+    cares_wrap: () => makeNameQueries(around),
     udp_wrap: () => makeUdp(around, real('udp_wrap')),
-    tcp_wrap: () => makeTcp(around, real('tcp_wrap')),
+    tcp_wrap: () => makeTcp(around),
     pipe_wrap: () =>
       makePipe(
         around,
@@ -45,11 +46,11 @@ export function makeBindings(machine: Machine, require: (id: string) => unknown)
         () => filesOf().sockets,
         () => bind('tcp_wrap'),
       ),
-    process_wrap: () => makeProcessWrap(around, real('process_wrap'), (fd) => filesOf().share(fd)),
+    process_wrap: () => makeProcessWrap(around, (fd) => filesOf().share(fd)),
     spawn_sync: () => makeSpawnSync(around, (fd) => filesOf().share(fd)),
     js_stream: () => makeJsStream(around),
-    tls_wrap: () => makeTlsWrap(around, real('tls_wrap')),
-    crypto: () => makeSecureContext(makeCryptoJobs(machine, real('crypto'))),
+    tls_wrap: () => makeTlsWrap(around),
+    crypto: () => ({ ...makeSecureContext(real('crypto')), ...makeCryptoJobs(machine, real('crypto')) }),
     fs: () => filesOf().fs,
     fs_dir: () => filesOf().fs_dir,
     fs_event_wrap: () => filesOf().fs_event_wrap,
@@ -62,7 +63,7 @@ export function makeBindings(machine: Machine, require: (id: string) => unknown)
   const bind = (name: string): Binding => {
     let binding = made.get(name);
     if (binding === undefined) {
-      binding = Object.hasOwn(simulated, name) ? simulated[name]!() : real(name);
+      binding = Object.hasOwn(simulated, name) ? completed(name, simulated[name]!()) : baseOf(name);
       made.set(name, binding);
     }
     return binding;

@@ -42,12 +42,12 @@ export function makeCryptoJobs(machine: Machine, real: Binding): Binding {
       return [undefined];
     },
   });
-  return Object.create(real, {
-    RandomBytesJob: { value: simulated(durations.RandomBytesJob, draw) },
+  return {
+    RandomBytesJob: simulated(durations.RandomBytesJob, draw),
     // Newer versions of Node fill buffers without a job.
-    randomFillSync: { value: (...args: Parameters<typeof draw>) => void draw(...args).run() },
-    PBKDF2Job: { value: nodes('PBKDF2Job') },
-    ScryptJob: { value: nodes('ScryptJob') },
-    HKDFJob: { value: nodes('HKDFJob') },
-  }) as Binding;
+    randomFillSync: (...args: Parameters<typeof draw>) => void draw(...args).run(),
+    PBKDF2Job: nodes('PBKDF2Job'),
+    ScryptJob: nodes('ScryptJob'),
+    HKDFJob: nodes('HKDFJob'),
+  };
 }

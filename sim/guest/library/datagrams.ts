@@ -185,5 +185,5 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
   for (const kind of ['Membership', 'SourceSpecificMembership'])
     for (const verb of ['add', 'drop']) Object.defineProperty(UDP.prototype, verb + kind, { value: refuse });
   class SendWrap {}
-  return { ...real, UDP, SendWrap };
+  return { UDP, SendWrap };
 }

@@ -1,6 +1,5 @@
 /** Evens out what differs between versions of Node, because a seed has the same run on all of them. */
 import { processDifferences } from '../processes/differences.ts';
-import { unsupportedNode } from '../versions/supported.ts';
 import { isInRange, runningVersion } from '../versions/version.ts';
 import { networkDifferences } from './differences.ts';
 import { fileDifferences } from './files/differences.ts';
@@ -9,6 +8,7 @@ import { internals } from './internals.ts';
 import type { Sources } from './internals.ts';
 import { sourceOf } from './own-modules.ts';
 import type { Patch } from './patch.ts';
+import { refuseNode } from './refusals.ts';
 
 /** @forTests */
 export const patches: readonly Patch[] = [
@@ -28,7 +28,7 @@ export function evenedOut(id: string, sources = internals().sources, version = r
   for (const [module, name, versions, text, replacement, times = 1] of patches) {
     if (sourceOf(module, sources) !== id) continue;
     if (countOf(text, source) < times && versions.some((range) => isInRange(version, range)))
-      throw unsupportedNode(`the patch "${name}" does not match its module node:${id}`);
+      refuseNode(`the patch "${name}" does not match its module node:${id}`);
     source = source.replace(text, replacement);
   }
   return source;

@@ -1,7 +1,6 @@
 /** Handles of the operating system, as Node's library sees them: what streams and datagram sockets have in common. */
 import type { Machine } from '../machine.ts';
 import { internals } from './internals.ts';
-import type { Binding } from './internals.ts';
 
 /** A write or another request of Node's library. */
 export interface Request {
@@ -88,7 +87,7 @@ export abstract class Handle {
   }
 }
 
-export function surroundingsOf(machine: Machine, streamWrap: Binding): Surroundings {
+export function surroundingsOf(machine: Machine, state: Int32Array): Surroundings {
   const { require, internalBinding } = internals();
   const { newAsyncId } = require('internal/async_hooks') as Pick<Surroundings, 'newAsyncId'>;
   const uv = internalBinding('uv');
@@ -97,8 +96,8 @@ export function surroundingsOf(machine: Machine, streamWrap: Binding): Surroundi
     newAsyncId,
     owner: internalBinding('symbols')['owner_symbol'] as symbol,
     code: (name) => uv[`UV_${name}`] as number,
-    state: streamWrap['streamBaseState'] as Int32Array,
-    places: streamWrap as unknown as Surroundings['places'],
+    state,
+    places: internalBinding('stream_wrap') as unknown as Surroundings['places'],
   };
 }
 

@@ -126,5 +126,5 @@ export function makeHttpParser(machine: Machine, real: Binding): Binding {
       Object.defineProperty(this, kOnBody, { value, writable: true, configurable: true });
     },
   });
-  return { ...real, HTTPParser: OwnParser, ConnectionsList };
+  return { HTTPParser: OwnParser, ConnectionsList };
 }

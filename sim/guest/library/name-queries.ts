@@ -27,7 +27,7 @@ interface Query {
   reject?: Tell;
 }
 
-export function makeNameQueries({ machine, code }: Surroundings, real: Binding): Binding {
+export function makeNameQueries({ machine, code }: Surroundings): Binding {
   class GetAddrInfoReqWrap {}
   class GetNameInfoReqWrap {}
   class QueryReqWrap {}
@@ -130,7 +130,7 @@ export function makeNameQueries({ machine, code }: Surroundings, real: Binding):
       },
     });
   const wraps = { GetAddrInfoReqWrap, GetNameInfoReqWrap, QueryReqWrap, ChannelWrap };
-  return { ...real, ...wraps, getaddrinfo, getnameinfo };
+  return { ...wraps, getaddrinfo, getnameinfo };
 }
 
 /** Tells Node's library the result, in the context of the query. */

@@ -18,7 +18,7 @@ import { getOptionValue } from './options.ts';
 import { lazyProperties, makeBlobOf, processFor } from './files/library.ts';
 import { internals } from './internals.ts';
 import type { Binding, Primordials } from './internals.ts';
-import { isForFiles, isForProcesses, isOwn } from './own-modules.ts';
+import { isForFiles, isForProcesses, needsOwn } from './own-modules.ts';
 import { numberTimers } from './timers.ts';
 import type { InnerTimers } from './timers.ts';
 import { traceModule } from './traced.ts';
@@ -91,7 +91,7 @@ export function makeOwnLibrary(machine: Machine): Require {
       loaded.set(id, { exports });
       return exports;
     }
-    if (!isOwn(id)) return shared(id);
+    if (!needsOwn(id)) return shared(id);
     const module = { exports: {} };
     loaded.set(id, module);
     bodyOf(id)(module.exports, require, module, processIn(id), bind, ownPrimordials);

@@ -3,13 +3,11 @@ import type { Machine } from '../machine.ts';
 import type { Binding } from './internals.ts';
 
 export function makePerformance(machine: Machine, real: Binding): Binding {
-  const { constants, observerCounts, milestones } = real as {
-    readonly constants: object;
+  const { observerCounts, milestones } = real as {
     readonly observerCounts: Uint32Array;
     readonly milestones: Float64Array;
   };
   return {
-    constants,
     now: () => machine.uptimeUs() / 1000,
     milestones: new Float64Array(milestones.length),
     observerCounts: new Uint32Array(observerCounts.length),
@@ -17,6 +15,7 @@ export function makePerformance(machine: Machine, real: Binding): Binding {
     // The seed does not control garbage collection.
     installGarbageCollectionTracking() {},
     removeGarbageCollectionTracking() {},
+    updateGarbageCollectionTracking() {},
     loopIdleTime: () => 0,
     uvMetricsInfo: () => [0, 0, 0],
   };

@@ -69,7 +69,13 @@ export function makeSecureContext(real: Binding): Binding {
       return own === null ? [] : [new X509Certificate(own), ...this.#more];
     }
   }
-  return Object.create(real, { SecureContext: { value: SecureContext } }) as Binding;
+  return {
+    SecureContext,
+    // A simulated machine has no certificates but those of Node.
+    getExtraCACertificates: () => [],
+    getSystemCACertificates: () => [],
+    startLoadingCertificatesOffThread() {},
+  };
 }
 
 function certificatesIn(text: string | Buffer): readonly X509Certificate[] {

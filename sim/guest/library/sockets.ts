@@ -20,7 +20,7 @@ interface Ends {
   readonly remote: Endpoint | null;
 }
 
-export function makeTcp(around: Surroundings, real: Binding): Binding {
+export function makeTcp(around: Surroundings): Binding {
   const { machine, code } = around;
   const { node } = machine.ports;
   const ownAddressFor = (peer: number): string => (peer === node ? '127.0.0.1' : addressOf(node));
@@ -116,7 +116,7 @@ export function makeTcp(around: Surroundings, real: Binding): Binding {
   }
   tellOwner(TCP, around, (handle, socket) => handle.owned(socket));
   class TCPConnectWrap {}
-  return { ...real, TCP, TCPConnectWrap };
+  return { TCP, TCPConnectWrap };
 }
 
 /**
@@ -195,5 +195,5 @@ export function makePipe(
   }
   tellOwner(Pipe, around, (handle, socket) => handle.owned(socket));
   class PipeConnectWrap {}
-  return { ...real, Pipe, PipeConnectWrap };
+  return { Pipe, PipeConnectWrap };
 }

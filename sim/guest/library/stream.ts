@@ -37,6 +37,10 @@ export abstract class Stream extends Handle {
   protected startsReading(): void {}
   protected stopsReading(): void {}
   abstract shutdown(request: Request): number;
+  /** Packages call it so that no output is lost at the end of a process. */
+  setBlocking(): number {
+    return 0;
+  }
 
   /* Reading. */
 

@@ -61,7 +61,7 @@ interface Waiting {
 const newCipher = ['TLS_AES_256_GCM_SHA384', 'TLS_AES_256_GCM_SHA384'] as const;
 const oldCipher = ['ECDHE-RSA-AES256-GCM-SHA384', 'TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384'] as const;
 
-export function makeTlsWrap(around: Surroundings, real: Binding): Binding {
+export function makeTlsWrap(around: Surroundings): Binding {
   const { machine } = around;
   const { internalBinding } = internals();
   const parseX509 = internalBinding('crypto')['parseX509'] as (certificate: Buffer) => object;
@@ -442,7 +442,7 @@ export function makeTlsWrap(around: Surroundings, real: Binding): Binding {
     Object.defineProperty(TLSWrap.prototype, name, { value() {}, writable: true });
   const wrap = (parent: Parent, context: Context, isServer: boolean): TLSWrap =>
     new TLSWrap(parent, context, isServer);
-  return { ...real, TLSWrap, wrap };
+  return { TLSWrap, wrap };
 }
 
 function hex(key: Uint8Array): string {

@@ -80,7 +80,7 @@ function targetsOf(
   });
 }
 
-export function makeProcessWrap(around: Surroundings, real: Binding, shareFile: ShareFile): Binding {
+export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Binding {
   const { machine, code } = around;
   const { processes } = machine.common;
 
@@ -145,7 +145,7 @@ export function makeProcessWrap(around: Surroundings, real: Binding, shareFile: 
       machine.remaining.handles.delete(this);
     }
   }
-  return { ...real, Process };
+  return { Process };
 }
 
 /** Only stubs can run synchronously, because another program cannot run during a callback of this one. */

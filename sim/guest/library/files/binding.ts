@@ -68,8 +68,6 @@ export function makeFileBindings(machine: Machine, streams: Surroundings, real: 
   const names = makeNameCalls(surroundings, ports.random);
   const watching = { volume, at, streams };
   const fs: Binding = {
-    kUsePromises: real['kUsePromises'],
-    kFsStatsFieldsNumber: real['kFsStatsFieldsNumber'],
     FSReqCallback: forms.FSReqCallback,
     // Most programs watch no files.
     get StatWatcher() {

@@ -34,6 +34,8 @@ export function makeForms(machine: Machine, real: Binding, newAsyncId: () => num
     readonly complete = machine.bound((...result: Parameters<FileRequest['oncomplete']>) =>
       this.oncomplete(...result),
     );
+    /** Newer versions cancel a request whose signal is aborted, and ignore its result. */
+    cancel(): void {}
     getAsyncId(): number {
       return this.#asyncId;
     }

@@ -31,7 +31,6 @@ export function makeHttp2(around: Surroundings, real: Binding): Binding {
   }
   type Callbacks = readonly ((...args: never[]) => unknown)[];
   return {
-    ...real,
     ...buffers,
     Http2Session: OwnSession,
     Http2Stream,
