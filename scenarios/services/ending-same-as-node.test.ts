@@ -1,6 +1,6 @@
 /** A program ends when it has nothing left to do, and its timers run in Node's order. */
 import { expect, test } from 'vitest';
-import { outputsOf } from './same-as-node.test-support.ts';
+import { isOnNode20, outputsOf } from './same-as-node.test-support.ts';
 
 /** An exit code other than 0 would be a violation. */
 const start = `
@@ -21,9 +21,6 @@ const programs = {
     process.on('beforeExit', () => ++rounds < 3 && setImmediate(() => console.log('round', rounds)));`,
   'the exit code that it sets': `
     process.exitCode = 3;`,
-  'a promise that nothing will settle': `
-    console.log('waits');
-    await new Promise(() => {});`,
   'servers, sockets and requests keep it running until they are closed': `
     import { readFile } from 'node:fs';
     import http from 'node:http';
@@ -113,4 +110,10 @@ test.for(Object.entries(programs))('%s: as on Node', async ([, text]) => {
   const { node, simulated } = await outputsOf(start + text);
   expect(node.length).toBeGreaterThan(1);
   expect(simulated).toEqual(node);
+});
+
+test('a promise that nothing will settle: as on Node 20', async () => {
+  const { node, simulated } = await outputsOf(`${start} console.log('waits'); await new Promise(() => {});`);
+  expect(simulated).toEqual(['waits', 'beforeExit 0', 'exit 0']);
+  if (isOnNode20) expect(simulated).toEqual(node);
 });

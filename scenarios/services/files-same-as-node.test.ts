@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { outputsOf } from './same-as-node.test-support.ts';
+import { isOnNode20, outputsOf } from './same-as-node.test-support.ts';
 
 const programs = {
   'whole files, synchronously': `
@@ -211,6 +211,17 @@ const programs = {
       fs.rmSync('n', { recursive: true });
       fs.rmSync('w', { recursive: true });
     }`,
+  'folders below others': `
+    import fs from 'node:fs';
+    for (const name of ['a/b/c', 'a/d']) fs.mkdirSync(name, { recursive: true });
+    for (const name of ['a/f', 'a/b/c/g', 'a/d/h']) fs.writeFileSync(name, '');
+    const show = (all) => console.log(all.map((one) => one.name ? one.parentPath + '/' + one.name : one).sort().join());
+    for (const options of [{ recursive: true }, { recursive: true, withFileTypes: true }]) {
+      show(fs.readdirSync('a', options));
+      show(await fs.promises.readdir('a', options));
+      show(await new Promise((done) => fs.readdir('a', options, (error, all) => done(all))));
+      await fs.promises.readdir('none', options).catch(({ message }) => console.log(message));
+    }`,
   'watched files': `
     import fs from 'node:fs';
     import { setTimeout as sleep } from 'node:timers/promises';
@@ -261,5 +272,7 @@ const programs = {
 test.each(Object.entries(programs))('%s: as on Node', async (_name, text) => {
   const { node, simulated } = await outputsOf(text);
   expect(node).not.toEqual([]);
-  expect(simulated).toEqual(node);
+  // Newer versions have other words for the errors of a copy.
+  const compared = (line: string): string => (isOnNode20 ? line : line.replace(/^(ERR_FS_\w+) .*/, '$1'));
+  expect(simulated.map(compared)).toEqual(node.map(compared));
 });

@@ -13,6 +13,9 @@ export interface Outputs {
   readonly simulated: readonly string[];
 }
 
+/** Where versions of Node differ, programs do what Node 20 does. So only that one can judge them there. */
+export const isOnNode20 = process.versions.node.startsWith('20.');
+
 /** The contents of files, by path. */
 export interface Files {
   readonly [path: string]: string;

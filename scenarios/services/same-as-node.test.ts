@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { outputsOf } from './same-as-node.test-support.ts';
+import { isOnNode20, outputsOf } from './same-as-node.test-support.ts';
 
 const programs = {
   'ticks, promises, immediates and timers': `
@@ -8,9 +8,9 @@ const programs = {
     stat('.', () => {
       setTimeout(() => console.log('timeout'));
       setImmediate(() => console.log('immediate'));
+      Promise.resolve().then(() => console.log('promise'));
+      process.nextTick(() => console.log('tick'));
     });
-    process.nextTick(() => console.log('tick'));
-    Promise.resolve().then(() => console.log('promise'));
     console.log('first');`,
   'the end of a program, with what packages change in it': `
     import cluster from 'node:cluster';
@@ -136,3 +136,11 @@ test.each(Object.entries(programs))(
     expect(simulated).toEqual(node);
   },
 );
+
+test('at the top of a module, promises run before ticks, as on Node 20', async () => {
+  const { node, simulated } = await outputsOf(`
+    process.nextTick(() => console.log('tick'));
+    Promise.resolve().then(() => console.log('promise'));`);
+  expect(simulated).toEqual(['promise', 'tick']);
+  if (isOnNode20) expect(simulated).toEqual(node);
+});
