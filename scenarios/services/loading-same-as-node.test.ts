@@ -154,7 +154,8 @@ test.each(Object.entries(programs))('%s', async (_what, files) => {
   const { node, simulated } = await outputsOf(files, Object.keys(files)[0]);
   expect(node).not.toEqual([]);
   // Node warns that its hooks may change.
-  const isOutput = (line: string): boolean => !/ExperimentalWarning|--trace-warnings|--import/.test(line);
+  const isOutput = (line: string): boolean =>
+    !/ExperimentalWarning|DEP0205|--trace-(warnings|deprecation)|--import/.test(line);
   expect(simulated).toEqual(node.filter(isOutput));
 });
 

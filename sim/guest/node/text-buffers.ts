@@ -14,6 +14,8 @@ interface Memory {
 const memories = new WeakMap<Globals, Memory>();
 
 export function shareTextBuffers(): void {
+  // Newer versions of Node have a larger one.
+  Buffer.poolSize = 8192;
   const real = Buffer.from.bind(Buffer) as (...args: unknown[]) => Buffer;
   const own = function from(value: unknown, encoding: unknown, length: unknown): Buffer {
     const machine = typeof value === 'string' ? machineAtWork() : null;
