@@ -1,7 +1,8 @@
 /** Finds the folder of the code that calls a function of this package. Relative paths that it passes start there, like those of its imports. */
 import { statSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { realPath } from '../../sim/guest/checkout/real-paths.ts';
 import { ScenarioError } from '../author/scenario-error.ts';
 
 /** @param called the called function of this package. Returns the working directory if the caller is not a file */
@@ -25,7 +26,7 @@ export function callerFolder(called: (...args: never[]) => unknown): string {
 /** A file that the caller named relative to its own folder. @throws ScenarioError if it does not exist */
 export function fileOfCaller(called: (...args: never[]) => unknown, path: string): string {
   const file = resolve(callerFolder(called), path);
-  if (statSync(file, { throwIfNoEntry: false })?.isFile() === true) return file;
+  if (statSync(file, { throwIfNoEntry: false })?.isFile() === true) return realPath(file);
   const { name } = called;
   throw new ScenarioError(
     `${name}(): there is no file ${file}.`,
@@ -36,5 +37,5 @@ export function fileOfCaller(called: (...args: never[]) => unknown, path: string
 /** The folder of a file, given as a path or as `import.meta.url`. */
 function folderOf(file: string): string {
   const path = file.startsWith('file:') ? fileURLToPath(file) : file;
-  return path.startsWith('/') || /^[A-Za-z]:[\\/]/.test(path) ? dirname(path) : process.cwd();
+  return isAbsolute(path) ? dirname(path) : process.cwd();
 }

@@ -110,7 +110,7 @@ test('a package that is a link reads its own files, and its stacks name the same
 test('a simulated server finds packages from the folder of the command, wherever this package is', () => {
   const before = process.cwd();
   process.chdir(top);
-  expect(projectOf(redis().run)).toBe(top);
+  expect(projectOf(redis().run).real).toBe(top);
   process.chdir(before);
 });
 

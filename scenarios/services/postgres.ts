@@ -1,6 +1,6 @@
 /** A PostgreSQL server as a service. */
-import { readFileSync } from 'node:fs';
 import { CannotRun } from '../../sim/cannot-run.ts';
+import { readSource } from '../../sim/guest/checkout/line-ends.ts';
 import { prepare } from '../../sim/guest/servers/postgres/package.ts';
 import { checkNames } from '../author/check-names.ts';
 import { ScenarioError } from '../author/scenario-error.ts';
@@ -31,5 +31,5 @@ export function postgres(options: PostgresOptions = {}): Service {
   const run = serverProgram('postgres');
   if (options.schema === undefined) return { run };
   const file = fileOfCaller(postgres, options.schema);
-  return { run, env: { SCHEMA: readFileSync(file, 'utf8'), SCHEMA_FILE: shownPath(file) } };
+  return { run, env: { SCHEMA: readSource(file), SCHEMA_FILE: shownPath(file) } };
 }

@@ -1,12 +1,14 @@
 /** Runs ordinary programs as a system. Each service is a file that Node could run, with its npm packages, on one or several simulated hosts. Programs connect to services by name. */
-import { basename, dirname, extname, join, resolve } from 'node:path';
+import { basename, dirname, extname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import type { Ports } from '../../core/ports.ts';
+import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { takeAsSpelled } from '../../sim/guest/checkout/spelling.ts';
 import { machineCodec } from '../../sim/guest/codec.ts';
 import { Kernel } from '../../sim/guest/kernel.ts';
 import { exportedNames } from '../../sim/guest/load/exported.ts';
-import { resolveFrom } from '../../sim/guest/load/resolve.ts';
+import { findFrom } from '../../sim/guest/load/resolve.ts';
 import type { Program } from '../../sim/guest/machine.ts';
 import type { CommandStub } from '../../sim/guest/processes/stubbed.ts';
 import { ZONE_ADVICE } from '../../sim/guest/time-zone/in-force.ts';
@@ -201,12 +203,13 @@ function folderAt(from: string): string {
 
 /** @throws ScenarioError if the file does not exist */
 function fileAt(folder: string, path: string, purpose: string): string {
-  try {
-    return resolveFrom(join(folder, 'scenario'), /^\.{0,2}\//.test(path) ? path : `./${path}`, 'import');
-  } catch {
-    return refuse(
+  const specifier = slashed(isAbsolute(path) || /^\.{1,2}[\\/]/.test(path) ? path : `./${path}`);
+  if (isAbsolute(path)) takeAsSpelled(dirname(path));
+  return (
+    findFrom(join(folder, 'scenario'), specifier, 'import') ??
+    refuse(
       `there is no file ${path} for ${purpose} in ${folder}`,
       'Write its path relative to the file that calls services(), or set the folder: { from: import.meta.dirname }.',
-    );
-  }
+    )
+  );
 }

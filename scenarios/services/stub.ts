@@ -52,8 +52,8 @@ export function stub(answers: string, options: StubOptions = {}): Service {
     );
   }
   const shares = { errors, lostAnswers, lateAnswers };
-  const settings = { answers: file, latencyMs: pair(latencyMs), lateMs: pair(lateMs), ...shares };
-  return { run: serverProgram('stub'), env: { STUB: JSON.stringify(settings) } };
+  const settings = { latencyMs: pair(latencyMs), lateMs: pair(lateMs), ...shares };
+  return { run: serverProgram('stub'), env: { STUB: JSON.stringify(settings), STUB_ANSWERS: file } };
 }
 
 function pair(range: Range): readonly [number, number] {

@@ -2,10 +2,12 @@
 import type { Alarm } from '../streams/connection.ts';
 import type { Watches } from './library/files/watches.ts';
 import type { ProcessTable } from './processes/table.ts';
+import type { Project } from './project.ts';
 
 export interface Common {
-  /** The folder of the service's project. It decides the names of files on the disk. */
-  readonly project: string;
+  readonly project: Project;
+  /** The real path of the service's first file. */
+  readonly main: string;
   readonly processes: ProcessTable;
   /** One for each program that uses files. */
   readonly watches: Set<Watches>;

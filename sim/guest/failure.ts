@@ -40,8 +40,7 @@ export class ProgramFailure extends ProcessFailure {
 export function failureOf(error: unknown, ending: Ending, situation: Situation): ProgramFailure {
   const stack = isError(error) ? realStack(String(error.stack)) : '';
   const { name, message: shown } = wordsOf(error);
-  // A refusal names a line of the program.
-  const message = shown.includes(REFUSAL) ? realStack(shown) : shown;
+  const message = realStack(shown);
   const advice = adviceFor(error, ending, situation);
   const about = valuesOf(error);
   const how = howEnded(error, ending);

@@ -25,7 +25,7 @@ import { MachineStack } from './machine-stack.ts';
 import type { Program, ProgramEnd } from './machine.ts';
 import { Descriptors, nullDevice } from './processes/descriptors.ts';
 import { ProcessTable } from './processes/table.ts';
-import { projectOf } from './project.ts';
+import { inProject, mainOf, projectOf } from './project.ts';
 import { watchRealGlobals } from './real-globals.ts';
 import { RunningProgram } from './running-program.ts';
 import type { ProgramHost } from './running-program.ts';
@@ -70,7 +70,7 @@ export class Kernel implements Process, ProgramHost {
   #others: readonly RunningProgram[] = [];
   /** Their last callback may still be running. */
   readonly #justEnded: RunningProgram[] = [];
-  readonly #project: string;
+  readonly #main: string;
   #armedAt = Infinity;
   readonly #fsyncs = new Map<number, (error: DiskError | null) => void>();
   #lastToken = 0;
@@ -86,8 +86,9 @@ export class Kernel implements Process, ProgramHost {
     this.ports = ports;
     this.stack = MachineStack.of(ports, TIMER);
     this.network = this.stack.endpoints;
-    this.first = new RunningProgram(this, program, (end) => this.#firstEnded(end));
-    this.#project = projectOf(program.entry);
+    this.#main = mainOf(program);
+    const own = inProject(program, projectOf(this.#main));
+    this.first = new RunningProgram(this, own, (end) => this.#firstEnded(end));
     this.common = this.#newCommon();
     // It loads modules of Node, which is not possible during an event.
     internals();
@@ -228,7 +229,8 @@ export class Kernel implements Process, ProgramHost {
       signal: (name: string) => signalFirst(first, name),
     };
     return {
-      project: this.#project,
+      project: projectOf(this.#main),
+      main: this.#main,
       processes: new ProcessTable(process, () => PIDS * (ports.boot + 1) + (this.#children += 1)),
       watches: new Set(),
       socketPorts: new Map(),

@@ -15,7 +15,7 @@ import type { Hear } from './machine-stack.ts';
 
 /** A program and its environment. */
 export interface Program {
-  /** The file to run: an absolute path. */
+  /** The real path of the file to run. */
   readonly entry: string;
   readonly name: string;
   /** Hosts by name, as programs connect to them. A name may stand for several. */
@@ -41,7 +41,7 @@ export interface Program {
 }
 
 export interface FirstModule {
-  /** An absolute path. The extension may be missing. */
+  /** An absolute path, as programs see it. The extension may be missing. */
   readonly file: string;
   /** CommonJS code, if there is no such file. */
   readonly text?: string;

@@ -11,8 +11,10 @@ import net from 'node:net';
 import process from 'node:process';
 import util from 'node:util';
 import { machineAtWork } from './at-work.ts';
+import { shareCallSites } from './call-sites.ts';
 import { GuestError } from './errors.ts';
 import { parseJson } from './globals/engine.ts';
+import { shareErrorNumbers } from './linux/errors.ts';
 import { simulateLocale } from './locale.ts';
 import type { Machine } from './machine.ts';
 import { shareKeyExport } from './node/crypto/encrypted-key.ts';
@@ -75,6 +77,8 @@ export function watchRealGlobals(uncaught: HearUncaught): void {
   // The working directory for node:path.
   share(process as unknown as Holder, 'cwd', ({ globals }) => (globals['process'] as NodeJS.Process).cwd);
   lendProcess();
+  shareErrorNumbers();
+  shareCallSites();
   // Real memory contains old data.
   share(Buffer as unknown as Holder, 'allocUnsafe', () => Buffer.alloc as Call);
   share(Buffer as unknown as Holder, 'allocUnsafeSlow', () => Buffer.alloc as Call);

@@ -22,6 +22,7 @@ import { makeGlobals } from './globals/globals.ts';
 import { captureOf, tellExit } from './globals/process.ts';
 import { Modules } from './load/modules.ts';
 import type { Module } from './load/modules.ts';
+import { filesOf } from './load/program-files.ts';
 import type { Hear, MachineStack } from './machine-stack.ts';
 import type { Globals, Machine, Program, ProgramEnd, Started } from './machine.ts';
 import { makeBuiltin } from './node/builtins.ts';
@@ -366,6 +367,7 @@ export class RunningProgram implements Started {
     this.#stackTraceLimit = FRAMES;
     this.#clock.begin();
     this.#modules = new Modules(
+      filesOf(this.common.project),
       (name) => makeBuiltin(this, name),
       () => this.#loads(),
     );
@@ -385,7 +387,8 @@ export class RunningProgram implements Started {
       const failed = (error: unknown): void => this.uncaught(error, 'uncaughtException');
       this.program.prepare?.(this);
       const { entry, first } = this.program;
-      if (first === undefined) this.#modules.run(entry, this.globals, ran, failed);
+      if (first === undefined)
+        this.#modules.run(this.common.project.mounts.shown(entry), this.globals, ran, failed);
       else this.#modules.runFirst(first, this.globals, ran, failed);
     });
     claimUndeclared(this.globals['globalThis'] as object, names);

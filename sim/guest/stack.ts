@@ -2,12 +2,16 @@
  * Stacks as programs see them. Programs send them over networks and store them, so they contain only the program's own frames,
  * with paths as if the project were in `/app`. Node's frames and the real folder differ between machines.
  */
-import process from 'node:process';
+import { existsSync } from 'node:fs';
+import { isAbsolute } from 'node:path';
 import { machineAtWork, workAs } from './at-work.ts';
+import { realSite } from './call-sites.ts';
+import { realFolder, restIn, slashed } from './checkout/real-paths.ts';
 import { internals } from './library/internals.ts';
+import type { Machine } from './machine.ts';
 import { isOwnCode } from './own-code.ts';
-import { foldersOf } from './project.ts';
-import type { NamedFolder } from './project.ts';
+import { projectIn } from './project.ts';
+import type { Project } from './project.ts';
 
 type Prepare = NonNullable<typeof Error.prepareStackTrace>;
 
@@ -36,14 +40,15 @@ interface Frame {
 }
 
 /** Removes the frames of Node and of this package. */
-function framesOfProgram(frames: readonly NodeJS.CallSite[]): Frame[] {
+function framesOfProgram(sites: readonly NodeJS.CallSite[]): Frame[] {
+  const frames = sites.map(realSite);
   // The kernel enters a program through `workAs`, so the frames after it are the world's. A stack of ten frames may not reach that far.
   const enteredAt = frames.findIndex(
     (frame) => frame.getFunctionName() === workAs.name && isOwnCode(frame.getFileName() ?? ''),
   );
   return frames.slice(0, enteredAt < 0 ? frames.length : enteredAt).flatMap((frame) => {
-    const file = frame.getFileName() ?? '';
-    if (!file.startsWith('/') || isOwnCode(file)) return [];
+    const file = slashed(frame.getFileName() ?? '');
+    if (!isAbsolute(file) || isOwnCode(file)) return [];
     return { file, line: frame.getLineNumber(), name: frame.getFunctionName() };
   });
 }
@@ -57,7 +62,7 @@ export function callSites(count: number): readonly object[] {
       .map(({ file, line, name }) => ({
         functionName: name ?? '',
         scriptId: '0',
-        scriptName: file,
+        scriptName: projectAtWork().mounts.shown(file),
         lineNumber: line,
         column: 1,
         columnNumber: 1,
@@ -69,25 +74,33 @@ export function callSites(count: number): readonly object[] {
   }
 }
 
-/** The path of a file as programs see it. */
+function projectAtWork(): Project {
+  return machineAtWork()?.common.project ?? projectIn(realFolder());
+}
+
+/** The path of a file in a stack. */
 function shown(file: string): string {
-  const machine = machineAtWork();
-  const project = machine === null ? process.cwd() : machine.common.project;
-  const [own, ...others] = foldersOf(project);
+  const { real, mounts } = projectAtWork();
   const at = file.lastIndexOf('/node_modules/');
   // The package manager decides which folder a package is in.
-  const packages: NamedFolder[] = at < 0 ? [] : [[file.slice(0, at), 'app']];
-  const known = [own!, ...packages, ...others].find(([folder]) => file.startsWith(`${folder}/`));
-  if (known === undefined) return file;
-  const [folder, name] = known;
-  const path = `/${name}${file.slice(folder.length)}`;
+  const rest = restIn(file, real) ?? (at < 0 ? null : file.slice(at));
+  const path = rest === null ? mounts.shown(file) : `/app${rest}`;
   realPaths.set(path, file);
   return path;
 }
 
-/** The same stack with real paths, for reports. */
+/** The same stack or message with the real paths of the program's files, for reports. */
 export function realStack(stack: string): string {
-  return stack.replace(/\/(?:app|workspace|links)\/[^:()\n]+/g, (path) => realPaths.get(path) ?? path);
+  const mounts = machineAtWork()?.common.project.mounts;
+  return stack.replace(
+    /(?<=^|[\s('"])\/(?:app|workspace|links|node_modules|outside)\/(?:[^:()'"\n]+(?=[:)'"]|$)|\S+)/gm,
+    (path) => realPaths.get(path) ?? mounts?.places(path).find((real) => existsSync(real)) ?? path,
+  );
+}
+
+/** A real position without the folder of the project: `src/shop.ts:3`. */
+export function inOwnFolder({ common }: Machine, place: string): string {
+  return restIn(place, common.project.real)?.slice(1) ?? place;
 }
 
 /** The frames of such a stack: `at read (/home/me/shop.ts:3)`. */

@@ -4,11 +4,10 @@
  * and callbacks. It changes nothing in the run, and costs nothing in runs that are not recorded.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import process from 'node:process';
 import type { Observation } from '../../core/ports.ts';
 import type { Connection } from '../streams/connection.ts';
 import type { Machine } from './machine.ts';
-import { lineInProgram } from './stack.ts';
+import { inOwnFolder, lineInProgram } from './stack.ts';
 import type { Result } from './wire/postgres-words.ts';
 import { spoken } from './wire/spoken.ts';
 
@@ -103,7 +102,7 @@ function placeAtWork({ ports: { isTold } }: Machine): string | null {
 }
 
 function placeOf(machine: Machine): string {
-  return placeAtWork(machine)?.replace(`${process.cwd()}/`, '') ?? '';
+  return inOwnFolder(machine, placeAtWork(machine) ?? '');
 }
 
 /** In a recorded run, `work` is something that the program does by itself, unless it already belongs to a request. */

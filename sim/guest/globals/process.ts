@@ -66,7 +66,8 @@ export function makeProcess(machine: Machine): object {
   const own = newProcess();
   const seen = seenBy(machine);
   const { pid } = processOf(machine);
-  let folder = machine.common.project;
+  const { project } = machine.common;
+  let folder = project.shown;
   /** Permissions that new files do not get. */
   let mask = 0o22;
   const refuse = (what: string) => () => {
@@ -83,7 +84,7 @@ export function makeProcess(machine: Machine): object {
   let stdout: Writable | undefined;
   let stderr: Writable | undefined;
   Object.assign(own, {
-    argv: ['/usr/bin/node', program.entry, ...program.argv],
+    argv: ['/usr/bin/node', project.mounts.shown(program.entry), ...program.argv],
     argv0: 'node',
     execArgv: [],
     execPath: '/usr/bin/node',

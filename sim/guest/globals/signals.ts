@@ -1,13 +1,12 @@
 /** Signals between the processes of a machine, and `process.kill`. */
 import { EventEmitter } from 'node:events';
-import { constants } from 'node:os';
 import { systemError, unsupported } from '../errors.ts';
 import { Exit, stopIfEnded } from '../exit.ts';
+import { signals as numbers } from '../linux/numbers.ts';
 import type { Machine } from '../machine.ts';
 import { isHarmless } from '../processes/child.ts';
 import { processOf } from '../processes/table.ts';
 
-const numbers: { readonly [name: string]: number } = constants.signals;
 /** A shell adds this to the number of the signal that ended a program. */
 const KILLED = 128;
 /** Programs may replace it. */

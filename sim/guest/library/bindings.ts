@@ -1,4 +1,6 @@
 /** The simulated operating system, as Node's library asks for it. A binding is made when a module first needs it, because each boot of a program has its own. */
+import { uvBinding } from '../linux/errors.ts';
+import { lookupHints, osConstants } from '../linux/numbers.ts';
 import type { Machine } from '../machine.ts';
 import { makeProcessWrap, makeSpawnSync } from '../processes/binding.ts';
 import { makeCryptoJobs } from './crypto-jobs.ts';
@@ -36,7 +38,7 @@ export function makeBindings(machine: Machine, require: (id: string) => unknown)
     timers: () => makeTimerBinding(machine, () => require('internal/timers') as InnerTimers),
     performance: () => makePerformance(machine, real('performance')),
     stream_wrap: () => stream_wrap,
-    cares_wrap: () => makeNameQueries(around),
+    cares_wrap: () => ({ ...makeNameQueries(around), ...lookupHints }),
     udp_wrap: () => makeUdp(around, real('udp_wrap')),
     tcp_wrap: () => makeTcp(around),
     pipe_wrap: () =>
@@ -54,7 +56,12 @@ export function makeBindings(machine: Machine, require: (id: string) => unknown)
     fs: () => filesOf().fs,
     fs_dir: () => filesOf().fs_dir,
     fs_event_wrap: () => filesOf().fs_event_wrap,
-    constants: () => ({ ...real('constants'), fs: Object.freeze({ __proto__: null, ...constants }) }),
+    constants: () => ({
+      ...real('constants'),
+      os: osConstants,
+      fs: Object.freeze({ __proto__: null, ...constants }),
+    }),
+    uv: uvBinding,
     http_parser: () => makeHttpParser(machine, real('http_parser')),
     http2: () => makeHttp2(around, real('http2')),
     stream_pipe: () => makeStreamPipe(around),

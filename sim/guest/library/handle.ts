@@ -1,4 +1,5 @@
 /** Handles of the operating system, as Node's library sees them: what streams and datagram sockets have in common. */
+import { uvBinding } from '../linux/errors.ts';
 import type { Machine } from '../machine.ts';
 import { internals } from './internals.ts';
 
@@ -90,7 +91,7 @@ export abstract class Handle {
 export function surroundingsOf(machine: Machine, state: Int32Array): Surroundings {
   const { require, internalBinding } = internals();
   const { newAsyncId } = require('internal/async_hooks') as Pick<Surroundings, 'newAsyncId'>;
-  const uv = internalBinding('uv');
+  const uv = uvBinding();
   return {
     machine,
     newAsyncId,

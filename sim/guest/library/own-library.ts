@@ -5,8 +5,8 @@
  * Modules that need nothing of the operating system are those of the thread.
  */
 import type * as Fs from 'node:fs';
-import process from 'node:process';
 import { Script } from 'node:vm';
+import { processOnLinux, urlOnLinux, utilOnLinux } from '../linux/library.ts';
 import type { Machine } from '../machine.ts';
 import { withoutFetch } from '../node/fetch-channels.ts';
 import { admitLoaded } from '../names/exports.ts';
@@ -58,6 +58,7 @@ export function makeOwnLibrary(machine: Machine): Require {
     // A program has no file descriptors of the thread. `Connected.open` knows those that it got from its parent.
     'internal/util': () =>
       Object.create(shared('internal/util') as object, {
+        ...utilOnLinux,
         guessHandleType: { value: () => 'PIPE' },
         defineLazyProperties: { value: lazyProperties(require) },
       }) as object,
@@ -68,6 +69,7 @@ export function makeOwnLibrary(machine: Machine): Require {
       getAllowUnauthorized: () =>
         (machine.globals['process'] as NodeJS.Process).env['NODE_TLS_REJECT_UNAUTHORIZED'] === '0',
     }),
+    'internal/url': urlOnLinux,
     'internal/blob': () => ({
       ...(shared('internal/blob') as object),
       createBlobFromFilePath: makeBlobOf(() => require('fs') as typeof Fs),
@@ -81,7 +83,7 @@ export function makeOwnLibrary(machine: Machine): Require {
   let files: object | undefined;
   const processIn = (id: string): unknown => {
     if (isForFiles(id)) return (files ??= processFor(machine));
-    return isForProcesses(id) ? machine.globals['process'] : process;
+    return isForProcesses(id) ? machine.globals['process'] : processOnLinux;
   };
   const require: Require = (id) => {
     const known = loaded.get(id);

@@ -4,6 +4,7 @@ import { internals } from './internals.ts';
 const modules = new Set([
   ...['dgram', 'dns', 'dns/promises', 'http', 'http2', 'https', 'net', 'timers', 'timers/promises', 'tls'],
   ...['blocklist', 'dgram', 'freelist', 'http', 'js_stream_socket', 'net', 'socketaddress'].map(inner),
+  ...['constants', 'path', 'path/posix', 'path/win32'],
   ...['stream_base_commons', 'timers'].map(inner),
   ...['readline', 'readline/promises', inner('util/debounce'), inner('util/throttle')],
   ...['hkdf', 'pbkdf2', 'random', 'scrypt'].map((name) => inner(`crypto/${name}`)),
@@ -14,7 +15,7 @@ const processes = /^(child_process|internal\/(child_process(\/.*)?|cluster\/.*))
 /** Modules that the program's own ones import from the thread. They keep no state of a program, or are changed for programs elsewhere. */
 const shared = new RegExp(
   `^(${[
-    'assert|async_hooks|buffer|crypto|events|path|stream|string_decoder|util|util/types|v8',
+    'assert|async_hooks|buffer|crypto|events|stream|string_decoder|util|util/types|v8',
     'internal/(abort_controller|assert|async_context_frame|async_hooks|buffer|encoding|errors|event_target|histogram)',
     'internal/(trace_events|url|validators|webidl|crypto/(keys|util|x509)|process/(permission|task_queues))',
     'internal/(repl/history|v8/startup_snapshot|worker/js_transferable)',

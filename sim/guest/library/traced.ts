@@ -1,8 +1,7 @@
 /** In recorded runs, `http` tells which request leads to which, and timers tell when they run. */
 import type { IncomingMessage, Server } from 'node:http';
-import real from 'node:process';
 import type { Machine } from '../machine.ts';
-import { callerInProgram } from '../stack.ts';
+import { callerInProgram, inOwnFolder } from '../stack.ts';
 import { isTraced, sends, serve, workAlone } from '../tracing.ts';
 import { sourceOf } from './own-modules.ts';
 
@@ -52,9 +51,9 @@ function noteTimers(machine: Machine, exports: { Timeout: Timer }): void {
   const { note, isTold } = machine.ports;
   const noted = (callback: Callback, repeats: boolean): Callback => {
     // Finding the place costs more than the timer.
-    const place = isTold === true ? (callerInProgram()?.replace(`${real.cwd()}/`, '') ?? null) : null;
+    const place = isTold === true ? callerInProgram() : null;
     return function (this: unknown, ...args) {
-      if (place !== null) note!({ kind: 'timerRan', place, repeats });
+      if (place !== null) note!({ kind: 'timerRan', place: inOwnFolder(machine, place), repeats });
       workAlone(machine, () => Reflect.apply(callback, this, args));
     };
   };

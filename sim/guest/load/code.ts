@@ -1,15 +1,14 @@
 /**
  * Compiles files to functions. A file is compiled once for each thread, into a function with the program's globals as parameters,
- * and called again for each boot. So modules start with fresh state, while the engine's optimised code is kept.
+ * and called again for each boot. So modules start with fresh state, while the engine's optimised code is kept. All paths here are real.
  */
-import { readFileSync } from 'node:fs';
-import { extname } from 'node:path';
+import { extname, sep } from 'node:path';
 import { Script } from 'node:vm';
+import { readSource } from '../checkout/line-ends.ts';
 import { globalNames } from '../globals/names.ts';
 import { showLife } from '../life-sign.ts';
 import { transformed } from './kept.ts';
 import { packageOf } from './resolve.ts';
-import { fileOf } from './urls.ts';
 import { syntaxNames } from './transform.ts';
 import type { Import } from './transform.ts';
 
@@ -37,9 +36,7 @@ const kinds = new Map<string, Kind>();
 const codes = new Map<string, Code>();
 const texts = new Map<string, string>();
 
-/** @param module a file. An import may have added a query */
-export function codeOf(module: string): Code {
-  const file = fileOf(module);
+export function codeOf(file: string): Code {
   let code = codes.get(file);
   if (code === undefined) {
     codes.set(file, (code = compile(file)));
@@ -72,12 +69,11 @@ export function codeFrom(file: string, text: string, isWrapped = false): Code {
 /** The text of a JSON file. It is parsed for each program, because programs may change the result. */
 export function jsonOf(file: string): string {
   let text = texts.get(file);
-  if (text === undefined) texts.set(file, (text = readFileSync(file, 'utf8').replace(/^\uFEFF/, '')));
+  if (text === undefined) texts.set(file, (text = readSource(file).replace(/^\uFEFF/, '')));
   return text;
 }
 
-export function kindOf(module: string): Kind {
-  const file = fileOf(module);
+export function kindOf(file: string): Kind {
   let kind = kinds.get(file);
   if (kind === undefined) kinds.set(file, (kind = findKind(file)));
   return kind;
@@ -91,7 +87,7 @@ function findKind(file: string): Kind {
   if (ending.startsWith('.c')) return 'commonjs';
   const type = packageOf(file)?.manifest.type;
   if (type !== undefined) return type === 'module' ? 'module' : 'commonjs';
-  const text = readFileSync(file, 'utf8');
+  const text = readSource(file);
   if (!/^\s*(import\b(?!\s*\()|export\b)/m.test(text)) return 'commonjs';
   return ending === '.js' && isScript(text) ? 'commonjs' : 'module';
 }
@@ -111,7 +107,7 @@ function wrapped(file: string, text: string): Code {
   return { imports: [], exports: null, awaits: false, make: functionOf(file, body, 'commonjs', false) };
 }
 
-function compile(file: string, source = readFileSync(file, 'utf8'), kind = kindOf(file)): Code {
+function compile(file: string, source = readSource(file), kind = kindOf(file)): Code {
   const text = withOwnImport(source.replace(/^\uFEFF/, '').replace(/^#!/, '//'));
   if (kind === 'commonjs' && extname(file) !== '.jsx' && !/ts/.test(extname(file)) && !importsLater(text))
     return { imports: [], exports: null, awaits: false, make: functionOf(file, text, kind, false) };
@@ -149,7 +145,8 @@ function functionOf(file: string, text: string, kind: Kind, awaits: boolean): Co
     // A call of `eval` might use every variable, so the engine keeps them.
     const after = isInspected(file) ? 'if (false) eval("");' : '';
     const script = new Script(`${before}${text}\n${after}}; })`, {
-      filename: file,
+      // Debuggers and tools for coverage know the file by this name.
+      filename: file.replaceAll('/', sep),
       columnOffset: -before.length,
     });
     return script.runInThisContext() as Code['make'];

@@ -1,12 +1,12 @@
 /** Reads the names that a module exports from its text, so that a wrong name is reported before the module runs. */
-import { readFileSync } from 'node:fs';
+import { readSource } from '../checkout/line-ends.ts';
 import { kindOf } from './code.ts';
 import { transformed } from './kept.ts';
 
 /** @returns null if they are known only after it has run: it is CommonJS, or re-exports another module completely */
 export function exportedNames(file: string): readonly string[] | null {
   if (kindOf(file) !== 'module') return null;
-  const { code } = transformed(file, readFileSync(file, 'utf8'), true);
+  const { code } = transformed(file, readSource(file), true);
   if (/\bObject\.keys\(_\w+\)\.forEach\(function \(key\) \{/.test(code)) return null;
   const names = [
     ...code.matchAll(/\bexports\.([\p{ID_Start}$_][\p{ID_Continue}$]*) = /gu),

@@ -1,7 +1,5 @@
 /** The graph of a module and all that it imports. Node looks at all of it before the first of them runs. */
-import { codeOf, kindOf } from './code.ts';
 import type { Code } from './code.ts';
-import { findFrom } from './resolve.ts';
 
 /** Finds modules and their code. Hooks have their own. */
 export interface Finder {
@@ -25,20 +23,6 @@ export interface Use {
   readonly specifier: string;
   readonly line: number;
   readonly names: readonly string[];
-}
-
-const files: Finder = {
-  codeOf,
-  targetOf: (from, specifier) => findFrom(from, specifier, 'import') ?? undefined,
-  isModule: (target) => target.startsWith('/') && kindOf(target) === 'module',
-};
-const graphs = new Map<string, Graph>();
-
-/** The graph of files, which is the same for all programs of a thread. */
-export function graphOf(file: string): Graph {
-  let graph = graphs.get(file);
-  if (graph === undefined) graphs.set(file, (graph = findGraph(file, files)));
-  return graph;
 }
 
 /** @throws SyntaxError if a module imports a name that another one does not have */

@@ -3,11 +3,10 @@
  *
  * Hooks are asynchronous, but modules run in one piece. So before an import runs, all that it needs is resolved and loaded through the hooks, as on Node.
  */
-import { existsSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { moduleFrom, codeOf as codeOfFile, kindOf } from './code.ts';
+import { Buffer } from 'node:buffer';
+import { fileURLToPath } from '../linux/file-urls.ts';
 import type { Code } from './code.ts';
-import { resolveFrom } from './resolve.ts';
+import type { ProgramFiles } from './program-files.ts';
 import { fileOf, targetOf, urlOf } from './urls.ts';
 
 interface Resolved {
@@ -55,6 +54,7 @@ interface Begun {
 type Load = (specifier: string, parent: string) => Begun;
 
 export class Hooks {
+  readonly #files: ProgramFiles;
   readonly #import: Load;
   readonly #folder: string;
   readonly #resolvers: Hook<ResolveContext, Resolved>[] = [];
@@ -67,7 +67,8 @@ export class Hooks {
   readonly #scripts = new Map<string, string>();
 
   /** @param load imports a module of hooks */
-  constructor(load: Load, folder: string) {
+  constructor(files: ProgramFiles, load: Load, folder: string) {
+    this.#files = files;
     this.#import = load;
     this.#folder = folder;
   }
@@ -131,20 +132,23 @@ export class Hooks {
   }
 
   async #load(url: string, target: string, format: string | null | undefined): Promise<Linked> {
-    const loaded = await chain(this.#loaders, defaultLoad, { conditions, importAttributes: {}, format })(url);
+    const files = this.#files;
+    const last: Hook<LoadContext, Source> = (one, context) => defaultLoad(files, one, context);
+    const loaded = await chain(this.#loaders, last, { conditions, importAttributes: {}, format })(url);
     if (loaded.source == null) return { code: null, imports: [] };
     const text = textOf(loaded.source);
     if (loaded.format === 'commonjs') this.#scripts.set(target, text);
     if (loaded.format !== 'module') return { code: null, imports: [] };
-    const isFile = !target.includes('?') && existsSync(target);
-    const isSame = isFile && readFileSync(target, 'utf8') === text;
-    const code = isSame ? codeOfFile(target) : moduleFrom(target, text);
+    const isFile = target.startsWith('/') && !target.includes('?') && files.exists(target);
+    const isSame = isFile && files.sourceOf(target) === text;
+    const code = isSame ? files.codeOf(target) : files.moduleFrom(target, text);
     this.#codes.set(target, code);
     return { code, imports: code.imports.map((one) => one.specifier) };
   }
 
   #resolve(specifier: string, parentURL: string | undefined): Promise<Resolved> {
-    return chain(this.#resolvers, defaultResolve, { conditions, importAttributes: {}, parentURL })(specifier);
+    const last: Hook<ResolveContext, Resolved> = (one, context) => defaultResolve(this.#files, one, context);
+    return chain(this.#resolvers, last, { conditions, importAttributes: {}, parentURL })(specifier);
   }
 }
 
@@ -164,21 +168,24 @@ function chain<C extends object, R>(hooks: readonly Hook<C, R>[], last: Hook<C, 
   return call(hooks.length - 1, context);
 }
 
-function defaultResolve(specifier: string, { parentURL }: ResolveContext): Resolved {
+function defaultResolve(files: ProgramFiles, specifier: string, { parentURL }: ResolveContext): Resolved {
   const isFile = parentURL?.startsWith('file:') === true;
-  const target = resolveFrom(isFile ? fileOf(targetOf(parentURL)) : '/program', specifier, 'import');
-  return { url: urlOf(target), format: formatOf(target) };
+  const target = files.resolve(isFile ? fileOf(targetOf(parentURL)) : '/program', specifier, 'import');
+  return { url: urlOf(target), format: formatOf(files, target) };
 }
 
-function defaultLoad(url: string, { format }: LoadContext): Source {
+function defaultLoad(files: ProgramFiles, url: string, { format }: LoadContext): Source {
   const target = fileOf(targetOf(url));
-  const known = format ?? formatOf(target);
+  const known = format ?? formatOf(files, target);
   // Node leaves CommonJS to `require`.
-  return { format: known, source: /^(builtin|commonjs)$/.test(known) ? null : readFileSync(target) };
+  return {
+    format: known,
+    source: /^(builtin|commonjs)$/.test(known) ? null : Buffer.from(files.sourceOf(target)),
+  };
 }
 
-function formatOf(target: string): string {
-  return target.startsWith('/') ? kindOf(target) : 'builtin';
+function formatOf(files: ProgramFiles, target: string): string {
+  return target.startsWith('/') ? files.kindOf(target) : 'builtin';
 }
 
 function textOf(source: string | ArrayBuffer | ArrayBufferView): string {

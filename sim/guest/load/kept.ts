@@ -16,6 +16,7 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import { threadId } from 'node:worker_threads';
+import { realFolder } from '../checkout/real-paths.ts';
 import { assignsFields } from './aliases.ts';
 import { transform, transformerText } from './transform.ts';
 import type { Transformed } from './transform.ts';
@@ -35,7 +36,7 @@ let folder: string | null | undefined;
 
 /** @throws SyntaxError as `transform` does */
 export function transformed(file: string, source: string, isModule: boolean): Transformed {
-  folder ??= cacheFolder(process.cwd());
+  folder ??= cacheFolder(realFolder());
   return folder === null ? transform(file, source, isModule) : keptIn(folder, file, source, isModule);
 }
 

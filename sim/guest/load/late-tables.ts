@@ -15,7 +15,8 @@ export class LateTables {
 
   /** @returns null if the module is not such a package, or the program needs its own copy */
   callsOf(Module: ModuleClass, parent: Module, specifier: string, file: string): unknown {
-    const shared = sharedFunctions(parent.filename!, specifier, file, (makeBuiltin) =>
+    const { files } = this.#loader;
+    const shared = sharedFunctions(files.real(parent.filename!), specifier, files.real(file), (makeBuiltin) =>
       this.#loader.evaluateAlone(file, makeBuiltin),
     );
     if (shared === null) return null;

@@ -2,16 +2,15 @@
  * The class `Module` of `node:module`, as one program has it. `require` goes through its functions, in Node's steps, because packages replace them to see or
  * change what is loaded: tracing (`_load`, `prototype.require`), aliases (`_resolveFilename`), compilers (`_extensions`, `prototype._compile`).
  */
-import { readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
-import { dirname, extname, isAbsolute, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { dirname, extname, isAbsolute, join, resolve } from 'node:path/posix';
 import { unsupported } from '../errors.ts';
 import { internals } from '../library/internals.ts';
+import { fileURLToPath } from '../linux/file-urls.ts';
 import { isBuiltin } from '../node/module.ts';
-import { codeFrom, codeOf, jsonOf, kindOf } from './code.ts';
 import type { Code } from './code.ts';
-import { findInFolders, foldersOfPackages, resolveFrom } from './resolve.ts';
+import type { ProgramFiles } from './program-files.ts';
+import { foldersOfPackages } from './resolve.ts';
 import { LateTables } from './late-tables.ts';
 
 type Extension = (module: Module, filename: string) => void;
@@ -52,6 +51,7 @@ export interface ModuleClass {
 
 /** The rest of a program's loader. */
 export interface Loader {
+  readonly files: ProgramFiles;
   builtin(name: string): unknown;
   /** Called before a module runs. */
   loads(): void;
@@ -79,6 +79,7 @@ interface Made {
 }
 
 export function makeModuleClass(loader: Loader): Made {
+  const { files } = loader;
   const parents = new WeakMap<Module, Parent>();
   const tables = new LateTables(loader);
   let main: Module | undefined;
@@ -127,7 +128,7 @@ export function makeModuleClass(loader: Loader): Made {
       const { wrap: around, wrapper: parts } = Class;
       const text = around === wrap ? parts.join(content) : around(content);
       const isWrapped = text !== wrap(content);
-      loader.evaluate(this, codeFrom(filename, isWrapped ? text : content, isWrapped));
+      loader.evaluate(this, files.codeFrom(filename, isWrapped ? text : content, isWrapped));
     }
   }
   const { _compile: compile, require: requireIn } = Own.prototype;
@@ -135,9 +136,9 @@ export function makeModuleClass(loader: Loader): Made {
   /** Runs a file as it is on the disk, from the code that the thread has compiled, unless the program has its own compiler. */
   const javaScript: Extension = (module, filename) => {
     const isPlain = module._compile === compile && Class.wrap === wrap && Class.wrapper === wrapper;
-    if (kindOf(filename) === 'module') module.exports = loader.requireModule(filename);
-    else if (!isPlain) module._compile(readFileSync(filename, 'utf8'), filename);
-    else loader.evaluate(module, codeOf(filename));
+    if (files.kindOf(filename) === 'module') module.exports = loader.requireModule(filename);
+    else if (!isPlain) module._compile(files.sourceOf(filename), filename);
+    else loader.evaluate(module, files.codeOf(filename));
   };
 
   const begin = (module: Module): void => {
@@ -177,6 +178,9 @@ export function makeModuleClass(loader: Loader): Made {
     return module.exports;
   };
 
+  const absolute = (folders: readonly string[]): string[] =>
+    folders.map((folder) => resolve(loader.folder(), folder));
+
   const resolveFilename = (
     request: string,
     parent?: Parent,
@@ -187,16 +191,17 @@ export function makeModuleClass(loader: Loader): Made {
     const file = parent?.filename ?? join(loader.folder(), 'program');
     if (options?.paths !== undefined) {
       if (!Array.isArray(options.paths)) throw wrongValue('options.paths', options.paths);
-      const folders = /^\.\.?(\/|$)/.test(request)
-        ? options.paths
-        : options.paths.flatMap((folder) => foldersOfPackages(join(folder, 'file')));
-      return findInFolders(folders, request) ?? resolveFrom('/nowhere', request, 'require');
+      const folders = absolute(options.paths);
+      const isRelative = /^\.\.?(\/|$)/.test(request);
+      const found = isRelative ? files.findIn(folders, request) : files.findAbove(folders, request);
+      if (found === null) throw files.notFound(file, request, 'require');
+      return found;
     }
     try {
-      return resolveFrom(file, request, 'require');
+      return files.resolve(file, request, 'require');
     } catch (error) {
       // Programs may add folders of their own.
-      const found = parent?.paths === undefined ? null : findInFolders(parent.paths, request);
+      const found = parent?.paths === undefined ? null : files.findIn(absolute(parent.paths), request);
       if (found !== null) return found;
       throw error;
     }
@@ -252,7 +257,7 @@ export function makeModuleClass(loader: Loader): Made {
       '.js': javaScript,
       '.json': (module: Module, filename: string) => {
         try {
-          module.exports = JSON.parse(jsonOf(filename));
+          module.exports = JSON.parse(files.jsonOf(filename));
         } catch (error) {
           (error as Error).message = `${filename}: ${(error as Error).message}`;
           throw error;
@@ -268,7 +273,7 @@ export function makeModuleClass(loader: Loader): Made {
     wrapper: wrapper as readonly string[],
     _debug() {},
     _findPath: (request: string, folders: readonly string[] | null) =>
-      findInFolders(folders ?? [''], request) ?? false,
+      files.findIn(absolute(folders ?? ['']), request) ?? false,
     _nodeModulePaths: (folder: string) => [...foldersOfPackages(join(folder, 'file'))],
     _resolveLookupPaths: lookupPaths,
     _load: load,

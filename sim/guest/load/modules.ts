@@ -1,20 +1,18 @@
 /** Loads the modules of one boot of a program, as Node would. CommonJS is the work of its class `Module` (`module-class.ts`). */
-import { existsSync } from 'node:fs';
-import { dirname, extname } from 'node:path';
+import { dirname, extname } from 'node:path/posix';
 import { isDrainReplaced } from '../drain.ts';
 import { globalNames } from '../globals/names.ts';
 import type { FirstModule, Globals } from '../machine.ts';
 import { verdictOf } from '../names/verdicts.ts';
-import { codeOf, kindOf } from './code.ts';
 import type { Code } from './code.ts';
-import { checkNames, findGraph, graphOf } from './graph.ts';
+import { checkNames, findGraph } from './graph.ts';
 import type { Graph } from './graph.ts';
 import { Hooks } from './hooks.ts';
 import { makeModuleClass } from './module-class.ts';
 import type { Module as CommonJs, ModuleClass, Require } from './module-class.ts';
 import { importedOf, importedOfBuiltin, newNamespace, requiredOf, syncBuiltin } from './namespace.ts';
 import { preloadsOf } from './preloads.ts';
-import { resolveFrom } from './resolve.ts';
+import type { ProgramFiles } from './program-files.ts';
 import type { Import } from './transform.ts';
 import { fileOf, urlOf } from './urls.ts';
 
@@ -36,6 +34,7 @@ interface EsModule extends Module {
 export class Modules {
   #globals: Globals = {};
   #global: Globals = {};
+  readonly #files: ProgramFiles;
   readonly #makeBuiltin: (name: string) => unknown;
   readonly #loads: () => void;
   readonly #builtins = new Map<string, unknown>();
@@ -54,16 +53,18 @@ export class Modules {
    * @param makeBuiltin creates this program's version of a Node module
    * @param loads called before each new module runs
    */
-  constructor(makeBuiltin: (name: string) => unknown, loads: () => void) {
+  constructor(files: ProgramFiles, makeBuiltin: (name: string) => unknown, loads: () => void) {
+    this.#files = files;
     this.#makeBuiltin = makeBuiltin;
     this.#loads = loads;
     const { Module, requireOf, standIn } = makeModuleClass({
+      files,
       builtin: (name) => this.builtin(name),
       loads,
       evaluate: (module, code) => this.#evaluate(module, code),
       begins: (main) => Object.assign(this.#globals['process'] as object, { mainModule: main }),
       requireModule: (file) => this.#requireModule(file),
-      evaluateAlone: (file, builtins) => new Modules(builtins, () => {}).#Module._load(file),
+      evaluateAlone: (file, builtins) => new Modules(files, builtins, () => {}).#Module._load(file),
       syncBuiltinExports: () => this.#facades.forEach(syncBuiltin),
       register: (...given) => (this.#hooks ??= this.#makeHooks()).register(...given),
       folder: () => this.#folder(),
@@ -79,10 +80,10 @@ export class Modules {
    * @param failed called with errors that it throws later
    */
   run(entry: string, globals: Globals, ran: (main: Module) => void, failed: (error: unknown) => void): void {
-    if (!existsSync(entry)) throw new Error(`there is no file ${entry} to run`);
+    if (!this.#files.exists(entry)) throw new Error(`there is no file ${entry} to run`);
     this.#globals = globals;
     this.#global = globals['globalThis'] as Globals;
-    const isModule = kindOf(entry) === 'module';
+    const isModule = this.#files.isModule(entry);
     const load = (): Promise<void> | null => {
       const main = isModule ? this.#load(entry) : this.#runCommonJs(entry);
       ran(main);
@@ -224,7 +225,7 @@ export class Modules {
   /** The first arguments of a file's function, in the order of its parameters (`code.ts`). */
   #surroundingsOf(target: string, exports: unknown): unknown[] {
     const filename = fileOf(target);
-    const resolve = (specifier: string): string => urlOf(resolveFrom(filename, specifier, 'import'));
+    const resolve = (specifier: string): string => urlOf(this.#files.resolve(filename, specifier, 'import'));
     const meta = { dirname: dirname(filename), filename, resolve, url: urlOf(target) };
     const importNow = (specifier: string): object => this.#namespaceOf(target, specifier);
     const importLater = (specifier: unknown): Promise<unknown> => this.#import(target, String(specifier));
@@ -268,13 +269,15 @@ export class Modules {
   /* With hooks, a module may be another one, and have other code. */
 
   #resolve(from: string, specifier: string): string {
-    return this.#hooks?.targetOf(urlOf(from), specifier) ?? resolveFrom(fileOf(from), specifier, 'import');
+    return (
+      this.#hooks?.targetOf(urlOf(from), specifier) ?? this.#files.resolve(fileOf(from), specifier, 'import')
+    );
   }
   #isModule(target: string): boolean {
-    return this.#hooks?.codeOf(target) != null || (target.startsWith('/') && kindOf(target) === 'module');
+    return this.#hooks?.codeOf(target) != null || this.#files.isModule(target);
   }
   #codeAt(target: string): Code {
-    return this.#hooks?.codeOf(target) ?? codeOf(target);
+    return this.#hooks?.codeOf(target) ?? this.#files.codeOf(target);
   }
   /**
    * Looks at a module and all that it imports, before any of them runs. Named exports of Node's modules have their values from then.
@@ -293,7 +296,7 @@ export class Modules {
     return graph.awaiting.has(target);
   }
   #graphOf(target: string): Graph {
-    if (this.#hooks === null) return graphOf(target);
+    if (this.#hooks === null) return this.#files.graphOf(target);
     return findGraph(target, {
       codeOf: (one) => this.#codeAt(one),
       targetOf: (from, specifier) => this.#resolve(from, specifier),
@@ -302,13 +305,13 @@ export class Modules {
   }
   #makeHooks(): Hooks {
     // Node runs hooks in a thread of their own, which has other instances of their modules.
-    const apart = new Modules((name) => this.builtin(name), this.#loads);
+    const apart = new Modules(this.#files, (name) => this.builtin(name), this.#loads);
     apart.#globals = this.#globals;
     apart.#global = this.#global;
     const load = (specifier: string, parent: string): Module => ({
       exports: apart.#namespaceOf(parent, specifier),
       ready: apart.#loaded.get(apart.#resolve(parent, specifier))?.ready ?? null,
     });
-    return new Hooks(load, this.#folder());
+    return new Hooks(this.#files, load, this.#folder());
   }
 }

@@ -1,11 +1,12 @@
 /**
  * Finds the file for an import. It does not use Node's own resolution, whose conditions differ between versions: updating Node
- * must not select other files of a package, and so change a run.
+ * must not select other files of a package, and so change a run. All paths here are real.
  */
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { exports as exported, imports as imported } from 'resolve.exports';
+import { realPath, slashed } from '../checkout/real-paths.ts';
+import { isSpelled, takeAsSpelled } from '../checkout/spelling.ts';
 import { isBuiltin } from '../node/module.ts';
 import { aliasedPaths, tellAlias } from './aliases.ts';
 
@@ -54,33 +55,34 @@ export function missingOf(error: unknown): Missing | undefined {
 }
 
 /**
- * @returns the real path of a file, or the name of a Node module without `node:`
- * @throws Error with Node's codes if there is none
+ * The error for an import that leads nowhere, with Node's code.
+ * @param shown returns the path that the program sees
  */
-export function resolveFrom(parent: string, specifier: string, asks: Asks): string {
-  const target = findFrom(parent, specifier, asks);
-  if (target !== null) return target;
+export function notFound(
+  parent: string,
+  specifier: string,
+  asks: Asks,
+  shown: (real: string) => string,
+): Error {
   const code = codeOfMissing(parent, specifier, asks);
+  const { name, rest } = partsOf(specifier);
+  const root = name === null ? null : folderOf(parent, name);
   const text =
     code === 'ERR_PACKAGE_PATH_NOT_EXPORTED'
-      ? notExported(parent, specifier)
-      : `Cannot find module '${specifier}'\nRequire stack:\n- ${parent}`;
+      ? notExported(`${shown(realPath(root!))}/package.json`, rest)
+      : `Cannot find module '${specifier}'\nRequire stack:\n- ${shown(parent)}`;
   const error = new Error(text);
-  const { name } = partsOf(specifier);
-  const isInstalled = name !== null && folderOf(parent, name) !== null;
-  whatIsMissing.set(error, { package: isInstalled ? null : name, alias: tellAlias(parent, specifier) });
-  throw Object.assign(error, { code, requireStack: [parent] });
+  whatIsMissing.set(error, { package: root === null ? name : null, alias: tellAlias(parent, specifier) });
+  return Object.assign(error, { code, requireStack: [shown(parent)] });
 }
 
-function notExported(parent: string, specifier: string): string {
-  const { name, rest } = partsOf(specifier);
-  const file = join(folderOf(parent, name!)!, 'package.json');
+function notExported(file: string, rest: string): string {
   return rest === ''
     ? `No "exports" main defined in ${file}`
     : `Package subpath '.${rest}' is not defined by "exports" in ${file}`;
 }
 
-/** The same; null if there is none. */
+/** @returns the real path of a file, or the name of a Node module without `node:`; null: there is none */
 export function findFrom(parent: string, specifier: string, asks: Asks): string | null {
   const key = `${asks}\n${dirname(parent)}\n${specifier}`;
   let target = found.get(key);
@@ -101,7 +103,7 @@ function codeOfMissing(parent: string, specifier: string, asks: Asks): string {
 
 /** The package that contains a file; null: none. */
 export function packageOf(file: string): Package | null {
-  const folder = dirname(file);
+  const folder = slashed(dirname(file));
   let known = packages.get(folder);
   if (known === undefined) {
     const manifest = manifestIn(folder);
@@ -125,15 +127,17 @@ function manifestIn(folder: string): Manifest | null {
 function search(parent: string, specifier: string, asks: Asks): string | null {
   if (specifier.startsWith('node:')) return asks === 'import' ? specifier.slice('node:'.length) : null;
   if (specifier.includes('\0')) return null;
-  const [, path, query] = /^((?:\.{0,2}\/|file:)[^?]*)(\?.*)$/.exec(specifier) ?? [];
+  // Windows would take a backslash for a slash.
+  if (!isAbsolute(specifier) && slashed(specifier) !== specifier) return null;
+  takeAsSpelled(dirname(parent));
+  const isPath = /^\.{1,2}(\/|$)/.test(specifier) || isAbsolute(specifier);
+  const [, path, query] = (isPath ? /^([^?]*)(\?.*)$/.exec(specifier) : null) ?? [];
   // An import with another query is another module from the same file.
   if (asks === 'import' && path !== undefined) {
     const target = search(parent, path, asks);
     return target === null ? null : target + query!;
   }
-  if (specifier.startsWith('file:')) return real(fileAt(fileURLToPath(specifier)));
-  if (/^(\.{0,2}\/|\.{1,2}$)/.test(specifier))
-    return real(fileOrFolder(resolve(dirname(parent), specifier), specifier));
+  if (isPath) return real(fileOrFolder(resolve(dirname(parent), specifier), specifier));
   if (isBuiltin(specifier) && !specifier.endsWith('/')) return specifier;
   const own = packageOf(parent);
   if (specifier.startsWith('#')) {
@@ -162,12 +166,12 @@ const packageFolders = new Map<string, readonly string[]>();
 
 /** The folders in which Node looks for packages, nearest first. */
 export function foldersOfPackages(file: string): readonly string[] {
-  const start = dirname(file);
+  const start = slashed(dirname(file));
   const known = packageFolders.get(start);
   if (known !== undefined) return known;
   const folders: string[] = [];
   for (let folder = start; ; folder = dirname(folder)) {
-    if (basename(folder) !== 'node_modules') folders.push(join(folder, 'node_modules'));
+    if (basename(folder) !== 'node_modules') folders.push(slashed(join(folder, 'node_modules')));
     if (folder === dirname(folder)) break;
   }
   packageFolders.set(start, folders);
@@ -194,14 +198,16 @@ function folderOf(parent: string, name: string): string | null {
   return (
     foldersOfPackages(parent)
       .map((folder) => join(folder, name))
-      .find((root) => existsSync(root)) ?? null
+      .find((root) => existsSync(root) && isSpelled(root)) ?? null
   );
 }
 
 function inPackage({ folder, manifest }: Package, rest: string, asks: Asks): string | null {
   if (manifest.exports == null) return real(fileOrFolder(folder + rest, rest));
   const targets = targetsOf(manifest, rest, asks) ?? [];
-  return real(targets.map((one) => join(folder, one)).find((path) => existsSync(path)) ?? null);
+  return real(
+    targets.map((one) => join(folder, one)).find((path) => existsSync(path) && isSpelled(path)) ?? null,
+  );
 }
 
 /** An internal name of a package, such as `#config`. */
@@ -245,9 +251,9 @@ function indexOf(folder: string): string | null {
 }
 
 function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+  return statSync(path, { throwIfNoEntry: false })?.isFile() === true && isSpelled(path);
 }
 
 function real(path: string | null): string | null {
-  return path === null ? null : realpathSync(path);
+  return path === null ? null : realPath(path);
 }

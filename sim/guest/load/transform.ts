@@ -45,6 +45,7 @@ export interface Node {
   readonly await?: boolean;
   readonly kind?: string;
   readonly meta?: { readonly name: string };
+  readonly property?: { readonly name?: string };
   readonly decorators?: readonly Node[] | null;
   /** `name!: string` */
   definite?: boolean;
@@ -119,9 +120,7 @@ function transformWithBabel(
       ClassBody: ({ node, parent }) => {
         if (isTypeScript) arrangeFields(node, parent.superClass != null, assigns);
       },
-      MetaProperty: (path) => {
-        if (path.node.meta?.name === 'import') path.replaceWith({ type: 'Identifier', name: 'importMeta' });
-      },
+      MetaProperty: asParameter,
     });
   };
   const code = jiti.transform({
@@ -135,13 +134,26 @@ function transformWithBabel(
     babel: {
       sourceType: isModule || /^\.[mc]?ts/.test(ending) ? 'module' : 'script',
       parserOpts: { allowReturnOutsideFunction: !isModule },
-      plugins: [() => ({ visitor: { Program: read } })],
+      plugins: [() => ({ pre: keepPathsOut, visitor: { Program: read } })],
     },
   });
   const [, problem] = /^exports\.__JITI_ERROR__ = (.*)$/.exec(code) ?? [];
   if (problem !== undefined) throw syntaxError(file, JSON.parse(problem) as Problem);
   const text = withDecorators(code.replaceAll('__esModuleOfSource', '__esModule'), assigns);
   return { code: isModule ? asModule(text) : text, imports, exports, awaits };
+}
+
+function asParameter(path: Path): void {
+  if (path.node.meta?.name === 'import') path.replaceWith({ type: 'Identifier', name: 'importMeta' });
+}
+
+/** Runs before jiti's plugins, which would write the real path of the file in place of these. */
+function keepPathsOut({ path: program }: { readonly path: Path }): void {
+  program.traverse({
+    MetaProperty: (path) => {
+      if (/^(url|dirname|filename)$/.test(path.parent.property?.name ?? '')) asParameter(path);
+    },
+  });
 }
 
 /** Packages use `require` and this mark to detect CommonJS. */

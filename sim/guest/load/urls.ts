@@ -1,6 +1,6 @@
 /** URLs of modules, and their targets: the path of a file, or the name of one of Node's modules. Hooks may add a query to both. */
 import { isBuiltin } from 'node:module';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from '../linux/file-urls.ts';
 
 /** By path. Each boot of a program asks for the URLs of all its files. */
 const urls = new Map<string, string>();

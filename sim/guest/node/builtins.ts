@@ -1,6 +1,7 @@
 /** Makes Node's modules for a program. `names/modules.ts` says which of their names are Node's own, simulated or refused. */
 import { createRequire } from 'node:module';
 import { nodeError, unsupported } from '../errors.ts';
+import { makeUrl } from '../linux/file-urls.ts';
 import type { Machine } from '../machine.ts';
 import { isOwn } from '../library/own-modules.ts';
 import { admit, admitShared, copyOf } from '../names/exports.ts';
@@ -26,8 +27,8 @@ const real = createRequire(import.meta.url) as Require;
 
 /** Programs get the thread's own instance of these. */
 const ofThread = new Set([
-  ...['assert', 'assert/strict', 'buffer', 'constants', 'events', 'punycode', 'querystring'],
-  ...['path', 'path/posix', 'path/win32', 'string_decoder', 'url', 'util/types'],
+  ...['assert', 'assert/strict', 'buffer', 'events', 'punycode', 'querystring'],
+  ...['string_decoder', 'util/types'],
   ...['stream', 'stream/consumers', 'stream/promises', 'stream/web'],
 ]);
 
@@ -42,6 +43,8 @@ const simulated: { readonly [module: string]: Make } = {
   async_hooks: makeAsyncHooks,
   cluster: (machine) =>
     libraryOf(machine)(`internal/cluster/${isClusterWorker(machine) ? 'child' : 'primary'}`),
+  constants: (machine) =>
+    Object.freeze(admit('constants', copyOf(libraryOf(machine)('constants')), seenBy(machine))),
   crypto: makeCrypto,
   diagnostics_channel: makeDiagnosticsChannel,
   http2: makeHttp2Module,
@@ -49,6 +52,7 @@ const simulated: { readonly [module: string]: Make } = {
   perf_hooks: makePerformanceHooks,
   sea: () => ({ isSea: () => false }),
   tty: makeTerminal,
+  url: makeUrl,
   util: makeUtil,
   v8: makeV8,
   worker_threads: makeWorkerThreads,

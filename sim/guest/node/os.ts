@@ -1,6 +1,7 @@
 /** `node:os` for programs: a small machine with Linux. */
 import os from 'node:os';
 import { addressOf } from '../addresses.ts';
+import { osConstants } from '../linux/numbers.ts';
 import type { Machine } from '../machine.ts';
 
 export function makeOs(machine: Machine): object {
@@ -15,6 +16,9 @@ export function makeOs(machine: Machine): object {
   };
   return {
     ...os,
+    constants: osConstants,
+    EOL: '\n',
+    devNull: '/dev/null',
     hostname: () => machine.program.name,
     networkInterfaces: () => ({ eth0: [eth0] }),
     cpus: () => [{ model: 'simulated', speed: 1000, times: {} }],

@@ -6,6 +6,7 @@ import type { Duplex } from 'node:stream';
 import real from 'node:zlib';
 import type { ZlibOptions } from 'node:zlib';
 import { machineAtWork } from '../at-work.ts';
+import { gzipAsOnLinux } from '../linux/gzip.ts';
 import { share } from '../share.ts';
 import type { Holder } from '../share.ts';
 
@@ -57,6 +58,7 @@ function shareHandle(prototype: Handle): void {
     const machine = machineAtWork();
     const written = args.find((one) => typeof one === 'function') as Call;
     if (machine !== null) {
+      gzipAsOnLinux(this);
       this.write = (...chunk) => {
         const { onerror } = this;
         let problem: unknown[] | null = null;

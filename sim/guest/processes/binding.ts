@@ -1,6 +1,6 @@
 /** The bindings through which Node's library starts processes: `process_wrap` and `spawn_sync`. */
 import { Buffer } from 'node:buffer';
-import { resolve } from 'node:path';
+import { resolve } from 'node:path/posix';
 import { CannotRun } from '../../cannot-run.ts';
 import { unsupported } from '../errors.ts';
 import { stopIfEnded } from '../exit.ts';

@@ -1,8 +1,8 @@
 /** Decides what a command line means: a program of Node, a stub of the scenario, or nothing. Real commands never run. */
 import type * as Fs from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { basename, resolve } from 'node:path/posix';
 import { unsupported } from '../errors.ts';
-import { findFrom } from '../load/resolve.ts';
+import { filesOf } from '../load/program-files.ts';
 import type { Machine } from '../machine.ts';
 import { parseLine } from './shell.ts';
 import type { Variables } from './shell.ts';
@@ -18,7 +18,7 @@ export interface CommandLine {
 export interface NodeCommand extends CommandLine {
   readonly kind: 'node';
   readonly execArgv: readonly string[];
-  /** The real file to run. For `node -e`, only a name. */
+  /** The file to run. For `node -e`, only a name. */
   readonly entry: string;
   /** The code of `node -e`, and whether its value is printed (`node -p`). */
   readonly script?: { readonly text: string; readonly prints: boolean };
@@ -51,7 +51,8 @@ export function commandOf(machine: Machine, line: CommandLine): Command | null {
   if (!fs.existsSync(cwd)) return null;
   if (Object.hasOwn(commands, name)) {
     const stub = commands[name] ?? null;
-    if (typeof stub === 'string') return nodeCommand(machine, { ...line, args: [stub, ...args] });
+    if (typeof stub === 'string')
+      return nodeCommand(machine, { ...line, args: [machine.common.project.mounts.shown(stub), ...args] });
     return stub === null ? null : { ...line, kind: 'stub', stub };
   }
   if (name === 'node') return nodeCommand(machine, line);
@@ -103,7 +104,7 @@ function nodeCommand(machine: Machine, line: CommandLine): Command {
   if (file === undefined || file === '-')
     throw unsupported('node without a file', 'Name a file to run, or use node -e.');
   const path = resolve(line.cwd, file);
-  const entry = findFrom(path, path, 'require');
+  const entry = filesOf(machine.common.project).find(path, path, 'require');
   if (entry !== null) return { ...command, args, entry };
   if ((machine.builtin('fs') as typeof Fs).existsSync(path))
     throw unsupported(
@@ -114,7 +115,7 @@ function nodeCommand(machine: Machine, line: CommandLine): Command {
   return { ...line, kind: 'stub', stub: () => missing };
 }
 
-/** A short name of the command, without folders, which differ between machines. */
+/** A short name of the command, without folders. */
 export function titleOf(command: Command): string {
   if (command.kind === 'stub') return basename(command.file);
   return command.script === undefined ? `node ${basename(command.entry)}` : 'node -e';

@@ -1,6 +1,7 @@
 /** A child process that runs a program of Node. */
 import { builtinModules } from 'node:module';
 import { hearsSignal, tellSignal } from '../globals/signals.ts';
+import { filesOf } from '../load/program-files.ts';
 import type { Machine, Started } from '../machine.ts';
 import { Child, isHarmless } from './child.ts';
 import type { Launch } from './child.ts';
@@ -27,7 +28,7 @@ export class NodeProcess extends Child {
     const umask = (parent.globals['process'] as NodeJS.Process).umask();
     this.#started = parent.start(
       {
-        entry,
+        entry: filesOf(parent.common.project).real(entry),
         name,
         names,
         env,

@@ -1,8 +1,8 @@
 /** Lists the objects of JavaScript and Node that all programs of a thread share, and that programs may change: classes, prototypes, modules. */
 import { SourceMap, createRequire } from 'node:module';
-import os from 'node:os';
 import { constants as ofPerformance, createHistogram } from 'node:perf_hooks';
 import { WebAssembly } from '../globals/engine.ts';
+import { osConstants } from '../linux/numbers.ts';
 import { verdictOf } from '../names/verdicts.ts';
 import { nameIn } from './changes.ts';
 import type { Shared } from './changes.ts';
@@ -11,23 +11,14 @@ const real = createRequire(import.meta.url);
 
 /** Modules of Node that programs get as they are, or whose classes they get. */
 const modules = [
-  ...[
-    'assert',
-    'assert/strict',
-    'async_hooks',
-    'buffer',
-    'constants',
-    'crypto',
-    'diagnostics_channel',
-    'events',
-  ],
-  ...['path', 'path/posix', 'path/win32', 'querystring', 'stream'],
+  ...['assert', 'assert/strict', 'async_hooks', 'buffer', 'crypto', 'diagnostics_channel', 'events'],
+  ...['querystring', 'stream'],
   ...['stream/consumers', 'stream/promises', 'stream/web', 'string_decoder', 'url', 'util', 'zlib'],
 ];
 /** Parts of simulated modules that are Node's own. */
 const parts = {
   'module.SourceMap': SourceMap,
-  'os.constants': os.constants,
+  'os.constants': osConstants,
   'perf_hooks.constants': ofPerformance,
   WebAssembly,
 };

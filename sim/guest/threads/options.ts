@@ -1,8 +1,8 @@
 /** Checks the arguments of `new Worker`, with the errors of Node. */
-import { isAbsolute, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { isAbsolute, resolve } from 'node:path/posix';
 import { unsupported } from '../errors.ts';
 import { internals } from '../library/internals.ts';
+import { fileURLToPath } from '../linux/file-urls.ts';
 import type { FirstModule } from '../machine.ts';
 
 export const SHARE_ENV = Symbol.for('nodejs.worker_threads.SHARE_ENV');

@@ -11,6 +11,7 @@ import { makeForms } from './forms.ts';
 import type { Start } from './forms.ts';
 import { makeFileHandle } from './file-handle.ts';
 import { HostWatches } from './host-watches.ts';
+import { Image } from './image.ts';
 import { makeListings } from './listing.ts';
 import { makeNameCalls } from './names.ts';
 import { OpenFiles } from './open-files.ts';
@@ -51,7 +52,8 @@ export function makeFileBindings(machine: Machine, streams: Surroundings, real: 
   const { newAsyncId } = streams;
   const process = (): NodeJS.Process => machine.globals['process'] as NodeJS.Process;
   const watches = new HostWatches(machine);
-  const volume = new Volume(ports, machine.common.project, program.name, watches, () => process().umask());
+  const image = new Image(machine.common.project, machine.common.main, program.name);
+  const volume = new Volume(ports, image, watches, () => process().umask());
   const trace = FileTrace.of(machine, volume);
   const files = new OpenFiles(
     volume,

@@ -1,5 +1,5 @@
 /** The functions of Node's binding `fs` for names, folders and metadata, as steps. */
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path/posix';
 import type { Random } from '../../../../core/ports.ts';
 import { constants } from './constants.ts';
 import type { Surroundings } from './content.ts';

@@ -1,5 +1,5 @@
 /** The open files of a program, by descriptor. */
-import { dirname } from 'node:path';
+import { dirname } from 'node:path/posix';
 import type { FileHandle } from '../../../../core/ports.ts';
 import { unsupported } from '../../errors.ts';
 import { readNow, writeNow } from '../../processes/descriptors.ts';

@@ -1,5 +1,5 @@
 /** In a recorded run: tells which files a program reads and changes, and for which request. Only those that it has ever written. */
-import { resolve } from 'node:path';
+import { resolve } from 'node:path/posix';
 import type { Machine } from '../../machine.ts';
 import { isOwnCode } from '../../own-code.ts';
 import { isTraced, noteUse, requestAtWork } from '../../tracing.ts';

@@ -3,7 +3,7 @@
  * errors, and the same system calls one after another.
  */
 import type * as Fs from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path/posix';
 import { internals } from '../internals.ts';
 import type { Binding } from '../internals.ts';
 

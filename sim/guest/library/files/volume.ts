@@ -2,13 +2,11 @@
  * The file system of a machine: its disk, layered over the image. A file of the image is copied to the disk before it changes.
  * Everything that is written is subject to the disk's fault model (sim/disk.ts).
  */
-import { dirname } from 'node:path';
+import { dirname } from 'node:path/posix';
 import type { Disk, FileHandle, Ports } from '../../../../core/ports.ts';
 import { unsupported } from '../../errors.ts';
-import { foldersOf } from '../../project.ts';
-import type { NamedFolder } from '../../project.ts';
 import type { HostWatches } from './host-watches.ts';
-import { Image, isIn } from './image.ts';
+import type { Image } from './image.ts';
 import { kindOfMode, newNotes } from './notes.ts';
 import type { Kind, Notes } from './notes.ts';
 import { Problem } from './problems.ts';
@@ -21,25 +19,16 @@ const installed = /^\/(data|mnt|run|srv|var\/(cache|lib|log))\/[^/]+$/;
 
 export class Volume {
   readonly #ports: Ports;
-  /** Names on the disk for folders whose real path differs between machines. */
-  readonly #names: readonly NamedFolder[];
   readonly #image: Image;
   readonly watches: HostWatches;
   readonly #maskOf: () => number;
 
-  /**
-   * @param host the name of the machine
-   * @param maskOf returns the permissions that the program takes from new files
-   */
-  constructor(ports: Ports, project: string, host: string, watches: HostWatches, maskOf: () => number) {
+  /** @param maskOf returns the permissions that the program takes from new files */
+  constructor(ports: Ports, image: Image, watches: HostWatches, maskOf: () => number) {
     this.#ports = ports;
     this.watches = watches;
     this.#maskOf = maskOf;
-    this.#names = foldersOf(project);
-    this.#image = new Image(
-      this.#names.map(([folder]) => folder),
-      host,
-    );
+    this.#image = image;
   }
 
   get disk(): Required<Disk> {
@@ -57,15 +46,14 @@ export class Volume {
     return this.#maskOf();
   }
 
-  /** The name on the disk, which does not depend on the location of the project. */
+  /** The name on the disk. */
   nameOf(path: string): string {
-    for (const [folder, name] of this.#names) if (isIn(path, folder)) return name + path.slice(folder.length);
     return path.slice(1);
   }
 
   /** @param follows whether to follow a link at the end of the path. Throws `ENOENT` if a folder on the way is missing */
   locate(path: string, follows = true): Place {
-    return walk(path, follows, (next, covered) => this.#look(next, covered));
+    return walk(this.#image.ownPath(path), follows, (next, covered) => this.#look(next, covered));
   }
 
   /** @throws Problem `ENOENT` if there is nothing */

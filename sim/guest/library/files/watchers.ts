@@ -1,5 +1,5 @@
 /** The binding `fs_event_wrap`, and `StatWatcher` of the binding `fs`: how Node's library watches files. */
-import { basename } from 'node:path';
+import { basename } from 'node:path/posix';
 import type { InUse } from '../../remaining.ts';
 import type { Alarm } from '../../../streams/connection.ts';
 import { Handle } from '../handle.ts';

@@ -2,7 +2,7 @@
  * Tells changes of files and folders as inotify does, in the order and number of Linux' events. A watch belongs to the file that its path led to, also after the file
  * was renamed.
  */
-import { basename, dirname } from 'node:path';
+import { basename, dirname } from 'node:path/posix';
 import type { Kind } from './notes.ts';
 
 /** `rename` also stands for new and removed names, and for all that happens to folders themselves. */

@@ -1,6 +1,6 @@
 /** `process.chdir`. */
 import type * as Fs from 'node:fs';
-import { resolve } from 'node:path';
+import { resolve } from 'node:path/posix';
 import type { Machine } from '../../machine.ts';
 import { internals } from '../internals.ts';
 import { named } from './problems.ts';
@@ -14,9 +14,10 @@ export function enterFolder(machine: Machine, from: string, to: string): string 
   validateString(to, 'directory');
   const folder = resolve(from, to);
   try {
-    (machine.builtin('fs') as typeof Fs).readdirSync(folder);
+    const fs = machine.builtin('fs') as typeof Fs;
+    fs.readdirSync(folder);
+    return fs.realpathSync.native(folder);
   } catch (error) {
     throw named((error as { code: ProblemCode }).code, 'chdir', from, to);
   }
-  return folder;
 }

@@ -1,6 +1,7 @@
 /** The extensions that PGlite brings along: `CREATE EXTENSION pgcrypto`. */
 import { readFileSync, readdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
+import { dirname } from 'node:path/posix';
 import { gunzipSync } from 'node:zlib';
 import type { FileSystem } from './files.ts';
 

@@ -12,6 +12,7 @@ import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { CannotRun } from '../../../cannot-run.ts';
+import { realFolder } from '../../checkout/real-paths.ts';
 import { once } from './once.ts';
 
 /** The only release series whose memory layout `backends.ts` supports. */
@@ -31,7 +32,7 @@ export function findPackage(): Package {
 }
 
 function search(): Package {
-  for (const from of [join(process.cwd(), 'package.json'), import.meta.url]) {
+  for (const from of [join(realFolder(), 'package.json'), import.meta.url]) {
     try {
       const main = createRequire(from).resolve('@electric-sql/pglite');
       const folder = dirname(dirname(main));

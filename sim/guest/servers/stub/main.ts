@@ -13,7 +13,6 @@ import { syncFolder } from '../sync-folder.ts';
 import type { Answers, StubRequest } from './routes.ts';
 
 interface Settings {
-  readonly answers: string;
   readonly latencyMs: readonly [number, number];
   readonly lateMs: readonly [number, number];
   readonly errors: number;
@@ -30,6 +29,7 @@ interface Transpiled {
 const REQUESTS = '/-/requests';
 const FOLDER = '/var/lib/stub';
 
+const ANSWERS = process.env['STUB_ANSWERS']!;
 const settings = JSON.parse(process.env['STUB']!) as Settings;
 const requests: StubRequest[] = [];
 const starting = start();
@@ -41,12 +41,12 @@ createServer((request, response) => {
 await starting;
 
 async function start() {
-  const { default: exported } = (await import(settings.answers)) as { default?: Answers & Transpiled };
+  const { default: exported } = (await import(ANSWERS)) as { default?: Answers & Transpiled };
   // In a CommonJS package, the default export of TypeScript is a field of the exports.
   const answers = exported?.__esModule === true ? exported.default : exported;
   if (typeof answers !== 'object')
     throw new TypeError(
-      `${settings.answers} has no answers. Write export default { 'POST /charges': ({ body }) => ({ ok: true }) }`,
+      `${ANSWERS} has no answers. Write export default { 'POST /charges': ({ body }) => ({ ok: true }) }`,
     );
   // An external service keeps its data when its host crashes.
   await mkdir(FOLDER, { recursive: true });

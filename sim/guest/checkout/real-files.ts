@@ -1,0 +1,60 @@
+/** Files of the checkout, as programs get them on every system. */
+import { Buffer } from 'node:buffer';
+import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
+import type { Stats } from 'node:fs';
+import { isConverted, mayBeConverted, withLf } from './line-ends.ts';
+
+export interface RealFile {
+  readonly size: number;
+  /** Windows has no such permission, so the content decides: a script with `#!`, or a program for Linux. */
+  readonly isExecutable: boolean;
+  /** Its content with the line ends of Linux; null: as on the disk. */
+  readonly converted: Uint8Array | null;
+}
+
+const START_BYTES = 8_000;
+/** Longer files do not fit into a string. */
+const TEXT_BYTES_MAX = 2 ** 28;
+
+/** Each boot asks again. */
+const known = new Map<string, { readonly version: string; readonly file: RealFile }>();
+
+/** @param main the program's first file */
+export function realFile(path: string, { size, mtimeMs }: Stats, main: string): RealFile {
+  const version = `${size} ${mtimeMs} ${main}`;
+  const before = known.get(path);
+  if (before?.version === version) return before.file;
+  const start = startOf(path);
+  const mayBeText = start !== '' && size <= TEXT_BYTES_MAX && mayBeConverted(start);
+  const converted = mayBeText ? convertedOf(path, main) : null;
+  const isExecutable = start.startsWith('#!') || start.startsWith('\x7fELF');
+  const file = { size: converted?.length ?? size, isExecutable, converted };
+  known.set(path, { version, file });
+  return file;
+}
+
+/** Up to `length` bytes, as they are on the disk. */
+export function readPart(path: string, offset: number, length: number): Uint8Array {
+  const bytes = new Uint8Array(length);
+  const file = openSync(path, 'r');
+  try {
+    return bytes.subarray(0, readSync(file, bytes, 0, length, offset));
+  } finally {
+    closeSync(file);
+  }
+}
+
+function startOf(path: string): string {
+  try {
+    return Buffer.from(readPart(path, 0, START_BYTES)).toString('latin1');
+  } catch {
+    // A program may list a file that the user cannot read.
+    return '';
+  }
+}
+
+function convertedOf(path: string, main: string): Uint8Array | null {
+  const text = readFileSync(path, 'latin1');
+  if (!text.includes('\r\n') || !mayBeConverted(text) || !isConverted(path, main)) return null;
+  return new Uint8Array(Buffer.from(withLf(text), 'latin1'));
+}

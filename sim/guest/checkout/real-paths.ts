@@ -1,0 +1,35 @@
+/** Paths of the real machine. They are written with `/` on every system, which Windows accepts: `C:/shop/main.ts`. */
+import { realpathSync } from 'node:fs';
+import path from 'node:path';
+import process from 'node:process';
+
+/** During an event, `process.cwd` is that of the program. */
+const { cwd } = process;
+
+/** @param system whose path it is */
+export function slashed(given: string, system: { readonly sep: string } = path): string {
+  if (system.sep === '/') return given;
+  // Editors start commands in `c:`, and Node calls the same drive `C:`.
+  return given.replaceAll('\\', '/').replace(/^[a-z]:/, (drive) => drive.toUpperCase());
+}
+
+/** The path without links. @throws Error if there is nothing */
+export function realPath(given: string): string {
+  return slashed(realpathSync(given));
+}
+
+/** The working directory of the thread. */
+export function realFolder(): string {
+  return slashed(cwd());
+}
+
+/** What follows the folder in a path: `/src/main.ts`, or nothing. Null: the path is elsewhere. */
+export function restIn(given: string, folder: string): string | null {
+  if (given === folder) return '';
+  const end = folder.endsWith('/') ? folder.length - 1 : folder.length;
+  return given[end] === '/' && given.startsWith(folder) ? given.slice(end) : null;
+}
+
+export function isIn(given: string, folder: string): boolean {
+  return restIn(given, folder) !== null;
+}
