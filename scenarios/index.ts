@@ -70,7 +70,8 @@ export type {
   MessageColumns,
   ObservedStep,
   RecordedFault,
-  RunRecord,
+  AnyRunRecord as RunRecord,
+  RunRecord as FullRunRecord,
   StepColumns,
 } from '../properties/run/run-record.ts';
 export type { Histogram } from '../reports/result/histogram.ts';

@@ -101,7 +101,7 @@ async function appendOnlyMember(
   const [term, index] = [recovered.term + 1, base + entries.length + 1];
   const told = [
     ...(recovered.snapshot === null ? [] : [membersOfList(recovered.snapshot.voters)]),
-    ...entries.filter(({ kind }) => kind === 'configuration').map(membersOfEntry),
+    ...entries.flatMap((entry) => membersOfEntry(entry) ?? []),
   ];
   const nextId = Math.max(
     ...[replica, ...known, ...told.flatMap(({ voted, learners }) => [...voted, ...learners])].map(

@@ -31,6 +31,19 @@ export function foundersOf(voters: readonly number[]): Members {
   return { incoming: voters, outgoing: [], learners: [], voted: voters, since: 0, hosts: '' };
 }
 
+/** Adds what a configuration does not say: its members have founded the group. */
+export function membersOf(configuration: Configuration & Partial<Members>): Members {
+  const {
+    incoming,
+    outgoing,
+    learners,
+    voted = votersOf(configuration),
+    since = 0,
+    hosts = '',
+  } = configuration;
+  return { incoming, outgoing, learners, voted, since, hosts };
+}
+
 export function isMember(members: Members, replica: number): boolean {
   return isVoter(members, replica) || members.learners.includes(replica);
 }
@@ -133,9 +146,13 @@ export function entryOfMembers(
   return { kind: 'configuration', body, sum: crc32c(body) };
 }
 
-export function membersOfEntry({ body }: Entry): Members {
+/** `null`: the entry names no members. A caller of `RaftNode` may propose a configuration in a format of its own. */
+export function membersOfEntry({ kind, body }: Entry): Members | null {
+  if (kind !== 'configuration' || body.length % 4 !== 0) return null;
   const reader = new ByteReader(body);
-  return membersOfList(Array.from({ length: reader.u32() }, () => reader.u32()));
+  const [length, ...list] = Array.from({ length: body.length / 4 }, () => reader.u32());
+  const separators = list.filter((number) => number === separator).length;
+  return length === list.length && separators >= 4 ? membersOfList(list) : null;
 }
 
 /** The members that `replica` sends its log to. */

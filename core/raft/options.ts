@@ -4,6 +4,7 @@ import type { Observation } from '../observe.ts';
 import type { Random } from '../ports.ts';
 import type { Snapshot } from './messages.ts';
 import type { Members } from './members.ts';
+import type { Configuration } from './quorum.ts';
 import type { RaftRules } from './rules.ts';
 import type { KeptLog } from '../wal/contract.ts';
 
@@ -35,8 +36,8 @@ export interface RaftOptions {
   readonly id: number;
   /** How often this replica has started, from 1. It tells questions of this boot from earlier ones. */
   readonly boot: number;
-  /** The members when the group was founded; `nobody` for a replica that joins a group. */
-  readonly configuration: Members;
+  /** The members when the group was founded; none for a replica that joins a group. */
+  readonly configuration: Configuration & Partial<Members>;
   readonly timings: RaftTimings;
   readonly limits: RaftLimits;
   readonly rules: RaftRules;

@@ -15,7 +15,8 @@ import { tellWhenUpToDate } from './transfer.ts';
 
 /** A command as it is proposed: its bytes, their checksum, and the decoded form. */
 export interface ProposedCommand {
-  readonly kind: 'command';
+  /** A `configuration` is replicated like a command. To change the members, use the input `change`. */
+  readonly kind: 'command' | 'configuration';
   readonly body: Uint8Array;
   readonly sum: number;
   readonly command: unknown;

@@ -9,7 +9,7 @@ import type { RaftLimits, RaftOptions, RaftTimings } from './options.ts';
 import { Outbox } from './outbox.ts';
 import { PendingReads } from './pending-reads.ts';
 import { MemberLog } from './member-log.ts';
-import { membersOfEntry, membersOfList, peersOf } from './members.ts';
+import { membersOf, membersOfEntry, membersOfList, peersOf } from './members.ts';
 import type { Members } from './members.ts';
 import { Progress } from './progress.ts';
 import { isVoter, votersOf } from './quorum.ts';
@@ -168,7 +168,7 @@ export class RaftState {
     this.lease = options.leaseRhoPpm === undefined ? null : new Lease(options.leaseRhoPpm);
     this.sleeper = hosts === null ? null : new Sleeper(hosts);
     const { snapshot, entries } = recovered;
-    const base = snapshot === null ? options.configuration : membersOfList(snapshot.voters);
+    const base = snapshot === null ? membersOf(options.configuration) : membersOfList(snapshot.voters);
     this.memberLog = new MemberLog(snapshot?.index ?? 0, base);
     this.adoptMembers();
     for (const entry of entries) if (entry.index > (snapshot?.index ?? 0)) this.#heedMembers(entry);
@@ -192,8 +192,9 @@ export class RaftState {
 
   /** Paper, section 6: a configuration is in force as soon as it is in the log. */
   #heedMembers(entry: Entry): void {
-    if (entry.kind !== 'configuration') return;
-    this.memberLog.append(entry.index, membersOfEntry(entry));
+    const members = membersOfEntry(entry);
+    if (members === null) return;
+    this.memberLog.append(entry.index, members);
     this.adoptMembers();
   }
 

@@ -103,6 +103,17 @@ export interface RunRecord extends RunHosts {
 }
 
 /**
+ * A record that the recorder has made, or one that a program has written without its two newer maps. Their type is `any`, because only that lets one program
+ * leave them out and another read them without a check.
+ */
+export interface AnyRunRecord extends Omit<RunRecord, 'lostTexts' | 'firstCopies'> {
+  /* eslint-disable @typescript-eslint/no-explicit-any */
+  readonly lostTexts?: any;
+  readonly firstCopies?: any;
+  /* eslint-enable @typescript-eslint/no-explicit-any */
+}
+
+/**
  * The end of whatever lasts until the end of the run. It is after the last instant, so that it differs from the end of something
  * that ended in the last event.
  */

@@ -88,15 +88,16 @@ export class RunRecorder {
 
   /**
    * @param hosts number of servers and clients
-   * @param codec describes a message in words that begin with its type
+   * @param words a codec, or only its `describe`: it describes a message in words that begin with its type
    * @param linksCut the one-way links that an episode with these targets cuts; null: not known
    */
   constructor(
     hosts: number,
-    codec: Pick<Codec, 'describe' | 'label' | 'identity'>,
+    words: Pick<Codec, 'describe' | 'label' | 'identity'> | ((message: unknown) => string) | undefined,
     linksCut: (episode: number, targets: readonly number[]) => RecordedFault['cut'] = () => null,
     ofPrograms = false,
   ) {
+    const codec = typeof words === 'function' ? { describe: words } : (words ?? {});
     this.#ofPrograms = ofPrograms;
     this.#hosts = hosts;
     this.#linksCut = linksCut;
@@ -120,7 +121,15 @@ export class RunRecorder {
   }
 
   /** For the `onSend` option of a world. */
-  sent({ seq, at, from, to, number, copies, message }: SentMessage): void {
+  sent({
+    seq,
+    at,
+    from,
+    to,
+    number,
+    copies,
+    message,
+  }: Omit<SentMessage, 'delayUs'> & Partial<SentMessage>): void {
     const { step, to: tos, number: numbers, copies: all, label: labels } = this.#messages;
     (this.#links[from * this.#hosts + to] ??= []).push(step.length);
     step.push(this.#stepOf(seq, at, from));
@@ -166,13 +175,14 @@ export class RunRecorder {
     else this.#arrived.add(first);
   }
 
-  record(scenario: string, seed: number, run: RunHosts): RunRecord {
+  /** @param run the hosts, or only the number of servers */
+  record(scenario: string, seed: number, run: RunHosts | number): RunRecord {
     // One fault may cause steps of several hosts, with alternating observations.
     this.#observations.sort((a, b) => a.step - b.step);
     return {
       scenario,
       seed,
-      ...hostsOf(run),
+      ...hostsOf(typeof run === 'number' ? { servers: run } : run),
       ...(this.#ofPrograms && { ofPrograms: true }),
       hosts: this.#hosts,
       events: this.#events,
