@@ -92,7 +92,13 @@ export * from './progress.ts';
 export { lostUpdates, type LostUpdatesOptions } from './services/lost-updates.ts';
 export { guessModel, type FittingModels } from './history/formats/guess-model.ts';
 export { HistoryError, type HistoryErrorCode, type TextPlace } from './history/formats/history-error.ts';
-export type { AlsoKnown, FirstValue, HistoryEvent, HistoryFormat } from './history/formats/history-event.ts';
+export type {
+  AlsoKnown,
+  FirstValue,
+  HistoryEvent,
+  HistoryFormat,
+  HistoryLayout,
+} from './history/formats/history-event.ts';
 export * from './history/formats/history-reader.ts';
 export * from './history/formats/limits.ts';
 export { parseHistory, type ParsedHistory } from './history/formats/parse-history.ts';

@@ -471,3 +471,24 @@ test('a violation that depends on a failed cas says so', async () => {
   expect(code).toBe(1);
   expect(out).toContain('record them with their :error');
 });
+
+describe('"read as"', () => {
+  const jepsen = (asked: unknown, answered: unknown): object[] => [
+    { process: 0, type: 'invoke', f: 'read', value: asked, index: 0, time: 1 },
+    { process: 0, type: 'ok', f: 'read', value: answered, index: 1, time: 2 },
+  ];
+  const apart = 'a JSON array, with values taken apart as';
+
+  test.each([
+    [jepsen(null, null), [], 'a JSON array;'],
+    [jepsen(null, null), ['--keyed'], 'a JSON array;'],
+    [jepsen(['a', null], ['a', null]), [], `${apart} [key value];`],
+    [jepsen(['a', null], null), ['--no-keyed'], 'a JSON array;'],
+    [jepsen([null, null], [0, null]), [], `${apart} [version value];`],
+    [jepsen(['a', [null, null]], ['a', [0, null]]), [], `${apart} [key [version value]];`],
+  ])('says how %j was read, with %j', async (events, options, said) => {
+    writeFileSync(join(folder, 'history.json'), JSON.stringify(events));
+    const { out } = await runCommand(folder, ['check', 'history.json', ...options]);
+    expect(out.replaceAll(/\s+/g, ' ')).toContain(`read as ${said}`);
+  });
+});

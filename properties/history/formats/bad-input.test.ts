@@ -33,7 +33,22 @@ test.each([
   ['a nemesis alone', '{:process :nemesis, :type :info, :f :start}', 'EMPTY_HISTORY', ''],
   ['prose', 'Dear checker,\nis this linearizable?\n', 'UNKNOWN_FORMAT', '1:1'],
   ['a page', '\n<html><body>404</body></html>', 'UNKNOWN_FORMAT', '2:1'],
-  ['one JSON array', '[{"type":"invoke"}]', 'UNKNOWN_FORMAT', '1:1'],
+  ['an array of numbers', '[1, 2]', 'UNKNOWN_FORMAT', '1:1'],
+
+  ['an array with a bad event', `[${json}, {"type":"invoke"}]`, 'BAD_EVENT', '2:3'],
+  [
+    'an array with an end without an invocation',
+    `[${json}, {"type":"ok","process":1}]`,
+    'NOT_INVOKED',
+    '2:3',
+  ],
+  ['an array with bad JSON in an event', `[${json}, {\n "type":"ok",}]`, 'BAD_JSON', '3:14'],
+  ['an array without a comma', `[${json}${json}]`, 'BAD_JSON', '2:1'],
+  ['an array with a comma too many', `[${json},]`, 'BAD_JSON', '2:2'],
+  ['an array with a number in it', `[${json},1]`, 'BAD_JSON', '2:2'],
+  ['two arrays', `[${json}] [${json}]`, 'BAD_JSON', '2:3'],
+  ['an array that ends in an event', `[${json}, {"type":"o`, 'CUT_HISTORY', '2:3'],
+  ['an array that is not closed', `[${json}`, 'CUT_HISTORY', '2:1'],
 
   ['EDN that ends in a map', `${edn}{:process 0, :type :ok`, 'CUT_HISTORY', '2:1'],
   ['EDN that ends in a text', `${edn}{:process 0, :f "re`, 'CUT_HISTORY', '2:1'],

@@ -37,6 +37,8 @@ export class EventPairs {
   #lastId = -Infinity;
   #lastIndex = -1;
   #shape = bare;
+  #isKeyed = false;
+  #isVersioned = false;
   /** Lines of events, or of whole operations, from number `linesFrom` on. */
   #lines: number[] = [];
   #linesFrom = 1;
@@ -48,6 +50,11 @@ export class EventPairs {
   /** The number of operations so far. */
   get operations(): number {
     return this.#operations;
+  }
+
+  /** How values have been taken apart so far. */
+  get unwrapped(): ValueShape {
+    return { keyed: this.#isKeyed, versioned: this.#isVersioned };
   }
 
   /** The line of an event, or of a whole operation, by its number in the history from 1; `undefined` if it was forgotten. */
@@ -120,6 +127,8 @@ export class EventPairs {
     const id = this.#idOf(said);
     this.#count(place);
     const shape = this.#shapeOf(said);
+    this.#isKeyed ||= shape.keyed;
+    this.#isVersioned ||= shape.versioned;
     const op = opOf(said, shape, (what) => at('BAD_EVENT', place, what, 'correct it, or remove the event'));
     this.#open.set(process, { id, f, op, value: said.value, shape, line: place.line });
     this.#checkPending(place);

@@ -23,6 +23,16 @@ export const formatTitles: { readonly [F in HistoryFormat]: string } = {
   'json-lines': 'JSON Lines',
 };
 
+/** What a reader has found besides the format. */
+export interface HistoryLayout {
+  /** The documents of JSON Lines are the elements of one array. */
+  readonly isArray: boolean;
+  /** Values were taken apart as `[key value]`. */
+  readonly keyed: boolean;
+  /** Values were taken apart as `[version value]`, inside `[key value]` if there are both. */
+  readonly versioned: boolean;
+}
+
 /** The value that each object held before the first operation. */
 export interface FirstValue {
   readonly value: unknown;

@@ -8,11 +8,12 @@ import { EdnForms } from './edn-forms.ts';
 import { EventPairs } from './event-pairs.ts';
 import { HistoryError, type TextPlace } from './history-error.ts';
 import { readEdnHeader } from './edn-header.ts';
-import type { FirstValue, HistoryEvent, HistoryFormat, SaidEvent } from './history-event.ts';
+import type { FirstValue, HistoryEvent, HistoryFormat, HistoryLayout, SaidEvent } from './history-event.ts';
 import { JepsenLines } from './jepsen-log.ts';
-import { readJsonLine } from './json-lines.ts';
+import { JsonArray } from './json-array.ts';
+import { readJsonElement, readJsonLine, type JsonLine } from './json-lines.ts';
 import { historyLimits, type HistoryLimits } from './limits.ts';
-import { binaryKind, markedEncoding, recognise } from './recognise.ts';
+import { binaryKind, markedEncoding, recognise, recognisedWithin } from './recognise.ts';
 import { TextLines } from './text-lines.ts';
 import type { ValueShape } from './value-shape.ts';
 
@@ -58,6 +59,7 @@ export class HistoryReader {
   #format: HistoryFormat | null;
   #model: string | null = null;
   #initial: FirstValue | null = null;
+  #isArray = false;
   #began = false;
   /** The position after the text that was read, for error messages. */
   #line = 1;
@@ -77,6 +79,11 @@ export class HistoryReader {
   /** `null` until it is known. */
   get format(): HistoryFormat | null {
     return this.#format;
+  }
+
+  /** How the history is laid out, as far as it has been read. */
+  get layout(): HistoryLayout {
+    return { isArray: this.#isArray, ...this.#pairs.unwrapped };
   }
 
   /** The line of an event, or of a whole operation, by its number in the history from 1; `undefined` if it was forgotten. */
@@ -177,6 +184,8 @@ export class HistoryReader {
       this.#head += text;
       this.#format ??= recognise(this.#head, ended);
       if (this.#format === null) return [];
+      // The first character tells an array from lines.
+      if (!ended && this.#head.length < recognisedWithin && this.#head.trim() === '') return [];
       this.#decoder = this.#decoderOf(this.#format);
       chunk = this.#head;
       this.#head = '';
@@ -217,29 +226,35 @@ export class HistoryReader {
 
   #decoderOf(format: HistoryFormat): Decoder {
     if (format === 'jepsen-edn' || format === 'porcupine') return this.#ednDecoder();
-    const lines = new TextLines(this.#limits);
-    if (format === 'jepsen-log') {
-      const events = new JepsenLines(this.#limits);
-      return decoderOf(lines, (line) => events.read(line));
-    }
+    if (format === 'json-lines') return this.#jsonDecoder();
+    const events = new JepsenLines(this.#limits);
+    return decoderOf(new TextLines(this.#limits), (line) => events.read(line));
+  }
+
+  #jsonDecoder(): Decoder {
     let first = true;
-    return decoderOf(lines, (line) => {
-      const read = readJsonLine(line, this.#limits);
+    const said = (read: JsonLine, place: TextPlace): Said | null => {
       const isFirst = first;
       first = false;
       if (read.says === 'event') return read.event;
-      if (read.says === 'operation')
-        return { operation: read.operation, place: { line: line.line, column: 1 } };
+      if (read.says === 'operation') return { operation: read.operation, place };
       this.#model = read.model;
       this.#initial = read.initial;
       if (isFirst) return null;
       throw new HistoryError(
         'BAD_EVENT',
-        { line: line.line, column: 1 },
+        place,
         'there is a header in the middle',
         'keep one history in each file',
       );
-    });
+    };
+    const limits = this.#limits;
+    this.#isArray = this.#head.trimStart().startsWith('[');
+    return this.#isArray
+      ? decoderOf(new JsonArray(limits), (element) => said(readJsonElement(element, limits), element.place))
+      : decoderOf(new TextLines(limits), (line) =>
+          said(readJsonLine(line, limits), { line: line.line, column: 1 }),
+        );
   }
 
   #ednDecoder(): Decoder {
@@ -262,9 +277,9 @@ export class HistoryReader {
 
 /** Splits a chunk, then reads each part. If splitting fails in the middle of a chunk, the parts before it are read first. */
 function decoderOf<Part>(
-  cutter: { push(text: string): readonly Part[]; end(): readonly Part[] },
+  cutter: { push(text: string): Iterable<Part>; end(): Iterable<Part> },
   read: (part: Part) => Said | null,
 ): Decoder {
-  const all = (parts: readonly Part[]): Said[] => parts.map(read).filter((said) => said !== null);
+  const all = (parts: Iterable<Part>): Said[] => Array.from(parts, read).filter((said) => said !== null);
   return { push: (text) => all(cutter.push(text)), end: () => all(cutter.end()) };
 }

@@ -12,12 +12,15 @@
  *   `{"id":0,"process":0,"op":{"f":"read"},"invokedAt":1,"completedAt":4,"outcome":"ok","value":3}`, with the fields of
  *   `Operation`. Without `completedAt`, the operation never completed (`info`).
  *
+ * The same documents may be the elements of one array, as `JSON.stringify(events)` and Jepsen's `history.json` write them.
+ *
  * A file contains events or operations, not both. Numbers are doubles. An integer beyond 2^53 is refused, because different ones
  * could become equal.
  */
 import type { Operation } from '../history.ts';
 import { HistoryError, quoted } from './history-error.ts';
 import type { EventType, FirstValue, SaidEvent } from './history-event.ts';
+import { placeIn, type JsonElement } from './json-array.ts';
 import type { HistoryLimits } from './limits.ts';
 import { camelCase, isKnownOperation, withoutColon } from './meaning.ts';
 import type { TextLine } from './text-lines.ts';
@@ -51,6 +54,19 @@ export function readJsonLine(line: TextLine, limits: HistoryLimits): JsonLine {
   if (Object.hasOwn(fields, 'history')) return header(fields, bad);
   if (Object.hasOwn(fields, 'invokedAt')) return { says: 'operation', operation: operationOf(fields, bad) };
   return { says: 'event', event: eventOf(fields, line, bad) };
+}
+
+/** Reads an element of an array like a line. @throws HistoryError as `readJsonLine` */
+export function readJsonElement(element: JsonElement, limits: HistoryLimits): JsonLine {
+  const { text, place } = element;
+  try {
+    const read = readJsonLine({ text, line: place.line, whole: true }, limits);
+    return read.says === 'event' && read.event !== null ? { ...read, event: { ...read.event, place } } : read;
+  } catch (error) {
+    if (!(error instanceof HistoryError)) throw error;
+    const next = error.code === 'BAD_JSON' ? 'correct the JSON there' : error.next;
+    throw new HistoryError(error.code, placeIn(element, error.place?.column ?? 1), error.what, next);
+  }
 }
 
 function parse({ text, line, whole }: TextLine): unknown {

@@ -1,13 +1,15 @@
 /** Reads a whole recorded history into operations that can be checked. */
 import type { Operation } from '../history.ts';
 import { fittingModels, type FittingModels } from './guess-model.ts';
-import type { FirstValue, HistoryFormat } from './history-event.ts';
+import type { FirstValue, HistoryFormat, HistoryLayout } from './history-event.ts';
 import { HistoryReader, type HistoryReadOptions } from './history-reader.ts';
 import { OperationCollector } from './operation-collector.ts';
 
 /** A history with its format and its model. */
 export interface ParsedHistory {
   readonly format: HistoryFormat;
+  /** What the reader has found besides the format. */
+  readonly layout?: HistoryLayout;
   /** In order of invocation. Whole operations of JSON Lines keep the order of the file. */
   readonly operations: readonly Operation[];
   /** The name of the model: from the file, or the first of `fitting`; `null` if none fits. */
@@ -50,6 +52,7 @@ export function historyOf(
   const guess = reader.model ?? fitting.models[0] ?? null;
   return {
     format: reader.format!,
+    layout: reader.layout,
     operations,
     fitting,
     initial: reader.initial,

@@ -35,7 +35,7 @@ export function recognise(head: string, ended: boolean): HistoryFormat | null {
   if (isJepsenLog(first) || isJepsenText(first)) return 'jepsen-log';
   const open = !ended && head.length < recognisedWithin;
   if (open && /^[[({]?\s*[{]?\s*$/.test(text)) return null;
-  if (/^\{\s*("|\}|$)/.test(text)) return 'json-lines';
+  if (/^(\{\s*("|\}|$)|\[\s*\{\s*")/.test(text)) return 'json-lines';
   if (/^[[(]?\s*(\{\s*:|#[A-Za-z][\w.]*\s*\{|[\])])/.test(text)) {
     // Porcupine's text has no comments.
     if (head.trimStart().startsWith(';')) return 'jepsen-edn';
@@ -45,14 +45,6 @@ export function recognise(head: string, ended: boolean): HistoryFormat | null {
   const [cut, complete] = [lines.at(-1)!, lines.slice(0, -1)];
   if ([...complete, ...(ended ? [cut] : [])].some(isJepsenLog)) return 'jepsen-log';
   if (open && !/^[[{(<]/.test(text)) return null;
-  if (/^\[\s*("|\{\s*"|\[|\])/.test(text)) {
-    throw new HistoryError(
-      'UNKNOWN_FORMAT',
-      { line: lineOf(head, text), column: 1 },
-      `this is one JSON array: ${quoted(first)}`,
-      "write one document on each line: jq -c '.[]' FILE",
-    );
-  }
   throw unknown(first, head, lineOf(head, text));
 }
 

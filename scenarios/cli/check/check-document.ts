@@ -25,12 +25,13 @@ function entryOf(outcome: FileOutcome): object {
     return { file: outcome.file, verdict, error: { code, message, next } };
   }
   const { file, format, model, modelFrom, modelFile, counts, result, howFar, readMs, checkMs } = outcome;
-  const { streamed, cut, initial } = outcome;
+  const { layout, streamed, cut, initial } = outcome;
   const { names: _, isKnown: _known, ...operations } = counts;
   return {
     file,
     verdict,
     format,
+    layout,
     model: { name: model, from: modelFrom, file: modelFile },
     operations,
     ...(initial !== null && { initial: initial.value }),

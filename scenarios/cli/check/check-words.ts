@@ -54,8 +54,7 @@ export interface WrittenFiles {
 
 /** The facts about a history, as pairs of heading and text. The terminal and the page show the same. */
 export function factsOf(judged: JudgedHistory): readonly (readonly [heading: string, text: string])[] {
-  const { counts, format, model, modelFrom, modelFile, result, howFar, readMs, checkMs, streamed, cut } =
-    judged;
+  const { counts, model, modelFrom, modelFile, result, howFar, readMs, checkMs, streamed, cut } = judged;
   const { ok, failed, unknown, processes, notJudged, names } = counts;
   const ended = `${exact(ok)} ok, ${exact(failed)} failed, ${exact(unknown)} of unknown result, by ${counted(processes, 'process', 'processes')}`;
   const others = notJudged === 0 ? '' : `; ${exact(notJudged)} of other kinds, not judged`;
@@ -83,7 +82,7 @@ export function factsOf(judged: JudgedHistory): readonly (readonly [heading: str
         : `${exact(streamed.decided)} of those that were answered, while they came`,
     ],
     ['not read', cut === null ? null : whyCut[cut]],
-    ['read as', `${formatTitles[format]}; model ${model}, ${from}${begun}`],
+    ['read as', `${formatWords(judged)}; model ${model}, ${from}${begun}`],
     [
       'cost',
       readMs === 0
@@ -92,6 +91,13 @@ export function factsOf(judged: JudgedHistory): readonly (readonly [heading: str
     ],
   ];
   return facts.flatMap(([heading, text]) => (text === null ? [] : [[heading, text]]));
+}
+
+function formatWords({ format, layout }: JudgedHistory): string {
+  const title = layout?.isArray === true ? 'a JSON array' : formatTitles[format];
+  const inner = layout?.versioned === true ? '[version value]' : 'value';
+  const value = layout?.keyed === true ? `[key ${inner}]` : inner;
+  return value === 'value' ? title : `${title}, with values taken apart as ${value}`;
 }
 
 const whyCut = {

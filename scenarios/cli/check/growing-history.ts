@@ -110,6 +110,7 @@ export class GrowingHistory {
     return {
       file: this.#file,
       format: this.#reader.format!,
+      layout: this.#reader.layout,
       counts,
       cut,
       howFar: null,

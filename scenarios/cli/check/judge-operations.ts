@@ -32,6 +32,7 @@ export interface JudgeOptions extends Pick<HistoryReadOptions, 'format' | 'keyed
 export interface JudgedHistory {
   readonly file: string;
   readonly format: ParsedHistory['format'];
+  readonly layout: ParsedHistory['layout'];
   readonly model: string;
   /** Where the choice of the model comes from. */
   readonly modelFrom: 'option' | 'file' | 'guess';
@@ -162,6 +163,7 @@ function judgeBy(
   return {
     file,
     format: history.format,
+    layout: history.layout,
     model: model.name,
     modelFile,
     counts,
