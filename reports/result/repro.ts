@@ -132,6 +132,8 @@ export const repro = z.looseObject({
   event: count,
   /** Digest of the built files and the scenario's own. Equal digests with different hashes mean nondeterminism. */
   digest: hex,
+  /** The same for Stormglass alone, and for the scenario's own files. Older releases do not write it. */
+  parts: z.looseObject({ stormglass: hex, own: hex }).optional(),
   violation,
   /** How long one event may take, if the run was given more than the standard limit. */
   eventLimitMs: z.int().positive().optional(),

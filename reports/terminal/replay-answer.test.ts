@@ -47,3 +47,15 @@ test('an event that never ends has no hash: the run violates again, or holds now
   expect(replayAnswer({ recorded, replayed: again })).toBe('same');
   expect(replayAnswer({ recorded, replayed: { ...same.replayed, violation: null } })).toBe('holds-now');
 });
+
+test.each([
+  [{ stormglass: 'a', own: 'c' }, 'Code changed since 1a2b3c4,'],
+  [{ stormglass: 'c', own: 'b' }, 'Stormglass changed since the repro was made,'],
+  [{ stormglass: 'c', own: 'c' }, 'Stormglass and your files changed since the repro was made,'],
+  [undefined, 'Stormglass changed since the repro was made (your files may have, too),'],
+])('it says what has changed: %o', (parts, said) => {
+  const replayed = { ...same.replayed, ...other, digest: 'bb', parts: { stormglass: 'a', own: 'b' } };
+  expect(tellReplay({ recorded: { ...same.recorded, parts }, replayed })).toContain(
+    `${said} and it still violates`,
+  );
+});

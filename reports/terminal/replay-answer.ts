@@ -20,6 +20,8 @@ export interface RunFacts {
   readonly commit: string;
   readonly node: string;
   readonly digest: string;
+  /** Digests of Stormglass and of the scenario's own files; missing in the repros of older releases. */
+  readonly parts?: { readonly stormglass: string; readonly own: string } | undefined;
   readonly hash: string | null;
   readonly checkpoints: readonly string[];
 }
@@ -57,18 +59,23 @@ export function tellReplay(facts: ReplayFacts): string {
         ? `Same run: it reached an event that never ends, as recorded. ${recorded.property} violated again.`
         : `Same run: ${counted(replayed.events, 'event')}, hash ${recorded.hash} as recorded. ${recorded.property} violated again at event ${exact(recorded.event)}.`;
     case 'still-violates':
-      return `${changed(recorded)}, and it still violates: ${at} (${differs(facts)}).`;
+      return `${changed(facts)}, and it still violates: ${at} (${differs(facts)}).`;
     case 'violates-another':
-      return `${changed(recorded)}: ${recorded.property} holds now, but it violates ${at} (${differs(facts)}).`;
+      return `${changed(facts)}: ${recorded.property} holds now, but it violates ${at} (${differs(facts)}).`;
     case 'holds-now':
-      return `${changed(recorded)}, and it holds now (${differs(facts)}).`;
+      return `${changed(facts)}, and it holds now (${differs(facts)}).`;
     case 'nondeterministic':
       return `Not deterministic: the built files are the recorded ones, but the run is not: hash ${replayed.hash ?? 'none'}, recorded ${recorded.hash ?? 'none'} (${differs(facts)}). Recorded on node ${recorded.node}, replayed on node ${replayed.node}.`;
   }
 }
 
-function changed({ commit }: RunFacts): string {
-  return `Code changed since ${commit === 'unknown' ? 'the repro was made' : commit}`;
+function changed({ recorded, replayed }: ReplayFacts): string {
+  const [then, now] = [recorded.parts, replayed.parts];
+  const made = 'the repro was made';
+  if (then?.stormglass === now?.stormglass)
+    return `Code changed since ${recorded.commit === 'unknown' ? made : recorded.commit}`;
+  if (then === undefined) return `Stormglass changed since ${made} (your files may have, too)`;
+  return `Stormglass${then.own === now?.own ? '' : ' and your files'} changed since ${made}`;
 }
 
 function differs({ recorded, replayed }: ReplayFacts): string {

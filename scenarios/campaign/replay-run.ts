@@ -7,7 +7,7 @@ import type { WorldPlan } from '../../sim/plan.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import { lifelessResult, orLost, resultUpTo, unexpected } from './campaign.ts';
 import { WorkerLost, type RunWorker, type AcquireWorker } from './worker-thread.ts';
-import { digestOf, pinnedOf } from '../replay/repro-file.ts';
+import { digestsOf, pinnedOf } from '../replay/repro-file.ts';
 import type { SeedResult, TracedEvent } from '../run/run-contract.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import type { Reply, Request } from './worker-messages.ts';
@@ -183,13 +183,13 @@ async function locateEvent(
 
 export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed): ReplayFacts {
   const { result, ended } = replayed;
-  const { commit, node, digest, hash, checkpoints, violation, event } = repro;
+  const { commit, node, digest, parts, hash, checkpoints, violation, event } = repro;
   const again = result.findings.find((f) => f.property === violation.property) ?? result.findings[0];
   return {
-    recorded: { commit, node, digest, hash, checkpoints, property: violation.property, event },
+    recorded: { commit, node, digest, parts, hash, checkpoints, property: violation.property, event },
     replayed: {
       ...buildIdentity(),
-      digest: digestOf(ref),
+      ...digestsOf(ref),
       hash: ended ? result.hash : null,
       checkpoints: result.checkpoints,
       events: result.events,

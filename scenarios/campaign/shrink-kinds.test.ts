@@ -10,7 +10,6 @@ const options = {
   refs: new Map([['one', { from: 'file', name: 'one', file: 'one.ts' } as never]]),
   workers: 1,
   silenceMs: 1_000,
-  timeMs: 60_000,
   cpuMs: 60_000,
   onSmaller: () => {},
   keep: () => 'one-1.shrunk.json',

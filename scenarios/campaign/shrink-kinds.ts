@@ -1,5 +1,5 @@
 /**
- * Shrinks the violations that a campaign tells: for each kind, the one of the lowest seed. They share a limit of time. A violation for which no smaller run is
+ * Shrinks the violations that a campaign tells: for each kind, the one of the lowest seed. They share a limit of processor time. A violation for which no smaller run is
  * found in its share is told as it was found.
  */
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
@@ -20,8 +20,6 @@ export interface ShrinkKindsOptions {
   readonly refs: ReadonlyMap<string, ScenarioRef>;
   readonly workers: number;
   readonly silenceMs: number;
-  /** Wall time for all violations together. */
-  readonly timeMs: number;
   /** Processor time for all violations together. On a busy machine, little can be done in a given wall time. */
   readonly cpuMs: number;
   /** Called with each smaller run of a violation. */
@@ -52,7 +50,6 @@ export async function shrinkKinds(
   );
   const searches = new Map<ViolationKind, Search>();
   const lanes = Math.min(options.workers, tasks.length);
-  const endsAt = performance.now() + options.timeMs;
   const began = process.cpuUsage();
   const cpuLeftMs = (): number => {
     const { user, system } = process.cpuUsage(began);
@@ -61,13 +58,11 @@ export async function shrinkKinds(
   let next = 0;
   let ended = 0;
   const work = async (): Promise<void> => {
-    while (next < tasks.length && !signal.aborted && performance.now() < endsAt && cpuLeftMs() > 0) {
+    while (next < tasks.length && !signal.aborted && cpuLeftMs() > 0) {
       const task = tasks[next]!;
-      const rounds = Math.ceil((tasks.length - next) / lanes);
       next += 1;
-      const timeMs = (endsAt - performance.now()) / rounds;
       const cpuMs = cpuLeftMs() / (tasks.length - ended);
-      searches.set(task.kind, await shrinkKind(task, { ...options, timeMs, cpuMs }, acquire, signal));
+      searches.set(task.kind, await shrinkKind(task, { ...options, cpuMs }, acquire, signal));
       ended += 1;
     }
   };
@@ -78,7 +73,7 @@ export async function shrinkKinds(
 
 async function shrinkKind(
   { scenario, kind }: Task,
-  { refs, silenceMs, timeMs, cpuMs, onSmaller, keep }: ShrinkKindsOptions,
+  { refs, silenceMs, cpuMs, onSmaller, keep }: ShrinkKindsOptions,
   acquire: AcquireWorker,
   signal: AbortSignal,
 ): Promise<Search> {
@@ -98,7 +93,6 @@ async function shrinkKind(
       pinned: { plan: planned.plan, decisions: [], resolutions: [] },
       found: told.finding,
       eventsMax: standardEventsMax,
-      timeMs,
       cpuMs,
       isNew: true,
       calls: told.calls,

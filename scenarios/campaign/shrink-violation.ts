@@ -11,9 +11,9 @@ interface ShrinkTask extends FoundRun {
   /** Most events of all runs together: the same on every machine. */
   readonly eventsMax: number;
   /** Most wall time. If it ends the search, the result depends on the machine. */
-  readonly timeMs: number;
+  readonly timeMs?: number | undefined;
   /** Most processor time: on a busy machine, wall time says little. */
-  readonly cpuMs?: number;
+  readonly cpuMs?: number | undefined;
   /** The violation has just been found by a campaign. */
   readonly isNew?: boolean;
   /** The operations of clients that its story is about. */
@@ -28,7 +28,7 @@ type Stopped = 'time' | 'interrupted' | 'lost';
 /** `none`: the worker was stopped before it had found a smaller run. `stopped`: after that. How many runs it had tried is then not known. */
 export type ShrinkOutcome =
   | (ShrinkAnswer & { readonly otherSeeds?: SeedCount; readonly stopped?: Stopped })
-  | { readonly answer: 'none'; readonly reason: Stopped };
+  | { readonly answer: 'none'; readonly reason: Stopped; readonly lost?: WorkerLost };
 
 /** @throws InputError if the scenario cannot run the plan; Error if a run failed outside the simulated world */
 export async function shrinkViolation(
@@ -48,7 +48,7 @@ export async function shrinkViolation(
     isLate = true;
     stop();
   };
-  const limit = Number.isFinite(timeMs) ? setTimeout(end, timeMs) : undefined;
+  const limit = timeMs === undefined ? undefined : setTimeout(end, timeMs);
   signal?.addEventListener('abort', stop, { once: true });
   try {
     const request = { type: 'shrink', ref, pinned, found, eventsMax, cpuMs, isNew, calls } as const;
@@ -61,7 +61,7 @@ export async function shrinkViolation(
     );
     if (reply instanceof WorkerLost) {
       const reason = isInterrupted() ? 'interrupted' : isLate ? 'time' : 'lost';
-      if (smallest === null) return { answer: 'none', reason };
+      if (smallest === null) return { answer: 'none', reason, lost: reply };
       const outcome = await told(task, smallest, acquire);
       return outcome.answer === 'shrunk' ? { ...outcome, stopped: reason } : outcome;
     }
@@ -91,7 +91,7 @@ async function told(task: ShrinkTask, smallest: SmallerRun, acquire: AcquireWork
     // No events are left for shrinking: the answer is this run itself.
     const request = { type: 'shrink', ref, pinned: smallest.run, found, eventsMax: 0 } as const;
     const reply = await orLost(worker.ask(request, silenceMs * loadingFactor));
-    if (reply instanceof WorkerLost) return { answer: 'none', reason: 'lost' };
+    if (reply instanceof WorkerLost) return { answer: 'none', reason: 'lost', lost: reply };
     if (reply.type !== 'shrunk') throw unexpected(reply);
     const { outcome } = reply;
     return outcome.answer === 'shrunk' ? { ...outcome, smallest, isSmallest: false } : outcome;

@@ -92,7 +92,7 @@ const units: { readonly [unit: string]: number } = { ms: 1, s: 1_000, m: 60_000,
 /** The longest delay that a Node timer accepts: 24 days. */
 const longestMs = 2 ** 31 - 1;
 
-/** Parses wall time to ms: `500ms`, `60s`, `5m`, `2h`; a bare number is seconds. @throws InputError with the code */
+/** Parses a time to ms: `500ms`, `60s`, `5m`, `2h`; a bare number is seconds. @throws InputError with the code */
 export function wallTime(text: string | undefined, option: string, code: string): number | undefined {
   if (text === undefined) return undefined;
   const match = /^(\d+(?:\.\d+)?)(ms|s|m|h)?$/.exec(text);

@@ -73,7 +73,7 @@ export const commands = {
       reporter,
       'what-if': whatIf,
       shrink: usual('look for the smallest run of each kind of violation (--no-shrink: off)'),
-      'shrink-time': text('most time for that search: 60s, 5m (30 s of processor time)'),
+      'shrink-time': text('most processor time for that search: 60s, 5m (30s)'),
       out: folder('folder for repro files, the result and reports (stormglass-out)'),
       scenario: text('run the scenarios of this file: .js, .mjs, .ts'),
       json,
@@ -144,7 +144,8 @@ export const commands = {
     about: 'make a failing run as small as its violation allows: few faults, operations and servers',
     options: {
       repro: needed('repro.json, or report.html'),
-      'time-limit': text('stop after this time, with the smallest run so far (90s)'),
+      'shrink-time': text('most processor time for the search: 60s, 5m (90s)'),
+      'time-limit': text('stop after this wall time instead, with the smallest run so far'),
       out: folder('folder for the smaller repro (stormglass-out); the given one is not changed'),
       emit: text('vitest, or vitest=FILE: also write a test that fails until the cause is mended'),
       scenario,

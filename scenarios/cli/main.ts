@@ -53,7 +53,7 @@ async function main(words: readonly string[]): Promise<number> {
   let exitCode = 0;
   const parser = yargs([...words])
     .scriptName('stormglass')
-    .usage('$0 [command]\n\nWithout a command: runs every scenario of the catalogue, in under a minute.')
+    .usage('$0 [command]\n\nWithout a command: runs the scenarios of the project, or else the catalogue.')
     .options(commonOptions)
     .command(
       '$0',

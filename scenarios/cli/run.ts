@@ -1,4 +1,4 @@
-/** `stormglass run`: runs a campaign. Without a command, `stormglass` runs one over the whole catalogue. */
+/** `stormglass run`: runs a campaign. Without a command, `stormglass` runs one over the project's scenarios, or over the catalogue. */
 import { availableParallelism } from 'node:os';
 import { tuneEngine } from '../campaign/engine.ts';
 import type * as Shrinking from '../campaign/shrink-kinds.ts';
@@ -31,16 +31,19 @@ import { stopOnSignal } from '../input/stop-on-signal.ts';
 
 /** Seeds for each scenario if no command is given, so that it takes less than a minute. */
 const mainJobSeeds = 10;
-/** Processor time of the search for smaller runs, unless the user limits its wall time. */
+/** Processor time of the search for smaller runs. */
 const standardShrinkMs = 30_000;
 
-/** Runs a campaign and prints it; returns the exit code. `introduction` is printed before the header. */
-export async function run(args: ArgumentsOf<'run'>, introduction: readonly string[] = []): Promise<number> {
+/** Runs a campaign and prints it; returns the exit code. `introduce` makes the lines before the header. */
+export async function run(
+  args: ArgumentsOf<'run'>,
+  introduce: (options: CampaignOptions) => readonly string[] = () => [],
+): Promise<number> {
   tuneEngine();
-  const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME');
+  const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME') ?? standardShrinkMs;
   const { options, plan } = await prepare(args);
   const outlet = wordsOutlet(plan);
-  outlet.say([...introduction, tellHeader(emptyCampaign(options)), '']);
+  outlet.say([...introduce(options), tellHeader(emptyCampaign(options)), '']);
   const stop = stopOnSignal();
   // Loaded while the campaign runs, so that the search can begin with the workers of the campaign.
   let shrinking: Promise<typeof Shrinking> | undefined;
@@ -61,22 +64,20 @@ async function shrinkViolations(
   tally: CampaignTally,
   { scenarios, workers, silenceMs }: CampaignOptions,
   out: string,
-  givenMs: number | undefined,
+  cpuMs: number,
   outlet: Outlet,
   stop: AbortSignal,
 ): Promise<void> {
   if (!tally.scenarios.some(({ kinds }) => kinds.some(canShrink))) return;
   const refs = new Map(scenarios.map(({ name, ref }) => [name, ref]));
-  const [timeMs, cpuMs] = givenMs === undefined ? [Infinity, standardShrinkMs] : [givenMs, Infinity];
-  const limit =
-    givenMs === undefined ? `${duration(cpuMs * 1_000)} of processor time` : duration(givenMs * 1_000);
+  const limit = `${duration(cpuMs * 1_000)} of processor time`;
   outlet.say([`Looking for the smallest failing run (up to ${limit}; --no-shrink: off)`, '']);
   const onSmaller = ({ told }: ViolationKind, smaller: SmallerRun): void =>
     outlet.redraw(`  ▸ ${told.scenario}, seed ${told.seed}: ${shareOf(smaller)}`);
   const keep = (repro: Repro, seed: number): string =>
     writeShrunkRepro(out, withEventLimit(repro, silenceMs), seed);
   try {
-    const options = { refs, workers, silenceMs, timeMs, cpuMs, onSmaller, keep };
+    const options = { refs, workers, silenceMs, cpuMs, onSmaller, keep };
     const searches = await shrinkKinds(tally, options, acquireWorker, stop);
     for (const [kind, search] of searches) outlet.say([...tellSearch(kind, search, outlet.style), '']);
   } finally {
@@ -176,15 +177,23 @@ async function perform(
   }
 }
 
-const mainJobIntroduction = [
-  'Runs a real Raft cluster with clients in a simulated world. Each scenario below',
-  `tries other faults, with ${mainJobSeeds} seeds. Every run is checked: ✓ all properties held,`,
-  '✗ violated (replay the seed to see why), ? undecided.',
-  '',
-];
+function introduceMainJob({ scenarios }: CampaignOptions): string[] {
+  const what = scenarios.every(({ ref }) => ref.from === 'catalogue')
+    ? [
+        'Runs a real Raft cluster with clients in a simulated world. Each scenario below',
+        'tries other faults,',
+      ]
+    : ['Runs the scenarios of this project in a simulated world. Each scenario below', 'is tried'];
+  return [
+    what[0]!,
+    `${what[1]} with ${mainJobSeeds} seeds. Every run is checked: ✓ all properties held,`,
+    '✗ violated (replay the seed to see why), ? undecided.',
+    '',
+  ];
+}
 
-/** Runs `stormglass` without a command: a campaign over the whole catalogue. Returns the exit code. */
+/** Runs `stormglass` without a command. Returns the exit code. */
 export function runMainJob(color: boolean | undefined, debug: boolean): Promise<number> {
   const usual = { json: false, shrink: true, 'what-if': false, 'fail-fast': false };
-  return run({ ...usual, seeds: String(mainJobSeeds), color, debug }, mainJobIntroduction);
+  return run({ ...usual, seeds: String(mainJobSeeds), color, debug }, introduceMainJob);
 }

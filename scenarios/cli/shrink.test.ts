@@ -92,6 +92,33 @@ describe('a smaller repro', () => {
   });
 });
 
+describe('limits of time', () => {
+  /** Waits in its first runs without using a processor, as on a busy machine. */
+  const busy = ['--scenario', 'busy.mjs', '--out', 'busy'];
+
+  test.each([
+    ['shrink', whole],
+    ['run', '--seed', String(failingSeed)],
+  ])('--shrink-time of %s counts processor time', async (...command) => {
+    const { out } = await stormglass(...command, ...busy, '--shrink-time', '2s');
+    expect(flat(out)).toMatch(/This is the smallest run|Nothing can be left out|smaller runs? held/);
+    expect(flat(out)).not.toContain('limit');
+  });
+
+  test('--time-limit counts wall time', async () => {
+    const { out } = await stormglass('shrink', whole, ...busy, '--time-limit', '200ms');
+    expect(out).toContain('No smaller run was found in this time.');
+  });
+
+  test('a run that is slow in all, but in no event, is shrunk', async () => {
+    writeFileSync(join(folder, 'stormglass.config.mjs'), 'export default { eventLimitMs: 400 };');
+    const heavy = ['--scenario', 'heavy.mjs', '--out', 'heavy'];
+    const { out } = await stormglass('shrink', whole, ...heavy, '--shrink-time', '1ms');
+    rmSync(join(folder, 'stormglass.config.mjs'));
+    expect(flat(out)).toContain('A limit ended the search');
+  });
+});
+
 describe('nothing to shrink', () => {
   test.each([
     ['mended.mjs', 0, /holds now\. sold-once is no longer violated\./],

@@ -1,13 +1,13 @@
 /** `stormglass shrink`: makes a failing run as small as its violation allows. */
 import { basename, join } from 'node:path';
-import { columns, wrap } from '../../reports/words/figures.ts';
+import { columns, duration, wrap } from '../../reports/words/figures.ts';
 import { plainJson } from '../../reports/words/visible-text.ts';
 import { shareOf } from '../../reports/words/shrunk-words.ts';
 import { tellViolation } from '../../reports/terminal/why.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import { shrinkViolation, type ShrinkOutcome } from '../campaign/shrink-violation.ts';
-import { acquireWorker } from '../campaign/worker-thread.ts';
+import { acquireWorker, type WorkerLost } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { checkWritable, writeWhole } from '../input/whole-file.ts';
@@ -25,13 +25,16 @@ import { eventLimitOf, withEventLimit } from './event-limit.ts';
 import { emitTest, testTarget } from './emit-test.ts';
 import { stopOnSignal } from '../input/stop-on-signal.ts';
 
-const standardTimeMs = 90_000;
+/** Processor time of the search, unless the user gives a limit. */
+const standardCpuMs = 90_000;
 
 export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
   const { repro: what, scenario } = args;
   const outlet = new Outlet(args.color, false);
   const { config } = await loadConfig(process.cwd());
-  const timeMs = wallTime(args['time-limit'], '--time-limit', 'BAD_TIME_LIMIT') ?? standardTimeMs;
+  const timeMs = wallTime(args['time-limit'], '--time-limit', 'BAD_TIME_LIMIT');
+  const givenCpuMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME');
+  const cpuMs = givenCpuMs ?? (timeMs === undefined ? standardCpuMs : undefined);
   const out = args.out ?? config.out ?? standardOut;
   const repro = openRepro(what);
   const silenceMs = eventLimitOf(undefined, config.eventLimitMs, repro);
@@ -46,6 +49,7 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
       pinned: pinnedOf(repro),
       found: repro.violation,
       timeMs,
+      cpuMs,
       silenceMs,
       eventsMax: thoroughEventsMax,
       onSmaller: (smaller) => outlet.redraw(`  ▸ ${shareOf(smaller)}`),
@@ -55,7 +59,7 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
   );
   outlet.redraw('');
   if (outcome.answer !== 'shrunk') {
-    const code = tellNotShrunk(outcome, repro, what, outlet);
+    const code = tellNotShrunk(outcome, repro, what, silenceMs, outlet);
     return stop.aborted ? exitCodes.interrupted : code;
   }
   tellShrunk(outcome, repro, ref, what, out, silenceMs, outlet);
@@ -113,6 +117,7 @@ function tellNotShrunk(
   outcome: Exclude<ShrinkOutcome, { answer: 'shrunk' }>,
   repro: Repro,
   what: string,
+  silenceMs: number,
   outlet: Outlet,
 ): number {
   const { property } = repro.violation;
@@ -140,8 +145,13 @@ function tellNotShrunk(
           ? 'Interrupted before a smaller run was found.'
           : outcome.reason === 'time'
             ? `No smaller run was found in this time. Allow more with --time-limit.`
-            : 'The first run of the repro never ended, so it cannot be shrunk.',
+            : whyLost(outcome.lost, silenceMs),
       );
       return outcome.reason === 'interrupted' ? exitCodes.interrupted : exitCodes.violated;
   }
+}
+
+function whyLost(lost: WorkerLost | undefined, silenceMs: number): string {
+  if (lost?.reason === 'died') return `The search ended with its worker: ${lost.message.replace(/\.$/, '')}.`;
+  return `The search ended, because an event did not end within ${duration(silenceMs * 1_000)} of processor time. If it only needs longer, raise eventLimitMs in the configuration.`;
 }

@@ -8,16 +8,18 @@ const tickets = `
 import { property, scenario } from 'stormglass';
 
 /** Two buyers ask n0 whether the ticket is free, and take it a little later. */
-export const tickets = ({ nodes = 3, sells = () => true, laterUs = 0, properties = [], at = () => {} }) => scenario({
+export const tickets = ({ nodes = 3, sells = () => true, laterUs = 0, properties = [], at = () => {}, ticks }) => scenario({
   name: 'tickets', nodes, durationMs: 2000,
   process: (ports) => {
     const wakeIn = (key, us) => ports.timers.set(key, ports.clock.monotonicUs() + us);
     let isSold = false;
     return {
       start() {
+        if (ticks) wakeIn(2, 5_000);
         if (ports.node > 0) wakeIn(0, ports.random.between(0, 400_000) + (ports.node === 2 ? laterUs : 0));
       },
       wake(key) {
+        if (key === 2) return void (ticks(), wakeIn(2, 5_000));
         at(ports);
         ports.transport.send(0, { type: key === 0 ? 'ask' : 'take' });
       },
@@ -49,6 +51,12 @@ const versions: { readonly [file: string]: string } = {
   // Needs a fourth host, and never ends without it.
   'spins.mjs':
     "nodes: [3, 4], at: (ports) => { try { ports.transport.send(3, { type: 'hello' }); } catch { for (;;); } }",
+  'busy.mjs':
+    'at: () => (woken += 1) === 5 && Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2_100)',
+  // Its first 1,000 wake-ups compute for a millisecond each, and come every 5 ms.
+  'heavy.mjs': `ticks: () => {
+    for (const end = performance.now() + ((woken += 1) < 1_000 ? 1 : 0); performance.now() < end;);
+  }`,
   // Becomes slow after some runs, and says so with a file: then a test can interrupt it.
   'slow.mjs': `at: () => {
     woken += 1;

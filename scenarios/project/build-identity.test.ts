@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { digestOfBuild } from './build-identity.ts';
+import { digestOfBuild, digestsOfParts } from './build-identity.ts';
 
 test('the identity changes with a service, its imports and its packages', () => {
   const folder = mkdtempSync(join(tmpdir(), 'identity-'));
@@ -22,6 +22,13 @@ test('the identity changes with a service, its imports and its packages', () => 
       digests.push(digestOfBuild(scenario));
     }
     expect(new Set(digests).size).toBe(digests.length);
+    const parts = digestsOfParts(scenario);
+    write('package-lock.json', '{ "stormglass": "newer" }');
+    expect(digestsOfParts(scenario)).toEqual(parts);
+    write('price.ts', 'export const price = 3;');
+    expect(digestsOfParts(scenario).stormglass).toBe(parts.stormglass);
+    expect(digestsOfParts(scenario).own).not.toBe(parts.own);
+    digests.push(digestOfBuild(scenario));
     write('README.md', 'Nobody runs this.');
     expect(digestOfBuild(scenario)).toBe(digests.at(-1));
   } finally {

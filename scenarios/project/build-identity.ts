@@ -64,11 +64,23 @@ export function digestOfBuild(scenarioFile: string | null): string {
   built ??= hashOfBuiltFiles();
   const hash = built.copy();
   if (scenarioFile !== null) {
-    importedFiles(scenarioFile).forEach((file, i) => add(hash, `scenario/${i}`, file));
+    addScenario(hash, scenarioFile);
     const lock = lockFileAbove(dirname(scenarioFile));
     if (lock !== null) add(hash, 'packages', lock);
   }
   return hash.digest('hex').slice(0, 32);
+}
+
+/** The parts of that digest, so that a replay can say what has changed. */
+export function digestsOfParts(scenarioFile: string | null): { stormglass: string; own: string } {
+  // Without the lock file, which changes with each new Stormglass.
+  const own = createHash('sha256');
+  if (scenarioFile !== null) addScenario(own, scenarioFile);
+  return { stormglass: digestOfBuild(null), own: own.digest('hex').slice(0, 32) };
+}
+
+function addScenario(hash: Hash, scenarioFile: string): void {
+  importedFiles(scenarioFile).forEach((file, i) => add(hash, `scenario/${i}`, file));
 }
 
 let built: Hash | undefined;

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Repro } from '../../reports/result/repro.ts';
 import { reproSchemaVersion } from '../../reports/result/schema-versions.ts';
 import { plainJson } from '../../reports/words/visible-text.ts';
-import { buildIdentity, digestOfBuild } from '../project/build-identity.ts';
+import { buildIdentity, digestOfBuild, digestsOfParts } from '../project/build-identity.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import { shownPath } from '../input/shown-path.ts';
 import type { SeedResult } from '../run/run-contract.ts';
@@ -12,14 +12,18 @@ import type { Pinned } from './repro-fit.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 
 /** Digests by scenario file, each computed only once. */
-const digests = new Map<string | null, string>();
+const known = new Map<string | null, Pick<Repro, 'digest' | 'parts'>>();
 
-/** Digest of the code that a scenario runs on. */
-export function digestOf(ref: ScenarioRef): string {
+/** Digests of the code that a scenario runs on, and of its parts. */
+export function digestsOf(ref: ScenarioRef): Pick<Repro, 'digest' | 'parts'> {
   const file = ref.from === 'file' ? ref.file : null;
-  const digest = digests.get(file) ?? digestOfBuild(file);
-  digests.set(file, digest);
-  return digest;
+  const digests = known.get(file) ?? { digest: digestOfBuild(file), parts: digestsOfParts(file) };
+  known.set(file, digests);
+  return digests;
+}
+
+export function digestOf(ref: ScenarioRef): string {
+  return digestsOf(ref).digest;
 }
 
 /** Makes the repro of a run from its first finding. */
@@ -50,7 +54,7 @@ export function makeRepro(
     hash: ended ? result.hash : null,
     checkpoints: result.checkpoints,
     event: violation.seq,
-    digest: digestOf(ref),
+    ...digestsOf(ref),
     violation,
   };
   // Through JSON, so that the object in memory equals the one read from the file.

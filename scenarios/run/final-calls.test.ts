@@ -44,7 +44,7 @@ async function judgedBy(name: string): Promise<Finding> {
 test.each([
   ['the value that its sentence names', 'sentence', { order: 7 }],
   ['a number that clients passed', 'count', { order: 7 }],
-  ['no value of clients if its number is negative', 'balance', undefined],
+  ['a negative number under its own name, not that of clients', 'balance', { balance: -7 }],
   ['the values that the error carries', 'data', { order: 8 }],
 ])('a failed assertion is about %s', async (_, name, about) => {
   expect((await judgedBy(name)).about).toEqual(about);

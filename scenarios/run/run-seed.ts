@@ -4,6 +4,7 @@ import type { Finding } from '../../properties/finding.ts';
 import { Watchers } from '../../properties/watchers.ts';
 import type { Assumption, Handlers, Property } from '../../properties/property.ts';
 import { endAllLeftOn } from '../../sim/guest/left-on.ts';
+import { showLife } from '../../sim/guest/life-sign.ts';
 import { checkDrain } from '../../sim/guest/drain.ts';
 import { hideGlobals } from '../../sim/guest/globals/global-object.ts';
 import { beginRun, endRun, undoLate } from '../../sim/guest/shared/changes.ts';
@@ -171,6 +172,7 @@ function forceAround(faults: readonly FaultData[], atUs: number): FaultData[] {
 /** Steps to event `until` or to the end of the run. A violation ends the run. */
 function runUntil(world: World, until: number, { onProgress, onBeforeLast }: RunOptions): void {
   while (world.events < until - 1 && world.step()) {
+    showLife();
     if (world.events % STEPS_PER_SIGN === 0) onProgress?.(world.nowUs);
   }
   if (world.isStopped || world.events >= until) return;
@@ -394,7 +396,9 @@ export function verifyRun(
   judged: string | null = null,
 ): Verification {
   let twin: World | null = null;
-  const make = (): World => (twin = makeWorld(scenario, plan, choices, () => {}));
+  // `onProgress` comes only every few thousand events, which may take longer than one event is allowed to.
+  const options = { ...choices, onEntering: showLife };
+  const make = (): World => (twin = makeWorld(scenario, plan, options, () => {}));
   const divergence = watched(scenario, () => {
     const found = lockstep(make, make, onProgress);
     // Two worlds at once disturb one another if a program changes classes late. One after the other, they do not.

@@ -4,13 +4,20 @@
  * events about it.
  */
 import type { About, Finding } from '../../properties/finding.ts';
-import { placeOf, withoutCompared, wordsOf } from '../../reports/story/programs/topic.ts';
+import { placeOf, references, withoutCompared, wordsOf } from '../../reports/story/programs/topic.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 
 /** Adds the value that the message names, unless the finding says what it is about. */
 export function withValueInSentence(finding: Finding, plan: ScenarioPlan): Finding {
-  const value = finding.about === undefined ? namedValue(finding, plan) : null;
+  const value = finding.about === undefined ? (namedValue(finding, plan) ?? belowZero(finding)) : null;
   return value === null ? finding : { ...finding, about: value };
+}
+
+/** `the balance is -7` is about `{ balance: -7 }`, which a program has computed. */
+function belowZero({ message }: Finding): About | null {
+  const [, name, value] =
+    /(\p{L}+)(?: is| was| became| =|:) (-\d+(?:\.\d+)?)(?![\w-])/u.exec(withoutCompared(message)) ?? [];
+  return name === undefined || references.has(name) ? null : { [name]: Number(value) };
 }
 
 /** Prefers a value that appears with its name, or that is a name itself. A bare number may be a count, so a wrong answer is better evidence. */

@@ -6,6 +6,7 @@ import type { Story } from '../../reports/story/step.ts';
 import { plainCodec } from '../../sim/digest.ts';
 import { linksCut } from '../../sim/nemesis/partitions.ts';
 import { isolationOf } from './isolation.ts';
+import { showLife } from '../../sim/guest/life-sign.ts';
 import type { World } from '../../sim/world.ts';
 import { makeWorld } from './make-world.ts';
 import type { RunOptions, TracedEvent } from './run-contract.ts';
@@ -71,6 +72,7 @@ export function whatLedTo(
     if (events.length > LAST_EVENTS) events.shift();
   });
   const onStep = ({ events, nowUs }: World): void => {
+    showLife();
     if (events % STEPS_PER_SIGN === 0) options.onProgress?.(nowUs);
   };
   while (!reached && world.step()) onStep(world);

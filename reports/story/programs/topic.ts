@@ -17,11 +17,12 @@ export function wordsOf(text: string): string[] {
 }
 
 /** Numbers by which a finding refers to the run. Programs do not know them. */
-const references = new Set(['group', 'term', 'entry', 'session', 'request', 'operation']);
+export const references = new Set(['group', 'term', 'entry', 'session', 'request', 'operation']);
 
 /** The topic of a finding; null if it names no value of clients. */
 export function topicOf({ about = {}, wrongAnswer }: Finding): Topic | null {
-  const [named] = Object.entries(about).filter(([name]) => !references.has(name));
+  // Words have no sign: a search for a balance of -7 would find the payments of 7.
+  const named = Object.entries(about).find(([name, value]) => !references.has(name) && !(Number(value) < 0));
   if (named !== undefined) return { name: named[0].toLowerCase(), value: wordsOf(String(named[1])) };
   const answered = wordsOf(wrongAnswer?.observed ?? '');
   return answered.some((word) => !Number.isNaN(Number(word))) ? { name: null, value: answered } : null;
