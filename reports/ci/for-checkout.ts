@@ -22,8 +22,8 @@ interface Place {
   readonly line: number;
 }
 
-/** A frame of a stack: `at read (/home/me/shop.ts:3)`. */
-const frame = /^(at (?:.*? \()?)(\/.+?):(\d+)((?::\d+)?\)?)$/;
+/** A frame of a stack: `at read (/home/me/shop.ts:3)`, or `at read (C:/me/shop.ts:3)`. */
+const frame = /^(at (?:.*? \()?)((?:[A-Za-z]:)?\/.+?):(\d+)((?::\d+)?\)?)$/;
 
 /** Where the failed check stands in the user's own files; null: no code of theirs threw. */
 export function placeOfCheck({ details = [] }: Finding): Place | null {

@@ -1,5 +1,6 @@
 /** `stormglass init`: writes an example and its test into the user's project, ready to run. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { slashed } from '../../sim/guest/checkout/real-paths.ts';
 import { configNames } from '../project/config.ts';
 import { InputError } from '../input/input-error.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
@@ -16,10 +17,11 @@ interface PackageFile {
 
 /**
  * Writes all files or none.
- * @param folder a folder below the current one
+ * @param given a folder below the current one
  * @throws InputError `NO_PACKAGE` | `BAD_PACKAGE` | `BAD_FOLDER` | `FILES_EXIST` | `OUT_NOT_WRITABLE`: nothing was written
  */
-export function init(kind: keyof typeof examples, folder: string, outlet: Outlet): number {
+export function init(kind: keyof typeof examples, given: string, outlet: Outlet): number {
+  const folder = slashed(given);
   const example = examples[kind];
   const installed = installedIn('package.json');
   if (!/^[\w.-]+(\/[\w.-]+)*$/.test(folder) || folder.split('/').includes('..')) {

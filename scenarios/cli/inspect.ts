@@ -9,6 +9,7 @@ import { tellHostView } from '../../reports/terminal/host-view.ts';
 import { style } from '../../reports/words/style.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { visible } from '../../reports/words/visible-text.ts';
+import { slashed } from '../../sim/guest/checkout/real-paths.ts';
 import type { WorldPlan } from '../../sim/plan.ts';
 import { acquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
@@ -156,12 +157,12 @@ function writeFiles(
 ): void {
   const { result } = replayed;
   const name = `${result.scenario.replaceAll('/', '-')}-${result.seed}`;
-  const written = [join(folder, `${name}.trace.jsonl`)];
+  const written = [slashed(join(folder, `${name}.trace.jsonl`))];
   try {
     mkdirSync(folder, { recursive: true });
     writeFileSync(written[0]!, traceFile(result, replayed, events));
     for (const view of result.views ?? []) {
-      const path = join(folder, `${name}-${hostName(view.host, replayed)}-${result.events}.txt`);
+      const path = slashed(join(folder, `${name}-${hostName(view.host, replayed)}-${result.events}.txt`));
       writeFileSync(path, `${visible(tellHostView(view, replayed, style(false)).join('\n'))}\n`);
       written.push(path);
     }

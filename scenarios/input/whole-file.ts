@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, renameSync, rmdirSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { slashed } from '../../sim/guest/checkout/real-paths.ts';
 import { InputError } from './input-error.ts';
 import { shownPath } from './shown-path.ts';
 
@@ -21,7 +22,7 @@ export function writeWhole(folder: string, name: string, text: string): string {
     remove(aside);
     throw notWritable(folder, error);
   }
-  return path;
+  return slashed(path);
 }
 
 /** The name of the temporary file. It is random, because processes in two containers that share a volume may have the same id. */
@@ -76,7 +77,9 @@ export function makeFolders(folder: string): string[] {
   const made: string[] = [];
   for (let tries = 1; ; tries += 1) {
     const missing: string[] = [];
-    for (let path = resolve(folder); !existsSync(path); path = dirname(path)) missing.unshift(path);
+    // A drive of Windows may be missing, too.
+    for (let path = resolve(folder); !existsSync(path) && path !== missing[0]; path = dirname(path))
+      missing.unshift(path);
     try {
       for (const path of missing) if (madeFolder(path)) made.push(path);
       return made;

@@ -20,6 +20,7 @@ import type { CampaignTally } from '../../reports/result/tally.ts';
 import { tellBadInput } from '../../reports/terminal/terminal.ts';
 import { exitCodes, verdictOf } from '../../reports/result/verdict.ts';
 import { plainJson, visible } from '../../reports/words/visible-text.ts';
+import { slashed } from '../../sim/guest/checkout/real-paths.ts';
 import { InputError } from '../input/input-error.ts';
 import { reportName } from '../page/page-names.ts';
 import type { LinkedPage, MissingPage, RunPages } from '../page/run-pages.ts';
@@ -116,12 +117,12 @@ function tellLinked({ out }: ReportPlan, pages: RunPages | null): string {
   const [one] = links;
   if (one === undefined) return '';
   return links.length === 1
-    ? `, ${join(out, one.href)}`
+    ? `, ${slashed(join(out, one.href))}`
     : `, ${links.length} pages of runs in ${folderOf(out, links)}`;
 }
 
 function folderOf(out: string, links: readonly LinkedPage[]): string {
-  return [...new Set(links.map(({ href }) => dirname(join(out, href))))].join(', ');
+  return [...new Set(links.map(({ href }) => slashed(dirname(join(out, href)))))].join(', ');
 }
 
 function tellMissing({ color }: ReportPlan, missing: readonly MissingPage[]): void {

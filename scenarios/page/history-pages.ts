@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { counted } from '../../reports/words/figures.ts';
 import type { HistoryPage } from '../../reports/page/history/history-page.ts';
 import { historyHtml } from '../../reports/page/history/history-html.ts';
+import { slashed } from '../../sim/guest/checkout/real-paths.ts';
 import { writeWhole } from '../input/whole-file.ts';
 import { historiesFolder, historyPageName } from './page-names.ts';
 import { pageAssets } from './write-page.ts';
@@ -24,7 +25,7 @@ const namedMax = 3;
  */
 export function writeHistoryPages(out: string, handed: readonly HandedHistory[]): string {
   const assets = pageAssets('history');
-  const folder = join(out, historiesFolder);
+  const folder = slashed(join(out, historiesFolder));
   const written = handed
     .slice(0, pagesMax)
     .map((one) => writeWhole(folder, historyPageName(one), historyHtml(one.page, assets, { above: null })));

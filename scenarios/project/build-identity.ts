@@ -8,6 +8,7 @@ import type { Hash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { withLf } from '../../sim/guest/checkout/line-ends.ts';
 
 /** Folders whose code takes part in a run. The last one holds the code that the files of a build share. */
 const rooms = ['core', 'sim', 'properties', 'scenarios', 'chunks'];
@@ -101,7 +102,8 @@ function hashOfBuiltFiles(): Hash {
 
 function add(hash: Hash, name: string, file: string): void {
   hash.update(`${name}\0`);
-  hash.update(readFileSync(file));
+  // The line ends of a checkout are no change of its code.
+  hash.update(withLf(readFileSync(file, 'latin1')), 'latin1');
   hash.update('\0');
 }
 

@@ -5,6 +5,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { slashed } from '../../sim/guest/checkout/real-paths.ts';
 import { importTypeScript } from './import-typescript.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { InputError } from '../input/input-error.ts';
@@ -174,7 +175,7 @@ function nextStep(text: string): string {
 
 /** Line and column in the file, if the error contains them: ` (line 3, column 7)`. */
 function placeIn(file: string, told: string): string {
-  for (const name of [file, pathToFileURL(file).href]) {
+  for (const name of [file, slashed(file), pathToFileURL(file).href]) {
     const from = told.indexOf(`${name}:`);
     const [, line, column] = from < 0 ? [] : (/^:(\d+):(\d+)/.exec(told.slice(from + name.length)) ?? []);
     if (line !== undefined) return ` (line ${line}, column ${column!})`;

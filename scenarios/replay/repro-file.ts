@@ -63,7 +63,7 @@ export function makeRepro(
 
 /** Paths of users' files are relative to the current folder, so that repros can be committed to a repository. */
 function portablePath(ref: ScenarioRef): string {
-  return ref.from === 'file' ? shownPath(ref.file).replaceAll('\\', '/') : ref.file;
+  return ref.from === 'file' ? shownPath(ref.file) : ref.file;
 }
 
 /** Returns the scenario of a repro; `override` is the value of `--scenario FILE`. */

@@ -2,8 +2,10 @@
  * Finds the line at which a blocked worker loops. Its thread answers no message, but a debugger can stop it. The main thread uses Node's inspector for that.
  */
 import type { Session } from 'node:inspector';
+import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Worker } from 'node:worker_threads';
+import { slashed } from '../../sim/guest/checkout/real-paths.ts';
 
 /** Longest wall time to wait for the next answer, in ms. */
 const patienceMs = 10_000;
@@ -11,7 +13,7 @@ const patienceMs = 10_000;
 const looksMax = 200;
 const framesMax = 4;
 /** Frames of this package are skipped. */
-const own = fileURLToPath(new URL('../../', import.meta.url));
+const own = slashed(fileURLToPath(new URL('../../', import.meta.url)));
 
 /** The parts of a debugger event that are used here. */
 interface Heard {
@@ -97,6 +99,6 @@ function textOf({ functionName, location }: CallFrame, file: string): string {
 
 /** The path of a script, which is a URL for modules; null if it belongs to Node or to this package. */
 export function usersFile(url: string): string | null {
-  const path = url.startsWith('file:') ? fileURLToPath(url) : url;
-  return path.startsWith('/') && !path.startsWith(own) ? path : null;
+  const path = slashed(url.startsWith('file:') ? fileURLToPath(url) : url);
+  return isAbsolute(path) && !path.startsWith(own) ? path : null;
 }

@@ -5,6 +5,8 @@
  */
 import { readFileSync } from 'node:fs';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
+import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { shownPath } from '../input/shown-path.ts';
 import { testLine } from '../project/definition-line.ts';
 
 /** A test, and its full name including its suites. */
@@ -39,8 +41,7 @@ export function testAtWork(): TestAtWork | null {
   const vitest = global[Symbol.for('expect-global')] as Expect | undefined;
   const { testPath, currentTestName } = (vitest ?? expectOfJest())?.getState?.() ?? {};
   if (testPath === undefined || currentTestName === undefined) return null;
-  const folder = `${process.cwd()}/`;
-  const file = testPath.startsWith(folder) ? testPath.slice(folder.length) : testPath;
+  const file = shownPath(testPath);
   if (vitest === undefined) {
     return { test: { file, name: currentTestName, runner: 'jest' }, fullName: currentTestName };
   }
@@ -51,7 +52,7 @@ export function testAtWork(): TestAtWork | null {
     const all = names[0] ?? currentTestName.split(' > ');
     return { test: { file, name: all.at(-1) ?? '' }, fullName: all.join(' > ') };
   }
-  const line = callingLine(testPath, new Error('where').stack ?? '');
+  const line = callingLine(slashed(testPath), slashed(new Error('where').stack ?? ''));
   const own = line === null ? null : testAt(testPath, line, [...new Set(names.map((all) => all.at(-1)!))]);
   const known = names.filter((all) => all.at(-1) === own);
   // Tests with the same name, or an unknown one, get a number, so that no result replaces another.

@@ -13,6 +13,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { counted, exact } from '../../reports/words/figures.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
+import { shownPath } from '../input/shown-path.ts';
 import { Outlet, sayProblem, standardOut } from '../output/outlet.ts';
 import { report, type Reporter } from '../output/reporters.ts';
 import { InputError } from '../input/input-error.ts';
@@ -133,9 +134,7 @@ export default class StormglassReporter {
 
   /** The output folder, relative to the current folder if it is below it. */
   #out(): string {
-    const out = resolve(this.#vitest?.config.root ?? '.', this.#options.out ?? standardOut);
-    const here = `${process.cwd()}/`;
-    return out.startsWith(here) ? out.slice(here.length) : out;
+    return shownPath(resolve(this.#vitest?.config.root ?? '.', this.#options.out ?? standardOut));
   }
 
   async #write(

@@ -1,4 +1,5 @@
 /** What `replay --print` takes: `wallet.ts:12 balance`. */
+import { slashed } from '../../../sim/guest/checkout/real-paths.ts';
 import { transform } from '../../../sim/guest/load/transform.ts';
 import { InputError } from '../../input/input-error.ts';
 
@@ -27,7 +28,7 @@ export function printPointOf(text: string): PrintPoint {
       `try: … --print '${file}:${line} ${/^[A-Za-z_$][\w$]*/.exec(expression)?.[0] ?? 'balance'}'`,
     ]);
   }
-  return { file: file.replace(/^\.\//, ''), line: Number(line), expression };
+  return { file: slashed(file).replace(/^\.\//, ''), line: Number(line), expression };
 }
 
 /** One expression, or several with commas between them, as a list. A bracket too many cannot close it unnoticed. */

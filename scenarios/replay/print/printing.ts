@@ -2,13 +2,13 @@
  * Shows the values of expressions whenever a line of a program runs, as the logpoints of a debugger do. Programs are compiled as always, so their stacks, line
  * numbers and the texts of their functions stay the same.
  */
-import { readFileSync } from 'node:fs';
 import type { Debugger } from 'node:inspector';
 import { basename } from 'node:path';
 import { inspect } from 'node:util';
 import { nearest } from '../../../core/text/nearest.ts';
 import { counted } from '../../../reports/words/figures.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
+import { readSource } from '../../../sim/guest/checkout/line-ends.ts';
 import { keepVariables, kindOf } from '../../../sim/guest/load/code.ts';
 import { transform } from '../../../sim/guest/load/transform.ts';
 import { isOwnCode } from '../../../sim/guest/own-code.ts';
@@ -86,7 +86,7 @@ export class Printing {
   }
 
   #place(path: string, scriptId: string): void {
-    const source = readFileSync(path, 'utf8');
+    const source = readSource(path);
     const ids = new Map<string, string>();
     for (const point of this.#points.filter((one) => isIn(one, path))) {
       const { compiled, known } = readIn(path, source, point);

@@ -1,6 +1,7 @@
 /** V8's debugger for the thread that it runs in. It answers at once, and the program goes on when the listener of a stop has returned. */
 import { Session, type Debugger } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
+import { slashed } from '../../../sim/guest/checkout/real-paths.ts';
 
 /** Under this name, the debugger finds a function of this thread. It is there only while it is called. */
 const receiver = 'stormglass print';
@@ -21,7 +22,7 @@ export class ThreadDebugger {
   ) {
     this.#session.connect();
     this.#session.on('Debugger.scriptParsed', ({ params: { url, scriptId } }) => {
-      if (url.startsWith('file:')) onCompiled(fileURLToPath(url), scriptId);
+      if (url.startsWith('file:')) onCompiled(slashed(fileURLToPath(url)), scriptId);
     });
     this.#session.on('Debugger.paused', ({ params: { hitBreakpoints = [], callFrames } }) => {
       for (const id of hitBreakpoints) onStop(id, callFrames[0]!.callFrameId);
