@@ -2,13 +2,17 @@ name: ci
 on:
   push:
   pull_request:
+# No run may depend on the zone of the machine.
+env:
+  TZ: Asia/Kolkata
 jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     strategy:
       matrix:
-        node: ['20.19', '22', '24']
+        # Exact versions, so that a new release of Node does not fail an old commit.
+        node: ['20.19.0', '22.24.0', '24.24.0', '26.15.1']
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -23,3 +27,31 @@ jobs:
           name: repros-node-${{ matrix.node }}
           path: stormglass-out
           if-no-files-found: ignore
+  other-systems:
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-latest, macos-latest]
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '24.24.0'
+          cache: npm
+      # This also builds.
+      - run: npm ci --no-audit --no-fund
+      - run: node dist/scenarios/golden/main.js
+      - name: The README's first example, with the installed package
+        run: |
+          mkdir ../example
+          npm pack --ignore-scripts --pack-destination ../example
+          cp .ci/example.mjs ../example
+          cd ../example
+          npm init -y
+          npm install --save-dev ./stormglass-*.tgz express ioredis
+          node example.mjs
