@@ -25,3 +25,13 @@ test('datagrams over IPv6 arrive, and a shared port is heard until its last sock
     first.close();`);
   expect(simulated).toEqual(['over IPv6', 'still heard']);
 });
+
+test('a datagram may be any view of bytes', async () => {
+  const { node, simulated } = await outputsOf(`
+    import dgram from 'node:dgram';
+    const socket = dgram.createSocket('udp4');
+    socket.on('message', (data) => (console.log(data.toString('hex')), socket.close()));
+    const views = [new Int8Array([1, 2]).subarray(1), new DataView(new ArrayBuffer(1))];
+    socket.bind(0, '127.0.0.1', () => socket.send(views, socket.address().port, '127.0.0.1'));`);
+  expect(simulated).toEqual(node);
+});

@@ -144,3 +144,14 @@ test('at the top of a module, promises run before ticks, as on Node 20', async (
   expect(simulated).toEqual(['promise', 'tick']);
   if (isOnNode20) expect(simulated).toEqual(node);
 });
+
+test('every NaN is written with the same bits', async () => {
+  const { simulated } = await outputsOf(`
+    const bytes = Buffer.alloc(16);
+    for (const number of [process.argv[9] - 1, Math.sqrt(-process.argv.length)]) {
+      new DataView(bytes.buffer).setFloat64(0, number);
+      bytes.writeDoubleBE(number, 8);
+      console.log(bytes.toString('hex'));
+    }`);
+  expect(simulated).toEqual(Array(2).fill('7ff8000000000000'.repeat(2)));
+});

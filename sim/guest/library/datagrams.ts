@@ -97,7 +97,9 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       const hasCallback = rest.at(-1) === true;
       const { port, address } =
         typeof rest[0] === 'number' ? { port: rest[0], address: rest[1] as string } : this.#peer!;
-      const data = Buffer.concat(chunks);
+      const data = Buffer.concat(
+        chunks.map((one) => new Uint8Array(one.buffer, one.byteOffset, one.byteLength)),
+      );
       if (data.length > BYTES_MAX) return code('EMSGSIZE');
       const error = this.#mustBeBound();
       if (error !== 0) return error;
