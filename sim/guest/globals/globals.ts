@@ -7,6 +7,7 @@ import { makeGlobalObject } from './global-object.ts';
 import { navigatorGlobals } from './navigator.ts';
 import { makeProcess } from './process.ts';
 import type { Globals, Machine } from '../machine.ts';
+import { webSocketClasses } from '../node/websocket/of-machine.ts';
 import { makeAtomics } from '../threads/atomics.ts';
 import { channelsOf } from '../threads/channels.ts';
 import { notePromise } from '../threads/queues.ts';
@@ -33,7 +34,7 @@ export function makeGlobals(machine: Machine): Globals {
     WeakRef: KeptReference,
     FinalizationRegistry: NoFinalization,
     ...channelsOf(machine).classes,
-    WebSocket: undefined,
+    WebSocket: seen.major >= 22 ? webSocketClasses(machine).WebSocket : undefined,
     ...navigatorGlobals(seen),
     crypto: (machine.builtin('crypto') as { webcrypto: unknown }).webcrypto,
     fetch: function fetch(input: unknown, ...init: unknown[]): unknown {

@@ -19,6 +19,7 @@ import { lazyProperties, makeBlobOf, processFor } from './files/library.ts';
 import { internals } from './internals.ts';
 import type { Binding, Primordials } from './internals.ts';
 import { isForFiles, isForProcesses, needsOwn } from './own-modules.ts';
+import { putRewritten } from './rewritten.ts';
 import { numberTimers } from './timers.ts';
 import type { InnerTimers } from './timers.ts';
 import { traceModule } from './traced.ts';
@@ -100,6 +101,7 @@ export function makeOwnLibrary(machine: Machine): Require {
     if (id === 'timers') numberTimers(require('internal/timers') as InnerTimers);
     // Node does so when it starts.
     if (id === 'internal/dns/utils') (module.exports as { initializeDns(): void }).initializeDns();
+    putRewritten(machine, id, module.exports);
     admitLoaded(id, module.exports, seenBy(machine));
     traceModule(machine, id, module.exports);
     return module.exports;

@@ -124,7 +124,7 @@ export const modules: { readonly [module: string]: Judged } = {
       readv readvSync realpath realpathSync rename renameSync rm rmSync rmdir rmdirSync stat statSync statfs
       statfsSync symlink symlinkSync truncate truncateSync unlink unlinkSync unwatchFile utimes utimesSync
       watch watchFile write writeFile writeFileSync writeSync writev writevSync`,
-    22: { absent: 'glob globSync' },
+    22: { simulated: 'glob globSync' },
     24: { simulated: 'Utf8Stream mkdtempDisposableSync' },
     26: { simulated: 'mkstemp mkstempSync openAsBlobSync' },
   },
@@ -133,7 +133,7 @@ export const modules: { readonly [module: string]: Judged } = {
       access appendFile chmod chown constants copyFile cp lchmod lchown link lstat lutimes mkdir mkdtemp
       open opendir readFile readdir readlink realpath rename rm rmdir stat statfs symlink truncate unlink
       utimes watch writeFile`,
-    22: { absent: 'glob' },
+    22: { simulated: 'glob' },
     24: { simulated: 'mkdtempDisposable' },
     26: { simulated: 'mkstemp' },
   },
@@ -142,7 +142,7 @@ export const modules: { readonly [module: string]: Judged } = {
       Agent ClientRequest IncomingMessage METHODS OutgoingMessage STATUS_CODES Server ServerResponse
       _connectionListener createServer get globalAgent maxHeaderSize request setMaxIdleHTTPParsers
       validateHeaderName validateHeaderValue`,
-    22: { absent: 'CloseEvent MessageEvent WebSocket' },
+    22: { simulated: 'CloseEvent MessageEvent WebSocket' },
     24: { pure: 'isValidHeaderName isValidHeaderValue', refused: 'setGlobalProxyFromEnv' },
     26: { pure: 'websocketMask websocketUnmask' },
   },
