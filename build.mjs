@@ -19,7 +19,14 @@ const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'ut
 const published = [...Object.values(bin), ...Object.values(exports).flatMap((entry) => entry.default ?? [])];
 /** Programs, threads, code that the benchmark measures in processes of its own, and a scenario outside the catalogue; without their extension. */
 const programs = [
-  ...['campaign/worker', 'golden/main', 'real-bugs/main', 'raft/kill/main', 'raft/kill/replica-process'],
+  ...[
+    'campaign/worker',
+    'golden/main',
+    'self-test/main',
+    'real-bugs/main',
+    'raft/kill/main',
+    'raft/kill/replica-process',
+  ],
   ...['bench/main', 'bench/own-process-main', 'bench/host/replica'],
   'raft/catalogue/thousand-groups',
   ...['bench/checker', 'bench/sections'].flatMap((folder) =>

@@ -89,7 +89,7 @@ const floors = {
     ['campaign'],
     ['page'],
     ['output'],
-    ['testing', 'bench', 'golden', 'real-bugs'],
+    ['testing', 'bench', 'golden', 'self-test', 'real-bugs'],
     ['cli'],
   ],
   'scenarios/raft': [['reaches'], ['replica'], ['catalogue', 'kill'], ['bugs']],

@@ -8,6 +8,7 @@ const changeProcess = [
   'scenarios/run/left-behind.test.ts',
   // It needs built-in classes that no program of another test has changed.
   'sim/guest/load/tables.test.ts',
+  'sim/guest/names/names.test.ts',
 ];
 
 const installed = 'scenarios/cli/installed-copy.test-support.ts';

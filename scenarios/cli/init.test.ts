@@ -56,10 +56,11 @@ describe('init in an empty project', () => {
 
   test('writes the services of README.md, and run prints the violation that it shows', async () => {
     installPackage(folder, 'express', 'ioredis');
+    writeFileSync(join(folder, '.nvmrc'), '20\n');
     const stormglass = (...words: readonly string[]): Promise<Ran> => runCommand(folder, words);
-    expect((await stormglass('init', 'services')).out).toContain(
-      'npm install --save-dev express ioredis vitest',
-    );
+    const said = (await stormglass('init', 'services')).out;
+    expect(said).toContain('npm install --save-dev express ioredis vitest');
+    expect(said).toContain('the services see Node 20, from .nvmrc');
     const readme = readFileSync(join(root, 'README.md'), 'utf8');
     for (const path of ['shop.ts', 'payments.scenario.ts'])
       expect(readme).toContain(readFileSync(join(folder, 'stormglass', path), 'utf8'));

@@ -2,13 +2,14 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { slashed } from '../../sim/guest/checkout/real-paths.ts';
 import { configNames } from '../project/config.ts';
+import { projectNode, type ProjectNode } from '../project/project-node.ts';
 import { InputError } from '../input/input-error.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import type { Outlet } from '../output/outlet.ts';
 import { protocol, templates, type Example } from './init-templates.ts';
 import { payments } from './payments-template.ts';
 
-export const examples = { protocol, services: payments } as const;
+export const examples = { protocol: (): Example => protocol, services: payments } as const;
 
 interface PackageFile {
   readonly dependencies?: { readonly [name: string]: string };
@@ -22,7 +23,8 @@ interface PackageFile {
  */
 export function init(kind: keyof typeof examples, given: string, outlet: Outlet): number {
   const folder = slashed(given);
-  const example = examples[kind];
+  const node = projectNode(process.cwd());
+  const example = examples[kind](node.major);
   const installed = installedIn('package.json');
   if (!/^[\w.-]+(\/[\w.-]+)*$/.test(folder) || folder.split('/').includes('..')) {
     throw new InputError('BAD_FOLDER', `--dir takes a folder inside the current one; got "${folder}".`, [
@@ -47,12 +49,19 @@ export function init(kind: keyof typeof examples, given: string, outlet: Outlet)
     ...(configured === undefined
       ? []
       : [`Yours:      ${configured} stays as it is; add '${folder}/*.scenario.ts' to its scenarios`]),
+    ...(kind === 'services' ? [aboutNode(node)] : []),
     ...installing(example, installed),
     'The test:   npx vitest run',
     `A campaign: npx stormglass run${configured === undefined ? '' : ` --scenario ${folder}/${example.scenario}`}`,
     ...example.next,
   ]);
   return exitCodes.held;
+}
+
+function aboutNode({ major, file }: ProjectNode): string {
+  const sees = `Node:       the services see Node ${major}, ${file === null ? 'the one that runs now' : `from ${file}`}`;
+  const isNewer = major > parseInt(process.versions.node, 10);
+  return isNewer ? `${sees}; they cannot run on this Node ${process.versions.node}` : sees;
 }
 
 /** The command that installs missing packages, for the package manager of this project. */

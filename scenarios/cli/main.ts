@@ -5,6 +5,8 @@ import yargs from 'yargs';
 import type { PositionalOptions } from 'yargs';
 import { printed, style, wantsColour } from '../../reports/words/style.ts';
 import { tellBadInput } from '../../reports/terminal/terminal.ts';
+import type { CannotRun } from '../../sim/cannot-run.ts';
+import { checkRuntime } from '../../sim/guest/versions/supported.ts';
 import { packageVersion } from '../project/build-identity.ts';
 import { InputError, type InputProblem } from '../input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';
@@ -83,7 +85,7 @@ async function main(words: readonly string[]): Promise<number> {
   }
   await parser
     .epilogue(
-      'Exit codes: 0 everything held · 1 a violation · 2 bad usage or input · 3 nondeterminism or an internal error · 4 undecided, or coverage not met · 130 interrupted.',
+      'Exit codes: 0 everything held · 1 a violation · 2 bad usage, or an input or a machine that is not supported · 3 nondeterminism or an internal error · 4 undecided, or coverage not met · 130 interrupted.',
     )
     .version(packageVersion())
     .help()
@@ -127,6 +129,16 @@ function notUnderstood(message: string, words: readonly string[]): InputError {
   ]);
 }
 
+/** Deno and older versions of Node fail while a command is loaded, with errors that do not say why. Bun can run all but programs. */
+function checkMachine(): void {
+  try {
+    if (process.versions['bun'] === undefined) checkRuntime();
+  } catch (error) {
+    const { code, message, next } = error as CannotRun;
+    throw new InputError(code, message, [`try: ${next}`]);
+  }
+}
+
 function problemOf(error: unknown): InputProblem {
   if (error instanceof InputError) return error.problem;
   const thrown = error instanceof Error ? error : new Error(String(error));
@@ -149,6 +161,7 @@ const words = hideBin(process.argv).map((word, _, all) =>
   word === standardInput && all[0] === 'check' ? dash : word,
 );
 try {
+  checkMachine();
   process.exitCode = await main(words);
 } catch (error) {
   const problem = problemOf(error);

@@ -58,7 +58,9 @@ export async function nobodyPaysTwice() {
 }
 `;
 
-const scenario = `/** Three customers, a Redis, a bank, and two replicas of the shop; each stands still at times. */
+const scenario = (
+  node: number,
+): string => `/** Three customers, a Redis, a bank, and two replicas of the shop; each stands still at times. */
 import { atEnd, calls, lostUpdates, pauses, redis, scenario, services } from 'stormglass';
 
 export default scenario({
@@ -67,7 +69,7 @@ export default scenario({
   durationMs: 20_000,
   process: services(
     { redis: redis(), bank: './bank.ts', shop: { run: './shop.ts', replicas: 2 } },
-    { client: './customer.ts' },
+    { client: './customer.ts', node: ${node} },
   ),
   workload: calls({ pay: ({ random }) => ({ order: random.below(1_000_000) }) }),
   faults: [pauses()],
@@ -84,12 +86,13 @@ test('nobody pays twice, whatever the weather', async () => {
 }, 60_000);
 `;
 
-export const payments: Example = {
+/** @param node the major version of Node that the programs see */
+export const payments = (node: number): Example => ({
   files: [
     { path: 'shop.ts', about: 'a service: replace it with your own', text: shop },
     { path: 'bank.ts', about: 'an external service', text: bank },
     { path: 'customer.ts', about: 'what clients do, and what must hold', text: customer },
-    { path: 'payments.scenario.ts', about: 'a scenario: services, load, weather', text: scenario },
+    { path: 'payments.scenario.ts', about: 'a scenario: services, load, weather', text: scenario(node) },
     { path: 'payments.test.ts', about: 'the same as a test', text: test },
   ],
   packages: ['express', 'ioredis'],
@@ -98,4 +101,4 @@ export const payments: Example = {
     'It charges an order twice. Replay the seed that shows it, then mend shop.ts: send the bank',
     "the order as the header 'idempotency-key'.",
   ],
-};
+});

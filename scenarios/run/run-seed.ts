@@ -5,6 +5,7 @@ import { Watchers } from '../../properties/watchers.ts';
 import type { Assumption, Handlers, Property } from '../../properties/property.ts';
 import { endAllLeftOn } from '../../sim/guest/left-on.ts';
 import { showLife } from '../../sim/guest/life-sign.ts';
+import { takeTrouble } from '../../sim/guest/blame/troubles.ts';
 import { checkDrain } from '../../sim/guest/drain.ts';
 import { hideGlobals } from '../../sim/guest/globals/global-object.ts';
 import { beginRun, endRun, undoLate } from '../../sim/guest/shared/changes.ts';
@@ -19,6 +20,8 @@ import { isAtEnd } from '../author/at-end.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { isMinority } from '../author/draw-plan.ts';
 import { startOf } from '../author/plan-parts.ts';
+import { checkBlame } from './blame.ts';
+import { checkNode } from './check-node.ts';
 import { doubtsOf } from './doubts.ts';
 import { LaterListener } from './later-listener.ts';
 import { leftBehind } from './left-behind.ts';
@@ -183,7 +186,8 @@ function runUntil(world: World, until: number, { onProgress, onBeforeLast }: Run
 /**
  * Runs one seed of a scenario and judges it.
  * @param seed 1 … 2^53−1; with `options.plan`, the seed of the random streams
- * @throws GuestError (`GUEST_IN_PROMISE`) if the system runs programs and the call is inside a promise: use `await inMacrotask(() => runSeed(…))`. Errors of
+ * @throws GuestError (`GUEST_IN_PROMISE`) if the system runs programs and the call is inside a promise: use `await inMacrotask(() => runSeed(…))`. CannotRun if a
+ *   program needs what is not simulated (`UNSUPPORTED`), if this Node is not supported (`UNSUPPORTED_NODE`), or if Stormglass fails (`CANNOT_RUN`). Errors of
  *   the scenario while it draws its plan are thrown too; errors of its processes are violations of `process-alive`
  */
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
@@ -227,6 +231,7 @@ function watched<T>({ system }: Scenario, work: () => T): T {
 
 /** Programs may leave timers and promises when they return, because their kernels run them later. */
 function withPrograms<T>(work: () => T): T {
+  checkNode();
   checkDrain();
   hideGlobals();
   beginRun();
@@ -240,6 +245,7 @@ function withPrograms<T>(work: () => T): T {
 
 function runAndJudge(scenario: Scenario, seed: number, options: RunOptions): SeedResult {
   const startedAt = performance.now();
+  takeTrouble();
   const plan = options.plan ?? scenario.plan(seed);
   const { world: worldPlan } = plan;
   const hosts = worldPlan.servers + worldPlan.clients;
@@ -306,6 +312,7 @@ function runAndJudge(scenario: Scenario, seed: number, options: RunOptions): See
   }
   const judgeMs = performance.now() - judgedFrom;
   later?.end();
+  if (scenario.system.runsPrograms === true) checkBlame(watchers.findings, world.thrown);
 
   const isUnserved = scenario.system.runsPrograms === true && tally.counts.ok === 0;
   const unserved = isUnserved ? whyUnserved(world, worldPlan.servers + worldPlan.clients) : null;

@@ -12,6 +12,7 @@
 import type { Outcome } from '../../core/observe.ts';
 import type { Ports } from '../../core/ports.ts';
 import { adviceForCauses, isAssertion } from '../../sim/guest/advice.ts';
+import { causeInSimulator } from '../../sim/guest/blame/causes.ts';
 import { wordsOf } from '../../sim/guest/failure.ts';
 import { Kernel } from '../../sim/guest/kernel.ts';
 import { workOn } from '../../sim/guest/tracing.ts';
@@ -46,6 +47,8 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
               client.failAssertion(error);
               return;
             }
+            const cause = causeInSimulator(client, error);
+            if (cause !== null) client.cannotRun(cause);
             const hasSent = kernel.network.sentData > sentData || kernel.network.hasUnsent;
             const { name, message } = wordsOf(error);
             client.print('warn', `${called}: ${name}: ${message}`);
@@ -67,11 +70,12 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
         void workOn(client, `check ${name}`, () => functionNamed(name).then((call) => call({}))).then(
           // Its last requests begin after this promise.
           () => client.immediate(() => endWithRequests(LOOKS_MAX)),
-          (error: unknown) =>
-            ended(
-              error ?? new Error('rejected without a reason'),
-              adviceForCauses(error, [...program.names.keys()]),
-            ),
+          (error: unknown) => {
+            const cause = causeInSimulator(client, error);
+            if (cause !== null) client.cannotRun(cause);
+            const advice = adviceForCauses(error, [...program.names.keys()]);
+            ended(error ?? new Error('rejected without a reason'), advice);
+          },
         );
       });
     },

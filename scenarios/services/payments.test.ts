@@ -19,8 +19,8 @@ let from = '';
 beforeAll(() => {
   from = mkdtempSync(join(tmpdir(), 'payments-'));
   symlinkSync(resolve('node_modules'), join(from, 'node_modules'));
-  for (const { path, text } of payments.files) writeFileSync(join(from, path), text);
-  const shop = payments.files.find(({ path }) => path === 'shop.ts')!.text;
+  for (const { path, text } of payments(20).files) writeFileSync(join(from, path), text);
+  const shop = payments(20).files.find(({ path }) => path === 'shop.ts')!.text;
   const mended = shop.replace('body: id }', "body: id, headers: { 'idempotency-key': id } }");
   expect(mended).not.toBe(shop);
   writeFileSync(join(from, 'mended-shop.ts'), mended);

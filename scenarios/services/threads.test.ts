@@ -149,7 +149,7 @@ const refused: { readonly [why: string]: string } = {
 test.each(Object.entries(refused))('a wait ends the run without a verdict if %s', async (why, text) => {
   const place = String.raw`Atomics\.wait in (the main thread|thread 1) of program \(.*program-\d+\.mjs:2\)`;
   await expect(runOf(worldOf(text))).rejects.toMatchObject({
-    code: 'CANNOT_RUN',
+    code: 'UNSUPPORTED',
     message: expect.stringMatching(new RegExp(`${place} cannot be simulated: ${why}`)) as string,
     next: expect.stringContaining('Atomics.waitAsync') as string,
   });

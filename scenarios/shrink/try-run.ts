@@ -1,4 +1,5 @@
 /** Runs a plan, and decides whether it violates the same property in the same way. */
+import { CannotRun } from '../../sim/cannot-run.ts';
 import type { Finding } from '../../properties/finding.ts';
 import type { Handlers } from '../../properties/property.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -77,11 +78,22 @@ export function tryRun(
   onProgress: () => void,
 ): Shown | Held {
   // A run of programs costs far more than watching it.
-  if (scenario.system.runsPrograms === true) return judged(scenario, sought, run, onProgress);
+  if (scenario.system.runsPrograms === true)
+    return unlessRefused(() => judged(scenario, sought, run, onProgress));
   // Most runs hold, so one property watches first. The others then have to agree that this violation comes first.
   const tried = judged(watching(scenario, sought.property), sought, run, onProgress);
   if (!isShown(tried)) return tried;
   return judged(scenario, sought, run, onProgress);
+}
+
+/** A smaller run may lead a program to something that is not simulated. Then it does not show the violation. */
+function unlessRefused(run: () => Shown | Held): Shown | Held {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof CannotRun && error.code === 'UNSUPPORTED') return { events: 0, hasOther: true };
+    throw error;
+  }
 }
 
 /** The scenario with one property. */

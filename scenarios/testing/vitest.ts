@@ -9,6 +9,7 @@ import { testCommand, type ScenarioTest } from '../../reports/words/commands.ts'
 import { style } from '../../reports/words/style.ts';
 import { tellViolation } from '../../reports/terminal/why.ts';
 import { logLines } from '../../reports/words/visible-text.ts';
+import { CannotRun } from '../../sim/cannot-run.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import { testLine } from '../project/definition-line.ts';
 import { describeScenario } from '../project/load-scenario.ts';
@@ -91,7 +92,17 @@ async function smallestRun(
 /** Programs may loop for ever, and a test's own thread has nobody else who stops them. */
 function runGuarded(scenario: Scenario, seed: number): SeedResult {
   if (scenario.system.runsPrograms !== true) return runSeed(scenario, seed);
-  return orSayWhere((eachSecond) => runSeed(scenario, seed, { eachSecond }));
+  try {
+    return orSayWhere((eachSecond) => runSeed(scenario, seed, { eachSecond }));
+  } catch (error) {
+    if (!(error instanceof CannotRun)) throw error;
+    // Test runners show only the message.
+    throw new CannotRun(
+      error.code,
+      `No verdict for seed ${seed}. ${error.message} ${error.next}`,
+      error.next,
+    );
+  }
 }
 
 function tallyOf(scenario: Scenario, first: number, seeds: number, test: ScenarioTest | null): ScenarioTally {

@@ -7,6 +7,7 @@
  */
 import process from 'node:process';
 import { GuestError } from './errors.ts';
+import { unsupportedNode } from './versions/supported.ts';
 
 interface Inner {
   readonly _tickCallback?: () => void;
@@ -55,11 +56,7 @@ export function drain(): void {
 
 /** @throws GuestError if promises would wait until after the run */
 export function checkDrain(): void {
-  if (typeof tick !== 'function')
-    throw new GuestError(
-      'GUEST_NODE',
-      `Node ${process.version} cannot run simulated programs. Use Node 20, 22 or 24.`,
-    );
+  if (typeof tick !== 'function') throw unsupportedNode('it has no process._tickCallback');
   let ran = 0;
   process.nextTick(() => (ran += 1));
   void Promise.resolve().then(() => (ran += 2));

@@ -1,8 +1,11 @@
 /** Errors of programs that are caused by the simulation. Each says what to do instead. */
+import { CannotRun } from '../cannot-run.ts';
+import { machineAtWork } from './at-work.ts';
+import { noteTrouble } from './blame/troubles.ts';
 import { internals } from './library/internals.ts';
-import { shownCaller } from './stack.ts';
+import { realStack, shownCaller } from './stack.ts';
 
-export type GuestCode = 'GUEST_UNSUPPORTED' | 'GUEST_ESCAPED' | 'GUEST_IN_PROMISE' | 'GUEST_NODE';
+export type GuestCode = 'GUEST_UNSUPPORTED' | 'GUEST_IN_PROMISE';
 
 export class GuestError extends Error {
   readonly code: GuestCode;
@@ -20,7 +23,10 @@ export class GuestError extends Error {
 export function unsupported(what: string, instead: string): GuestError {
   const caller = shownCaller();
   const place = caller === null ? '' : ` The call is at ${caller}.`;
-  return new GuestError('GUEST_UNSUPPORTED', `${what} cannot be simulated. ${instead}${place}`);
+  const error = new GuestError('GUEST_UNSUPPORTED', `${what} cannot be simulated. ${instead}${place}`);
+  const who = `${machineAtWork()?.program.name}${caller === null ? '' : ` (${realStack(caller)})`}`;
+  noteTrouble(error.message, new CannotRun('UNSUPPORTED', `${who}: ${what} cannot be simulated.`, instead));
+  return error;
 }
 
 /** Error numbers of the operating system, as Node reports them. */

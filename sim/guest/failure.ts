@@ -6,8 +6,6 @@ import { adviceFor, isAssertion, withCauses } from './advice.ts';
 import type { Ending, Situation } from './advice.ts';
 import { realStack } from './stack.ts';
 
-const REFUSAL = 'GUEST_UNSUPPORTED';
-
 /** Thrown by the kernel. The program's own error may be any value, and belongs to the program. */
 export class ProgramFailure extends ProcessFailure {
   /** Sentences and steps for the user. */
@@ -28,11 +26,6 @@ export class ProgramFailure extends ProcessFailure {
     this.name = name;
     this.stack = stack;
     this.advice = advice;
-  }
-
-  /** Whether the program asked for something that cannot be simulated. */
-  get isRefusal(): boolean {
-    return this.message.includes(REFUSAL);
   }
 }
 

@@ -9,7 +9,7 @@
  * runs again. A machine without power is silent.
  */
 import type { DiskError, Ports, Process, Random } from '../../core/ports.ts';
-import type { CannotRun } from '../cannot-run.ts';
+import { CannotRun } from '../cannot-run.ts';
 import type { Alarm } from '../streams/connection.ts';
 import type { Endpoints } from '../streams/endpoints.ts';
 import { addressOf } from './addresses.ts';
@@ -192,8 +192,6 @@ export class Kernel implements Process, ProgramHost {
       this.#others = this.#others.filter((one) => one !== other);
       other.network.closeAll();
       this.#justEnded.push(other);
-      // Its parent may hide the reason, and then be blamed for what follows.
-      if (end.failure?.isRefusal === true) this.#failure ??= end.failure;
       ended(end);
     });
     this.#others = [...this.#others, other];
@@ -205,7 +203,7 @@ export class Kernel implements Process, ProgramHost {
   }
 
   cannotRun(error: CannotRun): void {
-    this.#failure = error;
+    if (!(this.#failure instanceof CannotRun)) this.#failure = error;
   }
 
   #boot(): void {

@@ -92,6 +92,8 @@ export interface Machine {
   wallMs(): number;
   /** Whether it takes a turn inside the callback of a blocked thread. */
   readonly isAhead: boolean;
+  /** Whether the current callback has loaded modules. */
+  readonly isLoading: boolean;
   timer(us: number, callback: () => void): Alarm;
   immediate(callback: () => void): Alarm;
   /** Schedules a callback in the event loop. Callbacks of one source keep their order. */

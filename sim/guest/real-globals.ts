@@ -12,11 +12,12 @@ import process from 'node:process';
 import util from 'node:util';
 import { machineAtWork } from './at-work.ts';
 import { shareCallSites } from './call-sites.ts';
-import { GuestError } from './errors.ts';
+import { internalError } from './blame/causes.ts';
 import { parseJson } from './globals/engine.ts';
 import { shareErrorNumbers } from './linux/errors.ts';
 import { simulateLocale } from './locale.ts';
 import type { Machine } from './machine.ts';
+import { hideMembers } from './names/hide.ts';
 import { shareKeyExport } from './node/crypto/encrypted-key.ts';
 import { deprecateIn } from './node/deprecate.ts';
 import { shareForms } from './node/form-data.ts';
@@ -38,7 +39,7 @@ export type Uncaught = 'uncaughtException' | 'unhandledRejection';
 
 /** Objects that belong to the program's environment. */
 const belongings = [
-  ...['process', 'console', 'performance', 'crypto', 'Atomics', 'WebAssembly'],
+  ...['process', 'console', 'performance', 'Performance', 'crypto', 'Atomics', 'WebAssembly'],
   ...classNames,
   ...['WeakRef', 'FinalizationRegistry', 'MessageChannel', 'BroadcastChannel', 'MessagePort'],
 ];
@@ -74,6 +75,8 @@ export function watchRealGlobals(uncaught: HearUncaught): void {
   share(AbortSignal as unknown as Holder, 'timeout', ({ globals }) => globals['abortAfter'] as Call);
   // Node reads a blob in pieces, each in a turn of the real event loop.
   share(Blob.prototype as unknown as Holder, 'stream', () => streamOfBlob as Call);
+  if ('textStream' in Blob.prototype)
+    share(Blob.prototype as unknown as Holder, 'textStream', () => textStreamOfBlob as Call);
   // The working directory for node:path.
   share(process as unknown as Holder, 'cwd', ({ globals }) => (globals['process'] as NodeJS.Process).cwd);
   lendProcess();
@@ -90,6 +93,7 @@ export function watchRealGlobals(uncaught: HearUncaught): void {
   refuse(dgram.Socket.prototype, 'bind', 'a real UDP socket');
   refuse(childProcess.ChildProcess.prototype, 'spawn', 'a real process');
   hearUncaught(uncaught);
+  hideMembers();
   // Last, because programs find all of the above when they start.
   const shared = sharedObjects();
   watchDefinitions(shared);
@@ -112,6 +116,10 @@ function streamOfBlob(this: Blob): ReadableStream {
       controller.close();
     },
   });
+}
+
+function textStreamOfBlob(this: Blob): ReadableStream {
+  return this.stream().pipeThrough(new TextDecoderStream());
 }
 
 /** During an event, this name refers to the program's own object. @param own finds it */
@@ -153,10 +161,11 @@ function refuse(prototype: object, name: string, what: string): void {
   holder[name] = function (this: unknown, ...args: unknown[]): unknown {
     const machine = machineAtWork();
     if (machine === null) return Reflect.apply(real, this, args);
-    throw new GuestError(
-      'GUEST_ESCAPED',
-      `${machine.program.name} tried to use ${what}. A package has found a way around the simulated modules: please report it.`,
+    const error = internalError(
+      `${machine.program.name} found a way around the simulated modules, and tried to use ${what}`,
     );
+    machine.cannotRun(error);
+    throw error;
   };
 }
 

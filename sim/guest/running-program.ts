@@ -9,6 +9,8 @@ import type { Alarm } from '../streams/connection.ts';
 import { hostOfAddress, isLocal } from './addresses.ts';
 import type { Ending } from './advice.ts';
 import { workAs } from './at-work.ts';
+import { causeInSimulator, examinedStack } from './blame/causes.ts';
+import { notePrinted } from './blame/troubles.ts';
 import type { Common } from './common.ts';
 import { keepingContexts } from './contexts.ts';
 import { drain } from './drain.ts';
@@ -35,7 +37,6 @@ import type { Uncaught } from './real-globals.ts';
 import { Remaining } from './remaining.ts';
 import { afterLoading, beforeLoading, none, ranUnseen } from './shared/changes.ts';
 import type { Changes } from './shared/changes.ts';
-import { programStack } from './stack.ts';
 import { isTraced, printsFor } from './tracing.ts';
 import { seenBy } from './versions/seen.ts';
 
@@ -81,6 +82,7 @@ export class RunningProgram implements Started {
   /** Lists the keys, rows or requests of a built-in server. */
   holding: (() => readonly string[]) | null = null;
   isAhead = false;
+  isLoading = false;
   readonly #host: ProgramHost;
   readonly #ended: (end: ProgramEnd) => void;
   readonly #clock: ProgramClock;
@@ -91,8 +93,6 @@ export class RunningProgram implements Started {
   /** Whether the first module still awaits something at its top level. */
   #isAwaiting = false;
   #bind: Machine['bound'] | null = null;
-  /** Whether the current callback has loaded modules. */
-  #isLoading = false;
   /** Programs may change it. */
   #stackTraceLimit = FRAMES;
   /** An error ends the program, which may still clean up. */
@@ -160,7 +160,7 @@ export class RunningProgram implements Started {
 
   pause(): void {
     // The next program would take what this one has changed for its own.
-    if (this.#isLoading) this.changes = afterLoading();
+    if (this.isLoading) this.changes = afterLoading();
   }
   get readyAtUs(): number {
     if (!this.#hasBooted) return 0;
@@ -282,6 +282,7 @@ export class RunningProgram implements Started {
   print(level: 'log' | 'warn' | 'error', text: string): void {
     // Code that runs when the program ends continues to its next await.
     if (this.hasEnded) return;
+    notePrinted(text);
     if (this.program.process !== undefined && redirects(this, level, text)) return;
     printsFor(this);
     for (const line of text.split('\n').map((whole) => whole.slice(0, LINE_MAX))) {
@@ -346,6 +347,9 @@ export class RunningProgram implements Started {
   }
 
   #failureOf(error: unknown, ending: Ending): ProgramFailure {
+    // Also for a child or a program that restarts: others would be blamed for what follows.
+    const cause = ending === 'exit' ? null : causeInSimulator(this, error);
+    if (cause !== null) this.cannotRun(cause);
     return failureOf(error, ending, {
       hosts: [...this.program.names.keys()],
       env: (this.globals['process'] as NodeJS.Process).env,
@@ -399,16 +403,16 @@ export class RunningProgram implements Started {
   run(callback: () => void): void {
     if (this.exitCode !== null) return;
     const { prepareStackTrace, stackTraceLimit } = Error;
-    Error.prepareStackTrace = programStack;
+    Error.prepareStackTrace = examinedStack;
     Error.stackTraceLimit = this.#stackTraceLimit;
     this.#clock.beginEvent();
     try {
       workAs(this, () => {
         keepingContexts(callback, (error) => this.uncaught(error, 'uncaughtException'));
         drain();
-        if (this.#isLoading) this.changes = afterLoading();
+        if (this.isLoading) this.changes = afterLoading();
         else ranUnseen();
-        this.#isLoading = false;
+        this.isLoading = false;
       });
     } finally {
       Error.prepareStackTrace = prepareStackTrace!;
@@ -424,8 +428,8 @@ export class RunningProgram implements Started {
   }
 
   #loads(): void {
-    if (!this.#isLoading) beforeLoading();
-    this.#isLoading = true;
+    if (!this.isLoading) beforeLoading();
+    this.isLoading = true;
   }
 
   /** Whether a running program has nothing left to do. */

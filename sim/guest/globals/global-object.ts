@@ -64,6 +64,11 @@ export function claimUndeclared(global: object, before: ReadonlySet<string>): vo
   }
 }
 
+/** Whether the thread has such a global, although programs may not find it. */
+export function isHiddenGlobal(name: string): boolean {
+  return forwarded.get(name) === true;
+}
+
 function isSeen(name: string, seen: SeenNode): boolean {
   return isVisible(verdictOf('globalThis', name), seen);
 }
@@ -100,7 +105,8 @@ function forward(name: string): void {
         configurable: true,
       });
     },
-    enumerable: before?.enumerable === true,
+    // Otherwise `for (name in globalThis)` would list it to programs.
+    enumerable: false,
     configurable: true,
   };
   Object.defineProperty(globalThis, name, own);

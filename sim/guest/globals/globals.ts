@@ -20,6 +20,7 @@ export function makeGlobals(machine: Machine): Globals {
     process: makeProcess(machine),
     console: makeConsole(machine),
     performance: performanceOf(machine),
+    Performance: class Performance {},
     ...performanceClasses(machine),
     Math: makeMath(machine),
     Buffer,

@@ -10,7 +10,7 @@ import { Exit } from '../exit.ts';
 import { enterFolder } from '../library/files/working-folder.ts';
 import type { Machine } from '../machine.ts';
 import { admit } from '../names/exports.ts';
-import { isBuiltin } from '../node/module.ts';
+import { isBuiltin } from '../names/is-builtin.ts';
 import { isOwnCode } from '../own-code.ts';
 import { describeNode, seenBy } from '../versions/seen.ts';
 import { activeResources } from './active.ts';
@@ -20,7 +20,7 @@ import { makeOutput } from './output.ts';
 import { makeKill } from './signals.ts';
 
 /** No modules of Node: the built-in servers ask for them. */
-const inner = ['postgres', 'tracing', 'holds'];
+const inner = ['postgres', 'tracing', 'holds', 'refusals'];
 
 interface Ending extends EventEmitter {
   exitCode?: unknown;

@@ -87,7 +87,7 @@ function removeOld(folder: string, beforeMs: number): void {
 }
 
 /** The cache folder next to the nearest packages; null: there are none. */
-function cacheFolder(from: string): string | null {
+export function cacheFolder(from: string): string | null {
   for (let at = resolve(from); ; at = dirname(at)) {
     const packages = join(at, 'node_modules');
     if (existsSync(packages)) return join(packages, '.cache', 'stormglass');

@@ -7,7 +7,7 @@ import { dirname, extname, isAbsolute, join, resolve } from 'node:path/posix';
 import { unsupported } from '../errors.ts';
 import { internals } from '../library/internals.ts';
 import { fileURLToPath } from '../linux/file-urls.ts';
-import { isBuiltin } from '../node/module.ts';
+import { isBuiltin } from '../names/is-builtin.ts';
 import type { Code } from './code.ts';
 import type { ProgramFiles } from './program-files.ts';
 import { foldersOfPackages } from './resolve.ts';

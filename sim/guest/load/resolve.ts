@@ -7,7 +7,7 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { exports as exported, imports as imported } from 'resolve.exports';
 import { realPath, slashed } from '../checkout/real-paths.ts';
 import { isSpelled, takeAsSpelled } from '../checkout/spelling.ts';
-import { isBuiltin } from '../node/module.ts';
+import { isBuiltin } from '../names/is-builtin.ts';
 import { aliasedPaths, tellAlias } from './aliases.ts';
 
 /** How a file is imported. Some packages have different files for each. */

@@ -13,14 +13,14 @@ const language = `
 export const globals: Judged = {
   pure: `${language}
     AbortController ByteLengthQueuingStrategy CountQueuingStrategy Crypto CryptoKey CustomEvent DOMException
-    EventTarget Headers MessageEvent Performance PerformanceResourceTiming ReadableByteStreamController
+    EventTarget Headers MessageEvent PerformanceResourceTiming ReadableByteStreamController
     ReadableStream ReadableStreamBYOBReader ReadableStreamBYOBRequest ReadableStreamDefaultController
     ReadableStreamDefaultReader SubtleCrypto TextDecoder TextDecoderStream TextEncoder TextEncoderStream
     TransformStream TransformStreamDefaultController URLSearchParams WritableStream
     WritableStreamDefaultController WritableStreamDefaultWriter atob btoa structuredClone`,
   simulated: `
     AbortSignal Atomics Blob BroadcastChannel Buffer CompressionStream Date DecompressionStream Event File
-    FinalizationRegistry FormData Intl Math MessageChannel MessagePort PerformanceEntry PerformanceMark
+    FinalizationRegistry FormData Intl Math MessageChannel MessagePort Performance PerformanceEntry PerformanceMark
     PerformanceMeasure PerformanceObserver PerformanceObserverEntryList Request Response URL WeakRef
     WebAssembly clearImmediate clearInterval clearTimeout console crypto fetch global globalThis performance
     process queueMicrotask setImmediate setInterval setTimeout`,

@@ -210,7 +210,7 @@ export const modules: { readonly [module: string]: Judged } = {
       version versions`,
     refused: 'abort dlopen',
     absent: `
-      _debugEnd _debugProcess _fatalException _kill _linkedBinding _preload_modules _rawDebug
+      _debugEnd _debugProcess _eval noProcessWarnings _fatalException _kill _linkedBinding _preload_modules _rawDebug
       _startProfilerIdleNotifier _stopProfilerIdleNotifier _tickCallback assert debugPort domain getgroups
       initgroups moduleLoadList openStdin setegid seteuid setgid setgroups setuid sourceMapsEnabled`,
     22: { simulated: 'ref threadCpuUsage unref', refused: 'execve', absent: 'finalization' },

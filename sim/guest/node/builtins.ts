@@ -1,5 +1,5 @@
 /** Makes Node's modules for a program. `names/modules.ts` says which of their names are Node's own, simulated or refused. */
-import { createRequire } from 'node:module';
+import { createRequire, isBuiltin } from 'node:module';
 import { nodeError, unsupported } from '../errors.ts';
 import { makeUrl } from '../linux/file-urls.ts';
 import type { Machine } from '../machine.ts';
@@ -62,9 +62,7 @@ const simulated: { readonly [module: string]: Make } = {
 /** @param name without `node:` */
 export function makeBuiltin(machine: Machine, name: string): unknown {
   const seen = seenBy(machine);
-  if (!isJudgedModule(name)) throw nodeError(UNKNOWN, `No such built-in module: node:${name}`);
-  if (name in refusedModules)
-    throw Object.assign(unsupported(`node:${name}`, refusedModules[name]!), { code: UNKNOWN });
+  if (!isJudgedModule(name) || name in refusedModules) throw unknownModule(name);
   if (name in streamClasses) return (real('stream') as Record<string, unknown>)[streamClasses[name]!];
   if (name in same) return same[name]!(machine);
   if (name in simulated) return admit(name, simulated[name]!(machine), seen);
@@ -75,7 +73,16 @@ export function makeBuiltin(machine: Machine, name: string): unknown {
   return name.startsWith('_') ? admitShared(name, exports, seen) : exports;
 }
 
-const UNKNOWN = 'ERR_UNKNOWN_BUILTIN_MODULE';
+/** With the code that packages expect of an older Node. */
+function unknownModule(name: string): Error {
+  const code = 'ERR_UNKNOWN_BUILTIN_MODULE';
+  if (!Object.hasOwn(refusedModules, name) && !isBuiltin(`node:${name}`))
+    return nodeError(code, `No such built-in module: node:${name}`);
+  return Object.assign(
+    unsupported(`node:${name}`, refusedModules[name] ?? 'Leave it out in simulated runs.'),
+    { code },
+  );
+}
 
 function libraryOf(machine: Machine): Require {
   return machine.builtin('library') as Require;

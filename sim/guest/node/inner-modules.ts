@@ -1,7 +1,10 @@
 /** Parts of a program's environment that are made on first use, as Node's modules are. A program cannot import them. */
+import { CannotRun } from '../../cannot-run.ts';
+import { noteTrouble } from '../blame/troubles.ts';
 import { makeOwnLibrary } from '../library/own-library.ts';
 import type { Machine } from '../machine.ts';
 import { makePostgresHost } from '../servers/postgres/host.ts';
+import type { NoteRefusal } from '../servers/refused.ts';
 import { makeChannels } from '../threads/channels.ts';
 import { makeTracer } from '../tracing.ts';
 import { makeFetch } from './fetch.ts';
@@ -17,6 +20,10 @@ const inner: { readonly [name: string]: (machine: Machine) => unknown } = {
   // For the built-in servers.
   postgres: makePostgresHost,
   tracing: makeTracer,
+  refusals:
+    ({ program }): NoteRefusal =>
+    (answer, instead) =>
+      noteTrouble(answer, new CannotRun('UNSUPPORTED', `${program.name} answered: ${answer}.`, instead)),
   holds: (machine) => (lines: () => readonly string[]) => machine.holds(lines),
 };
 

@@ -13,7 +13,7 @@ export function makePerformanceHooks({ globals }: Machine): object {
   // Nothing delays the loop of a simulated program, unless time passes there.
   const delay = Object.assign(real.createHistogram(), { enable: () => true, disable: () => true });
   return {
-    Performance: class Performance {},
+    Performance: globals['Performance'],
     performance,
     ...Object.fromEntries(classNames.map((name) => [name, globals[name]])),
     PerformanceResourceTiming,

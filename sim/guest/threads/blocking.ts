@@ -61,7 +61,7 @@ export function refuse(thread: Thread, what: string, reason: Reason): never {
   const who = `${id === 0 ? 'the main thread' : `thread ${id}`} of ${machine.program.name}`;
   const line = lineInProgram() ?? lineInPackage();
   const message = `${what} in ${who}${line === null ? '' : ` (${line})`} cannot be simulated: ${why}.`;
-  const error = new CannotRun('CANNOT_RUN', message, instead);
+  const error = new CannotRun('UNSUPPORTED', message, instead);
   machine.cannotRun(error);
   throw error;
 }

@@ -1,21 +1,35 @@
 /** The versions of Node on which Stormglass was tested. On any other one, it tests itself before it runs a program. */
+import process from 'node:process';
 import { CannotRun } from '../../cannot-run.ts';
-import { runningVersion } from './version.ts';
+import { compareVersions, isInRange, runningVersion } from './version.ts';
 import type { VersionRange } from './version.ts';
 
 const supported: readonly VersionRange[] = [
-  ['20.19', '20.20'],
-  ['22.12', '22.24'],
-  ['24.11', '24.24'],
-  ['26.10', '26.15'],
+  ['20.19', '20.20.2'],
+  ['22.12', '22.24.0'],
+  ['24.11', '24.24.0'],
+  ['26.10', '26.15.1'],
 ];
 
+export function isSupported(): boolean {
+  return supported.some((range) => isInRange(runningVersion, range));
+}
+
+/** @throws CannotRun for Bun and Deno, which say that they are Node, and for a Node that is too old */
+export function checkRuntime(): void {
+  const { bun, deno } = process.versions;
+  const reason = "programs run on Node's own library";
+  if (bun !== undefined) throw unsupportedNode(reason, `Bun ${bun}`);
+  if (deno !== undefined) throw unsupportedNode(reason, `Deno ${deno}`);
+  if (compareVersions(runningVersion, supported[0]![0]) < 0) throw unsupportedNode('it is too old');
+}
+
 /** @param reason a sentence without its full stop */
-export function unsupportedNode(reason: string): CannotRun {
+export function unsupportedNode(reason: string, runtime = `Node ${runningVersion}`): CannotRun {
   const ranges = supported.map(([from, to]) => `${from} to ${to}`);
   return new CannotRun(
     'UNSUPPORTED_NODE',
-    `Node ${runningVersion} is not supported: ${reason}.`,
+    `${runtime} is not supported: ${reason}.`,
     `Use an official build of Node ${ranges.slice(0, -1).join(', ')}, or ${ranges.at(-1)}.`,
   );
 }

@@ -102,9 +102,6 @@ export const fileDifferences: readonly Patch[] = [
     'enumerable: true, value: $1 || 0',
     4,
   ],
-  // They have more functions.
-  ['internal/fs/promises', 'no glob', since('22.12', '24.11', '26.10'), /^ {4}glob,\n/m, ''],
-  ['internal/fs/promises', 'no mkdtempDisposable', since('24.11', '26.10'), /^ {4}mkdtempDisposable,\n/m, ''],
   // Dates are no own properties of `Stats`, so a copy does not have them.
   [
     'internal/fs/utils',

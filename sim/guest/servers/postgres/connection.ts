@@ -1,5 +1,6 @@
 /** One client of a PostgreSQL server. Its messages go to its own backend. It gets answers when the data is durable. */
 import type { Socket } from 'node:net';
+import { noteRefusal } from '../refused.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HigherIsolation } from './higher-isolation.ts';
 import type { Server } from './host.ts';
@@ -122,7 +123,10 @@ export class Connection {
     const text = batch.map((one) => one.bytes.toString('latin1', 5)).join(' ');
     this.#listens ||= /\blisten\b/i.test(text);
     // It would read rows while other backends need the same memory.
-    if (/^.{0,99}\bcopy\b[^;']*\bfrom\s+stdin\b/is.test(text)) return this.#run(protocol.query(noCopy)).bytes;
+    if (/^.{0,99}\bcopy\b[^;']*\bfrom\s+stdin\b/is.test(text)) {
+      noteRefusal(NO_COPY, 'Insert the rows.');
+      return this.#run(protocol.query(noCopy)).bytes;
+    }
     // The statement must follow the last look at once: another transaction may begin whenever this one waits.
     for (let open = this.#mustEndBefore(batch); open.size > 0; open = this.#mustEndBefore(batch)) {
       const outcome = await this.#shared.locks.wait(this.#backend, open, { lockMs: TURN_MS });
@@ -243,8 +247,9 @@ export class Connection {
 
 /** It is refused, and ends a transaction. */
 const MISTAKE = '?';
+const NO_COPY = 'COPY FROM STDIN cannot be simulated';
 const noCopy = `DO $$ BEGIN RAISE EXCEPTION USING ERRCODE = '0A000',
-  MESSAGE = 'COPY FROM STDIN cannot be simulated: insert the rows'; END $$`;
+  MESSAGE = '${NO_COPY}: insert the rows'; END $$`;
 
 function quoted(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;

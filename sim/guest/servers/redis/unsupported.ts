@@ -1,4 +1,5 @@
 /** Redis commands that this server does not support. They are refused with an alternative. */
+import { noteRefusal } from '../refused.ts';
 import type { Commands } from './command.ts';
 import { RedisError } from './errors.ts';
 
@@ -19,15 +20,18 @@ const refused: { readonly [reason: string]: readonly string[] } = {
   ],
 };
 
+export function notSimulated(command: string, instead: string): RedisError {
+  const answer = `ERR ${command} is not supported by this server, which is simulated`;
+  noteRefusal(answer, instead);
+  return new RedisError(`${answer}. ${instead}`);
+}
+
 /** @param instead what to do in place of them */
 export function refuse(instead: string, names: readonly string[]): Commands {
   return Object.fromEntries(
     names.map((name) => {
-      const error = new RedisError(
-        `ERR ${name.toUpperCase().replace('|', ' ')} is not supported by this server, which is simulated. ${instead}`,
-      );
       const run = (): never => {
-        throw error;
+        throw notSimulated(name.toUpperCase().replace('|', ' '), instead);
       };
       return [name, { arity: -1, run }];
     }),

@@ -45,9 +45,7 @@ async function start() {
   // In a CommonJS package, the default export of TypeScript is a field of the exports.
   const answers = exported?.__esModule === true ? exported.default : exported;
   if (typeof answers !== 'object')
-    throw new TypeError(
-      `${ANSWERS} has no answers. Write export default { 'POST /charges': ({ body }) => ({ ok: true }) }`,
-    );
+    throw Object.assign(new TypeError(`there are no answers in ${ANSWERS}`), { code: 'BAD_STUB' });
   // An external service keeps its data when its host crashes.
   await mkdir(FOLDER, { recursive: true });
   const file = `${FOLDER}/requests`;
@@ -73,7 +71,9 @@ async function answer(
     response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(value ?? null));
   };
   if (path === REQUESTS) return send(200, requests);
-  const sent = await text(request);
+  const sent = await text(request).catch(() => null);
+  // The client has gone before its request was complete.
+  if (sent === null) return;
   const body = parsed(sent);
   const route = findRoute(answers, method, path);
   const words = `${method} ${path} ${sent}`.trim();
@@ -89,8 +89,11 @@ async function answer(
   const value = await route.answer({ ...asked, params: route.params, requests: [...requests] });
   requests.push(asked);
   // The line before it may have no end.
-  await log.write(`\n${JSON.stringify(asked)}`);
-  await log.datasync();
+  await log
+    .write(`\n${JSON.stringify(asked)}`)
+    .then(() => log.datasync())
+    // A fault of the disk is meant for the user's services. The stub still has the request in memory.
+    .catch(() => {});
 
   // From here on the request is carried out, whether or not the client gets the answer.
   if (chance < settings.errors + settings.lostAnswers) {

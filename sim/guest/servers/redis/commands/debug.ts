@@ -7,7 +7,7 @@ import { Sequence } from '../data/sequence.ts';
 import { SortedSet } from '../data/sorted-set.ts';
 import { textOfId } from '../data/stream-id.ts';
 import { encodingOf } from '../encoding.ts';
-import { RedisError, errors } from '../errors.ts';
+import { errors } from '../errors.ts';
 import { typeOf } from '../keyspace.ts';
 import type { Keyspace, Value } from '../keyspace.ts';
 import {
@@ -23,6 +23,7 @@ import {
 } from '../reply.ts';
 import type { Reply } from '../reply.ts';
 import { hashOf } from '../scripts.ts';
+import { notSimulated } from '../unsupported.ts';
 
 export const debugging: Commands = { debug: ofConnection(-2, debug) };
 
@@ -49,7 +50,7 @@ function debug({ db, server }: Client, words: Words): Reply {
   }
   const example = what === 'PROTOCOL' && words.length > 2 ? examples[first.toLowerCase()] : undefined;
   if (example !== undefined) return example;
-  throw new RedisError(`ERR DEBUG ${what} is not supported by this server, which is simulated.`);
+  throw notSimulated(`DEBUG ${what}`, 'Leave it out in simulated runs.');
 }
 
 /** An answer of each type. */

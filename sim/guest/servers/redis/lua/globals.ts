@@ -1,4 +1,5 @@
 /** The global names of a script. All scripts of a server share them, so none can change them. */
+import { noteRefusal } from '../../refused.ts';
 import { baseLibrary, mathLibrary, tableLibrary } from './base-library.ts';
 import { bitLibrary, structLibrary } from './bits.ts';
 import { jsonLibrary } from './json.ts';
@@ -18,7 +19,11 @@ function locked(library: Library): Table {
 }
 
 const coroutines = ['create', 'resume', 'running', 'status', 'wrap', 'yield'];
-const noCoroutines = (): never => fail('coroutines are not supported by this server, which is simulated');
+function noCoroutines(): never {
+  const answer = 'coroutines are not supported by this server, which is simulated';
+  noteRefusal(answer, 'Write the script without them.');
+  return fail(answer);
+}
 
 /** @param redis the functions that call the server. @param load compiles a text */
 export function globalsOf(redis: Library, load: (text: string) => Value): Library {

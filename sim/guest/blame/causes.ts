@@ -1,0 +1,98 @@
+/** Finds out whether the simulator has caused an error of a program. */
+import { isError } from '../../../core/text/realms.ts';
+import { CannotRun } from '../../cannot-run.ts';
+import { withCauses } from '../advice.ts';
+import { machineAtWork } from '../at-work.ts';
+import { realSite } from '../call-sites.ts';
+import { missingOf } from '../load/resolve.ts';
+import type { Machine } from '../machine.ts';
+import { isOwnCode } from '../own-code.ts';
+import { placesIn, programStack, realStack } from '../stack.ts';
+import { seenBy } from '../versions/seen.ts';
+import { missingName } from './missing-names.ts';
+import { noteTrouble, troubleIn } from './troubles.ts';
+
+/** What V8 says about a mistake in code. Our code throws none of these on purpose. */
+const ofEngine =
+  /is not (a function|a constructor|defined|iterable)|^Cannot (read|set) propert|^Cannot destructure/;
+/** Programs see Linux on x64. On another machine, packages find no build for that, and say so in their own words. */
+const ofAddon = /native (addon|binding|build|module)|bindings file|\blinux(musl)?-x64/i;
+
+/** `Error.prepareStackTrace` during an event. A program that catches an error mostly reads its stack, to log it. */
+export const examinedStack: typeof programStack = (error, frames) => {
+  const stack = programStack(error, frames) as string;
+  const machine = machineAtWork();
+  if (machine === null || !isEngineError(error)) return stack;
+  const thrower = frames.map(realSite).find((frame) => frame.getFileName() != null);
+  const cause = isOwnCode(thrower?.getFileName() ?? '')
+    ? bugIn(machine, error, `${thrower!.getFileName()}:${thrower!.getLineNumber()}`)
+    : missingIn(machine, error, stack);
+  if (cause !== null) noteTrouble(error.message, cause);
+  return stack;
+};
+
+/**
+ * Call it during the program's event.
+ * @param error one that has ended the program, or a call of a client
+ * @returns null if the program is to blame
+ */
+export function causeInSimulator(machine: Machine, error: unknown): CannotRun | null {
+  for (const one of withCauses(error)) {
+    // Reading the stack examines the error.
+    const stack = isError(one) ? String(one.stack) : '';
+    const text = isError(one) ? one.message : typeof one === 'string' ? one : '';
+    const cause = troubleIn(text) ?? (one instanceof SyntaxError ? missingIn(machine, one, stack) : null);
+    if (cause !== null) return cause;
+    if (ofAddon.test(text) && placesIn(stack)[0]?.includes('/node_modules/') === true)
+      return placed(
+        machine,
+        new CannotRun('UNSUPPORTED', 'A native addon cannot be simulated', 'Use a package without one.'),
+        stack,
+      );
+  }
+  return isOwnCode(machine.program.entry) && isError(error) ? crashOfServer(machine, error) : null;
+}
+
+/** Says which program it happened in. @param cause with a message that has no full stop */
+export function placed({ program }: Machine, cause: CannotRun, stack: string): CannotRun {
+  const places = placesIn(stack);
+  const frame = places.find((one) => !one.includes('/node_modules/')) ?? places[0];
+  const place = frame === undefined ? '' : ` (${realStack(frame).replace(/^at (.* \((.*)\)$)?/, '$2')})`;
+  return new CannotRun(cause.code, `${program.name}${place}: ${cause.message}.`, cause.next);
+}
+
+function isEngineError(error: Error): boolean {
+  return (error instanceof TypeError || error instanceof ReferenceError) && ofEngine.test(error.message);
+}
+
+function missingIn(machine: Machine, { message }: Error, stack: string): CannotRun | null {
+  const isFound = (holder: string, name: string): boolean =>
+    name in ((holder === 'globalThis' ? machine.globals['globalThis'] : machine.builtin(holder)) as object);
+  const cause = missingName(message, seenBy(machine), isFound);
+  return cause && placed(machine, cause, stack);
+}
+
+/** A stub runs the user's answers, whose mistakes stay violations. */
+function crashOfServer(machine: Machine, error: NodeJS.ErrnoException): CannotRun | null {
+  if (error.code === 'BAD_STUB')
+    return new CannotRun(
+      'BAD_STUB',
+      `${machine.program.name}: ${realStack(error.message)}.`,
+      "Write export default { 'POST /charges': ({ body }) => ({ ok: true }) }.",
+    );
+  const isUsers = placesIn(error.stack).length > 0 || missingOf(error) !== undefined;
+  return isUsers ? null : bugIn(machine, error, 'the built-in server');
+}
+
+function bugIn({ program }: Machine, error: Error, place: string): CannotRun {
+  return internalError(`Stormglass failed in ${program.name}, in ${place}: ${String(error)}`);
+}
+
+/** @param what a sentence without its full stop */
+export function internalError(what: string): CannotRun {
+  return new CannotRun(
+    'CANNOT_RUN',
+    `${what.replace(/\.$/, '')}.`,
+    'Please report this as a bug of Stormglass.',
+  );
+}

@@ -1,0 +1,14 @@
+/** Which names an import takes for modules of Node. The answer is the same on every Node. */
+import { refusedModules } from './modules.ts';
+import { isJudgedModule, moduleNames } from './verdicts.ts';
+
+const prefixed = [...Object.keys(refusedModules), 'sea', 'test', 'test/reporters'];
+
+/** Those that need no `node:` before their names. */
+export const builtinModules: readonly string[] = moduleNames.filter((name) => !prefixed.includes(name));
+
+export function isBuiltin(specifier: string): boolean {
+  return specifier.startsWith('node:')
+    ? isJudgedModule(specifier.slice('node:'.length))
+    : builtinModules.includes(specifier);
+}
