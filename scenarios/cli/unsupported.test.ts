@@ -23,6 +23,7 @@ function run(app: string, preload = '') {
   const env = {
     ...process.env,
     NO_COLOR: '1',
+    NODE_DEBUG: 'app',
     TZ: 'America/Los_Angeles',
     NODE_OPTIONS: '--require ./preload.cjs',
   };
@@ -101,6 +102,7 @@ test('what Node has added, and nobody has judged, is absent', () => {
     for (const name of ['util', 'zlib', 'crypto', 'events', 'path', 'net']) holders.push((await import('node:' + name)).default);
     assert.deepEqual(holders.map((holder) => typeof holder.realClock), holders.map(() => 'undefined'));
     assert.equal(typeof realClock + ('realClock' in globalThis), 'undefinedfalse');
+    assert.equal((await import('node:util')).debuglog('app').enabled, false);
     Blob.prototype.realClock = 7;
     assert.equal(new Blob([]).realClock, 7);`;
   expect(run(app, added)).toMatchObject({ code: 0, said: expect.stringContaining('All held') });

@@ -120,7 +120,11 @@ test('the crash of a built-in server is a failure of Stormglass', async () => {
 
 test.each([
   [`new WebSocket('ws://app')`, 'WebSocket needs Node 22'],
-  [`navigator.userAgent`, 'navigator needs Node 22'],
+  [`class Own extends WebSocket {}`, 'WebSocket needs Node 22'],
+  [`const { globSync } = require('node:fs'); globSync('*')`, 'node:fs.globSync needs Node 22'],
+  [`const fs = require('fs'); for (const _ of fs.globSync('*'));`, 'node:fs.globSync needs Node 22'],
+  [`require('util').promisify(require('zlib').zstdCompress)`, 'node:zlib.zstdCompress needs Node 22'],
+  [`navigator.language`, 'navigator needs Node 22'],
   [`Temporal.Now.instant()`, 'Temporal needs Node 26'],
   [`const crypto = require('crypto'); crypto.randomUUIDv7()`, 'node:crypto.randomUUIDv7 needs Node 24'],
   [`const nodeUtil = require('util'); (0, nodeUtil.debounce)()`, 'node:util.debounce needs Node 24'],
@@ -135,10 +139,18 @@ test.each([
 
 test('a name that is left out is refused by name, and a mistake that looks alike stays a violation', async () => {
   expect(await outcomeOf(`process.setuid(1)`)).toContain('node:process.setuid cannot be simulated');
+  expect(
+    await outcomeOf(
+      `try { new WebSocket('ws://app') } catch (e) { console.error(e.message); process.exit(1); }`,
+    ),
+  ).toContain('WebSocket needs Node 22');
   for (const mistake of [
     `const options = {}; options.glob()`,
     `require('fs').nothing()`,
     `process.send(1)`,
+    `const user = undefined; user.userAgent`,
+    `let navigator; navigator.language`,
+    `process.hrtime(null)`,
     `require('node:library')`,
   ])
     expect(await outcomeOf(mistake)).toBe('process-alive');

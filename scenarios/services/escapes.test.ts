@@ -39,6 +39,7 @@ const refused = {
   "new (require('net').Socket)({ fd: 0 })": 'Use a port or a path.',
   "require('node:sqlite')": 'Make the database a service of its own.',
   "require('vm').runInNewContext('1')": 'Load the code with require.',
+  "require('v8').promiseHooks.onInit(() => {})": 'Leave it out in simulated runs.',
   "process.dlopen({}, './none.node')": 'Leave it out in simulated runs.',
 };
 

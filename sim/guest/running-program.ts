@@ -9,7 +9,7 @@ import type { Alarm } from '../streams/connection.ts';
 import { hostOfAddress, isLocal } from './addresses.ts';
 import type { Ending } from './advice.ts';
 import { workAs } from './at-work.ts';
-import { causeInSimulator, examinedStack } from './blame/causes.ts';
+import { causeInOutput, causeInSimulator, examinedStack } from './blame/causes.ts';
 import { notePrinted } from './blame/troubles.ts';
 import type { Common } from './common.ts';
 import { keepingContexts } from './contexts.ts';
@@ -348,7 +348,7 @@ export class RunningProgram implements Started {
 
   #failureOf(error: unknown, ending: Ending): ProgramFailure {
     // Also for a child or a program that restarts: others would be blamed for what follows.
-    const cause = ending === 'exit' ? null : causeInSimulator(this, error);
+    const cause = ending === 'exit' ? causeInOutput(this, this.#lastLines) : causeInSimulator(this, error);
     if (cause !== null) this.cannotRun(cause);
     return failureOf(error, ending, {
       hosts: [...this.program.names.keys()],

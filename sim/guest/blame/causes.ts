@@ -1,4 +1,5 @@
 /** Finds out whether the simulator has caused an error of a program. */
+import { readFileSync } from 'node:fs';
 import { isError } from '../../../core/text/realms.ts';
 import { CannotRun } from '../../cannot-run.ts';
 import { withCauses } from '../advice.ts';
@@ -11,6 +12,7 @@ import { placesIn, programStack, realStack } from '../stack.ts';
 import { seenBy } from '../versions/seen.ts';
 import { missingName } from './missing-names.ts';
 import { noteTrouble, troubleIn } from './troubles.ts';
+import { aboutUndefined, undefinedUses } from './undefined-uses.ts';
 
 /** What V8 says about a mistake in code. Our code throws none of these on purpose. */
 const ofEngine =
@@ -22,11 +24,13 @@ const ofAddon = /native (addon|binding|build|module)|bindings file|\blinux(musl)
 export const examinedStack: typeof programStack = (error, frames) => {
   const stack = programStack(error, frames) as string;
   const machine = machineAtWork();
-  if (machine === null || !isEngineError(error)) return stack;
+  if (machine === null || !(error instanceof TypeError || error instanceof ReferenceError)) return stack;
+  const { message } = error;
   const thrower = frames.map(realSite).find((frame) => frame.getFileName() != null);
-  const cause = isOwnCode(thrower?.getFileName() ?? '')
-    ? bugIn(machine, error, `${thrower!.getFileName()}:${thrower!.getLineNumber()}`)
-    : missingIn(machine, error, stack);
+  let cause: CannotRun | null = null;
+  if (ofEngine.test(message) && isOwnCode(thrower?.getFileName() ?? ''))
+    cause = bugIn(machine, error, `${thrower!.getFileName()}:${thrower!.getLineNumber()}`);
+  else if (aboutUndefined.test(message)) cause = missingIn(machine, message, stack);
   if (cause !== null) noteTrouble(error.message, cause);
   return stack;
 };
@@ -41,7 +45,7 @@ export function causeInSimulator(machine: Machine, error: unknown): CannotRun | 
     // Reading the stack examines the error.
     const stack = isError(one) ? String(one.stack) : '';
     const text = isError(one) ? one.message : typeof one === 'string' ? one : '';
-    const cause = troubleIn(text) ?? (one instanceof SyntaxError ? missingIn(machine, one, stack) : null);
+    const cause = troubleIn(text) ?? (one instanceof SyntaxError ? missingIn(machine, text, stack) : null);
     if (cause !== null) return cause;
     if (ofAddon.test(text) && placesIn(stack)[0]?.includes('/node_modules/') === true)
       return placed(
@@ -53,23 +57,36 @@ export function causeInSimulator(machine: Machine, error: unknown): CannotRun | 
   return isOwnCode(machine.program.entry) && isError(error) ? crashOfServer(machine, error) : null;
 }
 
+/** For a program that has called `process.exit`: it may have printed only the message of an error. */
+export function causeInOutput(machine: Machine, lastLines: readonly string[]): CannotRun | null {
+  const line = lastLines.findLast((one) => aboutUndefined.test(one));
+  return line === undefined ? null : missingIn(machine, line, '');
+}
+
 /** Says which program it happened in. @param cause with a message that has no full stop */
-export function placed({ program }: Machine, cause: CannotRun, stack: string): CannotRun {
+function placed({ program }: Machine, cause: CannotRun, stack: string): CannotRun {
   const places = placesIn(stack);
   const frame = places.find((one) => !one.includes('/node_modules/')) ?? places[0];
   const place = frame === undefined ? '' : ` (${realStack(frame).replace(/^at (.* \((.*)\)$)?/, '$2')})`;
   return new CannotRun(cause.code, `${program.name}${place}: ${cause.message}.`, cause.next);
 }
 
-function isEngineError(error: Error): boolean {
-  return (error instanceof TypeError || error instanceof ReferenceError) && ofEngine.test(error.message);
-}
-
-function missingIn(machine: Machine, { message }: Error, stack: string): CannotRun | null {
+function missingIn(machine: Machine, message: string, stack: string): CannotRun | null {
   const isFound = (holder: string, name: string): boolean =>
     name in ((holder === 'globalThis' ? machine.globals['globalThis'] : machine.builtin(holder)) as object);
-  const cause = missingName(message, seenBy(machine), isFound);
+  const [, file, line] = /\((.+):(\d+)\)$/.exec(realStack(placesIn(stack)[0] ?? '')) ?? [];
+  const uses = undefinedUses(message, file === undefined ? '' : sourceOf(file), Number(line ?? 0));
+  const cause = missingName(uses, seenBy(machine), isFound);
   return cause && placed(machine, cause, stack);
+}
+
+function sourceOf(file: string): string {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    // Code that a program has made has no file.
+    return '';
+  }
 }
 
 /** A stub runs the user's answers, whose mistakes stay violations. */

@@ -2,58 +2,52 @@
 import process from 'node:process';
 import { CannotRun } from '../../cannot-run.ts';
 import { isHiddenGlobal } from '../globals/global-object.ts';
-import { modules } from '../names/modules.ts';
 import { isInVersion, verdictsOf } from '../names/verdicts.ts';
 import type { SeenNode } from '../versions/seen.ts';
 import { runningVersion } from '../versions/version.ts';
+import type { Use } from './undefined-uses.ts';
 
-/** A module, or `globalThis`. */
-type Use = readonly [holder: string, name: string];
-
-/** Fields that show which global was undefined. */
-const fields = {
-  Temporal: /^(Now|Instant|Duration|Plain[A-Z]\w+|ZonedDateTime)$/,
-  navigator: /^(userAgent|hardwareConcurrency)$/,
-};
+const LEAVE_OUT = 'Leave it out in simulated runs.';
 
 /**
- * @param message of an error of the engine
+ * @param uses what may have been undefined
  * @param isFound whether the program finds a name
  * @returns null if the program would fail so on the version of Node that it sees
  */
 export function missingName(
-  message: string,
+  uses: readonly Use[],
   seen: SeenNode,
   isFound: (...use: Use) => boolean,
 ): CannotRun | null {
-  for (const [holder, name] of usesIn(message)) {
-    const verdict = verdictsOf(holder).get(name);
-    const isMeant =
-      verdict === undefined ? isInThread(holder, name) : !seen.isNamed || isInVersion(verdict, seen);
-    if (!isMeant || isFound(holder, name)) continue;
-    const used = holder === 'globalThis' ? name : `node:${holder}.${name}`;
-    if (verdict === undefined)
-      return new CannotRun(
-        'UNSUPPORTED',
-        `Stormglass does not know ${used}, so programs do not find it`,
-        'Leave it out in simulated runs.',
-      );
-    if (verdict.kind === 'absent')
-      return new CannotRun('UNSUPPORTED', `${used} cannot be simulated`, 'Leave it out in simulated runs.');
-    if (!isInVersion(verdict, seen))
-      return new CannotRun(
-        'UNSUPPORTED',
-        `${used} needs Node ${verdict.since}, and programs see Node ${seen.version}`,
-        `Name the version in the scenario: services({ … }, { node: ${verdict.since} }).`,
-      );
-    if (seen.isNamed && seen.major === parseInt(runningVersion, 10)) continue;
-    return new CannotRun(
-      'UNSUPPORTED',
-      `${used} is not part of Node ${runningVersion}, which runs Stormglass`,
-      'Run Stormglass on the version of Node that the program needs.',
-    );
+  for (const [holder, name] of uses) {
+    const words = whyMissing(holder, name, seen);
+    if (words !== null && !isFound(holder, name)) return new CannotRun('UNSUPPORTED', ...words);
   }
   return null;
+}
+
+function whyMissing(holder: string, name: string, seen: SeenNode): [message: string, next: string] | null {
+  const verdict = verdictsOf(holder).get(name);
+  const used = holder === 'globalThis' ? name : `node:${holder}.${name}`;
+  if (verdict === undefined)
+    return isInThread(holder, name)
+      ? [`Stormglass does not know ${used}, so programs do not find it`, LEAVE_OUT]
+      : null;
+  const isInSeen = isInVersion(verdict, seen);
+  if (seen.isNamed && !isInSeen) return null;
+  if (verdict.kind === 'absent') return [`${used} cannot be simulated`, LEAVE_OUT];
+  if (!isInSeen)
+    return [
+      `${used} needs Node ${verdict.since}, and programs see Node ${seen.version}`,
+      `Name the version in the scenario: services({ … }, { node: ${verdict.since} }).`,
+    ];
+  const wasRemoved =
+    seen.isNamed && verdict.since < seen.major && seen.major === parseInt(runningVersion, 10);
+  if (wasRemoved) return null;
+  return [
+    `${used} is not part of Node ${runningVersion}, which runs Stormglass`,
+    'Run Stormglass on the version of Node that the program needs.',
+  ];
 }
 
 function isInThread(holder: string, name: string): boolean {
@@ -62,28 +56,4 @@ function isInThread(holder: string, name: string): boolean {
   return holder === 'globalThis'
     ? isHiddenGlobal(name)
     : name in (process.getBuiltinModule(`node:${holder}`) ?? {});
-}
-
-/** What the message may be about. The engine quotes the program's text, or what it was compiled to: `(0 , _nodeFs.glob) is not a function`. */
-function usesIn(message: string): readonly Use[] {
-  const [, module, imported] =
-    /^The requested module '(?:node:)?(.+)' does not provide an export named '(\w+)'/.exec(message) ?? [];
-  if (module !== undefined) return [[module, imported!]];
-  const [, field] = /^Cannot read properties of undefined \(reading '(\w+)'\)$/.exec(message) ?? [];
-  if (field !== undefined)
-    return Object.entries(fields).flatMap(([name, known]): Use[] =>
-      known.test(field) ? [['globalThis', name]] : [],
-    );
-  const [, qualifier = '', name] =
-    /^(?:\(0 ?, )?(?:([\w$.()]+)\.)?(\w+)\)? is not (?:defined|a function|a constructor)/.exec(message) ?? [];
-  if (name === undefined) return [];
-  if (/^(|global|globalThis)$/.test(qualifier)) return [['globalThis', name]];
-  const words = qualifier.split(/[^a-zA-Z0-9]+|(?=[A-Z])/).map((word) => word.toLowerCase());
-  return Object.keys(modules)
-    .filter((holder) =>
-      holder === 'fs/promises'
-        ? /^fs|promises/i.test(qualifier)
-        : holder.split('_').every((word) => words.includes(word)),
-    )
-    .map((holder) => [holder, name]);
 }

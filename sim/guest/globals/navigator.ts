@@ -14,7 +14,7 @@ export function navigatorGlobals({ major }: SeenNode): object {
       return ['en-US'];
     }
     get platform(): string {
-      return 'linux';
+      return 'Linux x86_64';
     }
     get userAgent(): string {
       return `Node.js/${major}`;

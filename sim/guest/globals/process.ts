@@ -77,6 +77,8 @@ export function makeProcess(machine: Machine): object {
     const us = machine.nowUs();
     const now: [number, number] = [Math.floor(us / 1_000_000), (us % 1_000_000) * 1000];
     if (before === undefined) return now;
+    // Node's own function has the error for a wrong argument.
+    if (!Array.isArray(before) || before.length !== 2) return real.hrtime(before as never);
     const nanos = now[1] - before[1];
     return nanos < 0 ? [now[0] - before[0] - 1, nanos + 1_000_000_000] : [now[0] - before[0], nanos];
   };

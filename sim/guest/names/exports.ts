@@ -67,17 +67,23 @@ function refusedIn(module: string, seen: SeenNode): readonly string[] {
 
 /** Many packages load a module that they never use, so only calls are refused. */
 function refusal(what: string, like: unknown, advice: string): unknown {
-  if (typeof like === 'function')
-    return function () {
+  if (typeof like === 'function') {
+    const refuse = function (): never {
       throw unsupported(what, advice);
     };
+    // Classes have static functions: `ZipFile.openSync`.
+    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(like)))
+      if (typeof value === 'function' && !ofFunctions.includes(name))
+        Object.assign(refuse, { [name]: refusal(`${what}.${name}`, () => {}, advice) });
+    return refuse;
+  }
   if (typeof like !== 'object' || like === null) return like;
   if (Array.isArray(like)) return [];
   const methods = Object.getOwnPropertyNames(Object.getPrototypeOf(like) ?? {}).filter(
     (name) => !(name in Object.prototype),
   );
   return Object.fromEntries([
-    ...methods.map((name) => [name, refusal(`${what}.${name}`, refusal, advice)]),
+    ...methods.map((name) => [name, refusal(`${what}.${name}`, () => {}, advice)]),
     ...Object.entries(like).map(([name, value]) => [name, refusal(`${what}.${name}`, value, advice)]),
   ]) as unknown;
 }

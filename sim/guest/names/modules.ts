@@ -285,20 +285,19 @@ export const modules: { readonly [module: string]: Judged } = {
   util: {
     pure: `
       MIMEParams MIMEType TextDecoder TextEncoder _errnoException _exceptionWithHostPort _extend aborted
-      callbackify debug debuglog format formatWithOptions inherits inspect isArray isBoolean isBuffer isDate
+      callbackify format formatWithOptions inherits inspect isArray isBoolean isBuffer isDate
       isDeepStrictEqual isError isFunction isNull isNullOrUndefined isNumber isObject isPrimitive isRegExp
       isString isSymbol isUndefined parseArgs parseEnv promisify stripVTControlCharacters styleText
       toUSVString transferableAbortController transferableAbortSignal types`,
-    simulated: 'deprecate getSystemErrorMap getSystemErrorName log',
+    simulated: 'debug debuglog deprecate getSystemErrorMap getSystemErrorName log',
     22: {
-      pure: 'diff getSystemErrorMessage',
-      simulated: 'getCallSites',
+      pure: 'diff getCallSites getSystemErrorMessage',
       refused: 'setTraceSigInt',
       absent: 'getCallSite',
     },
     24: {
-      pure: 'isPartialDeepStrictEqual markPromiseAsHandled',
-      simulated: 'convertProcessSignalToExitCode debounce throttle',
+      pure: 'convertProcessSignalToExitCode isPartialDeepStrictEqual markPromiseAsHandled',
+      simulated: 'debounce throttle',
     },
   },
   'util/types': {

@@ -5,7 +5,7 @@ import { aliases, modules, refusedModules, streamClasses } from './modules.ts';
 
 /** Names, separated by white space. `Z_*` stands for all names that begin so. */
 interface Names {
-  /** Node's own. They touch no clock, random numbers, disk, network or thread. */
+  /** They touch no clock, random numbers, disk, network or thread. */
   readonly pure?: string;
   /** They reach such things only through the program's machine. */
   readonly simulated?: string;

@@ -58,7 +58,10 @@ export function makeAsyncHooks(machine: Machine): object {
             machine.fail(error);
           }
         };
-  const createHook = ({ init, before: start, after, destroy, promiseResolve }: HookCallbacks): object => {
+  const createHook = (callbacks: HookCallbacks): object => {
+    // Node's own function has the error for a wrong argument.
+    if (callbacks == null) return real.createHook(callbacks);
+    const { init, before: start, after, destroy, promiseResolve } = callbacks;
     const hook = real.createHook({
       init: own(init, 2, 0),
       before: own(start, 0),

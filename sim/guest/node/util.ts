@@ -1,9 +1,10 @@
-/** `node:util`. Most of it is pure; the rest uses the program's timers, clock, stack and signals. */
+/** `node:util`. Most of it is pure; the rest uses the program's timers, clock, environment, stack and signals. */
 import type os from 'node:os';
 import real from 'node:util';
 import type { Machine } from '../machine.ts';
 import { copyOf } from '../names/exports.ts';
 import { callSites } from '../stack.ts';
+import { makeDebuglog } from './debuglog.ts';
 
 /** A shell adds this to the number of the signal that ended a program. */
 const KILLED = 128;
@@ -17,7 +18,10 @@ export function makeUtil(machine: Machine): object {
       (machine.builtin('library') as (id: string) => (typeof nodes)[string])(`internal/util/${name}`)(
         ...args,
       );
+  const debuglog = makeDebuglog(() => machine.globals['process'] as NodeJS.Process);
   const simulated = {
+    debuglog,
+    debug: debuglog,
     debounce: withTimers('debounce'),
     throttle: withTimers('throttle'),
     getCallSites: (frames: unknown) => callSites(typeof frames === 'number' ? frames : 10),

@@ -7,8 +7,8 @@ const { parse } = Date;
 const isoDate = /^([+-]\d{6}|\d{4})(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?(?=$|T)/i;
 /** After the first number, V8 takes these words for zones. */
 const zoneWord = /\d.*(?<![a-z])(UTC?|GMT|Z|[ECMP][SD]T)(?![a-z])/is;
-/** A sign after a time begins an offset. */
-const offset = /\d:.*[+-]/s;
+/** A sign after a time begins an offset, unless it is a dash inside a date. */
+const offset = /\d:[\d:.]*(\s*[ap]m)?-|\d:.*(\s-|\+)/is;
 
 export function parseIn(zone: Zone, text: string): number {
   const asGiven = parse(text);

@@ -4,6 +4,7 @@
  */
 import real from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
+import { unsupported } from '../../errors.ts';
 import { OCTETS, SEQUENCE, element, infoOf, integer, numbersIn, privateKeyInfo } from './der.ts';
 import { encrypted } from './encrypted-key.ts';
 import { bitsOf, bytesOf, drawBelow, drawPrime, inverse, numberOf, power } from './numbers.ts';
@@ -109,6 +110,8 @@ function secretOf(fill: Fill, type: string, options: Options): Buffer {
     }
     default: {
       const { algorithm, secret } = infoOf(templateOf(type, options));
+      if (!/^(ed|x)(25519|448)$/.test(type))
+        throw unsupported(`A new key of type ${type}`, 'Load a key from a file.');
       return privateKeyInfo(algorithm, element(OCTETS, fill(Buffer.alloc(secret.length - 2))));
     }
   }

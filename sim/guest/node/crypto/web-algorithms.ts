@@ -1,4 +1,7 @@
 /** The algorithms of `crypto.subtle`, and the forms of their names and data in `node:crypto`. */
+import { machineAtWork } from '../../at-work.ts';
+import { unsupported } from '../../errors.ts';
+import { seenBy } from '../../versions/seen.ts';
 import type real from 'node:crypto';
 
 export type Name = string | { readonly name: string };
@@ -29,11 +32,16 @@ const known = [
   ...['AES-CBC', 'AES-CTR', 'AES-GCM', 'AES-KW'],
 ];
 
+const ofNode24 = /^(AES-OCB|Argon2|ChaCha20-Poly1305|cSHAKE|KMAC|KT\d|ML-|SHA3-|TurboSHAKE)/i;
+
 export const error = (message: string, name: string): DOMException => new DOMException(message, name);
 
 export function algorithmOf(given: Name): Algorithm {
   const name = typeof given === 'string' ? given : given?.name;
   const found = known.find((one) => one.toLowerCase() === String(name).toLowerCase());
+  const machine = machineAtWork();
+  if (machine !== null && seenBy(machine).major >= 24 && ofNode24.test(String(name)))
+    throw unsupported(`The algorithm ${name} of WebCrypto`, 'Use one that Node 20 has, too.');
   if (found === undefined) throw error('Unrecognized algorithm name', 'NotSupportedError');
   return typeof given === 'string' ? { name: found } : { ...given, name: found };
 }
