@@ -8,7 +8,8 @@ import { pathToFileURL } from 'node:url';
 // Each command adds its own listeners.
 for (const emitter of [process, process.stdout, process.stderr]) emitter.setMaxListeners(0);
 
-let idle = 0;
+/** The channel to the test and the standard streams stay open. */
+const isBusy = () => process.getActiveResourcesInfo().some((kind) => !/^(Pipe|TTY)Wrap$/.test(kind));
 
 async function run({ id, folder, program, words }) {
   const printed = { out: '', err: '' };
@@ -17,12 +18,11 @@ async function run({ id, folder, program, words }) {
   process.chdir(folder);
   process.argv = [process.execPath, program, ...words];
   process.exitCode = undefined;
-  idle ||= process.getActiveResourcesInfo().length;
   // The query makes Node run the program again. It does not load again what the program imports.
   await import(`${pathToFileURL(program)}?${id}`);
   // A process ends when nothing is left to do, such as printing what a worker sent.
   do await later(1);
-  while (process.getActiveResourcesInfo().length > idle);
+  while (isBusy());
   process.send({ id, ...printed, code: process.exitCode ?? 0 });
 }
 
