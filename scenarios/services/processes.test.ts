@@ -92,10 +92,11 @@ describe('stubs of commands', () => {
   });
 
   test('a command without a stub is refused with its name, its line and the option', async () => {
-    const [, violation] = await linesOf("spawn('git', ['status']);");
-    expect(violation).toContain('The command "git" cannot be simulated.');
-    expect(violation).toContain("commands: { git: () => 'its output' }");
-    expect(violation).toContain(`The call is at ${join(from, `program-${files}.mjs`)}:5.`);
+    await expect(linesOf("spawn('git', ['status']);")).rejects.toMatchObject({
+      code: 'UNSUPPORTED',
+      message: `app (${join(from, `program-${files}.mjs`)}:5): The command "git" cannot be simulated.`,
+      next: expect.stringContaining("commands: { git: () => 'its output' }"),
+    });
   });
 
   test.each([
@@ -150,8 +151,8 @@ test.each([
   ['child', "spawn('node', ['-e', code], { stdio: 'ignore' });"],
   ['thread', "new (await import('node:worker_threads')).Worker(code, { eval: true }).on('error', () => {});"],
 ])('a refusal that ends a %s is reported, although its parent ignores the end', async (_name, start) => {
-  const lines = await linesOf(`const code = "require('child_process').execSync('git')"; ${start}`);
-  expect(lines).toEqual([expect.stringContaining('The command "git" cannot be simulated.')]);
+  const lines = linesOf(`const code = "require('child_process').execSync('git')"; ${start}`);
+  await expect(lines).rejects.toThrow('The command "git" cannot be simulated.');
 });
 
 test('a child that has ended leaves no port open and no hook on', async () => {

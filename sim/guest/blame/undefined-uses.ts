@@ -18,7 +18,7 @@ export function undefinedUses(message: string, source = '', lineNumber = 0): rea
   if (module !== undefined) return [[module, imported!]];
   const line = source.split('\n')[lineNumber - 1] ?? '';
   // The engine quotes the program's text, or what it was compiled to: `(0 , _nodeFs.glob) is not a function`.
-  const [, quoted] = /(\S+) is not (?:defined|a function|a constructor)/.exec(message) ?? [];
+  const [, quoted] = /(\S+)(?<!undefined) is not (?:defined|a function|a constructor)/.exec(message) ?? [];
   const [, field] = /of undefined \(reading '(.+)'\)/.exec(message) ?? [];
   const chains = chainsIn(quoted ?? (line.length > LINE_MAX ? '' : line));
   const undefinedChains =
