@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { internals } from '../../sim/guest/library/internals.ts';
 import { scenario } from '../author/define.ts';
+import { trustNode } from '../run/check-node.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { services } from './services.ts';
@@ -12,6 +13,8 @@ import { services } from './services.ts';
 const from = mkdtempSync(join(tmpdir(), 'changed-node-'));
 afterAll(() => rmSync(from, { recursive: true }));
 
+// These tests are about what happens during a run, so the check before the first one is left out.
+trustNode();
 const sources = internals().sources as Record<string, string>;
 sources['dgram'] += "\nmodule.exports.createSocket = require('internal/new_helper');";
 sources['internal/new_helper'] = "module.exports = require('internal/new_calls');";

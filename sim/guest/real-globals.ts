@@ -14,6 +14,7 @@ import { machineAtWork } from './at-work.ts';
 import { shareCallSites } from './call-sites.ts';
 import { internalError } from './blame/causes.ts';
 import { parseJson } from './globals/engine.ts';
+import { internals } from './library/internals.ts';
 import { shareErrorNumbers } from './linux/errors.ts';
 import { simulateLocale } from './locale.ts';
 import type { Machine } from './machine.ts';
@@ -53,6 +54,8 @@ type HearUncaught = (machine: Machine, kind: Uncaught, error: unknown, promise: 
 export function watchRealGlobals(uncaught: HearUncaught): void {
   if (installed) return;
   installed = true;
+  // Node loads its matcher of globs on first use, and that draws random numbers. They must not be those of a program.
+  internals().require('internal/deps/minimatch/index');
   shareClock();
   simulateLocale();
   const global = globalThis as unknown as Holder;
