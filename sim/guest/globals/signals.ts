@@ -2,13 +2,11 @@
 import { EventEmitter } from 'node:events';
 import { systemError, unsupported } from '../errors.ts';
 import { Exit, stopIfEnded } from '../exit.ts';
-import { signals as numbers } from '../linux/numbers.ts';
+import { KILLED, signals as numbers } from '../linux/numbers.ts';
 import type { Machine } from '../machine.ts';
 import { isHarmless } from '../processes/child.ts';
 import { processOf } from '../processes/table.ts';
 
-/** A shell adds this to the number of the signal that ended a program. */
-const KILLED = 128;
 /** Programs may replace it. */
 const { listenerCount } = EventEmitter.prototype;
 

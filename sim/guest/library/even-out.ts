@@ -1,4 +1,5 @@
 /** Evens out what differs between versions of Node, because a seed has the same run on all of them. */
+import { withLf } from '../checkout/line-ends.ts';
 import { processDifferences } from '../processes/differences.ts';
 import { isInRange, runningVersion } from '../versions/version.ts';
 import { networkDifferences } from './differences.ts';
@@ -24,7 +25,7 @@ export const patches: readonly Patch[] = [
  */
 export function evenedOut(id: string, sources = internals().sources, version = runningVersion): string {
   // Node for Windows has other line ends.
-  let source = (sources[id] ?? '').replaceAll('\r\n', '\n');
+  let source = withLf(sources[id] ?? '');
   for (const [module, name, versions, text, replacement, times = 1] of patches) {
     if (sourceOf(module, sources) !== id) continue;
     if (countOf(text, source) < times && versions.some((range) => isInRange(version, range)))

@@ -38,6 +38,9 @@ export const signals: Numbers = table({
   SIGPWR: 30, SIGSYS: 31,
 });
 
+/** A shell adds this to the number of the signal that ended a program. */
+export const KILLED = 128;
+
 // As Node does from version 22 on.
 if (Object.isFrozen(constants.signals)) Object.freeze(signals);
 

@@ -1,13 +1,11 @@
 /** `node:util`. Most of it is pure; the rest uses the program's timers, clock, environment, stack and signals. */
 import type os from 'node:os';
 import real from 'node:util';
+import { KILLED } from '../linux/numbers.ts';
 import type { Machine } from '../machine.ts';
 import { copyOf } from '../names/exports.ts';
 import { callSites } from '../stack.ts';
 import { makeDebuglog } from './debuglog.ts';
-
-/** A shell adds this to the number of the signal that ended a program. */
-const KILLED = 128;
 
 export function makeUtil(machine: Machine): object {
   const nodes = real as unknown as Record<string, (...args: unknown[]) => unknown>;
