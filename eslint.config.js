@@ -134,7 +134,7 @@ export default tseslint.config(
     rules: {
       'import-x/no-restricted-paths': ['error', { zones: folderZones }],
       'import-x/no-self-import': 'error',
-      // The build copies exports between chunks (one-function.mjs).
+      // The build copies exports between chunks (build/one-function.mjs).
       'import-x/no-mutable-exports': 'error',
       '@typescript-eslint/consistent-type-imports': 'error',
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],

@@ -1,5 +1,5 @@
 import { configDefaults, defineConfig } from 'vitest/config';
-import { compiledSources } from './compiled-sources.ts';
+import { compiledSources } from './build/compiled-sources.ts';
 
 /** Tests that change their process: its working directory, its standard output, or the parts of Node that simulated programs see. */
 const changeProcess = [

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { keepUrl } from '../../import-meta.mjs';
+import { keepUrl } from '../../build/import-meta.mjs';
 import { typeProblems } from '../documents/type-check.test-support.ts';
 import { installPackage, root, runCommand, runNode } from './installed-package.test-support.ts';
 

@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 
-const isThere = (path) => existsSync(new URL(path, import.meta.url));
+const isThere = (path) => existsSync(new URL(`../${path}`, import.meta.url));
 const missing = ['typescript-native', 'esbuild'].filter((name) => !isThere(`node_modules/${name}`));
 
 if (missing.length === 0) {

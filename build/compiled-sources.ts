@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vitest/config';
 import { keepUrl } from './import-meta.mjs';
 
-const root = fileURLToPath(new URL('.', import.meta.url));
+const root = fileURLToPath(new URL('..', import.meta.url));
 const folders = ['core', 'sim', 'properties', 'reports', 'scenarios'];
 const outputs = join(root, 'dist-test');
 

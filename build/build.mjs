@@ -10,9 +10,9 @@ import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { keepUrl } from './import-meta.mjs';
 import { inOneFunction } from './one-function.mjs';
-import { buildBrowser } from './reports/page/build-browser.mjs';
+import { buildBrowser } from '../reports/page/build-browser.mjs';
 
-const root = fileURLToPath(new URL('.', import.meta.url));
+const root = fileURLToPath(new URL('..', import.meta.url));
 const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
 /** What `package.json` names. */
