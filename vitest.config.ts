@@ -11,7 +11,14 @@ const changeProcess = [
   'sim/guest/names/names.test.ts',
 ];
 
-const installed = 'scenarios/cli/installed-copy.test-support.ts';
+const folders = '{core,sim,properties,reports,scenarios}';
+/** Sweeps that `npm run test:long` runs, and `npm test` does not (.ci/README.md). */
+const long = `${folders}/**/*.long.test.ts`;
+
+const globalSetup = [
+  'scenarios/page/browser-folder.test-support.ts',
+  'scenarios/cli/installed-copy.test-support.ts',
+];
 const fewThreads = '--v8-pool-size=1';
 
 export default defineConfig({
@@ -29,16 +36,25 @@ export default defineConfig({
     maxWorkers: '100%',
     projects: [
       // Projects start in the order of their names. These tests take longest.
-      { extends: true, test: { name: 'apart', include: changeProcess, globalSetup: installed } },
+      {
+        extends: true,
+        test: {
+          name: 'apart',
+          include: changeProcess,
+          exclude: [...configDefaults.exclude, long],
+          globalSetup,
+        },
+      },
+      { extends: true, test: { name: 'long', include: [long], globalSetup } },
       {
         extends: true,
         test: {
           name: 'together',
-          include: ['{core,sim,properties,reports,scenarios}/**/*.test.ts'],
-          exclude: [...configDefaults.exclude, ...changeProcess],
+          include: [`${folders}/**/*.test.ts`],
+          exclude: [...configDefaults.exclude, ...changeProcess, long],
           // Modules keep only caches, which change no result. Loading them again for each file took as long as the tests.
           isolate: false,
-          globalSetup: ['scenarios/page/browser-folder.test-support.ts', installed],
+          globalSetup,
         },
       },
     ],

@@ -11,22 +11,20 @@ jobs:
     timeout-minutes: 30
     strategy:
       matrix:
-        # Exact versions, so that a new release of Node does not fail an old commit.
-        node: ['20.19.0', '22.24.0', '24.24.0', '26.15.1']
+        # Exact versions, so that a new release of Node does not fail an old commit. Only the tests depend on the
+        # version, so one job runs all parts and the others run only those.
+        include:
+          - { node: '20.19.0', parts: '' }
+          - { node: '22.24.0', parts: tests }
+          - { node: '24.24.0', parts: tests }
+          - { node: '26.15.1', parts: tests }
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: bash .ci/run
-      # The repros of what was violated: `npx stormglass replay FILE` runs them again, here or anywhere.
-      - if: failure()
-        uses: actions/upload-artifact@v7
-        with:
-          name: repros-node-${{ matrix.node }}
-          path: stormglass-out
-          if-no-files-found: ignore
+      - run: bash .ci/run ${{ matrix.parts }}
   other-systems:
     runs-on: ${{ matrix.system }}
     timeout-minutes: 30

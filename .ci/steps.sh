@@ -1,0 +1,76 @@
+# What .ci/run and .ci/long share. They define a function `part_NAME` for each part, and end with `run_parts`.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+# No run may depend on the time zone of the machine.
+export TZ=Asia/Kolkata
+# As in vitest.config.ts: all cores are busy, so each process gets one thread for V8's background work.
+export NODE_OPTIONS=--v8-pool-size=1
+# The summary quotes the logs.
+export NO_COLOR=1
+
+logs=$(mktemp -d)
+trap 'rm -rf "$logs"' EXIT
+
+# step NAME COMMAND...: runs a command, and keeps its output and its exit code for the summary.
+# A failed step does not stop the others.
+step() {
+  local name=$1 began=$SECONDS code=0 job
+  : >"$logs/$name.log"
+  "${@:2}" >>"$logs/$name.log" 2>&1 &
+  job=$!
+  # With a pipe, a process that the command left behind would keep the step from ending.
+  tail -n +1 -f -s 0.2 --pid "$job" "$logs/$name.log" | sed -u "s/^/$name| /"
+  wait "$job" || code=$?
+  echo "$code" >"$logs/$name.code"
+  echo "$name: exit code $code after $((SECONDS - began)) s"
+}
+
+# test_step NAME COMMAND...: a step whose command is Vitest. The summary counts its tests.
+test_step() {
+  TEST_RESULTS=$logs/$1.json step "$@" --reporter=default --reporter=./.ci/test-results.mjs
+}
+
+# Installs the Debian package (second word) unless its command (first word) exists.
+need() {
+  command -v "$1" >/dev/null && return
+  local sudo
+  sudo=$([ "$(id -u)" = 0 ] || echo sudo)
+  [ -e "$logs/updated" ] || $sudo apt-get update || true
+  touch "$logs/updated"
+  # If this fails, the tests that need the package fail and say so.
+  $sudo apt-get install -y --no-install-recommends "$2" || true
+}
+
+# The tests need a real Redis, xmllint and a browser. Here they fail without them, and are not skipped.
+prepare_tests() {
+  export STORMGLASS_REQUIRE_REDIS=1 STORMGLASS_REQUIRE_XMLLINT=1 STORMGLASS_REQUIRE_CHROMIUM=1
+  need redis-server redis-server
+  need xmllint libxml2-utils
+  [ -n "${STORMGLASS_CHROMIUM:-}" ] || need chromium chromium
+}
+
+# Runs the named parts, or all in the array `parts`, two at a time. Then it prints the summary.
+run_parts() {
+  local part running=0
+  for part in "$@"; do
+    [[ " ${parts[*]} " == *" $part "* ]] || { echo "There is no part $part. Choose from: ${parts[*]}" >&2; exit 2; }
+  done
+  [ $# -gt 0 ] || set -- "${parts[@]}"
+
+  # One after the other, because apt takes a lock.
+  for part in "$@"; do
+    if declare -F "prepare_$part" >/dev/null; then "prepare_$part"; fi
+  done
+  # This also builds: npm runs `prepare`.
+  step npm-ci npm ci --no-audit --no-fund
+
+  if [ "$(cat "$logs/npm-ci.code")" = 0 ]; then
+    for part in "$@"; do
+      [ $((running += 1)) -le 2 ] || wait -n
+      { ("part_$part") || step "$part" false; } &
+    done
+    wait
+  fi
+  node .ci/summary.mjs "$logs"
+}

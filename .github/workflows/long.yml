@@ -1,0 +1,23 @@
+name: long
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+jobs:
+  long:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '20.19.0'
+          cache: npm
+      - run: bash .ci/long
+      # `npx stormglass replay FILE` runs the repro of a violation again.
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: repros
+          path: stormglass-out
+          if-no-files-found: ignore
