@@ -152,8 +152,8 @@ export default tseslint.config(
   },
   {
     files: ['core/**/*.ts', 'sim/**/*.ts'],
-    // sim/guest/ runs other people's asynchronous programs, on Node's own streams and parsers.
-    ignores: ['core/host/**', 'sim/guest/**', '**/*.test.ts'],
+    // sim/guest/ runs asynchronous programs on Node's own streams and parsers, and sim/servers/ are such programs.
+    ignores: ['core/host/**', 'sim/{guest,servers}/**', '**/*.test.ts'],
     rules: {
       'no-restricted-properties': ['error', ...ambient],
       'no-restricted-globals': ['error', ...ambientGlobals],

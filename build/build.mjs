@@ -35,8 +35,8 @@ const programs = [
 ].map((name) => `scenarios/${name}`);
 /** Files that share no code with others: programs that run inside the simulation, a small thread, and what tests run in processes of their own. */
 const single = [
-  ...readdirSync(join(root, 'sim/guest/servers'))
-    .map((name) => `sim/guest/servers/${name}/main`)
+  ...readdirSync(join(root, 'sim/servers'))
+    .map((name) => `sim/servers/${name}/main`)
     .filter((name) => existsSync(join(root, `${name}.ts`))),
   ...['scenarios/cli/npm-watch', 'scenarios/input/whole-file'],
   ...['core/host/data-folder', 'core/host/lock-file'],

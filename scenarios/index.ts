@@ -39,7 +39,7 @@ export { replicaGroups } from './raft/replica/replica-groups-system.ts';
 export type { GroupDraws } from './raft/replica/replica-groups-system.ts';
 export { services } from './services/services.ts';
 export type { Environment, Service, ServicesOptions } from './services/services.ts';
-export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/processes/stubbed.ts';
+export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/node/child-process/stubbed.ts';
 export { postgres } from './services/postgres.ts';
 export type { PostgresOptions } from './services/postgres.ts';
 export { redis } from './services/redis.ts';

@@ -2,7 +2,7 @@
 import { processAlive } from '../../properties/process-alive.ts';
 import { delayTable } from '../../sim/distributions.ts';
 import type { NamesOf } from '../../sim/nemesis/option-names.ts';
-import { inUtc } from '../../sim/guest/time-zone/in-force.ts';
+import { inUtc } from '../../sim/guest/node/time/current-zone.ts';
 import type { DelaySpec } from '../../sim/plan.ts';
 import { isAtEnd } from './at-end.ts';
 import { checkNames } from './check-names.ts';

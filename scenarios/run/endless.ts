@@ -5,7 +5,7 @@
  */
 import { url as inspectorUrl } from 'node:inspector';
 import { Script, createContext } from 'node:vm';
-import { leaveWork } from '../../sim/guest/at-work.ts';
+import { leaveWork } from '../../sim/guest/program/current.ts';
 import { usedMs } from './thread-time.ts';
 import { whereEndless } from './where-endless.ts';
 

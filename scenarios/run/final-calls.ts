@@ -5,8 +5,8 @@
 import type { AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../core/observe.ts';
 import type { Ports, Process } from '../../core/ports.ts';
-import { valuesOf, wordsOf } from '../../sim/guest/failure.ts';
-import { realStack } from '../../sim/guest/stack.ts';
+import { valuesOf, wordsOf } from '../../sim/guest/blame/failure.ts';
+import { realStack } from '../../sim/guest/errors/stack.ts';
 import type { World } from '../../sim/world.ts';
 import type { Load } from './load-driver.ts';
 import type { ClientProcess, ScenarioPlan } from '../author/scenario.ts';

@@ -2,7 +2,7 @@
 import type { Envelope, Observation } from '../../core/observe.ts';
 import type { Ports, Process } from '../../core/ports.ts';
 import { plainCodec } from '../../sim/digest.ts';
-import { outside } from '../../sim/guest/at-work.ts';
+import { outside } from '../../sim/guest/program/current.ts';
 import { selectorOf } from '../../sim/targets.ts';
 import { World } from '../../sim/world.ts';
 import { FinalCalls } from './final-calls.ts';

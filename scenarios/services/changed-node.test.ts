@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { internals } from '../../sim/guest/library/internals.ts';
+import { internals } from '../../sim/guest/engine/internals.ts';
 import { scenario } from '../author/define.ts';
 import { trustNode } from '../run/check-node.ts';
 import { inMacrotask } from '../run/macrotask.ts';

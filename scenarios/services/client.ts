@@ -11,12 +11,12 @@
  */
 import type { Outcome } from '../../core/observe.ts';
 import type { Ports } from '../../core/ports.ts';
-import { adviceForCauses, isAssertion } from '../../sim/guest/advice.ts';
+import { adviceForCauses, isAssertion } from '../../sim/guest/blame/advice.ts';
 import { causeInSimulator } from '../../sim/guest/blame/causes.ts';
-import { wordsOf } from '../../sim/guest/failure.ts';
-import { Kernel } from '../../sim/guest/kernel.ts';
-import { workOn } from '../../sim/guest/tracing.ts';
-import type { Program } from '../../sim/guest/machine.ts';
+import { wordsOf } from '../../sim/guest/blame/failure.ts';
+import { Kernel } from '../../sim/guest/kernel/kernel.ts';
+import { workOn } from '../../sim/guest/trace/tracing.ts';
+import type { Program } from '../../sim/guest/program/guest.ts';
 import type { ClientProcess, Done } from '../author/scenario.ts';
 
 /** How long a check's own requests may last after it has ended. */

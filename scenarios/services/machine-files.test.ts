@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { projectOf } from '../../sim/guest/project.ts';
+import { projectOf } from '../../sim/guest/checkout/project.ts';
 import { scenario } from '../author/define.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import { runSeed } from '../run/run-seed.ts';

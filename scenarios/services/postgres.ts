@@ -1,7 +1,7 @@
 /** A PostgreSQL server as a service. */
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { readSource } from '../../sim/guest/checkout/line-ends.ts';
-import { prepare } from '../../sim/guest/servers/postgres/package.ts';
+import { prepare } from '../../sim/servers/postgres/package.ts';
 import { checkNames } from '../author/check-names.ts';
 import { ScenarioError } from '../author/scenario-error.ts';
 import { shownPath } from '../input/shown-path.ts';

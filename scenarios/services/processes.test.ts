@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { storySentence } from '../../reports/story/step.ts';
-import { countLeftOn } from '../../sim/guest/left-on.ts';
+import { countLeftOn } from '../../sim/guest/program/leaks.ts';
 import { atEnd, calls, childKills, crashes, pauses, scenario, services } from '../index.ts';
 import type { Scenario, Service } from '../index.ts';
 import { inMacrotask } from '../run/macrotask.ts';

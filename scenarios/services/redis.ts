@@ -1,7 +1,7 @@
 /** A Redis server as a service. */
 import { checkNames } from '../author/check-names.ts';
 import { ScenarioError } from '../author/scenario-error.ts';
-import { Settings } from '../../sim/guest/servers/redis/settings.ts';
+import { Settings } from '../../sim/servers/redis/settings.ts';
 import type { Service } from './services.ts';
 import { serverProgram } from './services.ts';
 

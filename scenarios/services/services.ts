@@ -5,14 +5,14 @@ import { inspect } from 'node:util';
 import type { Ports } from '../../core/ports.ts';
 import { slashed } from '../../sim/guest/checkout/real-paths.ts';
 import { takeAsSpelled } from '../../sim/guest/checkout/spelling.ts';
-import { machineCodec } from '../../sim/guest/codec.ts';
-import { Kernel } from '../../sim/guest/kernel.ts';
+import { machineCodec } from '../../sim/guest/network/codec.ts';
+import { Kernel } from '../../sim/guest/kernel/kernel.ts';
 import { exportedNames } from '../../sim/guest/load/exported.ts';
 import { findFrom } from '../../sim/guest/load/resolve.ts';
-import type { Program } from '../../sim/guest/machine.ts';
-import type { CommandStub } from '../../sim/guest/processes/stubbed.ts';
-import { ZONE_ADVICE } from '../../sim/guest/time-zone/in-force.ts';
-import { zoneNamed } from '../../sim/guest/time-zone/zone.ts';
+import type { Program } from '../../sim/guest/program/guest.ts';
+import type { CommandStub } from '../../sim/guest/node/child-process/stubbed.ts';
+import { ZONE_ADVICE } from '../../sim/guest/node/time/current-zone.ts';
+import { zoneNamed } from '../../sim/guest/node/time/time-zone.ts';
 import { checkNames } from '../author/check-names.ts';
 import { clientName } from '../author/host-names.ts';
 import { ScenarioError } from '../author/scenario-error.ts';
@@ -135,7 +135,7 @@ function knowing({ servers }: Ports, program: Program): Program {
 
 /** The program of a simulated server, by the name of its folder. It has the extension of this file: `.js` after the build. */
 export function serverProgram(name: string): string {
-  const file = `../../sim/guest/servers/${name}/main${extname(import.meta.url)}`;
+  const file = `../../sim/servers/${name}/main${extname(import.meta.url)}`;
   return fileURLToPath(new URL(file, import.meta.url));
 }
 

@@ -6,7 +6,7 @@ import type { Service } from './services.ts';
 import { fileOfCaller } from './caller-folder.ts';
 import { serverProgram } from './services.ts';
 
-export type { Answers, StubAnswer, StubRequest } from '../../sim/guest/servers/stub/routes.ts';
+export type { Answers, StubAnswer, StubRequest } from '../../sim/servers/stub/routes.ts';
 
 /** Errors and delays of a stub. */
 export interface StubOptions {

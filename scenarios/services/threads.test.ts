@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { requestsOf } from '../../properties/run/requests.ts';
-import { countLeftOn } from '../../sim/guest/left-on.ts';
+import { countLeftOn } from '../../sim/guest/program/leaks.ts';
 import { crashes } from '../../sim/nemesis/crashes.ts';
 import { scenario } from '../author/define.ts';
 import type { Scenario } from '../author/scenario.ts';

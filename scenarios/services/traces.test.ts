@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { countLeftOn } from '../../sim/guest/left-on.ts';
+import { countLeftOn } from '../../sim/guest/program/leaks.ts';
 import { scenario } from '../author/define.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { inMacrotask } from '../run/macrotask.ts';

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import http from 'node:http';
 import { createRequire } from 'node:module';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { makeGlobs } from '../../sim/guest/library/files/glob.ts';
+import { makeGlobs } from '../../sim/guest/node/fs/glob.ts';
 import { CloseEvent, ErrorEvent } from '../../sim/guest/node/websocket/events.ts';
 import { makeWebSocket } from '../../sim/guest/node/websocket/websocket.ts';
 

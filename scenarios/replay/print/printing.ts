@@ -11,7 +11,7 @@ import { oneLine } from '../../../reports/words/visible-text.ts';
 import { readSource } from '../../../sim/guest/checkout/line-ends.ts';
 import { keepVariables, kindOf } from '../../../sim/guest/load/code.ts';
 import { transform } from '../../../sim/guest/load/transform.ts';
-import { isOwnCode } from '../../../sim/guest/own-code.ts';
+import { isOwnCode } from '../../../sim/guest/checkout/own-code.ts';
 import { InputError } from '../../input/input-error.ts';
 import { shownPath } from '../../input/shown-path.ts';
 import { listOf, withoutPrivate, withPrivate, type PrintPoint } from './print-point.ts';

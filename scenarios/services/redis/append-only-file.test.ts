@@ -4,8 +4,8 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { listen } from '../../../sim/guest/servers/redis/listen.ts';
-import { requestOf } from '../../../sim/guest/servers/redis/requests.ts';
+import { listen } from '../../../sim/servers/redis/listen.ts';
+import { requestOf } from '../../../sim/servers/redis/requests.ts';
 import { RedisServer, redisMissing } from '../../recording/redis.test-support.ts';
 import { answersOf } from './raw-client.test-support.ts';
 

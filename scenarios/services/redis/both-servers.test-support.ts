@@ -4,7 +4,7 @@ import type { AddressInfo, Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
-import { listen } from '../../../sim/guest/servers/redis/listen.ts';
+import { listen } from '../../../sim/servers/redis/listen.ts';
 import { RedisServer, redisMissing } from '../../recording/redis.test-support.ts';
 
 /** The reason why there is no real Redis; null if it is installed. */

@@ -1,6 +1,6 @@
 /** Sends commands to a server on loopback, and returns the bytes of each answer. */
 import { connect } from 'node:net';
-import { requestOf } from '../../../sim/guest/servers/redis/requests.ts';
+import { requestOf } from '../../../sim/servers/redis/requests.ts';
 
 const withinMs = 20_000;
 /** These end a transaction and subscriptions, so the server then answers any command. */

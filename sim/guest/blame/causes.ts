@@ -2,16 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { isError } from '../../../core/text/realms.ts';
 import { CannotRun } from '../../cannot-run.ts';
-import { withCauses } from '../advice.ts';
-import { machineAtWork } from '../at-work.ts';
-import { realSite } from '../call-sites.ts';
+import { withCauses } from './advice.ts';
+import { machineAtWork } from '../program/current.ts';
+import { realSite } from '../engine/call-sites.ts';
 import { missingOf } from '../load/resolve.ts';
-import type { Machine } from '../machine.ts';
-import { isOwnCode } from '../own-code.ts';
-import { placesIn, programStack, realStack } from '../stack.ts';
+import type { Machine } from '../program/guest.ts';
+import { isOwnCode } from '../checkout/own-code.ts';
+import { placesIn, programStack, realStack } from '../errors/stack.ts';
 import { seenBy } from '../versions/seen.ts';
 import { missingName } from './missing-names.ts';
-import { noteTrouble, troubleIn } from './troubles.ts';
+import { noteTrouble, troubleIn } from '../errors/troubles.ts';
 import { aboutUndefined, undefinedUses } from './undefined-uses.ts';
 
 /** What V8 says about a mistake in code. Our code throws none of these on purpose. */

@@ -1,7 +1,7 @@
 /** Recognises the errors of a program that uses a name of Node which it does not find here, although its own Node has it. */
 import process from 'node:process';
 import { CannotRun } from '../../cannot-run.ts';
-import { isHiddenGlobal } from '../globals/global-object.ts';
+import { isHiddenGlobal } from '../environment/global-object.ts';
 import { isInVersion, verdictsOf } from '../names/verdicts.ts';
 import type { SeenNode } from '../versions/seen.ts';
 import { runningVersion } from '../versions/version.ts';

@@ -5,9 +5,9 @@
 import { extname, sep } from 'node:path';
 import { Script } from 'node:vm';
 import { readSource } from '../checkout/line-ends.ts';
-import { globalNames } from '../globals/names.ts';
-import { showLife } from '../life-sign.ts';
-import { transformed } from './kept.ts';
+import { globalNames } from './global-parameters.ts';
+import { showLife } from '../program/heartbeat.ts';
+import { transformed } from './transform-cache.ts';
 import { packageOf } from './resolve.ts';
 import { syntaxNames } from './transform.ts';
 import type { Import } from './transform.ts';

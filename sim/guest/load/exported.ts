@@ -1,7 +1,7 @@
 /** Reads the names that a module exports from its text, so that a wrong name is reported before the module runs. */
 import { readSource } from '../checkout/line-ends.ts';
 import { kindOf } from './code.ts';
-import { transformed } from './kept.ts';
+import { transformed } from './transform-cache.ts';
 
 /** @returns null if they are known only after it has run: it is CommonJS, or re-exports another module completely */
 export function exportedNames(file: string): readonly string[] | null {

@@ -4,8 +4,8 @@
  */
 import { SourceMap } from 'node:module';
 import { dirname, extname, isAbsolute, join, resolve } from 'node:path/posix';
-import { unsupported } from '../errors.ts';
-import { internals } from '../library/internals.ts';
+import { unsupported } from '../errors/errors.ts';
+import { internals } from '../engine/internals.ts';
 import { fileURLToPath } from '../linux/file-urls.ts';
 import { isBuiltin } from '../names/is-builtin.ts';
 import type { Code } from './code.ts';

@@ -1,8 +1,8 @@
 /** Loads the modules of one boot of a program, as Node would. CommonJS is the work of its class `Module` (`module-class.ts`). */
 import { dirname, extname } from 'node:path/posix';
-import { isDrainReplaced } from '../drain.ts';
-import { globalNames } from '../globals/names.ts';
-import type { FirstModule, Globals } from '../machine.ts';
+import { isDrainReplaced } from '../engine/drain.ts';
+import { globalNames } from './global-parameters.ts';
+import type { FirstModule, Globals } from '../program/guest.ts';
 import { verdictOf } from '../names/verdicts.ts';
 import type { Code } from './code.ts';
 import { checkNames, findGraph } from './graph.ts';

@@ -1,5 +1,5 @@
 /** Modules that run before a program: `NODE_OPTIONS=--import ./tracing.mjs`. Tracing packages are started so. */
-import type { Globals } from '../machine.ts';
+import type { Globals } from '../program/guest.ts';
 
 export interface Preloads {
   readonly required: readonly string[];

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { readSource } from '../checkout/line-ends.ts';
-import type { Project } from '../project.ts';
+import type { Project } from '../checkout/project.ts';
 import { codeFrom, codeOf, jsonOf, kindOf, moduleFrom } from './code.ts';
 import type { Code, Kind } from './code.ts';
 import { findGraph } from './graph.ts';

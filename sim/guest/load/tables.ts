@@ -7,7 +7,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import { isChanged } from '../shared/changes.ts';
+import { isChanged } from '../monkey-patches/monkey-patches.ts';
 import { packageOf } from './resolve.ts';
 
 /** The functions of each package. To add one, make sure that they keep no state and use no globals of a program. */

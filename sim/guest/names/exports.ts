@@ -1,6 +1,6 @@
 /** Applies the verdicts to the exports of a module. */
 import { createRequire } from 'node:module';
-import { unsupported } from '../errors.ts';
+import { unsupported } from '../errors/errors.ts';
 import type { SeenNode } from '../versions/seen.ts';
 import { isVisible, verdictOf, verdictsOf } from './verdicts.ts';
 

@@ -1,10 +1,10 @@
 /** Hides the members of shared objects that nobody has judged. A new version of Node may add one that reads the real clock. */
 import { createRequire } from 'node:module';
 import { createHistogram } from 'node:perf_hooks';
-import { machineAtWork } from '../at-work.ts';
-import { unsupported } from '../errors.ts';
-import { share } from '../share.ts';
-import type { Holder } from '../share.ts';
+import { machineAtWork } from '../program/current.ts';
+import { unsupported } from '../errors/errors.ts';
+import { share } from '../program/intercept.ts';
+import type { Holder } from '../program/intercept.ts';
 import { allowedMembers, refusedMembers } from './members.ts';
 import { verdictOf, wordsIn } from './verdicts.ts';
 

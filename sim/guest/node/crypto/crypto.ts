@@ -4,8 +4,8 @@
  */
 import real from 'node:crypto';
 import { promisify } from 'node:util';
-import type { Machine } from '../../machine.ts';
-import { internals } from '../../library/internals.ts';
+import type { Machine } from '../../program/guest.ts';
+import { internals } from '../../engine/internals.ts';
 import { checkRange } from './ranges.ts';
 import { classLike, makeExchanges } from './key-exchange.ts';
 import { makePair, makePrime, makeSecret } from './key-pairs.ts';

@@ -1,10 +1,10 @@
 /** A private key with a password, as `generateKeyPair` writes it: PBES2 (RFC 8018, A.4), whose salt is drawn by the seed. */
 import real from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { unsupported } from '../../errors.ts';
+import { unsupported } from '../../errors/errors.ts';
 import { OCTETS, SEQUENCE, element, integer } from './der.ts';
-import { share } from '../../share.ts';
-import type { Holder } from '../../share.ts';
+import { share } from '../../program/intercept.ts';
+import type { Holder } from '../../program/intercept.ts';
 import { fillFrom } from './numbers.ts';
 import type { Fill } from './numbers.ts';
 

@@ -4,7 +4,7 @@
  */
 import real from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { unsupported } from '../../errors.ts';
+import { unsupported } from '../../errors/errors.ts';
 import { OCTETS, SEQUENCE, element, infoOf, integer, numbersIn, privateKeyInfo } from './der.ts';
 import { encrypted } from './encrypted-key.ts';
 import { bitsOf, bytesOf, drawBelow, drawPrime, inverse, numberOf, power } from './numbers.ts';

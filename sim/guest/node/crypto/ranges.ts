@@ -1,5 +1,5 @@
 /** Ranges of random numbers. */
-import { internals } from '../../library/internals.ts';
+import { internals } from '../../engine/internals.ts';
 
 /** The end of a range from 0 that Node can draw from: six bytes. */
 const RANGE_MAX = 2 ** 48 - 1;

@@ -1,7 +1,7 @@
 /** Signatures and encryption that need random numbers, with those of the seed. Node does the work on curves and with the modulus. */
 import real from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { unsupported } from '../../errors.ts';
+import { unsupported } from '../../errors/errors.ts';
 import { orderOf } from './curves.ts';
 import { SEQUENCE, element, elementsIn, infoOf, integer, numbersIn } from './der.ts';
 import { bitsOf, bytesOf, drawBelow, inverse, numberOf, power } from './numbers.ts';

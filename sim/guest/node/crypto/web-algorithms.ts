@@ -1,6 +1,6 @@
 /** The algorithms of `crypto.subtle`, and the forms of their names and data in `node:crypto`. */
-import { machineAtWork } from '../../at-work.ts';
-import { unsupported } from '../../errors.ts';
+import { machineAtWork } from '../../program/current.ts';
+import { unsupported } from '../../errors/errors.ts';
 import { seenBy } from '../../versions/seen.ts';
 import type real from 'node:crypto';
 

@@ -2,7 +2,7 @@
  * Checks and copies the arguments of `crypto.subtle`. Node does so at the call, so a program may use its buffers again while it waits
  * for the result.
  */
-import { internals } from '../../library/internals.ts';
+import { internals } from '../../engine/internals.ts';
 
 /** The uses of an algorithm, by which Node knows its options. The first one that has the algorithm counts. */
 interface ForUses {

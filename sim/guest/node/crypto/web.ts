@@ -4,7 +4,7 @@
  */
 import real from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { internals } from '../../library/internals.ts';
+import { internals } from '../../engine/internals.ts';
 import { algorithmOf, bytes, error, exact, hashOf } from './web-algorithms.ts';
 import type { Algorithm, BufferSource, CryptoKey, Name } from './web-algorithms.ts';
 import { argumentsOf } from './web-arguments.ts';

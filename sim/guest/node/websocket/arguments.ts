@@ -1,6 +1,6 @@
 /** Checks what a program passes to `WebSocket`, and throws the errors of Node. */
 import { isAnyArrayBuffer } from 'node:util/types';
-import { unsupported } from '../../errors.ts';
+import { unsupported } from '../../errors/errors.ts';
 import type { Target } from './handshake.ts';
 import { NO_STATUS, type Status } from './messages.ts';
 

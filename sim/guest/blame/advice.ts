@@ -1,0 +1,113 @@
+/** Says what a user can do about an error of a program, as sentences and steps. */
+import { isError } from '../../../core/text/realms.ts';
+import { nearest } from '../../../core/text/nearest.ts';
+import { missingIn } from '../node/process/environment.ts';
+import { missingOf } from '../load/resolve.ts';
+
+/** How a program ended. */
+export type Ending = 'exit' | 'assertion' | 'uncaughtException' | 'unhandledRejection';
+
+/** The program that had the error. */
+export interface Situation {
+  /** The names of all hosts. */
+  readonly hosts: readonly string[];
+  readonly env: unknown;
+  /** The last lines that the program printed. */
+  readonly lastLines: readonly string[];
+  /** Whether it used the network. Otherwise it ends again after each start. */
+  readonly usedNetwork: boolean;
+}
+
+const CAUSES_MAX = 4;
+
+export function adviceFor(error: unknown, ending: Ending, situation: Situation): readonly string[] {
+  return [
+    ...adviceForEnding(error, ending, situation),
+    ...adviceForCauses(error, situation.hosts),
+    ...adviceForEnvironment(missingIn(situation.env)),
+  ];
+}
+
+/** An error, its cause, the cause of that, and so on. */
+export function withCauses(error: unknown): readonly unknown[] {
+  const all: unknown[] = [];
+  for (let one = error; one !== undefined && all.length <= CAUSES_MAX; one = causeOf(one)) all.push(one);
+  return all;
+}
+
+function causeOf(error: unknown): unknown {
+  if (!isError(error)) return undefined;
+  const { errors } = error as Partial<AggregateError>;
+  return Array.isArray(errors) && errors.length > 0 ? errors[0] : error.cause;
+}
+
+export function isAssertion(error: unknown): boolean {
+  return isError(error) && error.name.startsWith('AssertionError');
+}
+
+function adviceForEnding(error: unknown, ending: Ending, situation: Situation): readonly string[] {
+  const { lastLines, usedNetwork } = situation;
+  if (ending === 'exit') {
+    return [
+      ...(lastLines.length === 0 ? [] : ['It printed last:', ...lastLines.map((line) => `  ${line}`)]),
+      ...(usedNetwork
+        ? ['try: restartMs: 1000 for its service, which starts it again as a supervisor would']
+        : []),
+    ];
+  }
+  if (ending !== 'unhandledRejection') return [];
+  return isAssertion(error)
+    ? ['Nothing waited for this assertion.', 'try: await its promise']
+    : ['Node ends a program that leaves a rejection unhandled.', 'try: await the promise, or catch it'];
+}
+
+/** For errors whose texts are right, but do not show the mistake. */
+export function adviceForCauses(error: unknown, hosts: readonly string[]): readonly string[] {
+  for (const cause of withCauses(error)) {
+    const advice = adviceForOne(cause, hosts);
+    if (advice.length > 0) return advice;
+  }
+  return [];
+}
+
+function adviceForOne(error: unknown, hosts: readonly string[]): readonly string[] {
+  const {
+    message = '',
+    code,
+    hostname,
+  } = (error ?? {}) as Partial<NodeJS.ErrnoException & { hostname: string }>;
+  if (message.includes('\r')) {
+    return [
+      'This value ends with a carriage return, as each line of a file with Windows line ends does.',
+      String.raw`try: text.split(/\r?\n/) where the file is read, or save the file with the line ends of Linux`,
+    ];
+  }
+  if (error instanceof SyntaxError && message.includes('\uFEFF')) {
+    return [
+      'This JSON text begins with a byte order mark (BOM), which JSON.parse refuses.',
+      String.raw`try: save the file without it, or JSON.parse(text.replace(/^\uFEFF/, ''))`,
+    ];
+  }
+  if (code === 'ENOTFOUND' && typeof hostname === 'string') return adviceForHost(hostname, hosts);
+  const missing = missingOf(error);
+  if (missing?.alias != null) return [missing.alias];
+  return missing?.package == null ? [] : [`try: npm install ${missing.package}`];
+}
+
+/** Without its full stop. */
+export function noHost(name: string, hosts: readonly string[]): string {
+  return `"${name}" is not a host here; the hosts are ${hosts.join(', ')}`;
+}
+
+function adviceForHost(name: string, hosts: readonly string[]): readonly string[] {
+  const [near] = nearest(name, hosts, 1);
+  return [`${noHost(name, hosts)}.`, ...(near === undefined ? [] : [`try: connect to ${near}`])];
+}
+
+function adviceForEnvironment(names: readonly string[]): readonly string[] {
+  if (names.length === 0) return [];
+  return [
+    `It read variables that are not in its environment: ${names.join(', ')}.`,
+    'try: env: { NAME: … } for its service',
+  ];
+}

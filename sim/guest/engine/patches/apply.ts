@@ -1,0 +1,46 @@
+/** Evens out what differs between versions of Node, because a seed has the same run on all of them. */
+import { withLf } from '../../checkout/line-ends.ts';
+import { processDifferences } from './child-process.ts';
+import { isInRange, runningVersion } from '../../versions/version.ts';
+import { networkDifferences } from './network.ts';
+import { fileDifferences } from './fs.ts';
+import { http2Differences } from './http2.ts';
+import { internals } from '../internals.ts';
+import type { Sources } from '../internals.ts';
+import { sourceOf } from '../own-modules.ts';
+import type { Patch } from './patch.ts';
+import { refuseNode } from '../binding-refusals.ts';
+
+/** @forTests */
+export const patches: readonly Patch[] = [
+  ...fileDifferences,
+  ...processDifferences,
+  ...networkDifferences,
+  ...http2Differences,
+];
+
+/**
+ * The source of one of Node's modules, with its patches.
+ * @throws CannotRun if a patch for this version does not match
+ */
+export function evenedOut(id: string, sources = internals().sources, version = runningVersion): string {
+  // Node for Windows has other line ends.
+  let source = withLf(sources[id] ?? '');
+  for (const [module, name, versions, text, replacement, times = 1] of patches) {
+    if (sourceOf(module, sources) !== id) continue;
+    if (countOf(text, source) < times && versions.some((range) => isInRange(version, range)))
+      refuseNode(`the patch "${name}" does not match its module node:${id}`);
+    source = source.replace(text, replacement);
+  }
+  return source;
+}
+
+function countOf(text: RegExp, source: string): number {
+  return text.global ? (source.match(text)?.length ?? 0) : Number(text.test(source));
+}
+
+/** @throws CannotRun if a patch for this version of Node does not match */
+export function checkPatches(sources: Sources = internals().sources, version = runningVersion): void {
+  for (const id of new Set(patches.map(([module]) => sourceOf(module, sources))))
+    evenedOut(id, sources, version);
+}

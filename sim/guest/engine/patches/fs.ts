@@ -1,0 +1,156 @@
+/** What newer versions of Node changed in their modules for files, and how to undo it: see `even-out.ts`. */
+import { always, since } from './patch.ts';
+import type { Patch } from './patch.ts';
+
+const dates = ['atime', 'mtime', 'ctime', 'birthtime']
+  .map((name) => `this.${name} = dateFromMs(this.${name}Ms);`)
+  .join(' ');
+
+export const fileDifferences: readonly Patch[] = [
+  // Newer versions open, read or write, and close a file in one step. Here others may come between, as on older ones.
+  [
+    'fs',
+    'readFile in steps',
+    since('26.10'),
+    /if \(options\.buffer === undefined\)(?= \{[^{}]*new ReadFileJob)/,
+    'if (false)',
+  ],
+  ['fs', 'writeFile in steps', since('26.10'), /if \(!flush\)(?= \{[^{}]*new WriteFileJob)/, 'if (false)'],
+  [
+    'internal/fs/promises',
+    'readFile in steps',
+    since('26.10'),
+    /if \(options\.buffer === undefined && vfsState\.handlers === null\)/,
+    'if (false)',
+  ],
+  [
+    'internal/fs/promises',
+    'writeFile in steps',
+    since('26.10'),
+    /if \(!flush && !isCustomIterable\(data\)/,
+    'if (false',
+  ],
+  [
+    'internal/fs/cp/cp',
+    'copy in steps',
+    since('26.10'),
+    /if \(!opts\.filter && !opts\.dereference/,
+    'if (false',
+  ],
+  // They read folders below others in the background, in another order, and follow links.
+  [
+    'fs',
+    'recursive readdir at once',
+    since('22.13', '24.11', '26.10'),
+    /readdirRecursive\(path, options, callback\);(?=\s*return;)/,
+    'callback(null, readdirSyncRecursive(path, options));',
+  ],
+  [
+    'fs',
+    'recursive readdirSync',
+    always,
+    /^function readdirSyncRecursive\(basePath, options\) \{/m,
+    '$& return binding.listTreeSync(readdirSync, basePath, options);',
+  ],
+  [
+    'internal/fs/promises',
+    'recursive readdir',
+    always,
+    /(?<=return )readdirRecursive\((?=path, options\))/,
+    'binding.listTree(readdir, ',
+  ],
+  // They look at files more or less often when they copy them, and copy into existing folders less often.
+  [
+    'internal/fs/cp/cp-sync',
+    'looks take no time',
+    always,
+    /module\.exports = \{ cpSyncFn \}/,
+    "module.exports = { cpSyncFn: internalBinding('fs').copying(cpSyncFn) }",
+  ],
+  [
+    'internal/fs/cp/cp',
+    'copy into a folder',
+    since('22.22.1', '24.13.1', '26.10'),
+    /opts\.errorOnExist && !opts\.force/,
+    'false',
+  ],
+  // Their streams read in the pieces of other streams, whose size the simulation sets.
+  ['internal/fs/streams', 'size of reads', since('26.15.1'), /getUserDefaultHighWaterMark\(\) \?\? /, ''],
+  // `truncate` does not take open files.
+  [
+    'fs',
+    'truncate an open file',
+    since('24.11', '26.10'),
+    /^function truncate(Sync)?\(path, len(, callback)?\) \{(?!\s*if \(typeof path === 'number')/gm,
+    "$& if (typeof path === 'number') return fs.ftruncate$1(path, len$2);",
+    2,
+  ],
+  // They warn of more.
+  [
+    'fs',
+    'no warning of existsSync',
+    since('24.11', '26.10'),
+    /let showExistsDeprecation = true/,
+    'let showExistsDeprecation = false',
+  ],
+  // They hide these names, and warn of them.
+  [
+    'fs',
+    'constants of access',
+    [['24.11', '24']],
+    /enumerable: false,\s*get: deprecate\(\s*function get\(\) \{\s*return (\w_OK) \|\| 0;\s*\},[^)]*\)/g,
+    'enumerable: true, value: $1 || 0',
+    4,
+  ],
+  // Dates are no own properties of `Stats`, so a copy does not have them.
+  [
+    'internal/fs/utils',
+    'no lazy dates',
+    since('22.12', '24.11', '26.10'),
+    /^ObjectDefineProperties\(\w+\.prototype, lazyDateFields\);/gm,
+    '',
+    2,
+  ],
+  [
+    'internal/fs/utils',
+    'dates of Stats',
+    [
+      ['22.12', '22'],
+      ['24.11', '24'],
+    ],
+    /this\.birthtimeMs = birthtimeMs;(?=\n\})/,
+    `$& ${dates}`,
+  ],
+  [
+    'internal/fs/utils',
+    'dates of BigIntStats',
+    since('22.12', '24.11', '26.10'),
+    /this\.birthtimeNs = birthtimeNs;(?=\n\})/,
+    `$& ${dates}`,
+  ],
+  [
+    'internal/fs/utils',
+    'dates of exact Stats',
+    since('26.10'),
+    /this\[kPartialBirthtimeNs\] = birthtimeNs;/,
+    `$& ${dates}`,
+  ],
+  // A printed `Stats` shows the nanoseconds of its times.
+  [
+    'internal/fs/utils',
+    'hidden nanoseconds',
+    since('26.10'),
+    /this\[(kPartial\w+)\] = (\w+);/g,
+    'Object.defineProperty(this, $1, { value: $2 });',
+    4,
+  ],
+  // There is another field in `StatFs`, and one less in `Dirent`.
+  ['internal/fs/utils', 'no frsize', since('24.16', '26.10'), /\bfrsize, |this\.frsize = frsize;/g, '', 2],
+  [
+    'internal/fs/utils',
+    'path of Dirent',
+    since('24.11', '26.10'),
+    /(this\.parentPath = path;)(?=\s*this\[kType\])/,
+    '$1 this.path = path;',
+  ],
+];

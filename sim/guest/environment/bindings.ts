@@ -1,0 +1,79 @@
+/** The simulated operating system, as Node's library asks for it. A binding is made when a module first needs it, because each boot of a program has its own. */
+import { uvBinding } from '../engine/uv-errors.ts';
+import { lookupHints, osConstants } from '../linux/numbers.ts';
+import type { Machine } from '../program/guest.ts';
+import { makeProcessWrap, makeSpawnSync } from '../node/child-process/binding.ts';
+import { makeCryptoJobs } from '../node/crypto/jobs.ts';
+import { makeUdp } from '../node/dgram/datagrams.ts';
+import { surroundingsOf } from '../node/handles/handle.ts';
+import { makeFileBindings } from '../node/fs/binding.ts';
+import type { FileBindings } from '../node/fs/binding.ts';
+import { constants } from '../node/fs/constants.ts';
+import { makeHttpParser } from '../node/http/parser.ts';
+import { makeHttp2 } from '../node/http2/binding.ts';
+import { makeStreamPipe } from '../node/http2/stream-pipe.ts';
+import { internals } from '../engine/internals.ts';
+import type { Binding } from '../engine/internals.ts';
+import { makeJsStream } from '../node/tls/js-stream.ts';
+import { makeSecureContext } from '../node/tls/secure-context.ts';
+import { makeNameQueries } from '../node/dns/queries.ts';
+import { makePerformance } from '../node/performance/binding.ts';
+import { baseOf, completed } from '../engine/binding-refusals.ts';
+import { makePipe, makeTcp } from '../node/net/sockets.ts';
+import { makeTimerBinding } from '../node/timers/timers.ts';
+import type { InnerTimers } from '../node/timers/timers.ts';
+import { makeTlsWrap } from '../node/tls/tls.ts';
+
+/**
+ * @param require the program's instance of Node's modules
+ * @returns the `internalBinding` of one program. It refuses what is neither simulated nor harmless (`refusals.ts`)
+ */
+export function makeBindings(machine: Machine, require: (id: string) => unknown): (name: string) => Binding {
+  const { internalBinding: real } = internals();
+  const stream_wrap = { streamBaseState: new Int32Array(8) };
+  const around = surroundingsOf(machine, stream_wrap.streamBaseState);
+  let files: FileBindings | undefined;
+  const filesOf = (): FileBindings => (files ??= makeFileBindings(machine, around, real('fs')));
+  const simulated: { readonly [name: string]: () => Binding } = {
+    timers: () => makeTimerBinding(machine, () => require('internal/timers') as InnerTimers),
+    performance: () => makePerformance(machine, real('performance')),
+    stream_wrap: () => stream_wrap,
+    cares_wrap: () => ({ ...makeNameQueries(around), ...lookupHints }),
+    udp_wrap: () => makeUdp(around, real('udp_wrap')),
+    tcp_wrap: () => makeTcp(around),
+    pipe_wrap: () =>
+      makePipe(
+        around,
+        real('pipe_wrap'),
+        () => filesOf().sockets,
+        () => bind('tcp_wrap'),
+      ),
+    process_wrap: () => makeProcessWrap(around, (fd) => filesOf().share(fd)),
+    spawn_sync: () => makeSpawnSync(around, (fd) => filesOf().share(fd)),
+    js_stream: () => makeJsStream(around),
+    tls_wrap: () => makeTlsWrap(around),
+    crypto: () => ({ ...makeSecureContext(real('crypto')), ...makeCryptoJobs(machine, real('crypto')) }),
+    fs: () => filesOf().fs,
+    fs_dir: () => filesOf().fs_dir,
+    fs_event_wrap: () => filesOf().fs_event_wrap,
+    constants: () => ({
+      ...real('constants'),
+      os: osConstants,
+      fs: Object.freeze({ __proto__: null, ...constants }),
+    }),
+    uv: uvBinding,
+    http_parser: () => makeHttpParser(machine, real('http_parser')),
+    http2: () => makeHttp2(around, real('http2')),
+    stream_pipe: () => makeStreamPipe(around),
+  };
+  const made = new Map<string, Binding>();
+  const bind = (name: string): Binding => {
+    let binding = made.get(name);
+    if (binding === undefined) {
+      binding = Object.hasOwn(simulated, name) ? completed(name, simulated[name]!()) : baseOf(name);
+      made.set(name, binding);
+    }
+    return binding;
+  };
+  return bind;
+}

@@ -1,0 +1,76 @@
+/** All globals of a program. */
+import type timers from 'node:timers';
+import { performanceClasses, performanceOf } from '../node/performance/performance.ts';
+import { makeConsole } from '../node/console/console.ts';
+import { KeptReference, NoFinalization, WebAssembly } from '../node/language/language.ts';
+import { makeGlobalObject } from './global-object.ts';
+import { navigatorGlobals } from '../node/navigator/navigator.ts';
+import { makeProcess } from '../node/process/process.ts';
+import type { Globals, Machine } from '../program/guest.ts';
+import { webSocketClasses } from '../node/websocket/classes.ts';
+import { makeAtomics } from '../node/threads/atomics.ts';
+import { channelsOf } from '../node/threads/channels.ts';
+import { notePromise } from '../engine/queues.ts';
+import { seenBy } from '../versions/seen.ts';
+
+export function makeGlobals(machine: Machine): Globals {
+  const seen = seenBy(machine);
+  const own: Record<string, unknown> = {
+    ...timersOf(machine),
+    process: makeProcess(machine),
+    console: makeConsole(machine),
+    performance: performanceOf(machine),
+    Performance: class Performance {},
+    ...performanceClasses(machine),
+    Math: makeMath(machine),
+    Buffer,
+    Date,
+    Function,
+    queueMicrotask(callback: () => void): void {
+      notePromise();
+      queueMicrotask(callback);
+    },
+    WebAssembly,
+    Atomics: makeAtomics(machine),
+    WeakRef: KeptReference,
+    FinalizationRegistry: NoFinalization,
+    ...channelsOf(machine).classes,
+    WebSocket: seen.major >= 22 ? webSocketClasses(machine).WebSocket : undefined,
+    ...navigatorGlobals(seen),
+    crypto: (machine.builtin('crypto') as { webcrypto: unknown }).webcrypto,
+    fetch: function fetch(input: unknown, ...init: unknown[]): unknown {
+      return (machine.builtin('fetch') as (...args: unknown[]) => unknown)(input, ...init);
+    },
+    abortAfter: (ms: number) => abortAfter(machine, ms),
+  };
+  const global = makeGlobalObject(own, seen);
+  return Object.assign(own, { globalThis: global, global });
+}
+
+function timersOf(machine: Machine): object {
+  const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate } =
+    machine.builtin('timers') as typeof timers;
+  return { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate };
+}
+
+function makeMath({ ports: { random } }: Machine): object {
+  const own = Object.create(Object.prototype, Object.getOwnPropertyDescriptors(Math)) as {
+    random: () => number;
+  };
+  own.random = () => random.below(1 << 26) / 2 ** 26 + random.below(1 << 26) / 2 ** 52;
+  return own;
+}
+
+function abortAfter(machine: Machine, ms: number): AbortSignal {
+  const controller = new AbortController();
+  const abort = (): void => {
+    // Most of these signals have no listener left. A stack trace would cost more than the request.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
+    const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
+    Error.stackTraceLimit = stackTraceLimit;
+    controller.abort(reason);
+  };
+  machine.timer(Math.max(1, Math.trunc(ms)) * 1000, machine.bound(abort));
+  return controller.signal;
+}

@@ -1,0 +1,41 @@
+/** Parts of a program's environment that are made on first use, as Node's modules are. A program cannot import them. */
+import { CannotRun } from '../../cannot-run.ts';
+import { noteTrouble } from '../errors/troubles.ts';
+import { makeOwnLibrary } from './own-library.ts';
+import type { Machine } from '../program/guest.ts';
+import { makePostgresHost } from '../../servers/postgres/host.ts';
+import type { NoteRefusal } from '../../servers/refused.ts';
+import { makeChannels } from '../node/threads/channels.ts';
+import { makeTracer } from '../trace/tracing.ts';
+import { makeFetch } from '../node/fetch/fetch.ts';
+import { makeObjectUrls } from '../node/url/object-urls.ts';
+import { makeUserTiming } from '../node/performance/user-timing.ts';
+
+const inner: { readonly [name: string]: (machine: Machine) => unknown } = {
+  library: makeOwnLibrary,
+  fetch: makeFetch,
+  channels: makeChannels,
+  'object URLs': makeObjectUrls,
+  'user timing': makeUserTiming,
+  // For the built-in servers.
+  postgres: makePostgresHost,
+  tracing: makeTracer,
+  refusals:
+    ({ program }): NoteRefusal =>
+    (answer, instead) =>
+      noteTrouble(answer, new CannotRun('UNSUPPORTED', `${program.name} answered: ${answer}.`, instead)),
+  holds: (machine) => (lines: () => readonly string[]) => machine.holds(lines),
+};
+
+export function isInner(name: string): boolean {
+  return Object.hasOwn(inner, name);
+}
+
+/** @returns a function that finds them for one boot */
+export function innerModulesOf(machine: Machine): (name: string) => unknown {
+  const made = new Map<string, unknown>();
+  return (name) => {
+    if (!made.has(name)) made.set(name, inner[name]!(machine));
+    return made.get(name);
+  };
+}

@@ -1,0 +1,31 @@
+/** Exports of Node 22 that are written anew here, because Node's own reach the real machine or differ between its versions. */
+import type * as Fs from 'node:fs';
+import type { Machine } from '../program/guest.ts';
+import { webSocketClasses } from '../node/websocket/classes.ts';
+import { seenBy } from '../versions/seen.ts';
+import { makeGlobs } from '../node/fs/glob.ts';
+import type { Globs } from '../node/fs/glob.ts';
+
+/** Puts them into a module that the program's library has just loaded. */
+export function putRewritten(machine: Machine, id: string, exports: object): void {
+  if (seenBy(machine).major < 22) return;
+  if (id === 'http') put(exports, { ...webSocketClasses(machine), MessageEvent });
+  else if (id === 'internal/fs/promises')
+    put((exports as { exports: object }).exports, { glob: globsOf(machine).promised });
+  else if (id === 'fs') {
+    const { glob, globSync } = globsOf(machine);
+    put(exports, { glob, globSync });
+  }
+}
+
+function globsOf(machine: Machine): Globs {
+  return makeGlobs({
+    fs: () => machine.builtin('fs') as typeof Fs,
+    cwd: () => (machine.globals['process'] as NodeJS.Process).cwd(),
+  });
+}
+
+function put(exports: object, values: object): void {
+  for (const [name, value] of Object.entries(values) as [string, unknown][])
+    Object.defineProperty(exports, name, { value, writable: true, enumerable: true, configurable: true });
+}

@@ -1,0 +1,66 @@
+/** In recorded runs, `http` tells which request leads to which, and timers tell when they run. */
+import type { IncomingMessage, Server } from 'node:http';
+import type { Machine } from '../program/guest.ts';
+import { callerInProgram, inOwnFolder } from '../errors/stack.ts';
+import { isTraced, sends, serve, workAlone } from '../trace/tracing.ts';
+import { sourceOf } from '../engine/own-modules.ts';
+
+type Class = new (...args: unknown[]) => object;
+type Callback = (...args: unknown[]) => void;
+type Timer = new (
+  callback: Callback,
+  ms: unknown,
+  args: unknown,
+  repeats: boolean,
+  hasRef: boolean,
+) => object;
+
+/** Changes a module of the library right after it was loaded. */
+export function traceModule(machine: Machine, id: string, exports: object): void {
+  if (!isTraced(machine)) return;
+  if (id === 'internal/timers') noteTimers(machine, exports as { Timeout: Timer });
+  if (id === sourceOf('_http_server'))
+    traceRequests(machine, (exports as { Server: { prototype: Server } }).Server.prototype);
+  if (id === sourceOf('_http_client')) {
+    const module = exports as { ClientRequest: Class };
+    const { ClientRequest } = module;
+    const traced: Class = new Proxy(ClientRequest, {
+      construct(_, args, target) {
+        // Objects that a proxy constructs are slow.
+        const own = target === traced ? ClientRequest : target;
+        return sends(machine, () => Reflect.construct(ClientRequest, args, own) as object);
+      },
+    });
+    module.ClientRequest = traced;
+  }
+}
+
+/** What follows from a request belongs to it. */
+function traceRequests(machine: Machine, server: Server): void {
+  const value = function (this: Server, event: string, ...args: unknown[]): boolean {
+    // The program may have replaced it meanwhile, for all emitters.
+    const { emit } = Object.getPrototypeOf(server) as Server;
+    const go = (): boolean => Reflect.apply(emit, this, [event, ...args]) as boolean;
+    return event === 'request' ? serve(machine, (args[0] as IncomingMessage).socket, go) : go();
+  };
+  Object.defineProperty(server, 'emit', { value, writable: true, configurable: true });
+}
+
+/** A timer's callback does work of its own. If the run is told, a note says where the program had set it. */
+function noteTimers(machine: Machine, exports: { Timeout: Timer }): void {
+  const { note, isTold } = machine.ports;
+  const noted = (callback: Callback, repeats: boolean): Callback => {
+    // Finding the place costs more than the timer.
+    const place = isTold === true ? callerInProgram() : null;
+    return function (this: unknown, ...args) {
+      if (place !== null) note!({ kind: 'timerRan', place: inOwnFolder(machine, place), repeats });
+      workAlone(machine, () => Reflect.apply(callback, this, args));
+    };
+  };
+  const { Timeout: Plain } = exports;
+  exports.Timeout = class Timeout extends Plain {
+    constructor(callback: Callback, ms: unknown, args: unknown, repeats: boolean, hasRef: boolean) {
+      super(noted(callback, repeats), ms, args, repeats, hasRef);
+    }
+  };
+}

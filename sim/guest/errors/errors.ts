@@ -1,0 +1,102 @@
+/** Errors of programs that are caused by the simulation. Each says what to do instead. */
+import { CannotRun } from '../../cannot-run.ts';
+import { machineAtWork } from '../program/current.ts';
+import { noteTrouble } from './troubles.ts';
+import { internals } from '../engine/internals.ts';
+import { realStack, shownCaller } from './stack.ts';
+
+export type GuestCode = 'GUEST_UNSUPPORTED' | 'GUEST_IN_PROMISE';
+
+export class GuestError extends Error {
+  readonly code: GuestCode;
+  constructor(code: GuestCode, message: string) {
+    super(`${code}: ${message}`);
+    this.name = 'GuestError';
+    this.code = code;
+  }
+}
+
+/**
+ * The message names the line that asked, because a program that catches the error may print nothing else.
+ * @param instead what to do, as a sentence
+ */
+export function unsupported(what: string, instead: string): GuestError {
+  const caller = shownCaller();
+  const place = caller === null ? '' : ` The call is at ${caller}.`;
+  const error = new GuestError('GUEST_UNSUPPORTED', `${what} cannot be simulated. ${instead}${place}`);
+  const who = `${machineAtWork()?.program.name}${caller === null ? '' : ` (${realStack(caller)})`}`;
+  noteTrouble(error.message, new CannotRun('UNSUPPORTED', `${who}: ${what} cannot be simulated.`, instead));
+  return error;
+}
+
+/** Error numbers of the operating system, as Node reports them. */
+const numbers: { readonly [code: string]: number } = {
+  EPERM: -1,
+  ENOENT: -2,
+  ESRCH: -3,
+  EIO: -5,
+  ENXIO: -6,
+  EBADF: -9,
+  EAGAIN: -11,
+  EACCES: -13,
+  EEXIST: -17,
+  ENOTDIR: -20,
+  EISDIR: -21,
+  EINVAL: -22,
+  ENOSPC: -28,
+  EPIPE: -32,
+  ENAMETOOLONG: -36,
+  ENOTEMPTY: -39,
+  ELOOP: -40,
+  EMSGSIZE: -90,
+  EADDRINUSE: -98,
+  ECONNREFUSED: -111,
+  ENOTFOUND: -3008,
+};
+
+export interface SystemError extends Error {
+  readonly code: string;
+  readonly errno: number;
+  readonly syscall: string;
+}
+
+export function systemError(
+  code: string,
+  syscall: string,
+  about: { readonly [name: string]: unknown } = {},
+  detail = '',
+): SystemError {
+  const error = new Error(detail === '' ? `${syscall} ${code}` : detail);
+  return Object.assign(error, { errno: numbers[code] ?? -1, code, syscall, ...about });
+}
+
+/** Errors of Node itself, such as `ERR_SOCKET_CLOSED`. */
+export function nodeError(
+  code: string,
+  message: string,
+  Type: new (message: string) => Error = Error,
+): NodeJS.ErrnoException {
+  const { kIsNodeError } = internals().require('internal/errors') as { readonly kIsNodeError: symbol };
+  const error = Object.assign(new Type(message), { code });
+  const value = (): string => `${error.name} [${code}]: ${error.message}`;
+  return Object.defineProperties(error, {
+    [kIsNodeError]: { value: true },
+    toString: { value, writable: true, configurable: true },
+  });
+}
+
+/** For listeners of `uncaughtException`, if a promise was rejected with something else than an error. */
+export function unhandledRejection(reason: unknown): Error {
+  const { noSideEffectsToString: textOf } = internals().internalBinding('errors') as {
+    noSideEffectsToString: (value: unknown) => string;
+  };
+  const message =
+    'This error originated either by throwing inside of an async function without a catch block, or by rejecting a promise ' +
+    `which was not handled with .catch(). The promise rejected with the reason "${textOf(reason)}".`;
+  const error = nodeError('ERR_UNHANDLED_REJECTION', message);
+  return Object.defineProperty(error, 'name', {
+    value: 'UnhandledPromiseRejection',
+    writable: true,
+    configurable: true,
+  });
+}

@@ -1,0 +1,166 @@
+/**
+ * Stacks as programs see them. Programs send them over networks and store them, so they contain only the program's own frames,
+ * with paths as if the project were in `/app`. Node's frames and the real folder differ between machines.
+ */
+import { existsSync } from 'node:fs';
+import { isAbsolute } from 'node:path';
+import { machineAtWork, workAs } from '../program/current.ts';
+import { realSite } from '../engine/call-sites.ts';
+import { realFolder, restIn, slashed } from '../checkout/real-paths.ts';
+import { internals } from '../engine/internals.ts';
+import type { Machine } from '../program/guest.ts';
+import { isOwnCode } from '../checkout/own-code.ts';
+import { projectIn } from '../checkout/project.ts';
+import type { Project } from '../checkout/project.ts';
+
+type Prepare = NonNullable<typeof Error.prepareStackTrace>;
+
+/** Real paths, by the paths that programs have seen. */
+const realPaths = new Map<string, string>();
+
+/** `Error.prepareStackTrace` during an event. */
+export const programStack: Prepare = (error, frames) => {
+  let text = headOf(error);
+  for (const { file, line, name } of framesOfProgram(frames))
+    text += `\n    at ${name ?? '<anonymous>'} (${shown(file)}:${line})`;
+  return text;
+};
+
+/** The first line, as Node writes it. */
+function headOf(error: Error): string {
+  const { kIsNodeError } = internals().require('internal/errors') as { kIsNodeError: symbol };
+  const { name, code, message } = error as NodeJS.ErrnoException;
+  return kIsNodeError in error ? `${name} [${code}]: ${message}` : Error.prototype.toString.call(error);
+}
+
+interface Frame {
+  readonly file: string;
+  readonly line: number | null;
+  readonly name: string | null;
+}
+
+/** Removes the frames of Node and of this package. */
+function framesOfProgram(sites: readonly NodeJS.CallSite[]): Frame[] {
+  const frames = sites.map(realSite);
+  // The kernel enters a program through `workAs`, so the frames after it are the world's. A stack of ten frames may not reach that far.
+  const enteredAt = frames.findIndex(
+    (frame) => frame.getFunctionName() === workAs.name && isOwnCode(frame.getFileName() ?? ''),
+  );
+  return frames.slice(0, enteredAt < 0 ? frames.length : enteredAt).flatMap((frame) => {
+    const file = slashed(frame.getFileName() ?? '');
+    if (!isAbsolute(file) || isOwnCode(file)) return [];
+    return { file, line: frame.getLineNumber(), name: frame.getFunctionName() };
+  });
+}
+
+/** `util.getCallSites` */
+export function callSites(count: number): readonly object[] {
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = (_, frames) =>
+    framesOfProgram(frames)
+      .slice(0, count)
+      .map(({ file, line, name }) => ({
+        functionName: name ?? '',
+        scriptId: '0',
+        scriptName: projectAtWork().mounts.shown(file),
+        lineNumber: line,
+        column: 1,
+        columnNumber: 1,
+      }));
+  try {
+    return withStackOf(FRAMES + count, () => new Error().stack as unknown as readonly object[]);
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace!;
+  }
+}
+
+function projectAtWork(): Project {
+  return machineAtWork()?.common.project ?? projectIn(realFolder());
+}
+
+/** The path of a file in a stack. */
+function shown(file: string): string {
+  const { real, mounts } = projectAtWork();
+  const at = file.lastIndexOf('/node_modules/');
+  // The package manager decides which folder a package is in.
+  const rest = restIn(file, real) ?? (at < 0 ? null : file.slice(at));
+  const path = rest === null ? mounts.shown(file) : `/app${rest}`;
+  realPaths.set(path, file);
+  return path;
+}
+
+/** The same stack or message with the real paths of the program's files, for reports. */
+export function realStack(stack: string): string {
+  const mounts = machineAtWork()?.common.project.mounts;
+  return stack.replace(
+    /(?<=^|[\s('"])\/(?:app|workspace|links|node_modules|outside)\/(?:[^:()'"\n]+(?=[:)'"]|$)|\S+)/gm,
+    (path) => realPaths.get(path) ?? mounts?.places(path).find((real) => existsSync(real)) ?? path,
+  );
+}
+
+/** A real position without the folder of the project: `src/shop.ts:3`. */
+export function inOwnFolder({ common }: Machine, place: string): string {
+  return restIn(place, common.project.real)?.slice(1) ?? place;
+}
+
+/** The frames of such a stack: `at read (/home/me/shop.ts:3)`. */
+export function placesIn(stack = ''): readonly string[] {
+  return stack
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line.startsWith('at '));
+}
+
+/** The current position in the program's own files: `/home/me/shop.ts:3`; null: in a package. */
+export function callerInProgram(): string | null {
+  const [caller] = placesAbove((frames) => frames.slice(0, 1));
+  return caller ?? null;
+}
+
+/** The line of the program's own files that called a package; null: none did. */
+export function lineInProgram(): string | null {
+  return withStackOf(FRAMES, () => placesAbove((frames) => frames)[0] ?? null);
+}
+
+/** The line that called, with the path that programs see: one of the program's own files, or else of a package. Null: no program did. */
+export function shownCaller(): string | null {
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = (_, all) => {
+    const frames = framesOfProgram(all);
+    const frame = frames.find(({ file }) => !file.includes('/node_modules/')) ?? frames[0];
+    return frame === undefined ? null : `${shown(frame.file)}:${frame.line}`;
+  };
+  try {
+    return machineAtWork() === null ? null : withStackOf(FRAMES, () => new Error().stack as string | null);
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace!;
+  }
+}
+
+/** Packages have many functions between the program's call and the socket. */
+const FRAMES = 60;
+
+/** @param make creates an error, whose stack will have this many frames */
+export function withStackOf<T>(frames: number, make: () => T): T {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = frames;
+  try {
+    return make();
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}
+
+/** Positions in the program's own files. @param choose the frames to look at */
+function placesAbove(choose: (frames: Frame[]) => Frame[]): readonly string[] {
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = (_, frames) =>
+    choose(framesOfProgram(frames))
+      .filter(({ file }) => !file.includes('/node_modules/'))
+      .map(({ file, line }) => `${file}:${line}`);
+  try {
+    return new Error().stack as unknown as readonly string[];
+  } finally {
+    Error.prepareStackTrace = prepareStackTrace!;
+  }
+}

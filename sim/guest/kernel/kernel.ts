@@ -1,0 +1,293 @@
+/**
+ * The kernel of a simulated machine. It turns ordinary asynchronous programs into a `Process`. Inputs from its ports (a datagram, a
+ * deadline, a completed fsync) become callbacks of a program (running-program.ts). Time passes only between events.
+ *
+ * The machine runs the program of its service, and the processes and threads that this one starts. They share the disk and the network
+ * stack. As in a container, all end when the first one does.
+ *
+ * Fault model: as for any host. If a program is killed, its machine closes its connections, and refuses new ones until the program
+ * runs again. A machine without power is silent.
+ */
+import type { DiskError, Ports, Process, Random } from '../../../core/ports.ts';
+import { CannotRun } from '../../cannot-run.ts';
+import type { Alarm } from '../../streams/connection.ts';
+import type { Endpoints } from '../../streams/endpoints.ts';
+import { addressOf } from '../network/addresses.ts';
+import { noHost } from '../blame/advice.ts';
+import { runWaiting } from './after-event.ts';
+import type { Common } from '../program/machine.ts';
+import { checkDrain } from '../engine/drain.ts';
+import type { ProgramFailure } from '../blame/failure.ts';
+import { signalFirst } from '../node/process/signals.ts';
+import { endLeftOn, endLeftOnBy } from '../program/leaks.ts';
+import { internals } from '../engine/internals.ts';
+import { MachineStack } from '../network/machine-network.ts';
+import type { Program, ProgramEnd } from '../program/guest.ts';
+import { Descriptors, nullDevice } from '../program/descriptors.ts';
+import { ProcessTable } from '../program/process-table.ts';
+import { inProject, mainOf, projectOf } from '../checkout/project.ts';
+import { watchRealGlobals } from '../environment/real-globals.ts';
+import { RunningProgram } from './running-program.ts';
+import type { ProgramHost } from './running-program.ts';
+import { placesIn } from '../errors/stack.ts';
+import { causeAtWork, workOn } from '../trace/tracing.ts';
+
+/** The only timer key that the kernel uses. */
+const TIMER = 0;
+/** A program that a fault has restarted may need this long until it listens. */
+const STARTS_IN_US = 5_000_000;
+/** Process ids start here, and differ between boots. */
+const PIDS = 1_000;
+
+/** The state of a machine, for reports. */
+export interface MachineState {
+  /** The keys, rows or requests of a built-in server. */
+  readonly holds?: readonly string[];
+  readonly program: string;
+  readonly file: string;
+  /** Null while the program runs. */
+  readonly exitCode: number | null;
+  /** Why it ended, and where in its files. Null if it had nothing left to do. */
+  readonly ending: string | null;
+  /** Ports with a listener, and ports without one that a peer tried to connect to. */
+  readonly listening: readonly number[];
+  readonly missed: readonly number[];
+  readonly connections: readonly object[];
+  /** A sentence for each name that the program looked up and that no host has, without its full stop. */
+  readonly strangers: readonly string[];
+}
+
+export class Kernel implements Process, ProgramHost {
+  readonly ports: Ports;
+  readonly stack: MachineStack;
+  readonly network: Endpoints;
+  /** Names that programs looked up, and that no host has. */
+  readonly strangers = new Set<string>();
+  /** The program of the service. */
+  readonly first: RunningProgram;
+  common: Common;
+  /** The processes and threads that it has started, and that have not ended. */
+  #others: readonly RunningProgram[] = [];
+  /** Their last callback may still be running. */
+  readonly #justEnded: RunningProgram[] = [];
+  readonly #main: string;
+  #armedAt = Infinity;
+  readonly #fsyncs = new Map<number, (error: DiskError | null) => void>();
+  #lastToken = 0;
+  #children = 0;
+  /** How often all programs were stopped. */
+  #stops = 0;
+  #ending: string | null = null;
+  #failure: ProgramFailure | CannotRun | null = null;
+  /** Starts the program again after it has ended. */
+  #restart: Alarm | null = null;
+
+  constructor(ports: Ports, program: Program) {
+    this.ports = ports;
+    this.stack = MachineStack.of(ports, TIMER);
+    this.network = this.stack.endpoints;
+    this.#main = mainOf(program);
+    const own = inProject(program, projectOf(this.#main));
+    this.first = new RunningProgram(this, own, (end) => this.#firstEnded(end));
+    this.common = this.#newCommon();
+    // It loads modules of Node, which is not possible during an event.
+    internals();
+    watchRealGlobals((machine, kind, error, promise) =>
+      (machine as RunningProgram).uncaught(error, kind, promise),
+    );
+  }
+
+  /* Called by the world. */
+
+  start(): void {
+    checkDrain();
+    this.#boot();
+    this.#endEvent();
+  }
+
+  receive(from: number, message: unknown): void {
+    this.stack.receive(from, message);
+    this.#endEvent();
+  }
+
+  wake(): void {
+    this.#armedAt = Infinity;
+    this.stack.ring();
+    this.#endEvent();
+  }
+
+  synced(token: number, error: DiskError | null): void {
+    const tell = this.#fsyncs.get(token);
+    this.#fsyncs.delete(token);
+    tell?.(error);
+    this.#endEvent();
+  }
+
+  killed(): Process {
+    this.#stop();
+    return this.stack;
+  }
+
+  killChild(random: Random): boolean {
+    const { children } = this.common.processes;
+    if (children.length === 0) return false;
+    const child = children[random.below(children.length)]!;
+    this.ports.emit({ kind: 'childKilled', pid: child.pid, command: child.title });
+    child.signal('SIGKILL');
+    // The other programs react in an event of their own, because the host may be paused.
+    this.#arm(this.ports.clock.monotonicUs());
+    return true;
+  }
+
+  describe(): MachineState {
+    const connections = this.network.connections.map(
+      ({ address: { peer, peerPort, port }, unacknowledged }) => ({
+        from: port,
+        to: `${addressOf(peer)}:${peerPort}`,
+        ...(unacknowledged > 0 && { unacknowledgedBytes: unacknowledged }),
+      }),
+    );
+    const { name: program, entry: file } = this.first.program;
+    const { listening } = this.network;
+    const isStarting = this.ports.boot > 1 && this.first.uptimeUs() < STARTS_IN_US;
+    const missed = isStarting ? [] : this.network.missed;
+    const ending = this.#ending;
+    const hosts = [...this.first.program.names.keys()];
+    const strangers = [...this.strangers].map((name) => noHost(name, hosts));
+    const { holding: holds, exitCode } = this.first;
+    return {
+      // Only read if people want to see it, because databases have to look it up.
+      ...(holds !== null && {
+        get holds() {
+          return holds();
+        },
+      }),
+      program,
+      file,
+      exitCode,
+      ending,
+      listening,
+      missed,
+      connections,
+      strangers,
+    };
+  }
+
+  /** Runs a function of the first program, as an event does. */
+  call(work: () => void): void {
+    this.first.run(work);
+    this.#endEvent();
+  }
+
+  /* Called by programs. */
+
+  fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void {
+    this.#lastToken += 1;
+    this.#fsyncs.set(this.#lastToken, ended);
+    start(this.#lastToken);
+  }
+
+  add(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): RunningProgram {
+    const other = new RunningProgram(this, program, (end) => {
+      this.#others = this.#others.filter((one) => one !== other);
+      other.network.closeAll();
+      this.#justEnded.push(other);
+      ended(end);
+    });
+    this.#others = [...this.#others, other];
+    const cause = causeAtWork(this.first);
+    const boot = (): void => (cause === undefined ? other.boot() : workOn(other, cause, () => other.boot()));
+    // Not at once: the promises of two programs cannot be told apart.
+    this.stack.alarm(afterUs, () => this.#others.includes(other) && boot());
+    return other;
+  }
+
+  cannotRun(error: CannotRun): void {
+    if (!(this.#failure instanceof CannotRun)) this.#failure = error;
+  }
+
+  #boot(): void {
+    endLeftOn(this.first);
+    this.#ending = null;
+    this.stack.hasSent = false;
+    this.network.forgetMissed();
+    this.first.boot();
+  }
+
+  #newCommon(): Common {
+    const { first, ports } = this;
+    const stops = this.#stops;
+    const pid = PIDS + ports.boot;
+    const process = {
+      pid,
+      group: pid,
+      title: first.program.name,
+      hasEnded: false,
+      descriptors: new Descriptors([nullDevice, 'log', 'log']),
+      signal: (name: string) => signalFirst(first, name),
+    };
+    return {
+      project: projectOf(this.#main),
+      main: this.#main,
+      processes: new ProcessTable(process, () => PIDS * (ports.boot + 1) + (this.#children += 1)),
+      watches: new Set(),
+      socketPorts: new Map(),
+      addresses: new Map(),
+      later: (us, callback) => this.stack.alarm(us, () => stops === this.#stops && callback()),
+    };
+  }
+
+  #firstEnded({ code, failure, isInOrder }: ProgramEnd): void {
+    if (failure !== null)
+      this.#ending = [`${failure.name}: ${failure.message}`, ...placesIn(failure.stack).slice(0, 1)].join(
+        ', ',
+      );
+    this.ports.emit({ kind: 'exited', code, message: isInOrder ? '' : (failure?.message ?? '') });
+    this.#stop();
+    // A supervisor does not start a program again that has done its work.
+    if (failure === null) return;
+    const { restartMs } = this.first.program;
+    if (restartMs !== null) this.#restart = this.stack.alarm(restartMs * 1000, () => this.#boot());
+    else if (!isInOrder) this.#failure ??= failure;
+  }
+
+  /** Nothing of any program goes on. */
+  #stop(): void {
+    this.#restart?.cancel();
+    for (const program of [this.first, ...this.#others]) program.forget();
+    this.#others = [];
+    this.#stops += 1;
+    this.common = this.#newCommon();
+    this.stack.closeAll();
+  }
+
+  /** Promises of a program go on after `process.exit`, and may have opened more. */
+  #cleanUp(): void {
+    for (const other of this.#justEnded.splice(0)) {
+      other.network.closeAll();
+      endLeftOnBy(other);
+    }
+  }
+
+  #arm(atUs: number): void {
+    if (atUs >= this.#armedAt) return;
+    this.#armedAt = atUs;
+    this.ports.timers.set(TIMER, atUs);
+  }
+
+  /** Runs callbacks that are ready, sends what was written, and sets the timer for the next event. */
+  #endEvent(): void {
+    this.first.turn();
+    for (const other of this.#others) other.turn();
+    if (this.#justEnded.length > 0) this.#cleanUp();
+    this.network.flush();
+    let nextAt = Math.min(this.first.nextAtUs, this.stack.alarms.nextAtUs);
+    for (const other of this.#others) nextAt = Math.min(nextAt, other.nextAtUs);
+    this.#arm(nextAt);
+    runWaiting();
+    if (this.#failure === null) return;
+    const failure = this.#failure;
+    this.#failure = null;
+    throw failure;
+  }
+}

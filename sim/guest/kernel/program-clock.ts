@@ -1,0 +1,60 @@
+/** The clock of one program. The world's events take no time, but a program may wait for its disk, or look at its clock in a loop until time has passed. */
+import type { Ports } from '../../../core/ports.ts';
+
+/** Time does not pass during an event. If a program polls the clock in a loop, it advances after this many reads. */
+const LOOKS_MAX = 20_000;
+const LOOK_US = 1_000;
+
+export class ProgramClock {
+  readonly #clock: Ports['clock'];
+  readonly #blocks: (untilUs: number) => void;
+  #startedAtUs = 0;
+  /** How often the program has read the clock in this event. */
+  #looks = 0;
+  /** Until then, the program is blocked. */
+  #waitsUntilUs = 0;
+
+  /** @param blocks told until when the program is blocked */
+  constructor(clock: Ports['clock'], blocks: (untilUs: number) => void) {
+    this.#clock = clock;
+    this.#blocks = blocks;
+  }
+  begin(): void {
+    this.#startedAtUs = this.#clock.monotonicUs();
+  }
+  beginEvent(): void {
+    this.#looks = 0;
+  }
+
+  /** Local monotonic time, for the machine itself. */
+  get us(): number {
+    return this.#clock.monotonicUs() + this.#aheadUs();
+  }
+  nowUs(): number {
+    this.#look();
+    return this.us;
+  }
+  uptimeUs(): number {
+    return this.nowUs() - this.#startedAtUs;
+  }
+  /** The time of the event loop, which timers use. */
+  loopMs(): number {
+    return Math.floor((this.us - this.#startedAtUs) / 1000);
+  }
+  wallMs(): number {
+    this.#look();
+    return Math.floor((this.#clock.wallUs() + this.#aheadUs()) / 1000);
+  }
+  spend(us: number): void {
+    this.#waitsUntilUs = this.us + us;
+    this.#blocks(this.#waitsUntilUs);
+  }
+
+  #look(): void {
+    this.#looks += 1;
+    if (this.#looks > LOOKS_MAX) this.spend(LOOK_US);
+  }
+  #aheadUs(): number {
+    return Math.max(0, this.#waitsUntilUs - this.#clock.monotonicUs());
+  }
+}

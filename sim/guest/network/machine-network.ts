@@ -1,0 +1,62 @@
+/** The network stack of a simulated machine: connections (TCP), datagrams (UDP), and messages to itself. */
+import type { Ports } from '../../../core/ports.ts';
+import { isSegment } from '../../streams/segment.ts';
+import { NetworkStack } from '../../streams/network-stack.ts';
+import type { Datagram } from '../program/guest.ts';
+
+const LOOPBACK_US = 20;
+const nothing = new Uint8Array();
+
+/** Receives the datagrams of a port. */
+export type Hear = (from: number, datagram: Datagram) => void;
+
+export class MachineStack extends NetworkStack {
+  /** Whether it has sent anything since the program started. */
+  hasSent = false;
+  readonly #datagrams = new Map<number, Hear>();
+
+  /** The stack that the last process of this machine has left, or a new one. */
+  static of(ports: Ports, timer: number): MachineStack {
+    const { left } = ports;
+    return left instanceof MachineStack ? left.continueWith(ports) : new MachineStack(ports, timer);
+  }
+
+  /** @param receive null: the port is free again */
+  hear(port: number, receive: Hear | null): void {
+    if (receive === null) this.#datagrams.delete(port);
+    else this.#datagrams.set(port, receive);
+  }
+
+  hears(port: number): boolean {
+    return this.#datagrams.has(port);
+  }
+
+  override closeAll(): void {
+    this.#datagrams.clear();
+    super.closeAll();
+  }
+
+  override send(to: number, message: unknown): void {
+    this.hasSent = true;
+    if (to === this.ports.node) {
+      // Messages of a machine to itself use no link, which could lose them.
+      this.alarm(LOOPBACK_US, () => this.receive(to, message));
+      return;
+    }
+    try {
+      super.send(to, message);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'NO_SUCH_NODE') throw error;
+    }
+  }
+
+  override receive(from: number, message: unknown): void {
+    if (isSegment(message)) return this.endpoints.receive(from, message);
+    const datagram = message as Datagram;
+    const hear = this.#datagrams.get(datagram.to);
+    if (hear !== undefined) hear(from, datagram);
+    // As ICMP does ("port unreachable").
+    else if (datagram.isRefusal !== true)
+      this.send(from, { udp: true, isRefusal: true, from: datagram.to, to: datagram.from, data: nothing });
+  }
+}

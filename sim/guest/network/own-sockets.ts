@@ -1,0 +1,82 @@
+/** The ports and connections of one program, among those of its machine. They close when it ends. */
+import type { Connection, ConnectionEvents } from '../../streams/connection.ts';
+import type { Accept } from '../../streams/endpoints.ts';
+import type { Hear, MachineStack } from './machine-network.ts';
+
+export class OwnSockets {
+  readonly #stack: MachineStack;
+  readonly #listeners = new Set<number>();
+  readonly #datagramPorts = new Set<number>();
+  readonly #connections = new WeakSet<Connection>();
+  readonly #releases = new Set<() => void>();
+
+  constructor(stack: MachineStack) {
+    this.#stack = stack;
+  }
+
+  /** The ports on which any program of the machine listens. */
+  get listening(): readonly number[] {
+    return this.#stack.endpoints.listening;
+  }
+  /** The ports on which this program listens. */
+  get ownPorts(): readonly number[] {
+    return [...this.#listeners];
+  }
+  freePort(): number {
+    return this.#stack.endpoints.freePort();
+  }
+
+  /** @param ownPort undefined: any free one */
+  connect(peer: number, peerPort: number, events: ConnectionEvents, ownPort?: number): Connection {
+    const connection = this.#stack.endpoints.connect(peer, peerPort, events, ownPort);
+    this.#connections.add(connection);
+    return connection;
+  }
+
+  /** @returns whether the port was free */
+  listen(port: number, accept: Accept): boolean {
+    const isFree = this.#stack.endpoints.listen(port, (connection) => {
+      this.#connections.add(connection);
+      return accept(connection);
+    });
+    if (isFree) this.#listeners.add(port);
+    return isFree;
+  }
+  unlisten(port: number): void {
+    if (this.#listeners.delete(port)) this.#stack.endpoints.unlisten(port);
+  }
+
+  /** Other processes use this connection, too. So it does not close with this program. */
+  disown(connection: Connection): void {
+    this.#connections.delete(connection);
+  }
+  /**
+   * Calls `release` when the program ends. It must call no code of a program.
+   * @returns a function that calls it earlier
+   */
+  own(release: () => void): () => void {
+    const once = (): void => void (this.#releases.delete(once) && release());
+    this.#releases.add(once);
+    return once;
+  }
+
+  /** Whether another program of the machine receives the datagrams of this port. */
+  isHeardByOther(port: number): boolean {
+    return this.#stack.hears(port) && !this.#datagramPorts.has(port);
+  }
+  /** Receives datagrams (UDP) on a port; null: stops that. */
+  hear(port: number, receive: Hear | null): void {
+    if (receive === null) this.#datagramPorts.delete(port);
+    else this.#datagramPorts.add(port);
+    this.#stack.hear(port, receive);
+  }
+
+  /** Written data is still sent, then the connections end. */
+  closeAll(): void {
+    for (const release of this.#releases) release();
+    for (const port of this.#listeners) this.unlisten(port);
+    for (const port of this.#datagramPorts) this.hear(port, null);
+    for (const connection of this.#stack.endpoints.connections)
+      if (this.#connections.has(connection)) connection.close();
+  }
+}

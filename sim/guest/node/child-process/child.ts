@@ -1,0 +1,53 @@
+/** What both kinds of child processes have in common: programs of Node, and stubs. */
+import type { Machine } from '../../program/guest.ts';
+import { titleOf } from './command.ts';
+import type { Command } from './command.ts';
+import type { Descriptors } from '../../program/descriptors.ts';
+import { processOf } from '../../program/process-table.ts';
+import type { OsProcess } from '../../program/process-table.ts';
+
+export interface Launch {
+  readonly parent: Machine;
+  readonly descriptors: Descriptors;
+  readonly isDetached: boolean;
+  readonly argv0: string;
+  /** Runs as any program, or as none. @param signal the one that ended it; empty: none */
+  readonly ended: (code: number, signal: string) => void;
+}
+
+/** Signals that do not end a process without a listener. Node ignores SIGPIPE, and SIGUSR1 starts its inspector. */
+const harmless = new Set(['SIGCHLD', 'SIGCONT', 'SIGURG', 'SIGWINCH', 'SIGPIPE', 'SIGUSR1']);
+
+export function isHarmless(signal: string): boolean {
+  return harmless.has(signal);
+}
+
+export abstract class Child implements OsProcess {
+  readonly pid: number;
+  readonly group: number;
+  readonly title: string;
+  readonly descriptors: Descriptors;
+  clusterWorker?: Machine;
+  hasEnded = false;
+  protected readonly launch: Launch;
+
+  constructor(command: Command, launch: Launch) {
+    const { processes } = launch.parent.common;
+    this.launch = launch;
+    this.pid = processes.newPid();
+    this.group = launch.isDetached ? this.pid : processOf(launch.parent).group;
+    this.title = titleOf(command);
+    this.descriptors = launch.descriptors;
+    processes.add(this);
+  }
+
+  abstract signal(name: string): void;
+
+  protected ends(code: number, signal: string): void {
+    if (this.hasEnded) return;
+    this.hasEnded = true;
+    this.descriptors.closeAll();
+    // Linux keeps only one byte of the code.
+    this.launch.ended(code & 0xff, signal);
+  }
+}

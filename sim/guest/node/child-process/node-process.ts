@@ -1,0 +1,93 @@
+/** A child process that runs a program of Node. */
+import { builtinModules } from 'node:module';
+import { hearsSignal, tellSignal } from '../process/signals.ts';
+import { filesOf } from '../../load/program-files.ts';
+import type { Machine, Started } from '../../program/guest.ts';
+import { Child, isHarmless } from './child.ts';
+import type { Launch } from './child.ts';
+import type { NodeCommand } from './command.ts';
+import { connectStdio } from './stdio.ts';
+import { processOf } from '../../program/process-table.ts';
+
+/** The time until Node runs the first module. */
+const START_US = [20_000, 80_000] as const;
+
+type Library = (id: string) => unknown;
+
+export class NodeProcess extends Child {
+  readonly #started: Started;
+  #isPrepared = false;
+  /** The signal that ended it. */
+  #killedBy = '';
+
+  constructor(command: NodeCommand, launch: Launch) {
+    super(command, launch);
+    const { parent } = launch;
+    const { name, names } = parent.program;
+    const { entry, args: argv, env, script } = command;
+    const umask = (parent.globals['process'] as NodeJS.Process).umask();
+    this.#started = parent.start(
+      {
+        entry: filesOf(parent.common.project).real(entry),
+        name,
+        names,
+        env,
+        argv,
+        restartMs: null,
+        process: this,
+        ...(script !== undefined && { first: { file: entry, text: textOf(script) } }),
+        prepare: (machine) => this.#prepare(machine, command, umask),
+      },
+      parent.ports.random.between(...START_US),
+      ({ code }) => this.ends(code, this.#killedBy),
+    );
+  }
+
+  override signal(name: string): void {
+    if (this.hasEnded) return;
+    if (this.#isPrepared && hearsSignal(this.#started, name)) tellSignal(this.#started, name);
+    else if (!isHarmless(name)) {
+      this.#killedBy = name;
+      this.#started.end({ code: 0, failure: null, isInOrder: true });
+    }
+  }
+
+  /** Does what Node does before it runs the first module. */
+  #prepare(machine: Machine, { env, cwd, args, execArgv, script }: NodeCommand, umask: number): void {
+    this.#isPrepared = true;
+    const process = machine.globals['process'] as NodeJS.Process;
+    const { parent, argv0 } = this.launch;
+    const ppid = processOf(parent).pid;
+    const getPpid = (): number => (parent.common.processes.get(ppid)?.hasEnded === false ? ppid : 1);
+    Object.defineProperty(process, 'ppid', { get: getPpid, enumerable: true, configurable: true });
+    Object.assign(process, { argv0, execArgv: [...execArgv] });
+    if (script !== undefined)
+      Object.assign(process, { argv: [process.execPath, ...args], _eval: script.text });
+    for (const name of Object.keys(process.env)) if (!(name in env)) delete process.env[name];
+    if (cwd !== process.cwd()) process.chdir(cwd);
+    process.umask(umask);
+    connectStdio(machine, this.descriptors);
+    if (!('NODE_CHANNEL_FD' in env)) return;
+    openChannel(machine.builtin('library') as Library, process.env);
+    if (!('NODE_UNIQUE_ID' in env)) return;
+    this.clusterWorker = machine;
+    (machine.builtin('cluster') as { _setupWorker(): void })._setupWorker();
+    delete process.env['NODE_UNIQUE_ID'];
+  }
+}
+
+/** Gives the process `send`. Its own children must not find these variables. */
+function openChannel(library: Library, env: NodeJS.ProcessEnv): void {
+  const { NODE_CHANNEL_FD: fd, NODE_CHANNEL_SERIALIZATION_MODE: mode = 'json' } = { ...env };
+  delete env['NODE_CHANNEL_FD'];
+  delete env['NODE_CHANNEL_SERIALIZATION_MODE'];
+  (library('child_process') as { _forkChild(fd: number, mode: string): void })._forkChild(Number(fd), mode);
+}
+
+/** The code for `node -e`. It may use Node's modules without loading them. */
+function textOf({ text, prints }: NonNullable<NodeCommand['script']>): string {
+  const words = new Set(text.match(/\w+(?=\.)/g));
+  const used = builtinModules.filter((name) => words.has(name) && !/^(process|console|module)$/.test(name));
+  const loads = used.map((name) => `var ${name} = require('${name}');`).join('');
+  return `${loads}{${prints ? `console.log(eval(${JSON.stringify(text)}))` : text}\n}`;
+}

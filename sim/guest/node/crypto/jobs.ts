@@ -1,0 +1,53 @@
+/** Random numbers and derived keys. Node's library gives such jobs to other threads. Here they are done at once, and reported after a time. */
+import type { Machine } from '../../program/guest.ts';
+import { fillFrom } from './numbers.ts';
+import type { Binding } from '../../engine/internals.ts';
+
+type Call = (...args: unknown[]) => unknown;
+type Result = readonly [error: unknown, value?: unknown];
+interface Job {
+  run(): Result | void;
+}
+type JobClass = new (mode: number, ...args: unknown[]) => Job;
+
+/** The duration of jobs, in microseconds. */
+const durations = { RandomBytesJob: 20, PBKDF2Job: 20_000, ScryptJob: 50_000, HKDFJob: 100 } as const;
+
+export function makeCryptoJobs(machine: Machine, real: Binding): Binding {
+  const { kCryptoJobSync: SYNC } = real as { readonly kCryptoJobSync: number };
+  const fill = fillFrom(machine.ports.random);
+  const simulated = (us: number, make: (...args: unknown[]) => Job): JobClass =>
+    class {
+      readonly #mode: number;
+      readonly #job: Job;
+      ondone?: Call;
+      constructor(mode: number, ...args: unknown[]) {
+        this.#mode = mode;
+        this.#job = make(...args);
+      }
+      run(): Result | void {
+        if (this.#mode === SYNC) return this.#job.run();
+        const tell = machine.bound(() => void this.ondone!(...(this.#job.run() as Result)));
+        machine.work(us, tell);
+      }
+    };
+  const nodes = (name: keyof typeof durations): JobClass =>
+    simulated(durations[name], (...args) => new (real[name] as JobClass)(SYNC, ...args));
+  const draw = (buffer: unknown, offset: unknown, size: unknown): Job => ({
+    run() {
+      const { buffer: whole, byteOffset } = ArrayBuffer.isView(buffer)
+        ? buffer
+        : { buffer: buffer as ArrayBuffer, byteOffset: 0 };
+      fill(new Uint8Array(whole, byteOffset + (offset as number), size as number));
+      return [undefined];
+    },
+  });
+  return {
+    RandomBytesJob: simulated(durations.RandomBytesJob, draw),
+    // Newer versions of Node fill buffers without a job.
+    randomFillSync: (...args: Parameters<typeof draw>) => void draw(...args).run(),
+    PBKDF2Job: nodes('PBKDF2Job'),
+    ScryptJob: nodes('ScryptJob'),
+    HKDFJob: nodes('HKDFJob'),
+  };
+}

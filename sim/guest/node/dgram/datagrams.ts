@@ -1,0 +1,191 @@
+/** Datagram sockets (UDP), as Node's library asks the operating system for them. The world transports datagrams anyway. */
+import { Buffer } from 'node:buffer';
+import { addressOf, hostOfAddress, isLocal } from '../../network/addresses.ts';
+import { unsupported } from '../../errors/errors.ts';
+import type { Datagram } from '../../program/guest.ts';
+import type { InUse } from '../../program/active-resources.ts';
+import { Handle } from '../handles/handle.ts';
+import type { Request, Surroundings } from '../handles/handle.ts';
+import type { Binding } from '../../engine/internals.ts';
+
+/** The greatest size of a datagram. */
+const BYTES_MAX = 65_507;
+/** Linux gives twice the size that is asked for. */
+const BUFFER_BYTES = 212_992;
+
+interface Endpoint {
+  readonly address: string;
+  readonly port: number;
+}
+
+type Send = [request: Request, chunks: readonly Uint8Array[], count: number, ...rest: unknown[]];
+
+export function makeUdp(around: Surroundings, real: Binding): Binding {
+  const { machine, code } = around;
+  const { node } = machine.ports;
+  const { UV_UDP_REUSEADDR: reuses } = real['constants'] as { UV_UDP_REUSEADDR: number };
+  /** The sockets at each port, the newest first. As on Linux, that one hears. */
+  const bound = new Map<number, UDP[]>();
+
+  class UDP extends Handle implements InUse {
+    readonly resource = 'UDPWrap';
+    declare onmessage: (length: number, handle: UDP, data?: Buffer, from?: object) => void;
+    #local: (Endpoint & { readonly family: string }) | null = null;
+    #peer: Endpoint | null = null;
+    #isReceiving = false;
+    readonly #bytes = [BUFFER_BYTES, BUFFER_BYTES];
+
+    constructor() {
+      super(around);
+    }
+    get keepsRunning(): boolean {
+      return this.#isReceiving && this.hasRef();
+    }
+
+    bind(address: string, port: number, flags: number): number {
+      return this.#bind(address, port, flags, 'IPv4');
+    }
+    bind6(address: string, port: number, flags: number): number {
+      return this.#bind(address, port, flags, 'IPv6');
+    }
+    #bind(address: string, wanted: number, flags: number, family: string): number {
+      if (this.#local !== null) return code('EINVAL');
+      if (!isLocal(address) && hostOfAddress(address) !== node) return code('EADDRNOTAVAIL');
+      // Programs may give anything here, such as a callback.
+      const port = Number(wanted) >>> 0 || machine.network.freePort();
+      const others = bound.get(port) ?? [];
+      const isTaken = others.length > 0 || machine.network.isHeardByOther(port);
+      if (isTaken && (flags & reuses) === 0) return code('EADDRINUSE');
+      bound.set(port, [this, ...others]);
+      this.#local = { address, port, family };
+      machine.hear(port, (host, datagram) => {
+        const newest = bound.get(port)![0]!;
+        newest.soon(() => newest.#hears(host, datagram));
+      });
+      return 0;
+    }
+    #mustBeBound(): number {
+      return this.#local === null ? this.#bind('0.0.0.0', 0, 0, 'IPv4') : 0;
+    }
+
+    connect(address: string, port: number): number {
+      return this.#connect(address, port);
+    }
+    // Node's library puts it in the place of `connect`.
+    connect6(address: string, port: number): number {
+      return this.#connect(address, port);
+    }
+    #connect(address: string, port: number): number {
+      if (this.#peer !== null) return code('EISCONN');
+      this.#peer = { address, port };
+      return this.#mustBeBound();
+    }
+    disconnect(): number {
+      if (this.#peer === null) return code('ENOTCONN');
+      this.#peer = null;
+      return 0;
+    }
+
+    send(...args: Send): number {
+      return this.#send(...args);
+    }
+    send6(...args: Send): number {
+      return this.#send(...args);
+    }
+    /** A connected socket gives no address. @returns the number of an error, or 0: the request completes later */
+    #send(...[request, chunks, , ...rest]: Send): number {
+      const hasCallback = rest.at(-1) === true;
+      const { port, address } =
+        typeof rest[0] === 'number' ? { port: rest[0], address: rest[1] as string } : this.#peer!;
+      const data = Buffer.concat(
+        chunks.map((one) => new Uint8Array(one.buffer, one.byteOffset, one.byteLength)),
+      );
+      if (data.length > BYTES_MAX) return code('EMSGSIZE');
+      const error = this.#mustBeBound();
+      if (error !== 0) return error;
+      const [host] = machine.hostsOf(address);
+      if (host !== undefined) {
+        const bytes = new Uint8Array(data);
+        machine.send(host, { udp: true, from: this.#local!.port, to: port, data: bytes });
+      }
+      // Without a callback, the program did not ask.
+      if (hasCallback) this.soon(() => request.oncomplete(0, data.length));
+      return 0;
+    }
+    #hears(host: number, { from, data, isRefusal }: Datagram): void {
+      if (this.isClosed || !this.#isReceiving) return;
+      const address = host === node ? '127.0.0.1' : addressOf(host);
+      const peer = this.#peer;
+      const isPeer = peer !== null && peer.port === from && machine.hostsOf(peer.address).includes(host);
+      if (peer !== null && !isPeer) return;
+      if (isRefusal !== true)
+        this.onmessage(data.length, this, Buffer.from(data), {
+          address,
+          family: 'IPv4',
+          port: from,
+          size: data.length,
+        });
+      // Only connected sockets are told.
+      else if (isPeer) this.onmessage(code('ECONNREFUSED'), this);
+    }
+    recvStart(): number {
+      this.#isReceiving = true;
+      machine.remaining.handles.add(this);
+      return this.#mustBeBound();
+    }
+    recvStop(): number {
+      this.#isReceiving = false;
+      return 0;
+    }
+    protected override closes(): void {
+      machine.remaining.handles.delete(this);
+      if (this.#local === null) return;
+      const { port } = this.#local;
+      const others = bound.get(port)!.filter((one) => one !== this);
+      bound.set(port, others);
+      if (others.length === 0) machine.hear(port, null);
+    }
+
+    getsockname(out: object): number {
+      Object.assign(out, this.#local);
+      return this.#local === null ? code('EBADF') : 0;
+    }
+    getpeername(out: object): number {
+      Object.assign(out, this.#peer, { family: 'IPv4' });
+      return this.#peer === null ? code('ENOTCONN') : 0;
+    }
+    /** @param size 0: it only asks */
+    bufferSize(size: number, isReceive: boolean, context: object): number | undefined {
+      if (size > 0x7fff_ffff) {
+        Object.assign(context, {
+          errno: code('EINVAL'),
+          code: 'EINVAL',
+          message: 'invalid argument',
+          syscall: isReceive ? 'uv_recv_buffer_size' : 'uv_send_buffer_size',
+        });
+        return undefined;
+      }
+      const i = Number(isReceive);
+      if (size > 0) this.#bytes[i] = size * 2;
+      return this.#bytes[i];
+    }
+    getSendQueueSize(): number {
+      return 0;
+    }
+    getSendQueueCount(): number {
+      return 0;
+    }
+    setTTL(ttl: number): number {
+      return ttl < 1 || ttl > 255 ? code('EINVAL') : 0;
+    }
+  }
+  for (const name of ['setBroadcast', 'setMulticastTTL', 'setMulticastLoopback', 'setMulticastInterface'])
+    Object.defineProperty(UDP.prototype, name, { value: () => 0 });
+  const refuse = (): never => {
+    throw unsupported('multicast', 'Send to each host by its name.');
+  };
+  for (const kind of ['Membership', 'SourceSpecificMembership'])
+    for (const verb of ['add', 'drop']) Object.defineProperty(UDP.prototype, verb + kind, { value: refuse });
+  class SendWrap {}
+  return { UDP, SendWrap };
+}

@@ -1,0 +1,182 @@
+/** Name lookups, as Node's library asks the operating system and name servers for them. They know the names that the scenario gives its hosts. */
+import { isIP, isIPv4 } from 'node:net';
+import { addressOf, isLocal } from '../../network/addresses.ts';
+import type { Machine } from '../../program/guest.ts';
+import { placesIn, withStackOf } from '../../errors/stack.ts';
+import type { Surroundings } from '../handles/handle.ts';
+import type { Binding } from '../../engine/internals.ts';
+import { askServers } from './name-server.ts';
+import type { Found, Patience, Server, Wanted } from './name-server.ts';
+
+/** How long an answer stays valid, as from Docker's name server. */
+const TTL_S = 600;
+/** The server that Docker gives its containers. */
+const OWN_SERVER: Server = { address: '127.0.0.11', port: 53 };
+/** The defaults of Node's resolver. */
+const TIMEOUT_MS = 2_000;
+const TRIES = 3;
+/** Node's `net` needs half of them, and the program that connects should be in the stack. */
+const FRAMES = 20;
+
+type Tell = (error: unknown, ...more: unknown[]) => void;
+
+/** A lookup or a query of Node's library. */
+interface Query {
+  oncomplete(error: number | string | null, ...answer: unknown[]): void;
+  callback?: Tell;
+  reject?: Tell;
+}
+
+export function makeNameQueries({ machine, code }: Surroundings): Binding {
+  class GetAddrInfoReqWrap {}
+  class GetNameInfoReqWrap {}
+  class QueryReqWrap {}
+
+  const getaddrinfo = (request: Query, name: string, family: number): number => {
+    const addresses = family === 6 ? [] : addressesOf(machine, name);
+    if (addresses.length > 0) completes(machine, request, null, addresses);
+    else {
+      nameCaller(request);
+      completes(machine, request, code('EAI_NONAME'));
+    }
+    return 0;
+  };
+  const getnameinfo = (request: Query, address: string, port: number): number => {
+    const [name] = namesOf(machine, address);
+    const service = port === 80 ? 'http' : port === 443 ? 'https' : String(port);
+    completes(machine, request, null, name ?? address, service);
+    return 0;
+  };
+
+  /** Asks name servers. */
+  class ChannelWrap {
+    readonly #patience: Patience;
+    /** Null: the server that knows the hosts of the scenario. */
+    #servers: readonly Server[] | null = null;
+    /** Ends the queries that have no answer yet. */
+    readonly #open = new Map<Query, () => void>();
+
+    constructor(timeoutMs: number, tries: number) {
+      this.#patience = {
+        timeoutMs: timeoutMs > 0 ? timeoutMs : TIMEOUT_MS,
+        tries: tries > 0 ? tries : TRIES,
+      };
+    }
+
+    /** @param known answers for the hosts of the scenario; undefined: there is no such record */
+    query(request: Query, type: Wanted, name: string, known: () => readonly unknown[] | undefined): number {
+      const tell = machine.bound((found: Found) => {
+        if (!this.#open.delete(request)) return;
+        if ('error' in found) request.oncomplete(found.error);
+        else request.oncomplete(null, ...found.answer);
+      });
+      nameCaller(request);
+      if (this.#servers !== null) {
+        const later = (found: Found): void => machine.io(request, () => tell(found));
+        this.#open.set(request, askServers(machine, this.#servers, this.#patience, type, name, later));
+        return 0;
+      }
+      const answer = known();
+      const error = machine.hostsOf(name).length > 0 ? 'ENODATA' : 'ENOTFOUND';
+      this.#open.set(request, () => {});
+      machine.io(request, () => tell(answer === undefined ? { error } : { answer }));
+      return 0;
+    }
+    getHostByAddr(request: Query, address: string): number {
+      if (isIP(address) === 0) return code('EINVAL');
+      return this.query(request, 'PTR', nameOfAddress(address), () => {
+        const names = namesOf(machine, address);
+        return names.length === 0 ? undefined : [names];
+      });
+    }
+    getServers(): readonly (readonly [address: string, port: number])[] {
+      return (this.#servers ?? [OWN_SERVER]).map(({ address, port }) => [address, port]);
+    }
+    setServers(servers: readonly (readonly [family: number, address: string, port: number])[]): number {
+      const all = servers.map(([, address, port]) => ({ address, port }));
+      this.#servers = all.every(({ address }) => address === OWN_SERVER.address) ? null : all;
+      return 0;
+    }
+    setLocalAddress(): void {}
+    cancel(): void {
+      for (const [request, end] of this.#open) {
+        end();
+        completes(machine, request, 'ECANCELLED');
+      }
+      this.#open.clear();
+    }
+  }
+  for (const kind of [
+    'A',
+    'Any',
+    'Aaaa',
+    'Caa',
+    'Cname',
+    'Mx',
+    'Naptr',
+    'Ns',
+    'Ptr',
+    'Soa',
+    'Srv',
+    'Tlsa',
+    'Txt',
+  ])
+    Object.defineProperty(ChannelWrap.prototype, `query${kind}`, {
+      value(this: ChannelWrap, request: Query, name: string): number {
+        return this.query(request, kind.toUpperCase() as Wanted, name, () => {
+          const addresses = kind === 'A' ? addressesOf(machine, name) : [];
+          return addresses.length === 0 ? undefined : [addresses, addresses.map(() => TTL_S)];
+        });
+      },
+    });
+  const wraps = { GetAddrInfoReqWrap, GetNameInfoReqWrap, QueryReqWrap, ChannelWrap };
+  return { ...wraps, getaddrinfo, getnameinfo };
+}
+
+/** Tells Node's library the result, in the context of the query. */
+function completes(machine: Machine, request: Query, ...result: Parameters<Query['oncomplete']>): void {
+  machine.io(
+    request,
+    machine.bound(() => request.oncomplete(...result)),
+  );
+}
+
+/** Node makes the error when the answer comes, so its stack would not show who asked. */
+function nameCaller(request: Query): void {
+  const places = withStackOf(FRAMES, () => placesIn(new Error().stack));
+  for (const name of ['callback', 'reject'] as const) {
+    const tell = request[name];
+    if (tell === undefined) continue;
+    request[name] = function (this: unknown, error, ...more) {
+      if (error instanceof Error)
+        error.stack = [String(error), ...places.map((place) => `    ${place}`)].join('\n');
+      Reflect.apply(tell, this, [error, ...more]);
+    };
+  }
+}
+
+/** The name under which the names of an address are kept: `1.0.0.10.in-addr.arpa`. */
+function nameOfAddress(address: string): string {
+  if (isIPv4(address)) return `${address.split('.').reverse().join('.')}.in-addr.arpa`;
+  const { hostname } = new URL(`http://[${address}]`);
+  const [before, after = ''] = hostname.slice(1, -1).split('::');
+  const groups = [before!, after].map((text) => text.split(':').filter((group) => group !== ''));
+  const zeros = Array<string>(8 - groups.flat().length).fill('0');
+  const digits = [...groups[0]!, ...zeros, ...groups[1]!].map((group) => group.padStart(4, '0')).join('');
+  return `${[...digits].reverse().join('.')}.ip6.arpa`;
+}
+
+/** If a name has several hosts, the first one rotates, as with real name servers. */
+function addressesOf(machine: Machine, name: string): string[] {
+  if (isLocal(name)) return ['127.0.0.1'];
+  const hosts = machine.hostsOf(name);
+  const first = hosts.length > 1 ? machine.ports.random.below(hosts.length) : 0;
+  return [...hosts.slice(first), ...hosts.slice(0, first)].map(addressOf);
+}
+
+function namesOf(machine: Machine, address: string): string[] {
+  const [host] = machine.hostsOf(address);
+  return [...machine.program.names]
+    .filter(([, hosts]) => hosts.length === 1 && hosts[0] === host)
+    .map(([name]) => name);
+}

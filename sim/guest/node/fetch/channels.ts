@@ -1,0 +1,82 @@
+/** Tells tracing tools of the requests of `fetch`, on the channels that Node's `fetch` has for them. They may add headers. */
+import { Buffer } from 'node:buffer';
+import type { Channel } from 'node:diagnostics_channel';
+import type { ClientRequest, IncomingMessage } from 'node:http';
+import type { Machine } from '../../program/guest.ts';
+
+type Headers = Record<string, string | number>;
+
+/** A request, as these tools know it. */
+interface Told {
+  readonly origin: string;
+  readonly path: string;
+  readonly method: string;
+  /** Names, each before its value. */
+  readonly headers: string[];
+  addHeader(name: string, value: string): Told;
+}
+
+/** Requests of `fetch`. On Node, it does not use `node:http`. */
+const ofFetch = new WeakSet<object>();
+
+/** The channels of `node:http`, which must not tell of these requests. */
+export function withoutFetch(module: object): object {
+  const { channel } = module as { channel: (name: string) => Channel };
+  return {
+    ...module,
+    channel(name: string) {
+      const real = channel(name);
+      if (!name.startsWith('http.client.')) return real;
+      return {
+        get hasSubscribers() {
+          return real.hasSubscribers;
+        },
+        publish: (message: { readonly request: object }) =>
+          ofFetch.has(message.request) ? undefined : real.publish(message),
+      };
+    },
+  };
+}
+
+/** @returns call it with the request that is sent */
+export function tellRequest(
+  machine: Machine,
+  { origin, pathname, search }: URL,
+  method: string,
+  headers: Headers,
+): (request: ClientRequest) => void {
+  const { channel } = machine.builtin('diagnostics_channel') as { channel: (name: string) => Channel };
+  // Mostly nobody listens.
+  let told: Told | undefined;
+  const tell = (name: string, about: () => object = () => ({})): void => {
+    const to = channel(`undici:${name}`);
+    if (to.hasSubscribers) to.publish({ request: (told ??= describe()), ...about() });
+  };
+  const describe = (): Told => {
+    const all = Object.entries(headers).flat().map(String);
+    const addHeader = (name: string, value: string): Told => {
+      headers[name] = value;
+      all.push(name, value);
+      return told!;
+    };
+    return { origin, path: pathname + search, method, headers: all, addHeader };
+  };
+  tell('request:create');
+  return (request) => {
+    ofFetch.add(request);
+    request.on('socket', (socket) => {
+      const sends = (): void => tell('client:sendHeaders', () => ({ socket }));
+      if (socket.connecting) socket.once('connect', sends);
+      else sends();
+    });
+    request.on('finish', () => tell('request:bodySent'));
+    request.on('error', (error) => tell('request:error', () => ({ error })));
+    request.on('response', (answer: IncomingMessage) => {
+      tell('request:headers', () => {
+        const { statusCode, statusMessage: statusText, rawHeaders } = answer;
+        return { response: { statusCode, statusText, headers: rawHeaders.map((word) => Buffer.from(word)) } };
+      });
+      answer.on('end', () => tell('request:trailers', () => ({ trailers: [] })));
+    });
+  };
+}

@@ -1,0 +1,182 @@
+/**
+ * `fetch` over the program's own `node:http`. Node's `fetch` opens real sockets and cannot be redirected. Its `Request`,
+ * `Response` and streams are used.
+ */
+import type * as Http from 'node:http';
+import type { Agent, AgentOptions, ClientRequest, IncomingMessage } from 'node:http';
+import type { Machine } from '../../program/guest.ts';
+import { sends } from '../../trace/tracing.ts';
+import { tellRequest } from './channels.ts';
+import { inputOf } from './input.ts';
+import { otherSideClosed, responseOf } from './response.ts';
+import type { ObjectUrls } from '../url/object-urls.ts';
+
+const REDIRECTS_MAX = 20;
+const redirects = new Set([301, 302, 303, 307, 308]);
+const ofBody = ['content-encoding', 'content-language', 'content-location', 'content-type', 'content-length'];
+const TEXT = 'text/plain;charset=UTF-8';
+/** Headers that `fetch` adds if the program has not set them. */
+const defaults = Object.entries({
+  accept: '*/*',
+  'accept-language': '*',
+  'sec-fetch-mode': 'cors',
+  'user-agent': 'node',
+  'accept-encoding': 'gzip, deflate',
+});
+const ofOrigin = ['authorization', 'proxy-authorization', 'cookie', 'host'];
+
+type Body = Buffer | ReadableStream<Uint8Array> | null;
+interface Sent {
+  readonly method: string;
+  readonly headers: Headers;
+  readonly body: Body;
+}
+
+type Fetch = (input: string | URL | Request, init?: RequestInit) => Promise<Response>;
+
+export function makeFetch(machine: Machine): Fetch {
+  const fetch: Fetch = async (input, init = {}) => {
+    const text = textOf(input, init);
+    const request = inputOf(input, init, text);
+    const signal = init.signal ?? (input instanceof Request ? input.signal : null);
+    let url = new URL(request.url);
+    if (url.protocol === 'data:') return dataOf(url);
+    if (url.protocol === 'blob:') return blobAt(machine, url, request.method);
+    if (!/^https?:$/.test(url.protocol)) throw failed(new Error('unknown scheme'));
+    const { method, headers } = request;
+    if (text !== null && !headers.has('content-type')) headers.set('content-type', TEXT);
+    const body = text === null ? await bodyOf(request, init.body) : Buffer.from(text);
+    let sent: Sent = { method, headers, body };
+    let isElsewhere = false;
+    for (let hops = 0; ; hops += 1) {
+      const answer = await ask(machine, url, sent, signal);
+      const { location } = answer.headers;
+      const leads = redirects.has(answer.statusCode ?? 0) && location !== undefined;
+      if (!leads || request.redirect === 'manual') {
+        const about = { url, redirected: hops > 0, type: isElsewhere ? 'cors' : 'basic' };
+        return responseOf(machine, answer, sent.method, signal, about);
+      }
+      answer.resume();
+      if (request.redirect === 'error') throw failed(new Error('unexpected redirect'));
+      if (hops === REDIRECTS_MAX) throw failed(new Error('redirect count exceeded'));
+      const next = new URL(location, url);
+      if (next.origin !== url.origin) {
+        isElsewhere = true;
+        for (const name of ofOrigin) sent.headers.delete(name);
+      }
+      url = next;
+      sent = redirected(answer.statusCode!, sent);
+    }
+  };
+  return (input, init) => sends(machine, () => fetch(input, init));
+}
+
+/** The request after a redirect. */
+function redirected(status: number, sent: Sent): Sent {
+  const becomesGet = status === 303 ? sent.method !== 'HEAD' : status < 303 && sent.method === 'POST';
+  if (becomesGet) {
+    for (const name of ofBody) sent.headers.delete(name);
+    return { ...sent, method: 'GET', body: null };
+  }
+  if (sent.body instanceof ReadableStream) throw failed(new Error('a stream can be sent only once'));
+  return sent;
+}
+
+/** Most bodies are strings, which need no stream; null: `Request` handles the body, or refuses it. */
+function textOf(input: unknown, { body, method = 'GET' }: RequestInit): string | null {
+  return typeof body === 'string' && !(input instanceof Request) && !/^(GET|HEAD)$/i.test(method)
+    ? body
+    : null;
+}
+
+/** Only streams of the program have no known length. */
+async function bodyOf(request: ReturnType<typeof inputOf>, given: unknown): Promise<Body> {
+  if (request.body === null) return null;
+  const isStream =
+    given instanceof ReadableStream ||
+    (typeof given === 'object' && given !== null && Symbol.asyncIterator in given);
+  return isStream ? request.body : Buffer.from(await request.arrayBuffer());
+}
+
+function ask(
+  machine: Machine,
+  url: URL,
+  { method, headers, body }: Sent,
+  signal: AbortSignal | null,
+): Promise<IncomingMessage> {
+  return new Promise((resolve, reject) => {
+    if (signal?.aborted === true) {
+      reject(signal.reason);
+      return;
+    }
+    const http = machine.builtin(url.protocol === 'https:' ? 'https' : 'http') as typeof Http;
+    // In Node's order: the program's headers come first.
+    const all: Record<string, string | number> = Object.fromEntries(headers);
+    for (const [name, value] of defaults) all[name] ??= value;
+    Object.assign(all, lengthOf(method, body));
+    const tell = tellRequest(machine, url, method, all);
+    const request = http.request(url, { method, headers: all, agent: agentOf(http) });
+    tell(request);
+    const abort = (): void => {
+      request.destroy(signal!.reason as Error);
+      reject(signal!.reason);
+    };
+    signal?.addEventListener('abort', abort, { once: true });
+    request.on('error', (cause) => {
+      signal?.removeEventListener('abort', abort);
+      reject(signal?.aborted === true ? signal.reason : failed(otherSideClosed(cause)));
+    });
+    request.on('response', (answer) => {
+      answer.on('close', () => signal?.removeEventListener('abort', abort));
+      resolve(answer);
+    });
+    if (body instanceof ReadableStream) void send(body, request);
+    else request.end(body ?? undefined);
+  });
+}
+
+/** Connections of `fetch` are not those of `node:http`. */
+const agents = new WeakMap<object, Agent>();
+function agentOf(http: typeof Http): Agent {
+  let agent = agents.get(http);
+  if (agent === undefined) {
+    const { options } = http.globalAgent as Agent & { readonly options: AgentOptions };
+    agents.set(http, (agent = new http.Agent(options)));
+  }
+  return agent;
+}
+
+function lengthOf(method: string, body: Body): object {
+  const hasLength = body instanceof Buffer || (body === null && /^(POST|PUT|PATCH)$/.test(method));
+  return hasLength ? { 'content-length': body?.length ?? 0 } : {};
+}
+
+async function send(body: ReadableStream<Uint8Array>, request: ClientRequest): Promise<void> {
+  try {
+    for await (const chunk of body)
+      if (!request.write(chunk)) await new Promise((resolve) => request.once('drain', resolve));
+    request.end();
+  } catch (error) {
+    request.destroy(error as Error);
+  }
+}
+
+function failed(cause: Error): TypeError {
+  return new TypeError('fetch failed', { cause });
+}
+
+/** An address of `URL.createObjectURL`. */
+function blobAt(machine: Machine, { href }: URL, method: string): Response {
+  const blob = (machine.builtin('object URLs') as ObjectUrls).resolve(href);
+  if (blob === undefined || method !== 'GET') throw failed(new Error('invalid method'));
+  const headers = { 'content-length': String(blob.size), 'content-type': blob.type };
+  return new Response(blob, { statusText: 'OK', headers });
+}
+
+/** `data:text/plain;base64,…` */
+function dataOf({ href }: URL): Response {
+  const [, type = '', base64, text = ''] = /^data:([^,]*?)(;base64)?,([^#]*)/.exec(href) ?? [];
+  const plain = decodeURIComponent(text);
+  const body = base64 === undefined ? plain : Buffer.from(plain, 'base64');
+  return new Response(body, { headers: { 'content-type': type || 'text/plain;charset=US-ASCII' } });
+}

@@ -1,0 +1,109 @@
+/** The bindings through which Node's library uses files: `fs`, `fs_dir` and `fs_event_wrap`, on the disk of the machine. */
+import type * as Fs from 'node:fs';
+import type { Machine } from '../../program/guest.ts';
+import type { Device } from '../../program/descriptors.ts';
+import { processOf } from '../../program/process-table.ts';
+import type { Binding } from '../../engine/internals.ts';
+import type { Surroundings } from '../handles/handle.ts';
+import { makeContentCalls } from './content.ts';
+import { makeFolders } from './folders.ts';
+import { makeForms } from './forms.ts';
+import type { Start } from './forms.ts';
+import { makeFileHandle } from './file-handle.ts';
+import { HostWatches } from './host-watches.ts';
+import { Image } from './image.ts';
+import { makeListings } from './listing.ts';
+import { makeNameCalls } from './names.ts';
+import { OpenFiles } from './open-files.ts';
+import { makeSocketFiles } from './socket-files.ts';
+import type { SocketFiles } from './socket-files.ts';
+import { FileTrace } from './trace.ts';
+import { makeTreeCalls } from './trees.ts';
+import { Volume } from './volume.ts';
+import { makeFsEvent, makeStatWatcher } from './watchers.ts';
+
+/** The functions with all three forms, by the position of the request among their arguments. */
+const requests: readonly (readonly [at: number, names: string])[] = [
+  [1, 'close fsync fdatasync rmdir unlink'],
+  [2, 'access chmod fchmod fstat ftruncate link lstat mkdtemp readlink realpath rename stat statfs'],
+  [
+    3,
+    'chown copyFile fchown futimes lchown lutimes mkdir open openFileHandle readBuffers readdir symlink utimes writeBuffers',
+  ],
+  [4, 'writeString'],
+  [5, 'read writeBuffer'],
+];
+const requestAt = new Map(requests.flatMap(([at, names]) => names.split(' ').map((name) => [name, at])));
+const NONE = -1;
+
+export interface FileBindings {
+  readonly fs: Binding;
+  readonly fs_dir: Binding;
+  readonly fs_event_wrap: Binding;
+  /** Not a binding of Node. */
+  readonly sockets: SocketFiles;
+  /** Gives an open file to a child process. Null: there is none with this descriptor. */
+  share(descriptor: number): Device | null;
+}
+
+/** @param real Node's own binding `fs`, for its symbols */
+export function makeFileBindings(machine: Machine, streams: Surroundings, real: Binding): FileBindings {
+  const { ports, program } = machine;
+  const { newAsyncId } = streams;
+  const process = (): NodeJS.Process => machine.globals['process'] as NodeJS.Process;
+  const watches = new HostWatches(machine);
+  const image = new Image(machine.common.project, machine.common.main, program.name);
+  const volume = new Volume(ports, image, watches, () => process().umask());
+  const trace = FileTrace.of(machine, volume);
+  const files = new OpenFiles(
+    volume,
+    (text) => machine.print('log', text.trimEnd()),
+    trace,
+    processOf(machine).descriptors,
+  );
+  const at = (path: string): string =>
+    path === '' || path.startsWith('/') ? path : `${process().cwd()}/${path}`;
+  const surroundings = { volume, files, at, trace };
+
+  const forms = makeForms(machine, real, newAsyncId);
+  const content = makeContentCalls(surroundings);
+  const names = makeNameCalls(surroundings, ports.random);
+  const watching = { volume, at, streams };
+  const fs: Binding = {
+    FSReqCallback: forms.FSReqCallback,
+    // Most programs watch no files.
+    get StatWatcher() {
+      return makeStatWatcher(watching);
+    },
+    statValues: new Float64Array(36),
+    internalModuleStat: names.internalModuleStat,
+    /** Not a function of Node's binding: see `differences.ts`. */
+    copying: forms.copying,
+  };
+  const add = (name: string, start: Start): void =>
+    void (fs[name] = forms.inAllForms(requestAt.get(name) ?? NONE, start));
+  for (const calls of [content, names.calls])
+    for (const [name, start] of Object.entries(calls)) add(name, start as Start);
+  let FileHandle: ReturnType<typeof makeFileHandle> | undefined;
+  const fileHandle = (): NonNullable<typeof FileHandle> =>
+    (FileHandle ??= makeFileHandle(streams, forms, content));
+  Object.defineProperty(fs, 'FileHandle', { get: fileHandle });
+  add('openFileHandle', function* (...given: Parameters<typeof content.open>) {
+    return new (fileHandle())(yield* content.open(...given));
+  });
+  return {
+    fs: Object.assign(
+      fs,
+      makeTreeCalls(() => machine.builtin('fs') as typeof Fs),
+      makeListings((path) => names.internalModuleStat(path) === 1),
+    ),
+    get fs_dir() {
+      return makeFolders(surroundings, forms, newAsyncId);
+    },
+    get fs_event_wrap() {
+      return { FSEvent: makeFsEvent(watching) };
+    },
+    sockets: makeSocketFiles(volume, at),
+    share: (descriptor) => files.share(descriptor),
+  };
+}

@@ -1,0 +1,91 @@
+/** Node's library calls the operating system in three forms: it waits for the result, gives an object with a callback, or gets a promise. */
+import type { Machine } from '../../program/guest.ts';
+import type { Binding } from '../../engine/internals.ts';
+import { runLater, runNow } from './steps.ts';
+import type { Steps } from './steps.ts';
+
+/** A request with a callback. Node's library sets the properties. */
+export interface FileRequest {
+  oncomplete(error: unknown, value?: unknown): void;
+}
+
+export type Start = (...args: never[]) => Steps<unknown>;
+export type Call = (...args: unknown[]) => unknown;
+
+/** They change nothing. */
+const looks = /^(l?stat|access|readlink|opendir|scandir|closedir)$/;
+
+export interface Forms {
+  readonly FSReqCallback: new () => FileRequest;
+  /** @param at the position of the request among the arguments */
+  readonly inAllForms: (at: number, start: Start) => Call;
+  readonly promised: <T>(start: () => Steps<T>) => Promise<T>;
+  /** Versions of Node look at files more or less often when they copy them. So this takes no time then. */
+  readonly copying: (copy: Call) => Call;
+}
+
+export function makeForms(machine: Machine, real: Binding, newAsyncId: () => number): Forms {
+  const { kUsePromises } = real;
+
+  class FSReqCallback implements FileRequest {
+    declare oncomplete: FileRequest['oncomplete'];
+    readonly #asyncId = newAsyncId();
+    /** Runs the callback in the asynchronous context in which the request was made. */
+    readonly complete = machine.bound((...result: Parameters<FileRequest['oncomplete']>) =>
+      this.oncomplete(...result),
+    );
+    /** Newer versions cancel a request whose signal is aborted, and ignore its result. */
+    cancel(): void {}
+    getAsyncId(): number {
+      return this.#asyncId;
+    }
+  }
+
+  const promised: Forms['promised'] = (start) =>
+    new Promise((fulfil, reject) =>
+      runLater(machine, start(), (error, value) =>
+        error === null ? fulfil(value!) : reject(error as Error),
+      ),
+    );
+
+  let isCopying = false;
+  const copying: Forms['copying'] =
+    (copy) =>
+    (...args) => {
+      const before = isCopying;
+      isCopying = true;
+      try {
+        return copy(...args);
+      } finally {
+        isCopying = before;
+      }
+    };
+  const isFree = (name: string): boolean => isCopying && looks.test(name);
+
+  const inAllForms: Forms['inAllForms'] = (at, start) => {
+    const call: Call = (...args) => {
+      const request = args[at];
+      const begin = (): Steps<unknown> => start(...(args as never[]));
+      if (request === undefined) {
+        try {
+          return runNow(machine, begin(), isFree);
+        } catch (error) {
+          // As if it came from the operating system: the stack begins in Node's library.
+          Error.captureStackTrace(error as Error, call);
+          throw error;
+        }
+      }
+      if (request === kUsePromises) return promised(begin);
+      const { complete } = request as FSReqCallback;
+      runLater(machine, begin(), (error, value) => {
+        if (error !== null) complete(error);
+        else if (value === undefined) complete(null);
+        else complete(null, value);
+      });
+      return undefined;
+    };
+    return call;
+  };
+
+  return { FSReqCallback, inAllForms, promised, copying };
+}

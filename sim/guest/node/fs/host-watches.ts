@@ -1,0 +1,36 @@
+/** Tells the changes that one program makes to the watches of all programs of its machine. */
+import type { Machine } from '../../program/guest.ts';
+import type { Kind } from './notes.ts';
+import { Watches } from './watches.ts';
+import type { Hear } from './watches.ts';
+
+export class HostWatches {
+  readonly #own: Watches;
+  readonly #all: Set<Watches>;
+
+  constructor(machine: Machine) {
+    this.#own = new Watches((callback) => machine.io(this, callback));
+    this.#all = machine.common.watches.add(this.#own);
+    machine.network.own(() => this.#all.delete(this.#own));
+  }
+
+  /** @returns a function that ends the watch */
+  add(path: string, hear: Hear): () => void {
+    return this.#own.add(path, hear);
+  }
+  created(path: string): void {
+    for (const watches of this.#all) watches.created(path);
+  }
+  written(path: string): void {
+    for (const watches of this.#all) watches.written(path);
+  }
+  changed(path: string, kind: Kind): void {
+    for (const watches of this.#all) watches.changed(path, kind);
+  }
+  removed(path: string, kind: Kind, isLast: boolean): void {
+    for (const watches of this.#all) watches.removed(path, kind, isLast);
+  }
+  moved(from: string, to: string, replaced: Kind | null, isLast: boolean): void {
+    for (const watches of this.#all) watches.moved(from, to, replaced, isLast);
+  }
+}

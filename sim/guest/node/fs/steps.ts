@@ -1,0 +1,123 @@
+/**
+ * File operations as steps, each of which is one system call. Synchronous functions run all steps at once. In asynchronous ones,
+ * each step takes time, and other operations may come between, as in Node. So a program that does not wait may see half of a
+ * file.
+ */
+import type { DiskError } from '../../../../core/ports.ts';
+import { stopIfEnded } from '../../program/exit.ts';
+import type { Machine } from '../../program/guest.ts';
+import type { Sync } from './open-files.ts';
+import { named, systemCall } from './problems.ts';
+
+export type Steps<T> = Generator<Step, T, unknown>;
+
+type Step =
+  | { readonly kind: 'call'; readonly name: string; readonly act: () => unknown }
+  | { readonly kind: 'fsync'; readonly name: string; readonly find: () => Sync };
+
+/** The duration of a system call in microseconds. Mostly the data is in memory. */
+const CALL_US = [20, 200] as const;
+const SLOW_EVERY = 32;
+const SLOW_US = [1_000, 10_000] as const;
+/** The duration of a synchronous call. */
+const BLOCKING_US = 10;
+
+/** One system call. */
+export function* call<T>(name: string, act: () => T, path?: string, dest?: string): Steps<T> {
+  return (yield { kind: 'call', name, act: () => systemCall(name, act, path, dest) }) as T;
+}
+
+/** An fsync. The disk decides its duration. */
+export function* fsync(name: string, find: () => Sync): Steps<void> {
+  yield { kind: 'fsync', name, find: () => systemCall(name, find) };
+}
+
+/**
+ * Runs all steps at once. Their duration blocks the program's event loop.
+ * @param isFree whether a system call takes no time
+ */
+export function runNow<T>(machine: Machine, steps: Steps<T>, isFree: (name: string) => boolean): T {
+  stopIfEnded(machine);
+  let result = steps.next();
+  while (result.done !== true) {
+    const step = result.value;
+    let value: unknown;
+    try {
+      if (step.kind === 'fsync') machine.spend(systemCall(step.name, step.find().now));
+      else {
+        value = step.act();
+        if (!isFree(step.name)) machine.spend(BLOCKING_US);
+      }
+    } catch (error) {
+      result = steps.throw(error);
+      continue;
+    }
+    result = steps.next(value);
+  }
+  return result.value;
+}
+
+/** Runs steps one after another, each after its duration. Errors before the first step are thrown. */
+export function runLater<T>(
+  machine: Machine,
+  steps: Steps<T>,
+  ended: (error: unknown, value?: T) => void,
+): void {
+  const goOn = (result: IteratorResult<Step, T>): void => {
+    if (result.done === true) ended(null, result.value);
+    else perform(machine, result.value, resume);
+  };
+  const resume = (error: unknown, value?: unknown): void => {
+    let result: IteratorResult<Step, T>;
+    try {
+      result = error === null ? steps.next(value) : steps.throw(error);
+    } catch (failure) {
+      ended(failure);
+      return;
+    }
+    goOn(result);
+  };
+  const first = steps.next();
+  if (first.done === true) machine.work(CALL_US[0], () => goOn(first));
+  else goOn(first);
+}
+
+function perform(machine: Machine, step: Step, resume: (error: unknown, value?: unknown) => void): void {
+  const { random } = machine.ports;
+  const [min, max] = random.below(SLOW_EVERY) === 0 ? SLOW_US : CALL_US;
+  machine.work(random.between(min, max), () => {
+    let value: unknown;
+    try {
+      if (step.kind === 'fsync') {
+        startSync(machine, step.name, step.find(), resume);
+        return;
+      }
+      value = step.act();
+    } catch (error) {
+      resume(error);
+      return;
+    }
+    resume(null, value);
+  });
+}
+
+function startSync(
+  machine: Machine,
+  name: string,
+  { start, now }: Sync,
+  resume: (error: unknown) => void,
+): void {
+  if (start === null) {
+    resume(null);
+    return;
+  }
+  if (machine.isAhead) {
+    // The disk's answer would be an event of the world, which stands still.
+    machine.work(systemCall(name, now), () => resume(null));
+    return;
+  }
+  const own = {};
+  const ended = (error: DiskError | null): void =>
+    machine.io(own, () => resume(error === null ? null : named(error.code, name)));
+  machine.fsync(start, ended);
+}

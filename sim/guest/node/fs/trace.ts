@@ -1,0 +1,54 @@
+/** In a recorded run: tells which files a program reads and changes, and for which request. Only those that it has ever written. */
+import { resolve } from 'node:path/posix';
+import type { Machine } from '../../program/guest.ts';
+import { isOwnCode } from '../../checkout/own-code.ts';
+import { isTraced, noteUse, requestAtWork } from '../../trace/tracing.ts';
+import type { DataUse } from '../../trace/tracing.ts';
+import type { Volume } from './volume.ts';
+
+/** Longer contents are cut. */
+const BYTES_MAX = 4_000;
+
+export class FileTrace {
+  readonly #machine: Machine;
+  readonly #volume: Volume;
+
+  /** Null if the run is not recorded, and for the built-in servers. */
+  static of(machine: Machine, volume: Volume): FileTrace | null {
+    return isTraced(machine) && !isOwnCode(machine.program.entry) ? new FileTrace(machine, volume) : null;
+  }
+
+  constructor(machine: Machine, volume: Volume) {
+    this.#machine = machine;
+    this.#volume = volume;
+  }
+
+  /** The request that the program works on. Ask before the first step of an operation: later ones have no context. */
+  get request(): string {
+    return requestAtWork(this.#machine);
+  }
+
+  /** Null: there is none, or the program has never written it. */
+  contentOf(path: string): string | null {
+    const { disk } = this.#volume;
+    const name = this.#volume.nameOf(resolve(path));
+    const entry = disk.entry(name);
+    if (entry === null || entry.isFolder) return null;
+    const file = disk.open(name);
+    const text = new TextDecoder().decode(disk.read(file, 0, BYTES_MAX));
+    disk.close(file);
+    return entry.size > BYTES_MAX ? `${text}…` : text;
+  }
+
+  used(
+    request: string,
+    path: string,
+    before: string | null,
+    after: string | null,
+    how?: DataUse['how'],
+  ): void {
+    // Programs also read their own files, which never change.
+    if (before !== null || after !== null)
+      noteUse(this.#machine, request, { key: `/${this.#volume.nameOf(resolve(path))}`, before, after, how });
+  }
+}

@@ -1,0 +1,117 @@
+/** Handles of the operating system, as Node's library sees them: what streams and datagram sockets have in common. */
+import { uvBinding } from '../../engine/uv-errors.ts';
+import type { Machine } from '../../program/guest.ts';
+import { internals } from '../../engine/internals.ts';
+
+/** A write or another request of Node's library. */
+export interface Request {
+  /** What went wrong, in more words than the number of the error. */
+  error?: string;
+  oncomplete(status: number, ...more: unknown[]): void;
+}
+
+/** The machine of the program, and names and numbers of Node's library. */
+export interface Surroundings {
+  readonly machine: Machine;
+  /** The number of an error: `code('ECONNRESET')`. */
+  readonly code: (name: string) => number;
+  /** The results of reads and writes go through this array, which Node's library reads. */
+  readonly state: Int32Array;
+  readonly places: {
+    readonly kReadBytesOrError: number;
+    readonly kArrayBufferOffset: number;
+    readonly kBytesWritten: number;
+    readonly kLastWriteWasAsync: number;
+    /** Only in newer versions of Node. */
+    readonly kLastWriteErr: number;
+  };
+  readonly newAsyncId: () => number;
+  /** The property in which Node's library keeps the socket of a handle. */
+  readonly owner: symbol;
+}
+
+export abstract class Handle {
+  protected readonly around: Surroundings;
+  protected isClosed = false;
+  #hasRef = true;
+  #asyncId: number;
+  /** Runs callbacks in the asynchronous context in which the handle was created, or got its latest owner. */
+  #inContext: (callback: () => void) => void;
+
+  constructor(around: Surroundings) {
+    this.around = around;
+    this.#asyncId = around.newAsyncId();
+    this.#inContext = this.#inThisContext();
+  }
+  #inThisContext(): (callback: () => void) => void {
+    return this.around.machine.bound((callback: () => void) => callback());
+  }
+
+  protected abstract closes(): void;
+
+  /** Schedules a callback of the program. */
+  soon(callback: () => void): void {
+    this.around.machine.io(this, () => this.#inContext(callback));
+  }
+  close(callback?: () => void): void {
+    if (this.isClosed) return;
+    this.isClosed = true;
+    this.closes();
+    if (typeof callback === 'function') this.soon(() => Reflect.apply(callback, this, []));
+  }
+  ref(): void {
+    this.#hasRef = true;
+  }
+  unref(): void {
+    this.#hasRef = false;
+  }
+  hasRef(): boolean {
+    return this.#hasRef;
+  }
+  /** The object of Node's library that uses it. */
+  get user(): object {
+    return (this as unknown as Record<symbol, object | undefined>)[this.around.owner] ?? this;
+  }
+  getAsyncId(): number {
+    return this.#asyncId;
+  }
+  /** Another request uses it from now on. */
+  asyncReset(): void {
+    this.#asyncId = this.around.newAsyncId();
+    this.#inContext = this.#inThisContext();
+  }
+  getProviderType(): number {
+    return 0;
+  }
+  get fd(): number {
+    return -1;
+  }
+}
+
+export function surroundingsOf(machine: Machine, state: Int32Array): Surroundings {
+  const { require, internalBinding } = internals();
+  const { newAsyncId } = require('internal/async_hooks') as Pick<Surroundings, 'newAsyncId'>;
+  const uv = uvBinding();
+  return {
+    machine,
+    newAsyncId,
+    owner: internalBinding('symbols')['owner_symbol'] as symbol,
+    code: (name) => uv[`UV_${name}`] as number,
+    state,
+    places: internalBinding('stream_wrap') as unknown as Surroundings['places'],
+  };
+}
+
+/** Calls `tell` when Node's library has made a socket for a handle, of which it only sets a property. */
+export function tellOwner<H extends Handle>(
+  { prototype }: { readonly prototype: H },
+  { owner }: Surroundings,
+  tell: (handle: H, socket: object) => void,
+): void {
+  Object.defineProperty(prototype, owner, {
+    set(this: H, socket: object | null) {
+      Object.defineProperty(this, owner, { value: socket, writable: true });
+      if (socket !== null) tell(this, socket);
+    },
+  });
+}

@@ -1,0 +1,180 @@
+/** What all streams of the operating system have in common, as Node's library sees them: sockets, TLS over them, and streams of JavaScript. */
+import { Buffer } from 'node:buffer';
+import { nodeError } from '../../errors/errors.ts';
+import { Handle } from './handle.ts';
+import type { Request } from './handle.ts';
+
+/** Data, or a number: the end of the stream, or an error. */
+export type Arrival = Uint8Array | number;
+
+/** Node's own, from before programs ran: nobody sees the memory around these bytes. */
+const bytesOf: (text: string, encoding?: BufferEncoding) => Buffer = Buffer.from.bind(Buffer);
+
+export abstract class Stream extends Handle {
+  reading = false;
+  onread: ((bytes: ArrayBuffer | undefined) => Uint8Array | undefined) | undefined;
+  /** Reads what arrives in place of the program. */
+  #heir: ((what: Arrival) => void) | null = null;
+  /** … and this only reads the data. */
+  #reader: ((data: Uint8Array) => void) | null = null;
+  bytesRead = 0;
+  bytesWritten = 0;
+  readonly isStreamBase = true;
+  protected isReading = false;
+  /** What has arrived and was not read. */
+  #arrived: Arrival[] = [];
+  /** The program's own buffer (`onread`), if it gave one. */
+  #buffer: Uint8Array | null = null;
+
+  /**
+   * Sends data.
+   * @param sent a handle that goes with it to another process
+   * @returns the number of an error; 0: none; null: the request completes later
+   */
+  abstract put(request: Request, chunks: readonly Uint8Array[], sent?: object | null): number | null;
+  /** The program has read this much. */
+  protected took(_length: number): void {}
+  protected startsReading(): void {}
+  protected stopsReading(): void {}
+  abstract shutdown(request: Request): number;
+  /** Packages call it so that no output is lost at the end of a process. */
+  setBlocking(): number {
+    return 0;
+  }
+
+  /* Reading. */
+
+  /** TLS takes over this stream. */
+  protected static takeOver(from: Stream, to: Stream, hear: (what: Arrival) => void): void {
+    from.#heir = hear;
+    to.isReading = from.isReading;
+  }
+  /** HTTP/2 reads the data of this stream. The program still learns of its end, and of errors. Null: the program reads again. */
+  readBy(reader: ((data: Uint8Array) => void) | null): void {
+    this.#reader = reader;
+  }
+
+  protected arrives(what: Arrival): void {
+    this.#arrived.push(what);
+    this.#read();
+  }
+
+  /** Removes what the program has not read. */
+  protected takeUnread(): readonly Arrival[] {
+    return this.#arrived.splice(0);
+  }
+
+  /** Gives the program what has arrived, while it reads. */
+  #read(): void {
+    while (this.isReading && !this.isClosed && this.#arrived.length > 0) {
+      const what = this.#next();
+      const isData = typeof what !== 'number';
+      if (isData) {
+        this.took(what.length);
+        this.bytesRead += what.length;
+      }
+      // As libuv does. A reset after the end of the stream is only seen by a write.
+      else this.isReading = false;
+      if (this.#heir !== null) this.#heir(what);
+      else if (!isData) this.tell(what);
+      else if (this.#reader !== null) this.#reader(what);
+      else this.#give(what);
+    }
+  }
+  /** A program with a buffer of its own gets no more than fits into it. */
+  #next(): Arrival {
+    const room = this.#buffer?.length ?? Infinity;
+    if (room === 0) return this.around.code('ENOBUFS');
+    const what = this.#arrived.shift()!;
+    if (typeof what === 'number' || what.length <= room) return what;
+    this.#arrived.unshift(what.subarray(room));
+    return what.subarray(0, room);
+  }
+  #give(data: Uint8Array): void {
+    const buffer = this.#buffer;
+    // Copied, because programs may write into the buffer, and the network may deliver it twice.
+    if (buffer === null) this.tell(data.length, new Uint8Array(data).buffer);
+    else {
+      buffer.set(data);
+      // The program may give another buffer for the next data.
+      this.#buffer = this.tell(data.length) ?? buffer;
+    }
+  }
+  /** Calls the program. @param result the length of the data, or the number of an error */
+  protected tell(result: number, bytes?: ArrayBuffer): Uint8Array | undefined {
+    const { state, places } = this.around;
+    state[places.kArrayBufferOffset] = 0;
+    state[places.kReadBytesOrError] = result;
+    return this.onread?.(bytes);
+  }
+  readStart(): number {
+    if (this.isReading) return 0;
+    this.isReading = true;
+    this.startsReading();
+    if (this.#arrived.length > 0) this.soon(() => this.#read());
+    return 0;
+  }
+  readStop(): number {
+    this.isReading = false;
+    this.stopsReading();
+    return 0;
+  }
+  useUserBuffer(buffer: Uint8Array): void {
+    this.#buffer = buffer;
+  }
+
+  /* Writing. */
+
+  #write(request: Request, chunks: readonly Uint8Array[], sent?: object | null): number {
+    const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
+    this.bytesWritten += length;
+    const error = this.put(request, chunks, sent);
+    const { state, places } = this.around;
+    state[places.kBytesWritten] = length;
+    state[places.kLastWriteWasAsync] = error === null ? 1 : 0;
+    return error ?? 0;
+  }
+  /** A write of newer versions of Node, which bring no request. @returns the request; 0: the write has succeeded */
+  writeWithRequest(method: 'writeBuffer', ...args: [Uint8Array]): Request | number {
+    const request: Request & { writeStatus: number | null } = {
+      writeStatus: null,
+      oncomplete: (status) => void (request.writeStatus = status),
+    };
+    const error = this[method](request, ...args);
+    const { state, places } = this.around;
+    state[places.kLastWriteErr] = error;
+    return error !== 0 || state[places.kLastWriteWasAsync] === 1 ? request : 0;
+  }
+  writeBuffer(request: Request, chunk: Uint8Array, sent?: object | null): number {
+    if (!ArrayBuffer.isView(chunk))
+      throw nodeError('ERR_INVALID_ARG_TYPE', 'Second argument must be a buffer', TypeError);
+    return this.#write(request, [copied(chunk)], sent);
+  }
+  /** @param chunks buffers, or each followed by its encoding */
+  writev(request: Request, chunks: readonly (Uint8Array | string)[], areBuffers: boolean): number {
+    const step = areBuffers ? 1 : 2;
+    const all: Uint8Array[] = [];
+    for (let i = 0; i < chunks.length; i += step) {
+      const chunk = chunks[i]!;
+      all.push(typeof chunk === 'string' ? bytesOf(chunk, chunks[i + 1] as BufferEncoding) : copied(chunk));
+    }
+    return this.#write(request, all);
+  }
+  writeUtf8String(request: Request, text: string, sent?: object | null): number {
+    return this.#write(request, [bytesOf(text)], sent);
+  }
+  writeAsciiString(request: Request, text: string): number {
+    return this.#write(request, [bytesOf(text, 'latin1')]);
+  }
+  writeLatin1String(request: Request, text: string): number {
+    return this.#write(request, [bytesOf(text, 'latin1')]);
+  }
+  writeUcs2String(request: Request, text: string): number {
+    return this.#write(request, [bytesOf(text, 'utf16le')]);
+  }
+}
+
+/** The program may reuse the buffer as soon as the callback runs. */
+function copied(chunk: Uint8Array): Uint8Array {
+  return new Uint8Array(chunk);
+}

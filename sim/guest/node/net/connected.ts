@@ -1,0 +1,243 @@
+/** Sockets and servers over simulated connections: what TCP and Unix sockets have in common. */
+import { Buffer } from 'node:buffer';
+import { getSystemErrorName } from 'node:util';
+import type { Connection, ConnectionEvents } from '../../../streams/connection.ts';
+import { unsupported } from '../../errors/errors.ts';
+import { brokenCodes as broken, SharedConnection, SharedSocket } from '../../network/shared-socket.ts';
+import type { Parcel, Passed } from '../../network/shared-socket.ts';
+import { processOf } from '../../program/process-table.ts';
+import { Transfer } from './transfer.ts';
+import type { InUse } from '../../program/active-resources.ts';
+import { causeAtWork, connected, follow, workOn } from '../../trace/tracing.ts';
+import type { Trail } from '../../trace/tracing.ts';
+import type { Request } from '../handles/handle.ts';
+import { Stream } from '../handles/stream.ts';
+import type { Arrival } from '../handles/stream.ts';
+
+/** Standard input, output and error stay open when their handles close. */
+const STANDARD = 3;
+
+export abstract class Connected extends Stream implements InUse {
+  abstract readonly resource: string;
+  /** Node's library sets it for servers. */
+  onconnection: ((status: number, client?: Connected) => void) | undefined;
+  /** What a recorded run knows of its socket. */
+  trail: Trail | null = null;
+  #connection: Connection | null = null;
+  #isAccepted = false;
+  #listensOn: number | null = null;
+  #isConnecting = false;
+  /** A write that waits for buffer space. */
+  #written: Request | null = null;
+  /** What has arrived, and waits for its turn in the event loop. */
+  readonly #coming: Arrival[] = [];
+  /** Set for a pipe, and for a connection that other processes may hold, too. */
+  #transfer: Transfer | null = null;
+
+  /** @param accept makes the handle of a new connection */
+  protected listenOn(port: number, accept: (connection: Connection) => Connected): number {
+    const { machine, code } = this.around;
+    const isFree = machine.network.listen(port, (connection) => {
+      const client = accept(connection);
+      client.#uses(connection, true);
+      // As on Linux, a server that closes resets the connections that it has not accepted.
+      client.soon(() => void (this.isClosed ? client.reset() : this.onconnection?.(0, client)));
+      return client.#events;
+    });
+    if (!isFree) return code('EADDRINUSE');
+    this.#listensOn = port;
+    machine.remaining.handles.add(this);
+    return 0;
+  }
+
+  /** @param ownPort undefined: any free one */
+  protected connectTo(request: Request, host: number, port: number, ownPort?: number): Connection {
+    const { machine, code } = this.around;
+    const events: ConnectionEvents = {
+      ...this.#events,
+      connected: () => {
+        connection.events = this.#events;
+        this.complete(request, 0);
+      },
+      closed: (why) => this.complete(request, code(broken[why!])),
+    };
+    const connection = machine.network.connect(host, port, events, ownPort);
+    this.#uses(connection, false);
+    this.#isConnecting = true;
+    return connection;
+  }
+  /** Tells Node's library whether it is connected. */
+  protected complete(request: Request, status: number): void {
+    this.#isConnecting = false;
+    this.soon(() => this.isClosed || request.oncomplete(status, this, request, true, true));
+  }
+
+  readonly #events: ConnectionEvents = {
+    connected() {},
+    data: (bytes) => this.#soonArrives(bytes),
+    ended: () => this.#soonArrives(this.around.code('EOF')),
+    drained: () => {
+      if (this.#written !== null && this.#connection?.hasRoom === true) this.soon(() => this.#wrote(0));
+    },
+    closed: (why) => {
+      if (why === null) return;
+      const error = this.around.code(broken[why]);
+      // As in libuv, a program that reads learns of it there.
+      this.#soonArrives(error);
+      if (this.#written !== null) this.soon(() => this.isClosed || this.#wrote(error));
+    },
+  };
+  #soonArrives(what: Arrival): void {
+    this.#coming.push(what);
+    this.soon(() => this.#coming.length > 0 && this.hear(this.#coming.shift()!));
+  }
+  protected hear(what: Arrival): void {
+    if (this.trail !== null && typeof what !== 'number') this.trail.data = what;
+    this.arrives(what);
+  }
+  #wrote(status: number): void {
+    const written = this.#written;
+    this.#written = null;
+    written?.oncomplete(status, this);
+  }
+
+  protected override took(length: number): void {
+    if (this.#transfer === null) this.#connection!.consumed(length);
+  }
+  protected override startsReading(): void {
+    this.#transfer?.wake();
+  }
+  override put(request: Request, chunks: readonly Uint8Array[], sent?: object | null): number | null {
+    const connection = this.#connection;
+    const { machine, code } = this.around;
+    if (this.#transfer !== null && !this.isClosed) {
+      const passed = sent == null ? undefined : Connected.#pass(sent);
+      return this.#transfer.write(request, {
+        data: Buffer.concat(chunks),
+        request: causeAtWork(machine),
+        passed,
+      });
+    }
+    if (connection === null || this.isClosed) return code('EBADF');
+    for (const chunk of chunks) connection.write(chunk);
+    if (!connection.isOpen) return code('EPIPE');
+    if (connection.hasRoom) return 0;
+    this.#written = request;
+    return null;
+  }
+  override shutdown(request: Request): number {
+    if (this.#transfer === null) this.#connection?.end();
+    else this.#transfer.socket.shutdown();
+    this.soon(() => request.oncomplete(0, this));
+    return 0;
+  }
+  /** As in libuv, requests keep the program running whether or not it called `unref`. */
+  get keepsRunning(): boolean {
+    const isInUse = this.isReading || this.#listensOn !== null;
+    const isWriting = this.#written !== null || this.#transfer?.isWriting === true;
+    return this.#isConnecting || isWriting || (isInUse && this.hasRef());
+  }
+  protected get isServer(): boolean {
+    return this.#listensOn !== null;
+  }
+  protected override closes(): void {
+    this.around.machine.remaining.handles.delete(this);
+    if (this.#listensOn !== null) this.around.machine.network.unlisten(this.#listensOn);
+    if (this.#transfer === null) this.#connection?.close();
+    else this.#transfer.close();
+    if (this.#written !== null) this.soon(() => this.#wrote(this.around.code('ECANCELED')));
+  }
+  reset(callback?: () => void): number {
+    this.#connection?.reset();
+    this.close(callback);
+    return 0;
+  }
+  /** Uses a pipe or a socket that the process got from its parent. */
+  open(fd: number): number {
+    const { descriptors } = processOf(this.around.machine);
+    const socket = descriptors.get(fd);
+    if (!(socket instanceof SharedSocket))
+      throw unsupported('A socket for a file descriptor', 'Use a port or a path.');
+    this.useShared(socket);
+    if (fd >= STANDARD) descriptors.close(fd);
+    return 0;
+  }
+  /** Below a second, the operating system's default applies: two hours. */
+  setKeepAlive(enable: boolean, seconds: number): number {
+    this.#connection?.keepAlive(enable && seconds > 0 ? seconds * 1_000_000 : null);
+    return 0;
+  }
+
+  /* Between processes. */
+
+  /** The addresses of both ends of a TCP socket. */
+  protected get ends(): object | null {
+    return null;
+  }
+  /** Node's library asks it of the channel between two processes. */
+  get writeQueueSize(): number | undefined {
+    return this.#transfer?.waitingBytes;
+  }
+
+  useShared(socket: SharedSocket): void {
+    this.#transfer = new Transfer(this.around, socket, {
+      wantsData: () => this.isReading && !this.isClosed,
+      hear: (parcels) => this.hearParcels(parcels),
+      hearEnd: (status) => this.hear(status),
+      soon: (callback) => this.soon(callback),
+    });
+    if (socket instanceof SharedConnection) this.#uses(socket.connection, socket.isAccepted);
+    else this.around.machine.remaining.handles.add(this);
+    this.#transfer.wake();
+  }
+  /** In a recorded run, the reader works on the request of the writer. */
+  protected hearParcels(parcels: readonly Parcel[]): void {
+    const { request } = parcels[0]!;
+    const hear = (): void => this.hear(Buffer.concat(parcels.map(({ data }) => data)));
+    if (request === undefined) hear();
+    else workOn(this.around.machine, request, hear);
+  }
+
+  /** Lets other processes hold its socket, too. The one that reads gets the data. */
+  share(): SharedSocket {
+    if (this.#transfer !== null) return this.#transfer.socket;
+    const connection = this.#connection;
+    if (connection === null || this.#isConnecting || this.#written !== null)
+      throw unsupported(
+        'Giving another process a server, or a socket that still connects or writes,',
+        'Give it connected sockets, or share the port with node:cluster.',
+      );
+    const unread = [...this.takeUnread(), ...this.#coming.splice(0)];
+    const named = unread.map((what) => (typeof what === 'number' ? getSystemErrorName(what) : what));
+    const socket = new SharedConnection(connection, this.#isAccepted, named);
+    this.around.machine.network.disown(connection);
+    this.useShared(socket);
+    return socket;
+  }
+  static #pass(sent: object): Passed {
+    if (!(sent instanceof Connected))
+      throw unsupported(
+        'Sharing a UDP socket between processes',
+        'Give each process a port of its own: bind({ port, exclusive: true }).',
+      );
+    const socket = sent.share();
+    return { socket, ends: sent.ends, release: socket.hold() };
+  }
+
+  #uses(connection: Connection, isAccepted: boolean): void {
+    this.#connection = connection;
+    this.#isAccepted = isAccepted;
+    this.around.machine.remaining.handles.add(this);
+    this.trace();
+  }
+  /** Node's library has made a socket for it. */
+  owned(socket: object): void {
+    if (this.onconnection === undefined) this.trail = follow(this.around.machine, socket);
+    this.trace();
+  }
+  /** In a recorded run, requests on this connection belong to its trail. */
+  trace(): void {
+    if (this.trail !== null && this.#connection !== null)
+      connected(this.trail, this.#connection, this.#isAccepted);
+  }
+}

@@ -1,0 +1,199 @@
+/** TCP and Unix sockets, as Node's library asks the operating system for them. */
+import { isIPv4, isIPv6 } from 'node:net';
+import type { Connection } from '../../../streams/connection.ts';
+import { addressOf, hostOfAddress, isLocal } from '../../network/addresses.ts';
+import type { Parcel, Passed } from '../../network/shared-socket.ts';
+import { Connected } from './connected.ts';
+import type { SocketFiles } from '../fs/socket-files.ts';
+import type { Binding } from '../../engine/internals.ts';
+import { tellOwner } from '../handles/handle.ts';
+import type { Request, Surroundings } from '../handles/handle.ts';
+
+interface Endpoint {
+  readonly address: string;
+  readonly family: string;
+  readonly port: number;
+}
+
+interface Ends {
+  readonly local: Endpoint | null;
+  readonly remote: Endpoint | null;
+}
+
+export function makeTcp(around: Surroundings): Binding {
+  const { machine, code } = around;
+  const { node } = machine.ports;
+  const ownAddressFor = (peer: number): string => (peer === node ? '127.0.0.1' : addressOf(node));
+
+  const { addresses } = machine.common;
+
+  class TCP extends Connected {
+    get resource(): string {
+      return this.isServer ? 'TCPServerWrap' : 'TCPSocketWrap';
+    }
+    #local: Endpoint | null = null;
+    #remote: Endpoint | null = null;
+
+    constructor() {
+      super(around);
+    }
+    /** The handle of a connection that another process has sent. */
+    static of(ends: Ends): TCP {
+      const handle = new TCP();
+      handle.#local = ends.local;
+      handle.#remote = ends.remote;
+      return handle;
+    }
+    protected override get ends(): Ends {
+      return { local: this.#local, remote: this.#remote };
+    }
+
+    bind(address: string, port: number): number {
+      return this.#bind(address, port, 'IPv4');
+    }
+    bind6(address: string, port: number): number {
+      return this.#bind(address, port, 'IPv6');
+    }
+    #bind(address: string, wanted: number, family: string): number {
+      if (!isLocal(address) && hostOfAddress(address) !== node) return code('EADDRNOTAVAIL');
+      const port = wanted === 0 ? machine.network.freePort() : wanted;
+      if (machine.network.listening.includes(port)) return code('EADDRINUSE');
+      this.#local = { address, family, port };
+      return 0;
+    }
+    listen(): number {
+      const { address, family, port } = this.#local!;
+      addresses.set(port, address);
+      return this.listenOn(port, (connection) => new TCP().#accepts(connection, family === 'IPv6'));
+    }
+    /** @param isMapped whether the server also listens for IPv6 */
+    #accepts({ address: { peer, peerPort, port } }: Connection, isMapped: boolean): this {
+      const own = ownAddressFor(peer);
+      const chosen = peer === node ? addresses.get(peerPort) : undefined;
+      const [family, prefix] = isMapped ? ['IPv6', '::ffff:'] : ['IPv4', ''];
+      this.#remote = {
+        address: `${prefix}${chosen ?? (peer === node ? own : addressOf(peer))}`,
+        family,
+        port: peerPort,
+      };
+      this.#local = { address: `${prefix}${own}`, family, port };
+      return this;
+    }
+
+    connect(request: Request, address: string, port: number): number {
+      return this.#connect(request, { address, family: 'IPv4', port });
+    }
+    connect6(request: Request, address: string, port: number): number {
+      return this.#connect(request, { address, family: 'IPv6', port });
+    }
+    #connect(request: Request, to: Endpoint): number {
+      const [host] = machine.hostsOf(to.address);
+      if (host === undefined) this.complete(request, code('EHOSTUNREACH'));
+      // A server for one family of addresses is not found by the other.
+      else if (host === node && isIPv6(to.address) && isIPv4(addresses.get(to.port) ?? ''))
+        this.complete(request, code('ECONNREFUSED'));
+      else {
+        const chosen = this.#local;
+        const { port } = this.connectTo(request, host, to.port, chosen?.port).address;
+        this.#remote = to;
+        this.#local = { address: ownAddressFor(host), family: 'IPv4', port, ...chosen };
+        if (chosen !== null) addresses.set(port, chosen.address);
+      }
+      return 0;
+    }
+
+    getsockname(out: object): number {
+      Object.assign(out, this.#local);
+      return this.#local === null ? code('EBADF') : 0;
+    }
+    getpeername(out: object): number {
+      Object.assign(out, this.#remote);
+      return this.#remote === null ? code('ENOTCONN') : 0;
+    }
+    setNoDelay(): number {
+      return 0;
+    }
+  }
+  tellOwner(TCP, around, (handle, socket) => handle.owned(socket));
+  class TCPConnectWrap {}
+  return { TCP, TCPConnectWrap };
+}
+
+/**
+ * Unix sockets and pipes connect programs of one host. Here, each path stands for a port.
+ * @param files returns those of the sockets
+ * @param tcp returns the program's binding for TCP
+ */
+export function makePipe(
+  around: Surroundings,
+  real: Binding,
+  files: () => SocketFiles,
+  tcp: () => Binding,
+): Binding {
+  const { machine, code } = around;
+  const ports = machine.common.socketPorts;
+  const { IPC } = real['constants'] as { readonly IPC: number };
+
+  class Pipe extends Connected {
+    readonly resource = 'PipeWrap';
+    #path = '';
+    #port = 0;
+    #unbind = (): void => {};
+    /** Whether it carries the messages between a parent and a child. */
+    readonly #isChannel: boolean;
+    /** Node's library takes it with the next data. */
+    pendingHandle: Connected | null = null;
+
+    constructor(type?: number) {
+      super(around);
+      this.#isChannel = type === IPC;
+    }
+    /** Each message has its own request, and may bring a socket. */
+    protected override hearParcels(parcels: readonly Parcel[]): void {
+      if (!this.#isChannel) return super.hearParcels(parcels);
+      for (const parcel of parcels) {
+        if (parcel.passed !== undefined) this.pendingHandle = handleOf(parcel.passed);
+        super.hearParcels([parcel]);
+      }
+    }
+    bind(path: string): number {
+      const name = files().nameOf(path);
+      const error = files().create(name, ports.has(name));
+      if (error !== null) return code(error);
+      this.#path = name;
+      this.#port = machine.network.freePort();
+      ports.set(name, this.#port);
+      // Another server may have taken its place.
+      this.#unbind = machine.network.own(() => ports.get(name) === this.#port && ports.delete(name));
+      return 0;
+    }
+    listen(): number {
+      return this.listenOn(this.#port, () => new Pipe());
+    }
+    connect(request: Request, path: string): number {
+      const name = files().nameOf(path);
+      const port = ports.get(name);
+      if (port === undefined) this.complete(request, code(files().has(name) ? 'ECONNREFUSED' : 'ENOENT'));
+      else this.connectTo(request, machine.ports.node, port);
+      return 0;
+    }
+    fchmod(bits: number): number {
+      files().permit(this.#path, bits);
+      return 0;
+    }
+    protected override closes(): void {
+      this.#unbind();
+      if (this.#path !== '') files().remove(this.#path);
+      super.closes();
+    }
+  }
+  function handleOf({ socket, ends, release }: Passed): Connected {
+    const handle = ends === null ? new Pipe() : (tcp()['TCP'] as { of(ends: object): Connected }).of(ends);
+    handle.useShared(socket);
+    release();
+    return handle;
+  }
+  tellOwner(Pipe, around, (handle, socket) => handle.owned(socket));
+  class PipeConnectWrap {}
+  return { Pipe, PipeConnectWrap };
+}

@@ -1,0 +1,46 @@
+/** `node:perf_hooks`, on the machine's clock. */
+import real from 'node:perf_hooks';
+import type { RecordableHistogram } from 'node:perf_hooks';
+import type { Machine } from '../../program/guest.ts';
+import { share } from '../../program/intercept.ts';
+import type { Holder } from '../../program/intercept.ts';
+import { classNames } from './user-timing.ts';
+
+export function makePerformanceHooks({ globals }: Machine): object {
+  const { constants, createHistogram, importHistogram, PerformanceResourceTiming } =
+    real as unknown as Holder;
+  const performance = globals['performance'] as typeof real.performance;
+  // Nothing delays the loop of a simulated program, unless time passes there.
+  const delay = Object.assign(real.createHistogram(), { enable: () => true, disable: () => true });
+  return {
+    Performance: globals['Performance'],
+    performance,
+    ...Object.fromEntries(classNames.map((name) => [name, globals[name]])),
+    PerformanceResourceTiming,
+    monitorEventLoopDelay: () => delay,
+    createHistogram,
+    constants,
+    eventLoopUtilization: performance.eventLoopUtilization,
+    timerify: performance.timerify,
+    ...(importHistogram !== undefined && { importHistogram }),
+  };
+}
+
+/** Once for each thread. `recordDelta` records the nanoseconds since its last call. */
+export function shareHistograms(): void {
+  const lastUs = new WeakMap<object, number>();
+  const prototype = Object.getPrototypeOf(real.createHistogram()) as Holder;
+  share(
+    prototype,
+    'recordDelta',
+    (machine) =>
+      function (this: unknown) {
+        const histogram = this as RecordableHistogram;
+        const nowUs = machine.nowUs();
+        const beforeUs = lastUs.get(histogram);
+        lastUs.set(histogram, nowUs);
+        // `record` refuses 0.
+        if (beforeUs !== undefined) histogram.record(Math.max(1, (nowUs - beforeUs) * 1000));
+      },
+  );
+}

@@ -1,0 +1,46 @@
+/** `performance`, on the machine's clock. */
+import type { Machine } from '../../program/guest.ts';
+import { classNames, lateClass } from './user-timing.ts';
+import type { UserTiming } from './user-timing.ts';
+
+export function performanceOf(machine: Machine): object {
+  const now = (): number => machine.uptimeUs() / 1000;
+  const timing = (): UserTiming => machine.builtin('user timing') as UserTiming;
+  const nothing = (): void => {};
+  const events = new EventTarget();
+  const timeOrigin = machine.wallMs();
+  const utilization = { idle: 0, active: 0, utilization: 0 };
+  const functions = {
+    now,
+    timeOrigin,
+    mark: (...given: unknown[]) => timing().mark(...given),
+    measure: (...given: unknown[]) => timing().measure(...given),
+    toJSON: () => ({ nodeTiming: timing().nodeTiming, timeOrigin, eventLoopUtilization: utilization }),
+    getEntries: () => timing().filterBufferMapByNameAndType(),
+    getEntriesByName: (name: unknown, type?: string) =>
+      timing().filterBufferMapByNameAndType(String(name), type),
+    getEntriesByType: (type: unknown) => timing().filterBufferMapByNameAndType(undefined, String(type)),
+    clearMarks(name?: string) {
+      timing().clearMarkTimings(name);
+      timing().clearEntriesFromBuffer('mark', name);
+    },
+    clearMeasures: (name?: string) => timing().clearEntriesFromBuffer('measure', name),
+    clearResourceTimings: nothing,
+    markResourceTiming: nothing,
+    setResourceTimingBufferSize: nothing,
+    addEventListener: events.addEventListener.bind(events),
+    removeEventListener: events.removeEventListener.bind(events),
+    dispatchEvent: events.dispatchEvent.bind(events),
+    timerify: (...given: unknown[]) => timing().timerify(...given),
+    eventLoopUtilization: () => ({ ...utilization }),
+    [Symbol.toStringTag]: 'Performance',
+  };
+  return Object.defineProperty(functions, 'nodeTiming', { get: () => timing().nodeTiming, enumerable: true });
+}
+
+/** Classes such as `PerformanceObserver`, by name. */
+export function performanceClasses(machine: Machine): { readonly [name: string]: unknown } {
+  const late = (name: string): unknown =>
+    lateClass(() => (machine.builtin('user timing') as UserTiming).classes[name]!);
+  return Object.fromEntries(classNames.map((name) => [name, late(name)]));
+}

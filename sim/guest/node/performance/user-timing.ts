@@ -1,0 +1,45 @@
+/** Marks, measures and their observers, from the program's instance of Node's library. They are loaded on first use, because most programs only read `performance.now()`. */
+import type { Machine } from '../../program/guest.ts';
+
+type Class = abstract new (...args: never[]) => object;
+type Call = (...args: unknown[]) => unknown;
+
+export interface UserTiming {
+  readonly mark: Call;
+  readonly measure: Call;
+  readonly clearMarkTimings: Call;
+  readonly clearEntriesFromBuffer: (type: string, name?: string) => void;
+  readonly filterBufferMapByNameAndType: (name?: string, type?: string) => unknown[];
+  readonly timerify: Call;
+  readonly nodeTiming: object;
+  readonly classes: { readonly [name: string]: Class };
+}
+
+export const classNames = [
+  ...['PerformanceEntry', 'PerformanceMark', 'PerformanceMeasure'],
+  ...['PerformanceObserver', 'PerformanceObserverEntryList'],
+] as const;
+
+export function makeUserTiming(machine: Machine): UserTiming {
+  const require = machine.builtin('library') as (id: string) => object;
+  const all = Object.assign(
+    {},
+    ...['performance_entry', 'observe', 'usertiming'].map((name) => require(`internal/perf/${name}`)),
+  ) as Omit<UserTiming, 'classes' | 'nodeTiming' | 'timerify'> & UserTiming['classes'];
+  return {
+    ...all,
+    timerify: require('internal/perf/timerify') as Call,
+    nodeTiming: require('internal/perf/nodetiming'),
+    classes: Object.fromEntries(classNames.map((name) => [name, all[name]!])),
+  } as unknown as UserTiming;
+}
+
+/** A class that is made when a program first uses it. */
+export function lateClass(load: () => Class): Class {
+  return new Proxy(function () {} as unknown as Class, {
+    get: (_, key) => Reflect.get(load(), key) as unknown,
+    has: (_, key) => Reflect.has(load(), key),
+    getPrototypeOf: () => Reflect.getPrototypeOf(load()),
+    construct: (_, args, self) => Reflect.construct(load(), args, self) as object,
+  });
+}

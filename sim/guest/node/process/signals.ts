@@ -1,0 +1,58 @@
+/** Signals between the processes of a machine, and `process.kill`. */
+import { EventEmitter } from 'node:events';
+import { systemError, unsupported } from '../../errors/errors.ts';
+import { Exit, stopIfEnded } from '../../program/exit.ts';
+import { KILLED, signals as numbers } from '../../linux/numbers.ts';
+import type { Machine } from '../../program/guest.ts';
+import { isHarmless } from '../child-process/child.ts';
+import { processOf } from '../../program/process-table.ts';
+
+/** Programs may replace it. */
+const { listenerCount } = EventEmitter.prototype;
+
+const emitterOf = ({ globals }: Machine): EventEmitter => globals['process'] as EventEmitter;
+
+export function makeKill(machine: Machine): (target: number, signal?: string | number) => true {
+  return (target, signal = 'SIGTERM') => {
+    const name = signal === 0 ? null : checkSignal(nameOfSignal(signal));
+    stopIfEnded(machine);
+    const own = processOf(machine);
+    const receivers = machine.common.processes.receivers(Number(target), own);
+    if (receivers.length === 0) throw systemError('ESRCH', 'kill', {}, 'kill ESRCH');
+    if (name !== null) for (const receiver of receivers) receiver.signal(name);
+    if (own.hasEnded) throw new Exit('process.kill');
+    return true;
+  };
+}
+
+export function nameOfSignal(signal: string | number): string {
+  const known = Object.keys(numbers).find((name) => name === signal || numbers[name] === signal);
+  if (known !== undefined) return known;
+  throw Object.assign(new TypeError(`Unknown signal: ${signal}`), { code: 'ERR_UNKNOWN_SIGNAL' });
+}
+
+/** @throws GuestError for a signal that stops a process */
+export function checkSignal(name: string): string {
+  if (name !== 'SIGSTOP') return name;
+  throw unsupported('The signal SIGSTOP', 'Use the fault pauses(), which stops a whole host.');
+}
+
+/** Whether the program has a listener that gets this signal. */
+export function hearsSignal(machine: Machine, name: string): boolean {
+  return name !== 'SIGKILL' && listenerCount.call(emitterOf(machine), name) > 0;
+}
+
+export function tellSignal(machine: Machine, name: string): void {
+  const process = emitterOf(machine);
+  machine.io(process, () => process.emit(name, name, numbers[name]));
+}
+
+/** The program of the service ends in a callback of its own, because all other programs end with it. */
+export function signalFirst(machine: Machine, name: string): void {
+  const process = emitterOf(machine);
+  const number = numbers[name]!;
+  machine.io(process, () => {
+    const isHeard = name !== 'SIGKILL' && process.emit(name, name, number);
+    if (!isHeard && !isHarmless(name)) machine.exit(KILLED + number);
+  });
+}

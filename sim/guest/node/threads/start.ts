@@ -1,0 +1,127 @@
+/** Starts a worker thread, and connects it with its parent. */
+import { Readable, Writable } from 'node:stream';
+import { internals } from '../../engine/internals.ts';
+import type { FirstModule, Machine, Program } from '../../program/guest.ts';
+import { channelsOf } from './channels.ts';
+import { copyOf } from './clone.ts';
+import type { Mailbox } from './mailbox.ts';
+import { errorOf, limitsOf } from './options.ts';
+import type { WorkerOptions } from './options.ts';
+import { canRunPromises, watchPromises } from '../../engine/queues.ts';
+import { inheritedFrom, makeThreadProcess } from './thread-process.ts';
+import { Thread } from './thread.ts';
+
+/** The time until a new thread runs its first module. */
+const START_US = [5_000, 40_000] as const;
+
+/** The parent's side. Each is called in a callback of the parent. */
+export interface Listener {
+  online(): void;
+  printed(stream: 'stdout' | 'stderr', chunk: Buffer): void;
+  failed(error: unknown): void;
+  exited(code: number): void;
+}
+
+export interface StartedThread {
+  readonly thread: Thread;
+  readonly terminate: () => void;
+  /** @param chunk null: the input ends */
+  readonly input: (chunk: Buffer | null) => void;
+}
+
+/** Node's module `internal/error_serdes`. */
+interface ErrorCopies {
+  serializeError(error: unknown): Uint8Array;
+  deserializeError(bytes: Uint8Array): unknown;
+}
+
+/** @param mailbox the one of the thread's `parentPort` */
+export function startThread(
+  parent: Thread,
+  first: FirstModule,
+  options: WorkerOptions,
+  mailbox: Mailbox,
+  listener: Listener,
+): StartedThread {
+  const { machine, process } = parent;
+  const inherited = inheritedFrom(machine.globals['process'] as NodeJS.Process, first, options);
+  const environmentData = copyOf(parent.environmentData).value as Map<unknown, unknown>;
+  const data = channelsOf(machine).pack(options.workerData, options.transferList);
+  const tell = (callback: () => void): void => {
+    const atUs = thread.nowUs;
+    thread.signal(parent, () => thread.livedAt(atUs) && callback());
+  };
+  const stdin = new Readable({ read() {} });
+  const output = (stream: 'stdout' | 'stderr'): Writable =>
+    new Writable({
+      write(chunk: Buffer, _encoding, done) {
+        const copy = Buffer.from(chunk);
+        if (!thread.machine.hasEnded) tell(() => listener.printed(stream, copy));
+        done();
+      },
+    });
+  /** Its input keeps a thread running from the first read. */
+  let endInput = (): void => {};
+  let hasBooted = false;
+
+  const prepare = (own: Machine): void => {
+    hasBooted = true;
+    const { portOf, unpack } = channelsOf(own);
+    const streams = { stdin, stdout: output('stdout'), stderr: output('stderr') };
+    makeThreadProcess(own.globals['process'] as object, inherited, streams);
+    thread.parentPort = portOf(mailbox);
+    thread.workerData = unpack(data);
+    if (options.stdin)
+      stdin._read = () => {
+        endInput();
+        endInput = own.remaining.begin();
+      };
+    else stdin.push(null);
+    tell(listener.online);
+  };
+  const failed = (error: unknown): void => {
+    const copy = copyOfError(error);
+    tell(() => listener.failed(copy()));
+  };
+  const { entry, name, names } = machine.program;
+  // The entry stays that of the process, because it decides which project is on the disk.
+  const program: Program = { entry, name, names, env: {}, argv: [], restartMs: null, first, prepare, failed };
+  const afterUs = machine.ports.random.between(...START_US);
+  const startsAtUs = machine.clockUs + afterUs;
+  const started = machine.start(program, startsAtUs - machine.ports.clock.monotonicUs(), ({ code }) => {
+    if (!hasBooted) for (const one of [mailbox, ...data.moved]) one.close(thread);
+    tell(() => listener.exited(code));
+  });
+
+  if (process.lastId === 0) watchPromises(machine);
+  process.lastId += 1;
+  const thread = new Thread(started, process, process.lastId, startsAtUs);
+  thread.environmentData = environmentData;
+  thread.resourceLimits = limitsOf(options);
+  machine.atEnd(() => thread.terminate(parent));
+  // Listeners of `exit` may wait for threads, whose promises must then be able to run.
+  if (parent.id === 0) machine.postponeExitIf(() => process.all.size > 1 && !canRunPromises());
+
+  const input = (chunk: Buffer | null): void =>
+    parent.signal(thread, () => {
+      endInput();
+      stdin.push(chunk);
+    });
+  const terminate = (): void => {
+    const { hasEnded } = thread;
+    // Its own end was ahead of the parent's clock, and no longer counts.
+    if (thread.terminate(parent) && hasEnded) tell(() => listener.exited(1));
+  };
+  return { thread, input, terminate };
+}
+
+/** Keeps the class and the properties of an error, which a structured clone does not. @returns makes the parent's copy */
+function copyOfError(error: unknown): () => unknown {
+  const copies = internals().require('internal/error_serdes') as ErrorCopies;
+  try {
+    const bytes = copies.serializeError(error);
+    return () => copies.deserializeError(bytes);
+  } catch {
+    return () => errorOf('ERR_WORKER_UNSERIALIZABLE_ERROR');
+  }
+}

@@ -1,0 +1,19 @@
+/** Gives the time zone that is in force to the functions that format a date for a locale. */
+import { adaptArguments } from '../../program/intercept.ts';
+import type { Holder } from '../../program/intercept.ts';
+import { temporal } from './temporal.ts';
+import type { ZoneInForce } from './dates.ts';
+
+/** Once for each thread. */
+export function replaceFormats(zoneInForce: ZoneInForce): void {
+  const withZone = (args: readonly unknown[]): readonly unknown[] => {
+    const [locales, options] = args as [unknown, Intl.DateTimeFormatOptions | null | undefined];
+    const zone = zoneInForce();
+    if (zone === null || options === null || options?.timeZone !== undefined) return args;
+    return [locales, { __proto__: Object(options) as object, timeZone: zone.id }];
+  };
+  adaptArguments(Intl as unknown as Holder, 'DateTimeFormat', withZone);
+  for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
+    adaptArguments(Date.prototype as unknown as Holder, name, withZone);
+  if (temporal !== undefined) adaptArguments(temporal.Instant.prototype, 'toLocaleString', withZone);
+}

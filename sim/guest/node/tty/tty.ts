@@ -1,0 +1,17 @@
+/** `node:tty`. A program has no terminal. */
+import type net from 'node:net';
+import type { Machine } from '../../program/guest.ts';
+
+/** Its classes are made when a program asks for them, because many packages only ask `isatty`. */
+export function makeTerminal(machine: Machine): object {
+  const socket = (): typeof net.Socket => (machine.builtin('net') as typeof net).Socket;
+  return {
+    isatty: () => false,
+    get ReadStream() {
+      return class ReadStream extends socket() {};
+    },
+    get WriteStream() {
+      return class WriteStream extends socket() {};
+    },
+  };
+}

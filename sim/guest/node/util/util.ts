@@ -1,0 +1,44 @@
+/** `node:util`. Most of it is pure; the rest uses the program's timers, clock, environment, stack and signals. */
+import type os from 'node:os';
+import real from 'node:util';
+import { KILLED } from '../../linux/numbers.ts';
+import type { Machine } from '../../program/guest.ts';
+import { copyOf } from '../../names/exports.ts';
+import { callSites } from '../../errors/stack.ts';
+import { makeDebuglog } from './debuglog.ts';
+
+export function makeUtil(machine: Machine): object {
+  const nodes = real as unknown as Record<string, (...args: unknown[]) => unknown>;
+  /** Its module is loaded on first use. */
+  const withTimers =
+    (name: string) =>
+    (...args: unknown[]): unknown =>
+      (machine.builtin('library') as (id: string) => (typeof nodes)[string])(`internal/util/${name}`)(
+        ...args,
+      );
+  const debuglog = makeDebuglog(() => machine.globals['process'] as NodeJS.Process);
+  const simulated = {
+    debuglog,
+    debug: debuglog,
+    debounce: withTimers('debounce'),
+    throttle: withTimers('throttle'),
+    getCallSites: (frames: unknown) => callSites(typeof frames === 'number' ? frames : 10),
+    log(...args: unknown[]): void {
+      const [, month, day, , time] = String(new Date()).split(' ');
+      (machine.globals['console'] as Console).log(
+        '%s - %s',
+        `${Number(day)} ${month} ${time}`,
+        real.format(...args),
+      );
+    },
+    convertProcessSignalToExitCode(signal: NodeJS.Signals): unknown {
+      const number = (machine.builtin('os') as typeof os).constants.signals[signal] as number | undefined;
+      // Node's own function has the error for a wrong name.
+      return number === undefined ? nodes['convertProcessSignalToExitCode']!(signal) : KILLED + number;
+    },
+  };
+  const own = copyOf(real);
+  for (const [name, value] of Object.entries(simulated))
+    if (name in real) Object.defineProperty(own, name, { value, writable: true });
+  return own;
+}

@@ -1,0 +1,155 @@
+/** The interface between a program's environment (its globals and modules) and its machine. */
+import type { DiskError, Ports } from '../../../core/ports.ts';
+import type { CannotRun } from '../../cannot-run.ts';
+import type { Alarm } from '../../streams/connection.ts';
+import type { Common } from './machine.ts';
+import type { ProgramFailure } from '../blame/failure.ts';
+import type { OwnSockets } from '../network/own-sockets.ts';
+import type { CommandStub } from '../node/child-process/stubbed.ts';
+import type { OsProcess } from './process-table.ts';
+import type { Remaining } from './active-resources.ts';
+import type { Changes } from '../monkey-patches/monkey-patches.ts';
+import type { SeenNode } from '../versions/seen.ts';
+import type { Segment } from '../../streams/segment.ts';
+import type { Hear } from '../network/machine-network.ts';
+
+/** A program and its environment. */
+export interface Program {
+  /** The real path of the file to run. */
+  readonly entry: string;
+  readonly name: string;
+  /** Hosts by name, as programs connect to them. A name may stand for several. */
+  readonly names: ReadonlyMap<string, readonly number[]>;
+  readonly env: { readonly [name: string]: string };
+  readonly argv: readonly string[];
+  /** Stubs of other commands: a function, the path of a program, or null for a command that is not installed. */
+  readonly commands?: { readonly [name: string]: CommandStub | string | null } | undefined;
+  /** The child process that it is, or is a thread of. Default: the process of the service. */
+  readonly process?: OsProcess | undefined;
+  /** The version of Node that it sees. Default: `unnamedNode`. */
+  readonly node?: SeenNode | undefined;
+  /** The time after which an ended program is started again on the same machine; null: never. */
+  readonly restartMs: number | null;
+  /** Others call its functions, so it does not end when it has nothing left to do. */
+  readonly isCalled?: boolean;
+  /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */
+  readonly prepare?: (machine: Machine) => void;
+  /** The module to run in place of `entry`. */
+  readonly first?: FirstModule;
+  /** Gets an uncaught error, which is then not printed. It runs as the program. */
+  readonly failed?: (error: unknown) => void;
+}
+
+export interface FirstModule {
+  /** An absolute path, as programs see it. The extension may be missing. */
+  readonly file: string;
+  /** CommonJS code, if there is no such file. */
+  readonly text?: string;
+}
+
+/** How a program ended. */
+export interface ProgramEnd {
+  readonly code: number;
+  /** An uncaught error, or the call of `process.exit`. Null if it had nothing left to do, or was killed. */
+  readonly failure: ProgramFailure | null;
+  /** Whether this is a usual end for the program of a service. */
+  readonly isInOrder: boolean;
+}
+
+/** A process or a thread, as the program that started it sees it. Call its code only through `io`. */
+export interface Started extends Machine {
+  /** Ends it at once: nothing of it runs any more, and its sockets close. */
+  end(end: ProgramEnd): void;
+
+  /* While a thread is blocked, the others of its process take turns inside its callback. */
+
+  /** Other programs are about to run inside the current callback of this one. */
+  pause(): void;
+  /** The time of its next turn, if nothing arrives from the world; Infinity: never. */
+  readonly readyAtUs: number;
+  /** Whether it waits for an fsync. */
+  readonly isSyncing: boolean;
+  /** Takes a turn at a time that the world has not reached. @param mayGoOn asked before each callback; if not, that one waits */
+  turnAhead(atUs: number, mayGoOn: () => boolean): void;
+}
+
+export interface Machine {
+  readonly program: Program;
+  readonly ports: Ports;
+  readonly network: OwnSockets;
+  readonly common: Common;
+  readonly globals: Globals;
+  /** What its program has changed in classes of JavaScript and Node. */
+  readonly changes: Changes;
+  readonly remaining: Remaining;
+  /** Local monotonic time, and the time since the program started. */
+  nowUs(): number;
+  uptimeUs(): number;
+  /** As `nowUs`, for the machine itself: it does not count as a look of the program at its clock. */
+  readonly clockUs: number;
+  /** The time of the event loop since the program started, which timers use. */
+  loopMs(): number;
+  wallMs(): number;
+  /** Whether it takes a turn inside the callback of a blocked thread. */
+  readonly isAhead: boolean;
+  /** Whether the current callback has loaded modules. */
+  readonly isLoading: boolean;
+  timer(us: number, callback: () => void): Alarm;
+  immediate(callback: () => void): Alarm;
+  /** Schedules a callback in the event loop. Callbacks of one source keep their order. */
+  io(source: object, callback: () => void): void;
+  /** Work of the machine that takes `us`. After it, `callback` is scheduled. */
+  work(us: number, callback: () => void): Alarm;
+  /** Blocks the program for this long, because it waits for its disk. */
+  spend(us: number): void;
+  /** The hosts with this name or address; empty: it is unknown. */
+  hostsOf(name: string): readonly number[];
+  /** Binds a callback to the current asynchronous context, if the program uses such contexts. */
+  bound<F extends (...args: never[]) => unknown>(callback: F): F;
+  useContexts(bind: Machine['bound']): void;
+  /** Sends a message to another machine. It is lost if no host has the address. */
+  send(to: number, message: Segment | Datagram): void;
+  /** Receives datagrams (UDP) on a port; null: stops that. */
+  hear(port: number, receive: Hear | null): void;
+  /** A built-in server tells what it holds, for people who look into a run. */
+  holds(lines: () => readonly string[]): void;
+  print(level: 'log' | 'warn' | 'error', text: string): void;
+  exit(code: number): void;
+  /** If `isNeeded` says so, the listeners of `exit` run after the promises of the current callback. */
+  postponeExitIf(isNeeded: () => boolean): void;
+  /** The program is about to end. @returns whether `exit` will be called later; otherwise the caller ends it now */
+  postponesExit(exit: () => void): boolean;
+  /** Ends the run after this event, without a verdict. */
+  cannotRun(error: CannotRun): void;
+  /** The program has called `exit` during this event, or failed. Nothing else of it may run. */
+  readonly hasEnded: boolean;
+  /** Ends the program because of an error that its code cannot catch. */
+  fail(error: unknown): void;
+  /** This program's version of a Node module, or one of `node/inner-modules.ts`. */
+  builtin(name: string): unknown;
+  /** `require` for a file that the program names itself. */
+  requireOf(file: string): (specifier: string) => unknown;
+  /**
+   * Starts another program on this machine, after `afterUs`.
+   * @param ended runs as any program, or as none: it must call this one's code only through `io`
+   */
+  start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started;
+  /** Calls a listener when this program ends. It must call no code of a program, except through `io`. */
+  atEnd(listener: () => void): void;
+  /** Starts an fsync of the disk. @param start gets the token for the request */
+  fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void;
+}
+
+export interface Datagram {
+  readonly udp: true;
+  /** No program listens on the port that it comes from. */
+  readonly isRefusal?: true;
+  readonly from: number;
+  readonly to: number;
+  readonly data: Uint8Array;
+}
+
+/** The globals of a program, by name. */
+export interface Globals {
+  readonly [name: string]: unknown;
+}

@@ -1,0 +1,67 @@
+/** Functions that all programs of a thread share, but that act for the program whose event is being handled. */
+import { machineAtWork } from './current.ts';
+import type { Machine } from './guest.ts';
+
+export type Call = (this: unknown, ...args: unknown[]) => unknown;
+export type Holder = Record<string | symbol, unknown>;
+
+/** During an event, the program's own function replaces it. */
+export function share(
+  holder: Holder,
+  name: string | symbol,
+  own: (machine: Machine, real: Call) => Call,
+): void {
+  const real = holder[name] as Call;
+  const shared: Call = function (...args) {
+    const machine = machineAtWork();
+    return Reflect.apply(machine === null ? real : own(machine, real), this, args);
+  };
+  // Such as the promise version of setTimeout.
+  for (const key of Object.getOwnPropertySymbols(real)) {
+    Object.defineProperty(shared, key, Object.getOwnPropertyDescriptor(real, key)!);
+  }
+  holder[name] = shared;
+}
+
+type Class = abstract new (...args: never[]) => object;
+
+/**
+ * The same class, for a program with other arguments.
+ * @param adapt called during events
+ */
+export function shareClass(
+  holders: readonly object[],
+  name: string,
+  adapt: (machine: Machine, args: readonly unknown[]) => readonly unknown[],
+): void {
+  const real = (holders[0] as Holder)[name] as Class;
+  const own: Class = new Proxy(real, {
+    construct(target, args: unknown[], self) {
+      const machine = machineAtWork();
+      const given = machine === null ? args : adapt(machine, args);
+      // For a proxy, V8 makes a hidden class for each object, so all code that reads these objects is slow.
+      return Reflect.construct(target, given, self === own ? target : self) as object;
+    },
+  });
+  for (const holder of [...holders, real.prototype as object])
+    Object.defineProperty(holder, holder === real.prototype ? 'constructor' : name, {
+      value: own,
+      writable: true,
+      configurable: true,
+    });
+}
+
+/** Replaces a function or a class by one that gets other arguments. */
+export function adaptArguments(
+  holder: Holder,
+  name: string,
+  adapt: (args: readonly unknown[]) => readonly unknown[],
+): void {
+  const real = holder[name] as Call;
+  const own: Call = new Proxy(real, {
+    apply: (_, self, args) => Reflect.apply(real, self, adapt(args)) as unknown,
+    construct: (_, args, self) => Reflect.construct(real, adapt(args), self === own ? real : self) as object,
+  });
+  Object.defineProperty(holder, name, { value: own });
+  if (real.prototype !== undefined) Object.defineProperty(real.prototype, 'constructor', { value: own });
+}

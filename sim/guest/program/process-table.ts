@@ -1,0 +1,62 @@
+/** The processes of a machine, by id. */
+import type { Machine } from './guest.ts';
+import type { Descriptors } from './descriptors.ts';
+
+export interface OsProcess {
+  readonly pid: number;
+  /** The id of its process group. A detached child begins a new one. */
+  readonly group: number;
+  /** The command, for people: `node worker.js`. It is the same on every machine. */
+  readonly title: string;
+  readonly descriptors: Descriptors;
+  /** An ended process stays in the table until its parent has heard of it. */
+  readonly hasEnded: boolean;
+  /** Its main thread, if `cluster.fork` has started it. */
+  readonly clusterWorker?: Machine;
+  /** Delivers a signal. It calls code of the process only through `io`. */
+  signal(name: string): void;
+}
+
+export class ProcessTable {
+  /** The process of the service. */
+  readonly first: OsProcess;
+  readonly #all = new Map<number, OsProcess>();
+  readonly newPid: () => number;
+
+  constructor(first: OsProcess, newPid: () => number) {
+    this.first = first;
+    this.newPid = newPid;
+    this.add(first);
+  }
+
+  add(process: OsProcess): void {
+    this.#all.set(process.pid, process);
+  }
+  remove(pid: number): void {
+    this.#all.delete(pid);
+  }
+  get(pid: number): OsProcess | undefined {
+    return this.#all.get(pid);
+  }
+
+  /** All running processes except the first, the oldest first. */
+  get children(): readonly OsProcess[] {
+    return [...this.#all.values()].filter((one) => one !== this.first && !one.hasEnded);
+  }
+
+  /** The receivers of `kill(target)`, as on Linux: 0 is the sender's group, -1 all children, and other negative numbers are groups. */
+  receivers(target: number, sender: OsProcess): readonly OsProcess[] {
+    if (target === -1) return this.children.filter((one) => one !== sender);
+    const group = target === 0 ? sender.group : -target;
+    return [...this.#all.values()].filter((one) => (target > 0 ? one.pid === target : one.group === group));
+  }
+}
+
+export function isClusterWorker(machine: Machine): boolean {
+  return processOf(machine).clusterWorker === machine;
+}
+
+/** The process that a program is, or is a thread of. */
+export function processOf({ common: { processes }, program: { process } }: Machine): OsProcess {
+  return process ?? processes.first;
+}

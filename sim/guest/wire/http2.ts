@@ -1,0 +1,83 @@
+/** Frames of HTTP/2 in readable form. */
+import { STATUS_CODES } from 'node:http';
+import {
+  ALTSVC,
+  DATA,
+  FrameReader,
+  GOAWAY,
+  HEADERS,
+  ORIGIN,
+  PING,
+  PREFACE,
+  PUSH_PROMISE,
+  RST_STREAM,
+  SETTINGS,
+  WINDOW_UPDATE,
+} from './http2-frames.ts';
+import type { Frame } from './http2-frames.ts';
+import { headersIn } from './http2-message.ts';
+import { grpcWords } from './grpc.ts';
+
+/** Names of frames that belong to no message. */
+const names: { readonly [type: number]: string } = {
+  [RST_STREAM]: 'RST_STREAM',
+  [SETTINGS]: 'SETTINGS',
+  [PING]: 'PING',
+  [GOAWAY]: 'GOAWAY',
+  [WINDOW_UPDATE]: 'WINDOW_UPDATE',
+  [PUSH_PROMISE]: 'PUSH_PROMISE',
+  [ALTSVC]: 'ALTSVC',
+  [ORIGIN]: 'ORIGIN',
+};
+/** The part of a body that is shown. */
+const TEXT_MAX = 2_000;
+/** Longer frames are something else. */
+const LENGTH_MAX = 2 ** 17;
+
+/**
+ * The first lines of all messages in the data, each with its body; or else the names of the frames. Null: it is not HTTP/2.
+ * @param only describes this stream
+ */
+export function http2Words(data: Uint8Array, only?: number): string | null {
+  const reader = new FrameReader();
+  reader.add(data);
+  if (PREFACE.equals(data.subarray(0, PREFACE.length))) reader.skip(PREFACE.length);
+  const messages = new Map<number, string[]>();
+  const others: string[] = [];
+  for (let frame = reader.next(); frame !== null; frame = reader.next()) {
+    const { type, id } = frame;
+    const name = names[type];
+    if (name !== undefined) others.push(name);
+    else if ((type !== DATA && type !== HEADERS) || frame.payload.length > LENGTH_MAX) return null;
+    else if (only === undefined || only === id) {
+      const words = messages.get(id) ?? [];
+      messages.set(id, words);
+      words.push(partWords(frame));
+    }
+  }
+  const texts = [...messages.values()].map((words) => words.join(' ').trim()).filter((text) => text !== '');
+  if (texts.length > 0) return texts.join('; ');
+  if (messages.size > 0) return 'END_STREAM';
+  return others.length > 0 ? [...new Set(others)].join(', ') : null;
+}
+
+function partWords({ type, payload }: Frame): string {
+  if (type === DATA) {
+    const text = grpcWords(payload)?.slice(0, TEXT_MAX) ?? payload.toString('utf8', 0, TEXT_MAX);
+    return text.replace(/[^\x20-\x7e\u00a0-\uffff]+/g, ' ').trim();
+  }
+  const { list } = headersIn(payload.toString('latin1')) ?? { list: [] };
+  const all = new Map<string, string>();
+  for (let i = 0; i < list.length; i += 2) all.set(list[i]!, list[i + 1]!);
+  const status = all.get(':status');
+  if (status !== undefined) return `${status} ${STATUS_CODES[status] ?? ''}`;
+  const path = all.get(':path');
+  if (path !== undefined) return `${all.get(':method')} ${path}`;
+  // Trailers. Those of gRPC tell how a call ended.
+  const ending = all.get('grpc-status') ?? '0';
+  return ending === '0' ? '' : `grpc-status ${ending} ${unescaped(all.get('grpc-message') ?? '')}`;
+}
+
+function unescaped(text: string): string {
+  return text.replace(/%([0-9a-f]{2})/gi, (_, code: string) => String.fromCharCode(parseInt(code, 16)));
+}
