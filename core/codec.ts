@@ -180,5 +180,5 @@ function describeMessage(m: ReplicaMessage): string {
   if (m.type === 'group') return `group ${m.group}: ${describeMessage(m.message)}`;
   if (m.type === 'groups') return `boot ${m.boot}, ${m.messages.map(describeMessage).join('; ')}`;
   const row = rowOfType.get(m.type);
-  return row === undefined ? JSON.stringify(m) : `${m.type} ${row.tell(m)}`;
+  return row === undefined ? JSON.stringify(m) : `${m.type} ${row.format(m)}`;
 }

@@ -100,14 +100,14 @@ interface Row<M> {
   /** The order in which the digest takes the fields, if it is another one. */
   readonly digestOrder?: readonly (keyof FieldsOf<M>)[];
   /** What follows the message's type in its text. */
-  readonly tell: (m: M) => string;
+  readonly format: (m: M) => string;
 }
 
 type Table = { readonly [T in MemberMessage['type']]: Row<Extract<MemberMessage, { readonly type: T }>> };
 
 const orUnknown = (leader: number): string => (leader < 0 ? 'unknown' : String(leader));
 const vote = { term: count, granted: flag } as const;
-const tellVote = (m: { readonly term: number; readonly granted: boolean }): string =>
+const formatVote = (m: { readonly term: number; readonly granted: boolean }): string =>
   `term ${m.term} ${m.granted ? 'granted' : 'refused'}`;
 
 const table: Table = {
@@ -115,23 +115,23 @@ const table: Table = {
     tag: 1,
     sender: 'replica',
     fields: { term: count, lastIndex: count, lastTerm: count },
-    tell: (m) => `term ${m.term} last ${m.lastIndex}@${m.lastTerm}`,
+    format: (m) => `term ${m.term} last ${m.lastIndex}@${m.lastTerm}`,
   },
-  preVoteReply: { tag: 2, sender: 'replica', fields: vote, tell: tellVote },
+  preVoteReply: { tag: 2, sender: 'replica', fields: vote, format: formatVote },
   vote: {
     tag: 3,
     sender: 'replica',
     fields: { term: count, forced: flag, lastIndex: count, lastTerm: count },
     digestOrder: ['term', 'lastIndex', 'lastTerm', 'forced'],
-    tell: (m) =>
+    format: (m) =>
       `term ${m.term} last ${m.lastIndex}@${m.lastTerm}${m.forced ? ', told to by the leader' : ''}`,
   },
-  voteReply: { tag: 4, sender: 'replica', fields: vote, tell: tellVote },
+  voteReply: { tag: 4, sender: 'replica', fields: vote, format: formatVote },
   append: {
     tag: 5,
     sender: 'replica',
     fields: { term: count, prevIndex: count, prevTerm: count, commit: count, epoch: count, entries },
-    tell: (m) => `term ${m.term} prev ${m.prevIndex}@${m.prevTerm} +${m.entries.length} commit ${m.commit}`,
+    format: (m) => `term ${m.term} prev ${m.prevIndex}@${m.prevTerm} +${m.entries.length} commit ${m.commit}`,
   },
   appendReply: {
     tag: 6,
@@ -146,20 +146,20 @@ const table: Table = {
       boot: count,
       repairing: flag,
     },
-    tell: (m) =>
+    format: (m) =>
       `term ${m.term} ${m.success ? `match ${m.index}` : `refused ${m.index} hint ${m.hintIndex}@${m.hintTerm}`}${m.repairing ? ', repairing' : ''}`,
   },
   heartbeat: {
     tag: 7,
     sender: 'replica',
     fields: { term: count, round: count, commit: count },
-    tell: (m) => `term ${m.term} round ${m.round} commit ${m.commit}`,
+    format: (m) => `term ${m.term} round ${m.round} commit ${m.commit}`,
   },
   heartbeatReply: {
     tag: 8,
     sender: 'replica',
     fields: { term: count, round: count },
-    tell: (m) => `term ${m.term} round ${m.round}`,
+    format: (m) => `term ${m.term} round ${m.round}`,
   },
   snapshotChunk: {
     tag: 9,
@@ -179,90 +179,90 @@ const table: Table = {
       ...(['term', 'index', 'snapshotTerm', 'voters', 'sum', 'size'] as const),
       ...(['attempt', 'offset', 'bytes'] as const),
     ],
-    tell: (m) =>
+    format: (m) =>
       `term ${m.term} ${m.index}@${m.snapshotTerm} bytes ${m.offset}-${m.offset + m.bytes.length} of ${m.size}, attempt ${m.attempt}`,
   },
   readIndex: {
     tag: 10,
     sender: 'replica',
     fields: { boot: count, id: count },
-    tell: (m) => String(m.id),
+    format: (m) => String(m.id),
   },
   readIndexReply: {
     tag: 11,
     sender: 'replica',
     fields: { boot: count, id: count, index: count },
-    tell: (m) => `${m.id} index ${m.index}`,
+    format: (m) => `${m.id} index ${m.index}`,
   },
-  timeoutNow: { tag: 12, sender: 'replica', fields: { term: count }, tell: (m) => `term ${m.term}` },
+  timeoutNow: { tag: 12, sender: 'replica', fields: { term: count }, format: (m) => `term ${m.term}` },
   snapshotChunkReply: {
     tag: 13,
     sender: 'replica',
     fields: { term: count, index: count, attempt: count, end: count, held: count },
-    tell: (m) => `term ${m.term} ${m.index} attempt ${m.attempt}: holds ${m.held}`,
+    format: (m) => `term ${m.term} ${m.index} attempt ${m.attempt}: holds ${m.held}`,
   },
-  repair: { tag: 14, sender: 'replica', fields: { boot: count }, tell: (m) => `since boot ${m.boot}` },
+  repair: { tag: 14, sender: 'replica', fields: { boot: count }, format: (m) => `since boot ${m.boot}` },
   repaired: {
     tag: 15,
     sender: 'replica',
     fields: { term: count, boot: count, index: count },
-    tell: (m) => `term ${m.term} since boot ${m.boot}, once durable up to ${m.index}`,
+    format: (m) => `term ${m.term} since boot ${m.boot}, once durable up to ${m.index}`,
   },
   removed: {
     tag: 16,
     sender: 'replica',
     fields: { members: listOf(voter) },
-    tell: (m) => `by ${membersOfList(m.members).incoming.join(',')}`,
+    format: (m) => `by ${membersOfList(m.members).incoming.join(',')}`,
   },
   sleep: {
     tag: 17,
     sender: 'replica',
     fields: { term: count, round: count, commit: count, boot: count },
-    tell: (m) => `term ${m.term} round ${m.round} commit ${m.commit}`,
+    format: (m) => `term ${m.term} round ${m.round} commit ${m.commit}`,
   },
 
-  hello: { tag: 20, sender: 'client', fields: { nonce: count }, tell: (m) => String(m.nonce) },
+  hello: { tag: 20, sender: 'client', fields: { nonce: count }, format: (m) => String(m.nonce) },
   welcome: {
     tag: 21,
     sender: null,
     fields: { nonce: count, boot: count, leader: host },
-    tell: (m) => `${m.nonce} boot ${m.boot} leader ${orUnknown(m.leader)}`,
+    format: (m) => `${m.nonce} boot ${m.boot} leader ${orUnknown(m.leader)}`,
   },
   request: {
     tag: 22,
     sender: 'client',
     fields: { boot: count, attempt: count, command },
-    tell: (m) => `${m.attempt} boot ${m.boot}: ${describeCommand(m.command)}`,
+    format: (m) => `${m.attempt} boot ${m.boot}: ${describeCommand(m.command)}`,
   },
   reply: {
     tag: 23,
     sender: null,
     fields: { boot: count, attempt: count, value: plain, place: count },
-    tell: (m) => `${m.attempt} at ${m.place}: ${JSON.stringify(m.value)}`,
+    format: (m) => `${m.attempt} at ${m.place}: ${JSON.stringify(m.value)}`,
   },
   refusal: {
     tag: 24,
     sender: null,
     fields: { boot: count, attempt: count, code: text, leader: host },
-    tell: (m) => `${m.attempt} ${m.code}${m.leader < 0 ? '' : ` leader ${m.leader}`}`,
+    format: (m) => `${m.attempt} ${m.code}${m.leader < 0 ? '' : ` leader ${m.leader}`}`,
   },
   read: {
     tag: 25,
     sender: 'client',
     fields: { boot: count, attempt: count, op: readOperation },
-    tell: (m) => `${m.attempt} boot ${m.boot}: ${describeRead(m.op)}`,
+    format: (m) => `${m.attempt} boot ${m.boot}: ${describeRead(m.op)}`,
   },
   transfer: {
     tag: 26,
     sender: 'client',
     fields: { boot: count, attempt: count, target: host },
-    tell: (m) => `${m.attempt} to ${m.target}`,
+    format: (m) => `${m.attempt} to ${m.target}`,
   },
   members: {
     tag: 27,
     sender: 'client',
     fields: { boot: count, attempt: count },
-    tell: (m) => `${m.attempt}`,
+    format: (m) => `${m.attempt}`,
   },
   change: {
     tag: 28,
@@ -278,7 +278,7 @@ const table: Table = {
     },
     // Worlds have no addresses.
     digestOrder: ['boot', 'attempt', 'voters', 'learners', 'replaces', 'withinUs'],
-    tell: (m) =>
+    format: (m) =>
       `${m.attempt} to ${m.voters.join(',')}${m.learners.length === 0 ? '' : `, learners ${m.learners.join(',')}`}`,
   },
 };
@@ -290,7 +290,7 @@ export interface MessageRow {
   readonly sender: 'replica' | 'client' | null;
   readonly fields: readonly (readonly [name: string, field: Field<unknown>])[];
   readonly digested: readonly (readonly [name: string, field: Field<unknown>])[];
-  readonly tell: (m: MemberMessage) => string;
+  readonly format: (m: MemberMessage) => string;
 }
 
 const rows = Object.entries(table).map(([type, row]): MessageRow => {
@@ -303,7 +303,7 @@ const rows = Object.entries(table).map(([type, row]): MessageRow => {
     sender: row.sender,
     fields: pairs(written),
     digested: pairs((row as { readonly digestOrder?: readonly string[] }).digestOrder ?? written),
-    tell: row.tell as MessageRow['tell'],
+    format: row.format as MessageRow['format'],
   };
 });
 

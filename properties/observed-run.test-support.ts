@@ -169,7 +169,7 @@ export class ObservedRun {
 }
 
 /** A correct run: n0 leads term 1, falls behind and is replaced by n1, which overwrites the entry that only n0 had. */
-export function tellCorrectRun(run: ObservedRun): ObservedRun {
+export function emitCorrectRun(run: ObservedRun): ObservedRun {
   run.elect(0, 1, 0, 0, [0, 1]).store([0, 1], 1, 1).store([0, 1], 2, 1);
   run.commit(0, 2, 1, true).apply(0, 1, 1).apply(0, 2, 1);
   run.commit(1, 2, 1).apply(1, 1, 1).apply(1, 2, 1);

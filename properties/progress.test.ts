@@ -4,7 +4,7 @@ import { progress } from './progress.ts';
 
 const client = 3;
 const second = 1_000_000;
-const told = (): ObservedRun => new ObservedRun([progress]);
+const script = (): ObservedRun => new ObservedRun([progress]);
 const heal = (run: ObservedRun, phase: 'quorum' | 'all' = 'quorum', hosts = [0, 1, client]): ObservedRun =>
   run.see(0, { kind: 'healed', phase, hosts });
 const invoke = (run: ObservedRun, id: number, node = client): ObservedRun =>
@@ -30,7 +30,7 @@ const message = (run: ObservedRun): string => run.findings[0]?.message ?? '';
 
 describe('progress', () => {
   test('holds if operations end ok within the bound, in both phases', () => {
-    const run = heal(told());
+    const run = heal(script());
     complete(invoke(run, 1).wait(9 * second), 1, 'ok');
     heal(run, 'all', [0, 1, 2, client]);
     complete(invoke(run, 2).wait(second), 2, 'ok');
@@ -38,7 +38,7 @@ describe('progress', () => {
   });
 
   test('ignores faults before the healing, and clients that are not healed', () => {
-    const run = complete(invoke(told(), 1).wait(60 * second), 1, 'info');
+    const run = complete(invoke(script(), 1).wait(60 * second), 1, 'info');
     invoke(heal(run, 'quorum', [0, 1]), 2)
       .wait(60 * second)
       .end();
@@ -50,20 +50,20 @@ describe('progress', () => {
       run.see(client, { kind: 'invoked', process: client, id, op });
 
     test('to a server that is down may fail, but must end', () => {
-      const run = complete(ask(invoke(heal(told()), 1), 2, { f: 'transfer', target: 2 }), 1, 'ok');
+      const run = complete(ask(invoke(heal(script()), 1), 2, { f: 'transfer', target: 2 }), 1, 'ok');
       complete(run.wait(6 * second), 2, 'fail');
       expect(run.end().findings).toEqual([]);
-      const left = complete(ask(invoke(heal(told()), 1), 2, { f: 'transfer', target: 2 }), 1, 'ok');
+      const left = complete(ask(invoke(heal(script()), 1), 2, { f: 'transfer', target: 2 }), 1, 'ok');
       expect(message(left.wait(21 * second).end())).toContain('operation 2');
     });
 
     test('to a healthy server must succeed', () => {
-      const run = ask(heal(told()), 1, { f: 'transfer', target: 1 }).wait(6 * second);
+      const run = ask(heal(script()), 1, { f: 'transfer', target: 1 }).wait(6 * second);
       expect(message(complete(run, 1, 'fail'))).toContain('operation 1');
     });
 
     test('is not confused with a custom operation that has a target', () => {
-      const run = ask(heal(told()), 1, { f: 'pay', target: 2 }).wait(6 * second);
+      const run = ask(heal(script()), 1, { f: 'pay', target: 2 }).wait(6 * second);
       expect(message(complete(run, 1, 'info'))).toContain('operation 1');
     });
   });
@@ -71,7 +71,7 @@ describe('progress', () => {
   test('lets a renewal fail soon after the healing, but not stay unanswered for the whole bound', () => {
     const renew = (run: ObservedRun): ObservedRun =>
       run.see(client, { kind: 'invoked', process: client, id: 2, op: { f: 'renew', lock: 'l' } });
-    const asked = (): ObservedRun => complete(invoke(heal(told()), 1), 1, 'ok');
+    const asked = (): ObservedRun => complete(invoke(heal(script()), 1), 1, 'ok');
     expect(complete(renew(asked()).wait(60_000), 2, 'fail').end().findings).toEqual([]);
     expect(message(complete(renew(asked()).wait(10 * second), 2, 'fail').end())).toContain('operation 2');
     // For another operation, a quick failure is no progress.
@@ -79,7 +79,7 @@ describe('progress', () => {
   });
 
   test('reports an operation that never ends, and says that there was no leader', () => {
-    const run = invoke(heal(told()), 1).see(0, { kind: 'campaigned', term: 7, pre: true });
+    const run = invoke(heal(script()), 1).see(0, { kind: 'campaigned', term: 7, pre: true });
     run.wait(11 * second).end();
     expect(run.findings[0]).toMatchObject({
       rule: 'no-answer',
@@ -92,18 +92,18 @@ describe('progress', () => {
   });
 
   test('is judged during the run, at the next observation', () => {
-    const run = invoke(heal(told()), 1)
+    const run = invoke(heal(script()), 1)
       .wait(10 * second)
       .see(0, { kind: 'campaigned', term: 1, pre: true });
     expect(run.violated).toEqual(['progress']);
   });
 
   test('is undecided if healed clients ask nothing for as long as the bound', () => {
-    const asked = complete(invoke(heal(told()), 1).wait(second), 1, 'ok')
+    const asked = complete(invoke(heal(script()), 1).wait(second), 1, 'ok')
       .wait(20 * second)
       .end();
     expect(asked.watchers.undecided).toEqual([]);
-    const silent = heal(told())
+    const silent = heal(script())
       .wait(20 * second)
       .end();
     expect(silent.findings).toEqual([]);
@@ -119,7 +119,7 @@ describe('progress', () => {
     'counts a long operation from before the healing only if it is answered: %s',
     (outcome, open) => {
       const op = { f: 'changeMembers', withinUs: 3 * second };
-      const run = heal(told().see(client, { kind: 'invoked', process: client, id: 1, op }));
+      const run = heal(script().see(client, { kind: 'invoked', process: client, id: 1, op }));
       complete(run.wait(4 * second), 1, outcome)
         .wait(20 * second)
         .end();
@@ -146,10 +146,10 @@ describe('progress', () => {
   });
 
   test('expects an operation that began before the healing to end, with any result', () => {
-    const run = invoke(told(), 1);
+    const run = invoke(script(), 1);
     complete(heal(run).wait(5 * second), 1, 'info');
     expect(run.wait(20 * second).end().findings).toEqual([]);
-    const stuck = heal(invoke(told(), 1))
+    const stuck = heal(invoke(script(), 1))
       .wait(11 * second)
       .end();
     expect(message(stuck)).toContain('operation 1 of c0, invoked before that, has not ended');
@@ -158,7 +158,12 @@ describe('progress', () => {
   });
 
   test('reports an operation that its client gave up, and names a leader that commits nothing', () => {
-    const run = invoke(heal(told()), 1).see(1, { kind: 'leaderElected', term: 4, lastIndex: 0, lastTerm: 0 });
+    const run = invoke(heal(script()), 1).see(1, {
+      kind: 'leaderElected',
+      term: 4,
+      lastIndex: 0,
+      lastTerm: 0,
+    });
     complete(run.wait(5 * second), 1, 'info');
     expect(run.findings[0]).toMatchObject({
       rule: 'no-success',
@@ -170,13 +175,13 @@ describe('progress', () => {
   });
 
   test('reports operations that are always refused', () => {
-    const run = complete(invoke(heal(told()), 1).wait(5 * second), 1, 'fail', { error: 'LOG_FULL' });
+    const run = complete(invoke(heal(script()), 1).wait(5 * second), 1, 'fail', { error: 'LOG_FULL' });
     expect(message(run)).toContain('failed after 5.001 s (LOG_FULL)');
   });
 
   test('accepts a session that was lost before the healing, and reports one that is lost later', () => {
     const lost = { error: 'SESSION_NOT_OPEN' };
-    const run = complete(invoke(heal(told()), 1), 1, 'info', lost);
+    const run = complete(invoke(heal(script()), 1), 1, 'info', lost);
     expect(run.findings).toEqual([]);
     complete(invoke(run.wait(11 * second), 2), 2, 'info', lost);
     expect(run.violated).toEqual(['progress']);
@@ -185,7 +190,7 @@ describe('progress', () => {
   test('does not expect a server to catch up that became a member after the healing', () => {
     const members = (voters: number[]) =>
       ({ kind: 'membersChanged', since: voters.length, voters, outgoing: [], learners: [] }) as const;
-    const run = told()
+    const run = script()
       .see(0, members([0]))
       .append(0, 1, 1)
       .commit(0, 1, 1, true);
@@ -198,7 +203,7 @@ describe('progress', () => {
   });
 
   test('reports a healed server that does not catch up with committed entries', () => {
-    const run = told().append(0, 1, 1).append(1, 1, 1).commit(0, 1, 1, true);
+    const run = script().append(0, 1, 1).append(1, 1, 1).commit(0, 1, 1, true);
     heal(run)
       .wait(11 * second)
       .end();
@@ -208,7 +213,7 @@ describe('progress', () => {
       about: { host: 'n1', entry: 1 },
       evidence: [{ node: 0, at: 3_000, observation: { kind: 'committed', index: 1 } }, { node: 1 }],
     });
-    const well = told().append(0, 1, 1).append(1, 1, 1).commit(0, 1, 1, true);
+    const well = script().append(0, 1, 1).append(1, 1, 1).commit(0, 1, 1, true);
     heal(well)
       .commit(1, 1, 1)
       .wait(11 * second)
@@ -220,7 +225,7 @@ describe('progress', () => {
     const damaged = { kind: 'damaged', file: 'log/1', from: 0, to: 80 } as const;
     const behind = (code: string, hit: number): ObservedRun =>
       heal(
-        told()
+        script()
           .append(0, 1, 1)
           .append(1, 1, 1)
           .commit(0, 1, 1, true)

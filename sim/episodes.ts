@@ -198,7 +198,7 @@ export class Episodes {
   end(place: number): void {
     const running = this.all[place] as Running;
     this.undo(running);
-    this.tellEnd(running);
+    this.emitEnd(running);
   }
 
   tick(place: number, n: number, nowUs: number): void {
@@ -216,12 +216,12 @@ export class Episodes {
   endAll(healed: readonly number[], nowUs: number): void {
     const isHealed = (running: Running): boolean => running.hosts.every((host) => healed.includes(host));
     const still = this.lingering.filter((running) => !isHealed(running));
-    for (const running of this.lingering) if (isHealed(running)) this.tellEnd(running);
+    for (const running of this.lingering) if (isHealed(running)) this.emitEnd(running);
     for (const running of this.all) {
       if (running.state === 'waiting' || running.state === 'set-off') this.cameToNothing(running, nowUs);
       if (running.state === 'active') {
         this.undo(running);
-        if (isHealed(running)) this.tellEnd(running);
+        if (isHealed(running)) this.emitEnd(running);
         else still.push(running);
       }
       running.state = 'over';
@@ -322,7 +322,7 @@ export class Episodes {
     if (control !== null) fault.stop(control, hosts, episode);
   }
 
-  private tellEnd({ hosts, episode, fault }: Running): void {
+  private emitEnd({ hosts, episode, fault }: Running): void {
     this.announce(hosts[0] as number, { kind: 'faultEnded', episode: episode.id, fault: fault.id });
   }
 

@@ -88,7 +88,7 @@ export class Call {
   number = 0;
   firstSentUs = -1;
   roundTripUs = -1;
-  toldWaiting = false;
+  reportedWaiting = false;
   /** It has moved to the end of the queue since then. */
   steppedBack = false;
   /** The replica of the newest attempt, and the attempt's counter (0: not sent yet). */

@@ -299,7 +299,7 @@ export class Client {
     if (isElsewhere(message.code)) this.#dispatcher.turnFrom(peer);
     call.hops = 0;
     if (isWantOfRoom(message.code) && waitsItsTurn(call)) {
-      if (call.toldWaiting && !call.steppedBack) {
+      if (call.reportedWaiting && !call.steppedBack) {
         // It already waits in the log, and asks again every second. By its age it would take every turn from calls that
         // are not in the log yet.
         call.steppedBack = true;
@@ -343,7 +343,7 @@ export class Client {
     const error = errorOf(value);
     call.roundTripUs = nowUs - answered.sentUs;
     // Reads, transfers and time in a queue are not round trips.
-    if (!isOutsideLog(call) && !call.toldWaiting) this.#lastRoundTripUs = call.roundTripUs;
+    if (!isOutsideLog(call) && !call.reportedWaiting) this.#lastRoundTripUs = call.roundTripUs;
     if (isWaiting(value)) this.#park(nowUs, answered, message.place);
     else if (call.kind === 'open') this.#opened(nowUs, call, value);
     else if (call.op?.f === 'transfer' && !isTransferred(call.op.target, value)) {
@@ -372,11 +372,11 @@ export class Client {
   #park(nowUs: number, answered: Attempt, place: number): void {
     const { call } = answered;
     call.open.push(answered);
-    if (!call.toldWaiting) {
+    if (!call.reportedWaiting) {
       this.#session?.renewed(call.firstSentUs);
       if (call.withdraws === null) this.#outputs.waits(call.id, place);
     }
-    call.toldWaiting = true;
+    call.reportedWaiting = true;
     call.maybe = true;
     call.steppedBack = false;
     call.state = 'parked';

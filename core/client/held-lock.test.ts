@@ -12,7 +12,7 @@ class Bench {
   now = 0;
   sessionUntil = 1_000 * s;
   readonly asked: { id: number; op: ClientOperation; giveUpAtUs: number | undefined }[] = [];
-  readonly told: unknown[] = [];
+  readonly events: unknown[] = [];
   readonly lock: HeldLock;
 
   constructor(waitUs = 0) {
@@ -23,8 +23,8 @@ class Bench {
       },
       { lock: 'red', holder: 'h', waitUs, rhoPpm: 10_000 },
       {
-        held: (token) => this.told.push(['held', token]),
-        ended: (end) => this.told.push(end),
+        held: (token) => this.events.push(['held', token]),
+        ended: (end) => this.events.push(end),
       },
     );
     this.lock.start(this.now);
@@ -85,9 +85,9 @@ describe('the lease', () => {
     const bench = new Bench(5 * s);
     bench.now = 4 * s;
     bench.answer(1, { token: 3, count: 1, ttlUs: 2 * s, nextTtlUs: 2 * s, queued: true });
-    expect(bench.told).toEqual([]);
+    expect(bench.events).toEqual([]);
     bench.answer(2, { ttlUs: 2 * s, nextTtlUs: 2 * s }, 4 * s);
-    expect(bench.told).toEqual([['held', 3]]);
+    expect(bench.events).toEqual([['held', 3]]);
     expect(bench.lock.mayStart(5.98 * s)).toBe(false);
   });
 
@@ -99,7 +99,7 @@ describe('the lease', () => {
       bench.now += 3 * s;
       bench.answer(id, { ttlUs: 1 * s, nextTtlUs: 1 * s }, sentAt);
     }
-    expect(bench.told).toEqual(['not-granted']);
+    expect(bench.events).toEqual(['not-granted']);
     expect(bench.releases()).toEqual([3]);
   });
 
@@ -107,7 +107,7 @@ describe('the lease', () => {
     const bench = new Bench(5 * s);
     bench.answer(1, { token: 3, count: 1, ttlUs: 2 * s, nextTtlUs: 2 * s, queued: true });
     bench.lock.abort(bench.now);
-    expect(bench.told).toEqual(['not-granted']);
+    expect(bench.events).toEqual(['not-granted']);
     expect(bench.releases()).toEqual([3]);
   });
 
@@ -117,7 +117,7 @@ describe('the lease', () => {
     bench.lock.abort(bench.now);
     expect(bench.take().map(({ op }) => op.f)).toEqual(['acquire', 'cancelOf']);
     bench.answer(1, { token: 3, count: 1, ttlUs: 2 * s, nextTtlUs: 2 * s });
-    expect(bench.told).toEqual(['not-granted']);
+    expect(bench.events).toEqual(['not-granted']);
     expect(bench.releases()).toEqual([3]);
   });
 });
@@ -128,21 +128,21 @@ describe('the end', () => {
     bench.lock.release(1 * s);
     const [release] = bench.take();
     bench.answer(release!.id, { released: true, count: 0 });
-    expect(bench.told).toEqual([['held', 3], 'released']);
+    expect(bench.events).toEqual([['held', 3], 'released']);
     expect(bench.lock.isOver).toBe(true);
   });
 
   test('is a loss if the work outlasts the lease, even if no timer has fired', () => {
     const bench = Bench.held();
     bench.lock.release(60 * s);
-    expect(bench.told).toEqual([['held', 3], 'lost']);
+    expect(bench.events).toEqual([['held', 3], 'lost']);
   });
 
   test('is a loss if the release is refused with a stale token', () => {
     const bench = Bench.held();
     bench.lock.release(1 * s);
     bench.answer(bench.take()[0]!.id, { error: 'STALE_TOKEN', lock: 'red', token: 3, current: 9 });
-    expect(bench.told).toEqual([['held', 3], 'lost']);
+    expect(bench.events).toEqual([['held', 3], 'lost']);
   });
 });
 
@@ -169,7 +169,7 @@ describe('acquiring it again', () => {
     bench.answer(first!.id, { released: true, count: 1 });
     const [second] = bench.take();
     bench.answer(second!.id, { released: true, count: 0 });
-    expect(bench.told.at(-1)).toBe('released');
+    expect(bench.events.at(-1)).toBe('released');
   });
 
   test('is not granted if the answer comes after the lease', () => {
@@ -178,7 +178,7 @@ describe('acquiring it again', () => {
     bench.now = 60 * s;
     bench.answer(id, { token: 3, count: 2, ttlUs: 2 * s, nextTtlUs: 2 * s });
     expect(granted).toEqual([false]);
-    expect(bench.told.at(-1)).toBe('lost');
+    expect(bench.events.at(-1)).toBe('lost');
   });
 
   test('is completed before the lock is released, and released with it', () => {
@@ -210,7 +210,7 @@ describe('a release', () => {
     const bench = Bench.held();
     bench.lock.release(bench.now);
     bench.answer(bench.take()[0]!.id, null, 0, outcome);
-    expect(bench.told.at(-1)).toBe('unknown');
+    expect(bench.events.at(-1)).toBe('unknown');
     expect(bench.take()).toMatchObject([{ op: { f: 'release', token: 3 }, giveUpAtUs: never }]);
   });
 
@@ -227,6 +227,6 @@ describe('a release', () => {
     bench.lock.release(bench.now);
     bench.answer(bench.take()[0]!.id, { released: true, count: 1 });
     bench.answer(bench.take()[0]!.id, { error: 'STALE_TOKEN' });
-    expect(bench.told.at(-1)).toBe('released');
+    expect(bench.events.at(-1)).toBe('released');
   });
 });

@@ -43,22 +43,22 @@ class HostUnderTest {
 
 /** A member that records its inputs. */
 class Recorder implements Process {
-  readonly told: unknown[] = [];
+  readonly events: unknown[] = [];
   readonly ports: Ports;
   constructor(ports: Ports) {
     this.ports = ports;
   }
   start(): void {
-    this.told.push('start');
+    this.events.push('start');
   }
   receive(from: number, message: unknown): void {
-    this.told.push(['receive', from, message]);
+    this.events.push(['receive', from, message]);
   }
   wake(key: number): void {
-    this.told.push(['wake', key]);
+    this.events.push(['wake', key]);
   }
   synced(token: number, error: DiskError | null): void {
-    this.told.push(['synced', token, error]);
+    this.events.push(['synced', token, error]);
   }
 }
 
@@ -93,7 +93,7 @@ describe('a member of a group', () => {
     const [first, second] = [...under.timers.keys()] as [number, number];
     expect([...under.timers.values()]).toEqual([100, 200]);
     host.wake(second);
-    expect([member(host, 2).told, member(host, 7).told]).toEqual([[], [['wake', 3]]]);
+    expect([member(host, 2).events, member(host, 7).events]).toEqual([[], [['wake', 3]]]);
     member(host, 7).ports.timers.cancel(3);
     expect([...under.timers.keys()]).toEqual([first]);
     expect(() => member(host, 2).ports.timers.set(30, 1)).toThrow('BAD_CONFIGURATION');
@@ -107,8 +107,8 @@ describe('a member of a group', () => {
     member(host, 2).ports.disk.fsyncFolder('', 5);
     const tokens = [under.disk.complete(), under.disk.complete()] as [number, number];
     for (const token of tokens) host.synced(token, null);
-    expect(member(host, 2).told).toEqual([['synced', 5, null]]);
-    expect(member(host, 7).told).toEqual([['synced', 5, null]]);
+    expect(member(host, 2).events).toEqual([['synced', 5, null]]);
+    expect(member(host, 7).events).toEqual([['synced', 5, null]]);
     expect(tokens[0]).not.toBe(tokens[1]);
   });
 
@@ -123,7 +123,7 @@ describe('a member of a group', () => {
     ]);
     expect(under.observed).toEqual([{ observation: { kind: 'termChanged', term: 1 }, group: 7 }]);
     host.receive(3, { type: 'group', group: 7, message: 'inner' });
-    expect([member(host, 2).told, member(host, 7).told]).toEqual([[], [['receive', 3, 'inner']]]);
+    expect([member(host, 2).events, member(host, 7).events]).toEqual([[], [['receive', 3, 'inner']]]);
   });
 
   test('has its own random numbers, independent of other members', () => {

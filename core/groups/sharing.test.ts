@@ -44,7 +44,7 @@ class HostUnderTest {
 }
 
 class Member implements Process {
-  readonly told: unknown[] = [];
+  readonly events: unknown[] = [];
   readonly ports: Ports;
   readonly hosts: Hosts | undefined;
   onReceive: (from: number) => void = () => {};
@@ -54,14 +54,14 @@ class Member implements Process {
     this.hosts = hosts;
   }
   receive(from: number, message: unknown): void {
-    this.told.push(message);
+    this.events.push(message);
     this.onReceive(from);
   }
   wake(key: number): void {
-    this.told.push(`wake ${key} at ${this.ports.clock.monotonicUs()}`);
+    this.events.push(`wake ${key} at ${this.ports.clock.monotonicUs()}`);
   }
   synced(token: number, error: DiskError | null): void {
-    this.told.push(`synced ${token} ${error}`);
+    this.events.push(`synced ${token} ${error}`);
   }
 }
 
@@ -91,7 +91,7 @@ describe('a host with thousands of groups', () => {
       expect(under.armed[0]).toBe(0);
       under.pass(host);
     }
-    expect(groupsUpTo(3_000).map(({ id }) => host.member(id)!.told)).toEqual(expected);
+    expect(groupsUpTo(3_000).map(({ id }) => host.member(id)!.events)).toEqual(expected);
   });
 
   test('sends what one input causes for one host as one message, and large messages alone', () => {
@@ -107,7 +107,7 @@ describe('a host with thousands of groups', () => {
     }
     const messages = [4, 5].map((group) => ({ type: 'group', group, message: heartbeat }));
     host.receive(2, { type: 'groups', boot: 1, messages });
-    expect(host.member(4)!.told).toEqual([heartbeat]);
+    expect(host.member(4)!.events).toEqual([heartbeat]);
     expect(under.sent).toEqual([
       { to: 2, message: { type: 'group', group: 5, message: { type: 'request' } } },
       {
@@ -129,7 +129,7 @@ describe('a host with thousands of groups', () => {
     });
     host.synced(under.disk.complete()!, null);
     expect(under.disk.complete()).toBeUndefined();
-    expect(groupsUpTo(100).every(({ id }) => host.member(id)!.told[0] === 'synced 8 null')).toBe(true);
+    expect(groupsUpTo(100).every(({ id }) => host.member(id)!.events[0] === 'synced 8 null')).toBe(true);
   });
 });
 
@@ -157,7 +157,7 @@ describe('groups come and go', () => {
     expect([host.member(9), host.remove(9)]).toEqual([null, false]);
     under.passUntil(host, 40_000);
     host.synced(under.disk.complete()!, null);
-    expect([added.told, host.member(1)!.told]).toEqual([['hi'], ['wake 0 at 30000']]);
+    expect([added.events, host.member(1)!.events]).toEqual([['hi'], ['wake 0 at 30000']]);
   });
 
   test('but not back in the same boot, and not on a host whose timers are divided', () => {
@@ -201,23 +201,23 @@ describe('hosts that watch each other', () => {
     const { under, host, greet, member } = watching();
     expect([0, 2].map((other) => member.hosts!.bootOf(other))).toEqual([4, 0]);
     under.passUntil(host, 290_000);
-    expect(member.told).toEqual([]);
+    expect(member.events).toEqual([]);
     under.passUntil(host, 400_000);
-    expect(member.told).toHaveLength(1);
+    expect(member.events).toHaveLength(1);
     expect(member.hosts!.bootOf(0)).toBe(0);
     greet(3);
     expect(member.hosts!.bootOf(0)).toBe(0);
     greet(4);
     greet(4);
     under.pass(host);
-    expect(member.told).toHaveLength(2);
+    expect(member.events).toHaveLength(2);
     greet(5);
     under.pass(host);
-    expect(member.told).toHaveLength(3);
+    expect(member.events).toHaveLength(3);
     member.hosts!.watch([]);
     greet(6);
     under.pass(host);
-    expect(member.told).toHaveLength(3);
+    expect(member.events).toHaveLength(3);
   });
 
   test('do not take their own pause for silence of the others', () => {

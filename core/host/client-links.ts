@@ -38,7 +38,7 @@ export class ClientLinks {
   /** Replicas that have accepted this client, and the ids that they gave. */
   readonly #up = new Map<number, number>();
   /** Of these, replicas whose version knows changes of the members. */
-  readonly #telling = new Set<number>();
+  readonly #knowMemberChanges = new Set<number>();
   #connected!: () => void;
   /** Resolves when a replica has accepted this client. */
   readonly connected: Promise<void> = new Promise((resolve) => (this.#connected = resolve));
@@ -67,14 +67,14 @@ export class ClientLinks {
 
   /** Whether a replica of an older version has accepted this client. It would take questions about members for garbage. */
   get someAreOlder(): boolean {
-    return this.#telling.size < this.#up.size;
+    return this.#knowMemberChanges.size < this.#up.size;
   }
 
   /** Connects to the members that a replica told. */
-  learn(told: ToldMembers): void {
-    const members = addressesOf(told, parseMemberList(told.hosts ?? ''));
-    if (members.size === 0 || told.since < this.#since) return;
-    this.#since = told.since;
+  learn(reported: ToldMembers): void {
+    const members = addressesOf(reported, parseMemberList(reported.hosts ?? ''));
+    if (members.size === 0 || reported.since < this.#since) return;
+    this.#since = reported.since;
     // A replica that was away for long may tell members of long ago. One that answers is kept, whatever others tell.
     const answering = [...this.#up].map(([id, own]) => [own, this.#inUse.get(id)!] as const);
     this.#use(new Map([...answering, ...members]));
@@ -87,7 +87,7 @@ export class ClientLinks {
       ((message.type === 'refusal' || message.type === 'welcome') &&
         message.leader >= 0 &&
         !this.#inUse.has(message.leader));
-    if (isSign && this.#telling.has(from)) this.#events.mayHaveChanged(from);
+    if (isSign && this.#knowMemberChanges.has(from)) this.#events.mayHaveChanged(from);
   }
 
   flush(): void {
@@ -111,12 +111,12 @@ export class ClientLinks {
 
   #forget(id: number): void {
     this.#up.delete(id);
-    this.#telling.delete(id);
+    this.#knowMemberChanges.delete(id);
   }
 
   #isUp(id: number, peer: Accepted): void {
     this.#up.set(id, peer.id);
-    if (peer.report !== null) this.#telling.add(id);
+    if (peer.report !== null) this.#knowMemberChanges.add(id);
     this.#connected();
     if (peer.id !== id && peer.report !== null) this.#events.mayHaveChanged(id);
   }
@@ -125,7 +125,7 @@ export class ClientLinks {
     this.#forget(id);
     this.#events.lost(id);
     // It may have left the group for good. The others know.
-    const [other] = this.#telling;
+    const [other] = this.#knowMemberChanges;
     if (other !== undefined) this.#events.mayHaveChanged(other);
     else if (this.#up.size === 0) this.#silence ??= setTimeout(() => this.#tryGiven(), silentMs);
   }

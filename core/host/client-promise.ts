@@ -258,9 +258,9 @@ export class GroupClient {
       throw new OperationError('FAILED', 'fail', 'members did not happen. No replica could be reached.');
     }
     if (this.#links.someAreOlder) throw refused('members', 'MEMBER_TOO_OLD');
-    const told = (await this.#answer({ f: 'members' })) as ToldMembers;
-    this.#links.learn(told);
-    return told;
+    const reported = (await this.#answer({ f: 'members' })) as ToldMembers;
+    this.#links.learn(reported);
+    return reported;
   }
 
   /**
@@ -271,12 +271,12 @@ export class GroupClient {
    * @throws OperationError with the reason and what to do next; HostError `BAD_ADDRESS`
    */
   async changeMembers(change: MemberChange, { withinMs = 30_000 } = {}): Promise<GroupMembers> {
-    const told = await this.#askMembers();
-    const mistake = mistakeIn(told, change);
+    const reported = await this.#askMembers();
+    const mistake = mistakeIn(reported, change);
     if (mistake !== null) throw refused('changeMembers', mistake);
-    const wish = wishOf(told, change);
-    if (told.committed === true && isAsWished(told, wish)) return shownMembers(told);
-    const asked = { replaces: told.since, withinUs: withinMs * 1_000 };
+    const wish = wishOf(reported, change);
+    if (reported.committed === true && isAsWished(reported, wish)) return shownMembers(reported);
+    const asked = { replaces: reported.since, withinUs: withinMs * 1_000 };
     const after = (await this.#answer({ f: 'changeMembers', ...wish, ...asked })) as ToldMembers;
     this.#links.learn(after);
     return shownMembers(after);

@@ -154,8 +154,8 @@ export class DataFolder {
   }
 
   /** Another replica knows that this folder is an old copy. @throws HostError `FOLDER_UNUSABLE` */
-  rememberOldCopy(told: string): void {
-    this.#write('boots.json', { ...this.#boots, old: told });
+  rememberOldCopy(text: string): void {
+    this.#write('boots.json', { ...this.#boots, old: text });
   }
 
   /**

@@ -98,10 +98,10 @@ function ofAnother(what: string, next: string): HostError {
 }
 
 /** Another replica remembers what this folder has forgotten. */
-export function oldCopy(path: string, told: string): HostError {
+export function oldCopy(path: string, text: string): HostError {
   return new HostError(
     'FOLDER_OLD',
-    `${path} has lost what its replica had acknowledged: it was put back from a copy, or the disk lost writes. ${told}.`,
+    `${path} has lost what its replica had acknowledged: it was put back from a copy, or the disk lost writes. ${text}.`,
     'Remove this replica from the group, and let a new one join. If no majority is left, make a new group from the best folder: npx stormglass restore.',
   );
 }

@@ -24,9 +24,9 @@ export interface GroupMembers {
 }
 
 /** Members as a replica told them. */
-export function shownMembers(told: ToldMembers): GroupMembers {
-  const { hosts = '', voters, met = [], committed = true } = told;
-  const members = [...addressesOf(told, parseMemberList(hosts))].map(([id, address]): GroupMember => ({
+export function shownMembers(reported: ToldMembers): GroupMembers {
+  const { hosts = '', voters, met = [], committed = true } = reported;
+  const members = [...addressesOf(reported, parseMemberList(hosts))].map(([id, address]): GroupMember => ({
     id,
     address: showAddress(address),
     role: voters.includes(id) ? 'voter' : 'learner',

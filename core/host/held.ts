@@ -203,24 +203,24 @@ export class HeldLocks {
 }
 
 function endError(name: string, how: LockEnd, answer: unknown): LockError {
-  const told = (answer ?? {}) as {
+  const reported = (answer ?? {}) as {
     readonly busy?: boolean;
     readonly timeout?: boolean;
     readonly cancelled?: boolean;
     readonly closed?: boolean;
     readonly error?: string;
   };
-  if (told.closed === true) return closedError(name);
+  if (reported.closed === true) return closedError(name);
   if (how === 'lost') return new LockError('LOST', `the lease of ${name} ended before the work.`);
   if (how === 'unknown')
     return new LockError(
       'UNKNOWN',
       `it is unknown whether ${name} was acquired. If it was, the client releases it as soon as the group answers.`,
     );
-  if (told.busy === true) return new LockError('BUSY', `another client holds ${name}.`);
-  if (told.timeout === true) return new LockError('TIMEOUT', `${name} did not become free in time.`);
-  if (told.cancelled === true) return new LockError('CANCELLED', `the wait for ${name} was cancelled.`);
-  return new LockError(told.error ?? 'NOT_GRANTED', `${name} was refused: ${JSON.stringify(answer)}.`);
+  if (reported.busy === true) return new LockError('BUSY', `another client holds ${name}.`);
+  if (reported.timeout === true) return new LockError('TIMEOUT', `${name} did not become free in time.`);
+  if (reported.cancelled === true) return new LockError('CANCELLED', `the wait for ${name} was cancelled.`);
+  return new LockError(reported.error ?? 'NOT_GRANTED', `${name} was refused: ${JSON.stringify(answer)}.`);
 }
 
 function closedError(name: string): LockError {

@@ -285,7 +285,7 @@ describe('a start', () => {
 });
 
 /** Sends bytes to a replica and gives what comes back until it hangs up. */
-function tell(id: number, bytes: Uint8Array): Promise<Buffer> {
+function emit(id: number, bytes: Uint8Array): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const parts: Buffer[] = [];
     const socket = connect(Number(group.peers[id]!.split(':')[1]), '127.0.0.1', () => socket.write(bytes));
@@ -308,7 +308,7 @@ describe('an unexpected connection is refused with one line, and the group conti
     report: null,
   };
   const refusalOf = async (change: Partial<Greeting>): Promise<unknown> =>
-    decodeHandshake(await tell(0, encodeHandshake({ ...greeting, cluster: group.cluster, ...change })));
+    decodeHandshake(await emit(0, encodeHandshake({ ...greeting, cluster: group.cluster, ...change })));
 
   beforeEach(async () => {
     await group.startAll();
@@ -338,19 +338,19 @@ describe('an unexpected connection is refused with one line, and the group conti
   });
 
   test('with garbage, a huge frame, or garbage after a valid handshake', async () => {
-    expect(await tell(0, Buffer.from('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n'))).toHaveLength(0);
+    expect(await emit(0, Buffer.from('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n'))).toHaveLength(0);
     await group.noticed(/a stranger sent a frame of more bytes/);
-    expect(await tell(0, new Uint8Array(64).fill(9, 4).fill(60, 0, 1))).toHaveLength(0);
+    expect(await emit(0, new Uint8Array(64).fill(9, 4).fill(60, 0, 1))).toHaveLength(0);
     await group.noticed(/a stranger does not speak this protocol/);
     const asClient = encodeHandshake({ ...greeting, cluster: group.cluster, role: 'client', instance: '' });
-    await tell(0, Buffer.concat([asClient, new Uint8Array(64).fill(9, 4).fill(60, 0, 1)]));
+    await emit(0, Buffer.concat([asClient, new Uint8Array(64).fill(9, 4).fill(60, 0, 1)]));
     await group.noticed(/a client sent what is no message/);
   });
 
   test('of a client that sends messages of replicas', async () => {
     const asClient = encodeHandshake({ ...greeting, cluster: group.cluster, role: 'client', instance: '' });
     const vote = replicaCodec.encode({ type: 'timeoutNow', term: 99 });
-    await tell(0, Buffer.concat([asClient, vote]));
+    await emit(0, Buffer.concat([asClient, vote]));
     await group.noticed(/a client sent what is no message/);
   });
 

@@ -40,7 +40,7 @@ const firstClient = 1_000_000;
 /** A host has one group. */
 const group = 0;
 /** How often the peers are told how far the log has come. */
-const tellReachedMs = 1_000;
+const progressIntervalMs = 1_000;
 
 const sameNoticeMs = 60_000;
 const noticesKept = 100;
@@ -77,9 +77,9 @@ export class Host implements RunningReplica {
   #lastClient = firstClient - 1;
   /** When each line was told last. */
   readonly #noticed = new Map<string, number>();
-  #toldReached = 0;
-  readonly #tellingReached: NodeJS.Timeout;
-  #toldStopped: (stopped: Stopped) => void = () => {};
+  #sentProgress = 0;
+  readonly #progressTimer: NodeJS.Timeout;
+  #onStopped: (stopped: Stopped) => void = () => {};
   #ended = false;
   #ending: Promise<void> | null = null;
 
@@ -92,7 +92,7 @@ export class Host implements RunningReplica {
     this.#options = options;
     this.#folder = folder;
     this.#envelope = { at: systemClock.monotonicUs(), node: id, group, boot, seq: 0 };
-    this.stopped = new Promise((resolve) => (this.#toldStopped = resolve));
+    this.stopped = new Promise((resolve) => (this.#onStopped = resolve));
     const synced = (token: number, error: DiskError | null): void =>
       this.#event(() => {
         this.#replica.synced(token, error);
@@ -158,7 +158,7 @@ export class Host implements RunningReplica {
     });
     this.#peers.follow(known.addresses, false);
     this.#followMembers();
-    this.#tellingReached = setInterval(() => this.#tellReached(), tellReachedMs);
+    this.#progressTimer = setInterval(() => this.#sendProgress(), progressIntervalMs);
     this.#leaveSoon();
   }
 
@@ -182,7 +182,7 @@ export class Host implements RunningReplica {
   async #end(): Promise<void> {
     this.#ended = true;
     this.#timers.stop();
-    clearInterval(this.#tellingReached);
+    clearInterval(this.#progressTimer);
     if (this.#leaving !== null) clearImmediate(this.#leaving);
     this.#options.onEvent?.();
     await this.#peers.close();
@@ -200,7 +200,7 @@ export class Host implements RunningReplica {
       react();
       if (this.#replica.members !== this.#members) this.#followMembers();
     } catch (error) {
-      this.#toldStopped(whyStopped(error));
+      this.#onStopped(whyStopped(error));
       void this.stop();
       return;
     }
@@ -218,8 +218,8 @@ export class Host implements RunningReplica {
     }
     this.#folder.rememberChange();
     const { incoming, outgoing, learners, since, hosts } = members;
-    const told = { voters: [...incoming, ...outgoing], learners, since };
-    const addresses = addressesOf(told, parseMemberList(hosts));
+    const reported = { voters: [...incoming, ...outgoing], learners, since };
+    const addresses = addressesOf(reported, parseMemberList(hosts));
     const own = addresses.get(this.id);
     if (own !== undefined && showAddress(own) !== this.address) {
       this.#notice(
@@ -229,11 +229,11 @@ export class Host implements RunningReplica {
     this.#peers.follow(addresses, true);
   }
 
-  #tellReached(): void {
+  #sendProgress(): void {
     const { reached } = this.#replica;
-    if (reached === this.#toldReached) return;
-    this.#toldReached = reached;
-    this.#peers.tellReached();
+    if (reached === this.#sentProgress) return;
+    this.#sentProgress = reached;
+    this.#peers.sendProgress();
   }
 
   #leaveSoon(): void {
@@ -259,7 +259,7 @@ export class Host implements RunningReplica {
         break;
       case 'stopped': {
         const { code, message } = observation as ObservationOf<'stopped'>;
-        this.#toldStopped({ code, message });
+        this.#onStopped({ code, message });
         break;
       }
     }
@@ -277,7 +277,7 @@ export class Host implements RunningReplica {
   /** A peer remembers what this folder has forgotten. So this replica must not take part, now or after another start. */
   #endOldCopy(text: string): void {
     const error = oldCopy(this.#folder.path, text);
-    this.#toldStopped({ code: error.code, message: error.message });
+    this.#onStopped({ code: error.code, message: error.message });
     this.#folder.rememberOldCopy(text);
     void this.stop();
   }

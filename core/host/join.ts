@@ -95,15 +95,15 @@ async function waitForId(
   const client = new GroupClient({ peers: members, cluster: clusterOf(options), onNotice });
   const address = showAddress(listen);
   try {
-    for (let told = ''; signal?.aborted !== true;) {
+    for (let text = ''; signal?.aborted !== true;) {
       const found = await client.members().catch((error: unknown) => error as OperationError);
       if (!(found instanceof OperationError)) {
         const own = found.members.find((one) => one.address === address && mayBecome(one));
         if (own !== undefined && found.areFinal) return { id: own.id, hosts: found.hosts };
       }
       const line = advice(found, address, members.join(','));
-      if (line !== told) onNotice(line);
-      told = line;
+      if (line !== text) onNotice(line);
+      text = line;
       await new Promise((resolve) => setTimeout(resolve, askAgainMs));
     }
   } finally {

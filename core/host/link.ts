@@ -41,7 +41,7 @@ export class Link {
   #closed = false;
   #waitMs: number = backoffMs.first;
   #timer: NodeJS.Timeout | null = null;
-  #toldDown = false;
+  #reportedDown = false;
   #lastNotice = '';
   /** Of the newest socket. */
   #queue: OutQueue | null = null;
@@ -102,7 +102,7 @@ export class Link {
     if (answer?.kind === 'accepted' && (role === 'client' || answer.id === target)) {
       if (this.#events.accepts?.(answer) !== false) {
         this.isUp = true;
-        this.#toldDown = false;
+        this.#reportedDown = false;
         this.#waitMs = backoffMs.first;
         this.#lastNotice = '';
         this.#events.up?.(answer);
@@ -122,8 +122,8 @@ export class Link {
     if (this.#closed) return;
     this.#timer = setTimeout(() => this.#dial(), this.#waitMs);
     this.#waitMs = Math.min(backoffMs.last, this.#waitMs * 2);
-    if (this.#toldDown) return;
-    this.#toldDown = true;
+    if (this.#reportedDown) return;
+    this.#reportedDown = true;
     this.#events.down?.();
   }
 

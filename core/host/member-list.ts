@@ -54,25 +54,28 @@ export interface MemberChange {
 
 /** Why a change cannot be meant, or `null`. To remove a replica that has left already does no harm. */
 export function mistakeIn(
-  told: ToldMembers,
+  reported: ToldMembers,
   { add = [], addLearners = [], remove = [] }: MemberChange,
 ): 'UNKNOWN_MEMBER' | 'MEMBER_TWICE' | null {
-  const { next } = parseMemberList(told.hosts ?? '');
+  const { next } = parseMemberList(reported.hosts ?? '');
   if (remove.some((id) => id >= next)) return 'UNKNOWN_MEMBER';
   const added = [...add, ...addLearners].map((text) => showAddress(parseAddress(text)));
   return new Set(added).size < added.length ? 'MEMBER_TWICE' : null;
 }
 
 /** Whether a wish changes nothing. */
-export function isAsWished(told: ToldMembers, wish: Wish): boolean {
-  const { voters, learners, hosts } = told;
+export function isAsWished(reported: ToldMembers, wish: Wish): boolean {
+  const { voters, learners, hosts } = reported;
   return hosts !== undefined && isSameWish({ voters, learners, hosts }, wish);
 }
 
 /** The whole list that a change leads to. @throws HostError `BAD_ADDRESS` */
-export function wishOf(told: ToldMembers, { add = [], addLearners = [], remove = [] }: MemberChange): Wish {
-  const list = parseMemberList(told.hosts ?? '');
-  const members = addressesOf(told, list);
+export function wishOf(
+  reported: ToldMembers,
+  { add = [], addLearners = [], remove = [] }: MemberChange,
+): Wish {
+  const list = parseMemberList(reported.hosts ?? '');
+  const members = addressesOf(reported, list);
   const addresses = new Map(members);
   let { next } = list;
   const idOf = (text: string): number => {
@@ -90,8 +93,8 @@ export function wishOf(told: ToldMembers, { add = [], addLearners = [], remove =
   const stays = (id: number): boolean =>
     !remove.includes(id) && !voting.includes(id) && !learning.includes(id);
   return {
-    voters: [...told.voters.filter(stays), ...voting],
-    learners: [...told.learners.filter(stays), ...learning],
+    voters: [...reported.voters.filter(stays), ...voting],
+    learners: [...reported.learners.filter(stays), ...learning],
     hosts: showMemberList({ next, addresses }),
   };
 }

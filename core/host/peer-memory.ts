@@ -89,8 +89,8 @@ function objection(
   { starts, lastIndex, repairing }: FolderReport,
 ): string | null {
   const asMet = starts.find((start) => start.boot === known.boot);
-  const tooOldToTell = known.boot < Math.min(...starts.map((start) => start.boot));
-  if (boot < known.boot || (asMet?.mark !== known.mark && !tooOldToTell)) {
+  const tooOldToReport = known.boot < Math.min(...starts.map((start) => start.boot));
+  if (boot < known.boot || (asMet?.mark !== known.mark && !tooOldToReport)) {
     return `its folder has forgotten start ${known.boot}`;
   }
   if (boot === known.boot || repairing || lastIndex >= known.reached) return null;

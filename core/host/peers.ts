@@ -85,11 +85,11 @@ export class Peers {
   }
 
   /** Tells the peers how far this replica's log has come. */
-  tellReached(): void {
-    for (const id of this.#listening) this.#tellReachedTo(id);
+  sendProgress(): void {
+    for (const id of this.#listening) this.#sendProgressTo(id);
   }
 
-  #tellReachedTo(id: number): void {
+  #sendProgressTo(id: number): void {
     const link = this.#links.get(id);
     link?.send(encodeHandshake({ kind: 'reached', index: this.#events.reached() }));
     link?.flush();
@@ -164,7 +164,7 @@ export class Peers {
     return new Link(address, greetingOf({ ...from, target: id }), {
       accepts: (peer) => this.#accepts(id, peer.instance, peer.boot, peer.report),
       up: () => {
-        if (this.#listening.has(id)) this.#tellReachedTo(id);
+        if (this.#listening.has(id)) this.#sendProgressTo(id);
       },
       down: () => this.#listening.delete(id),
       frame: (frame) => this.frame(id, frame),

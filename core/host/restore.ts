@@ -99,15 +99,15 @@ async function appendOnlyMember(
   await next();
   const { base, entries } = recovered;
   const [term, index] = [recovered.term + 1, base + entries.length + 1];
-  const told = [
+  const reported = [
     ...(recovered.snapshot === null ? [] : [membersOfList(recovered.snapshot.voters)]),
     ...entries.flatMap((entry) => membersOfEntry(entry) ?? []),
   ];
   const nextId = Math.max(
-    ...[replica, ...known, ...told.flatMap(({ voted, learners }) => [...voted, ...learners])].map(
+    ...[replica, ...known, ...reported.flatMap(({ voted, learners }) => [...voted, ...learners])].map(
       (id) => id + 1,
     ),
-    ...told.filter((one) => one.hosts !== '').map((one) => parseMemberList(one.hosts).next),
+    ...reported.filter((one) => one.hosts !== '').map((one) => parseMemberList(one.hosts).next),
   );
   const hosts = showMemberList({ next: nextId, addresses: new Map([[replica, own]]) });
   const members = { incoming: [replica], outgoing: [], learners: [], voted: [replica], since: index, hosts };

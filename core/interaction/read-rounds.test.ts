@@ -31,7 +31,7 @@ function messagesOfReads(stage: Stage): Record<string, number> {
 }
 
 const answers = (stage: Stage): number =>
-  stage.told().filter((line) => /to the client: reply \d+ at \d+: "/.test(line)).length;
+  stage.takeEvents().filter((line) => /to the client: reply \d+ at \d+: "/.test(line)).length;
 
 describe('a hundred reads under load, on five nodes', () => {
   test('take one round of the leader: four heartbeats and their answers', () => {

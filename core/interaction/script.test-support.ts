@@ -59,7 +59,7 @@ function take(stage: Stage, words: readonly string[], keep: boolean): readonly W
   }
   if (pick === 'first') fits = fits.slice(0, 1);
   if (pick === 'last') fits = fits.slice(-1);
-  if (fits.length === 0) stage.tell('nothing on the wires fits');
+  if (fits.length === 0) stage.emit('nothing on the wires fits');
   if (!keep) stage.wires = stage.wires.filter((wire) => !fits.includes(wire));
   return fits;
 }
@@ -85,7 +85,7 @@ const messageTypes = new Set([
 
 function arrive(stage: Stage, wires: readonly Wire[]): void {
   for (const wire of wires) {
-    stage.tell(`» ${stage.textOf(wire)}`);
+    stage.emit(`» ${stage.textOf(wire)}`);
     stage.arrive(wire);
   }
 }
@@ -113,7 +113,7 @@ const verbs: Record<string, Verb> = {
     }
     if (stage.roleOf(id) !== 'leader')
       throw new ScriptError(`n${id} is not elected: it is a ${stage.roleOf(id)}`);
-    for (const line of stage.told().filter((each) => each.includes(' leads term '))) stage.tell(line);
+    for (const line of stage.takeEvents().filter((each) => each.includes(' leads term '))) stage.emit(line);
   },
   tick(stage, [node]) {
     stage.tick(nodeOf(node));
@@ -145,18 +145,18 @@ const verbs: Record<string, Verb> = {
     arrive(stage, take(stage, words, true));
   },
   drop(stage, words) {
-    for (const wire of take(stage, words, false)) stage.tell(`lost: ${stage.textOf(wire)}`);
+    for (const wire of take(stage, words, false)) stage.emit(`lost: ${stage.textOf(wire)}`);
   },
   persist(stage, [node, which]) {
     const id = nodeOf(node);
     if (which !== undefined && which !== 'last' && which !== 'all')
       throw new ScriptError(`persist ${node!} [last|all]; got "${which}"`);
     if (which === 'all') stage.persistAll(id);
-    else if (!stage.persist(id, which === 'last')) stage.tell(`no fsync is in flight at n${id}`);
+    else if (!stage.persist(id, which === 'last')) stage.emit(`no fsync is in flight at n${id}`);
   },
   settle(stage, words) {
     stage.settle(withoutOf(words));
-    for (const line of stage.told().filter((each) => !/^n\d>n\d/.test(each))) stage.tell(line);
+    for (const line of stage.takeEvents().filter((each) => !/^n\d>n\d/.test(each))) stage.emit(line);
   },
   crash(stage, [node]) {
     stage.crash(nodeOf(node), false);
@@ -171,11 +171,11 @@ const verbs: Record<string, Verb> = {
     stage.damage(nodeOf(node), file ?? '', numberOf(offset, 'an offset'));
   },
   show(stage, words) {
-    if (words[0] === 'wires') for (const wire of stage.wires) stage.tell(stage.textOf(wire));
-    else if (words[0] === 'log') for (const id of stage.players.keys()) stage.tell(stage.logOf(id));
+    if (words[0] === 'wires') for (const wire of stage.wires) stage.emit(stage.textOf(wire));
+    else if (words[0] === 'log') for (const id of stage.players.keys()) stage.emit(stage.logOf(id));
     else {
       const ids = words.length === 0 ? [...stage.players.keys()] : words.map(nodeOf);
-      for (const id of ids) stage.tell(stage.describe(id));
+      for (const id of ids) stage.emit(stage.describe(id));
     }
   },
 };
@@ -227,7 +227,7 @@ export function play(name: string, script: string): string {
     } catch (error) {
       throw new ScriptError(`${name}:${at + 1}: ${(error as Error).message}`, { cause: error });
     }
-    for (const told of stage.told()) out.push(`  ${told}`);
+    for (const text of stage.takeEvents()) out.push(`  ${text}`);
   }
   return out.join('\n');
 }

@@ -65,17 +65,17 @@ export class Stage {
     }
     for (const id of this.players.keys()) this.start(id);
     for (const id of this.players.keys()) this.persistAll(id);
-    this.told();
+    this.takeEvents();
   }
 
   /** The events since the last call. */
-  told(): string[] {
+  takeEvents(): string[] {
     const lines = this.#lines;
     this.#lines = [];
     return lines;
   }
 
-  tell(line: string): void {
+  emit(line: string): void {
     this.#lines.push(line);
   }
 
@@ -177,7 +177,7 @@ export class Stage {
 
   arrive(wire: Wire): void {
     const { replica } = this.player(wire.to);
-    if (replica === null) this.tell(`n${wire.to} is down`);
+    if (replica === null) this.emit(`n${wire.to} is down`);
     else replica.receive(wire.from, wire.message);
   }
 
@@ -272,9 +272,9 @@ export class Stage {
 
   #send(from: number, to: number, message: Wire['message']): void {
     const wire = { from, to, message };
-    if (to === client) this.tell(`n${from} to the client: ${replicaCodec.describe(message)}`);
+    if (to === client) this.emit(`n${from} to the client: ${replicaCodec.describe(message)}`);
     else {
-      this.tell(this.textOf(wire));
+      this.emit(this.textOf(wire));
       this.wires.push(wire);
     }
   }
@@ -302,7 +302,7 @@ export class Stage {
       default:
     }
     const line = this.#said(player, o);
-    if (line !== '') this.tell(`n${id} ${line}`);
+    if (line !== '') this.emit(`n${id} ${line}`);
   }
 
   #entry(index: number, term: number, sum: number): string {

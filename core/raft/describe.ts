@@ -7,13 +7,13 @@ const entriesShown = 12;
 const nameOf = (replica: number): string => (replica < 0 ? 'nobody' : `n${replica}`);
 
 /**
- * @param tellEntry an entry's command in words
- * @param tellMessage a message in words
+ * @param formatEntry an entry's command in words
+ * @param formatMessage a message in words
  */
 export function describeRaft(
   s: RaftState,
-  tellEntry: (command: unknown) => string,
-  tellMessage: (message: RaftMessage) => string,
+  formatEntry: (command: unknown) => string,
+  formatMessage: (message: RaftMessage) => string,
 ): Record<string, unknown> {
   const { log } = s;
   const from = Math.max(log.base + 1, log.lastIndex - entriesShown + 1);
@@ -41,7 +41,7 @@ export function describeRaft(
       return {
         index,
         term,
-        entry: kind === 'command' ? tellEntry(command) : kind,
+        entry: kind === 'command' ? formatEntry(command) : kind,
         is: marks.filter((mark) => mark !== '').join(', '),
       };
     }),
@@ -69,11 +69,11 @@ export function describeRaft(
         },
       ];
     }),
-    waitsForDisk: s.held.map(({ to, message }) => ({ to: nameOf(to), message: tellMessage(message) })),
+    waitsForDisk: s.held.map(({ to, message }) => ({ to: nameOf(to), message: formatMessage(message) })),
     transferTo:
       s.transfer === null
         ? 'nobody'
-        : `${nameOf(s.transfer.target)}, ${s.transfer.told ? 'told' : 'not told'}, until ${s.transfer.deadline}`,
+        : `${nameOf(s.transfer.target)}, ${s.transfer.sentTimeoutNow ? 'told' : 'not told'}, until ${s.transfer.deadline}`,
     arriving:
       s.assembly === null
         ? 'no snapshot'

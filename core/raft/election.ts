@@ -90,7 +90,7 @@ function isUpToDate(s: RaftState, { lastTerm, lastIndex }: PreVote | Vote): bool
 }
 
 /** Answers a candidate that was removed from the group. @returns whether it was */
-function toldRemoval(s: RaftState, candidate: number): boolean {
+function answerIfRemoved(s: RaftState, candidate: number): boolean {
   // Only committed members: a change that is not committed may never have been.
   const members = s.removedBy ?? s.memberLog.at(s.commitIndex);
   if (!wasRemoved(members, candidate)) return false;
@@ -109,7 +109,7 @@ export function onRemoved(s: RaftState, now: number, { members: list }: Removed)
 }
 
 export function onPreVote(s: RaftState, now: number, from: number, m: PreVote): void {
-  if (toldRemoval(s, from)) return;
+  if (answerIfRemoved(s, from)) return;
   const upToDate = isUpToDate(s, m);
   const granted =
     mayVote(s) &&
@@ -133,7 +133,7 @@ export function onPreVoteReply(s: RaftState, now: number, from: number, m: PreVo
 }
 
 export function onVote(s: RaftState, now: number, from: number, m: Vote): void {
-  if (toldRemoval(s, from)) return;
+  if (answerIfRemoved(s, from)) return;
   // The quiet window refuses the vote, so neither term nor vote changes.
   if (m.term > s.term && !m.forced && s.rules.windowRefusesVote(now, s.quietUntil, s.role === 'leader')) {
     sendWhenTermDurable(s, from, { type: 'voteReply', term: s.term, granted: false });

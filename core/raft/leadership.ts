@@ -7,7 +7,7 @@ import { proposeNoop } from './replication.ts';
 import { becomeFollower } from './roles.ts';
 import { askForSleep, heedTask } from './sleep.ts';
 import type { RaftState } from './state.ts';
-import { giveUpTransfer, tellAgain } from './transfer.ts';
+import { giveUpTransfer, resendTimeoutNow } from './transfer.ts';
 
 /** Paper 5.2 and section 8: a new leader sends a noop of its own term at once. When that is committed, so is everything before it. */
 export function becomeLeader(s: RaftState, now: number): void {
@@ -57,7 +57,7 @@ export function onLeaderDeadline(s: RaftState, now: number): void {
       if (progress.silentSince === 0 && waits) progress.silentSince = s.round + 1;
     }
     sendRound(s);
-    tellAgain(s);
+    resendTimeoutNow(s);
   }
 }
 

@@ -189,10 +189,10 @@ export class RaftNode {
 
   /** The state as plain data, for people. `tellEntry` and `tellMessage` describe commands and messages. */
   describe(
-    tellEntry: (command: unknown) => string,
-    tellMessage: (message: RaftMessage) => string,
+    formatEntry: (command: unknown) => string,
+    formatMessage: (message: RaftMessage) => string,
   ): Record<string, unknown> {
-    return describeRaft(this.#s, tellEntry, tellMessage);
+    return describeRaft(this.#s, formatEntry, formatMessage);
   }
 
   /** The local monotonic time of the next `wake`. */

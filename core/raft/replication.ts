@@ -11,7 +11,7 @@ import { repliedTo } from './roles.ts';
 import { send } from './sending.ts';
 import { retrySnapshot, sendSnapshot } from './snapshot-sending.ts';
 import type { RaftState } from './state.ts';
-import { tellWhenUpToDate } from './transfer.ts';
+import { sendTimeoutNowIfUpToDate } from './transfer.ts';
 
 /** A command as it is proposed: its bytes, their checksum, and the decoded form. */
 export interface ProposedCommand {
@@ -169,7 +169,7 @@ function onAcknowledged(s: RaftState, now: number, from: number, progress: Progr
   if (progress.next <= progress.match) progress.next = progress.match + 1;
   if (index > s.commitIndex) leaderCommit(s);
   if (progress.next <= s.log.lastIndex) replicateTo(s, now, from);
-  if (s.transfer !== null && s.transfer.target === from) tellWhenUpToDate(s);
+  if (s.transfer !== null && s.transfer.target === from) sendTimeoutNowIfUpToDate(s);
 }
 
 function onRefused(s: RaftState, now: number, from: number, progress: Progress, m: AppendReply): void {

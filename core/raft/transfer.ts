@@ -12,7 +12,7 @@ export interface Transfer {
   /** The transfer is given up then. */
   readonly deadline: number;
   /** TimeoutNow was sent at least once. */
-  told: boolean;
+  sentTimeoutNow: boolean;
 }
 
 /** Why this replica cannot transfer leadership to `target`, or `null`. */
@@ -24,29 +24,29 @@ export function transferRefusal(s: RaftState, target: number): CoreErrorCode | n
 
 /** Starts a transfer that `transferRefusal` allows. */
 export function startTransfer(s: RaftState, now: number, target: number): void {
-  s.transfer = { target, deadline: now + s.timings.electionMaxUs, told: false };
+  s.transfer = { target, deadline: now + s.timings.electionMaxUs, sentTimeoutNow: false };
   if (s.lease !== null) s.lease.hasTransferred = true;
   s.observe?.({ kind: 'transferStarted', term: s.term, target });
-  tellWhenUpToDate(s);
+  sendTimeoutNowIfUpToDate(s);
 }
 
 /** Tells the target to campaign once it holds the whole log. Called whenever its match rises. */
-export function tellWhenUpToDate(s: RaftState): void {
+export function sendTimeoutNowIfUpToDate(s: RaftState): void {
   const { transfer } = s;
-  if (transfer === null || transfer.told) return;
+  if (transfer === null || transfer.sentTimeoutNow) return;
   // `matchIndex` leaves out a replica that repairs itself, which would not campaign.
   if (!s.rules.targetIsUpToDate(s.matchIndex[transfer.target]!, s.log.lastIndex)) return;
-  transfer.told = true;
-  tell(s, transfer);
+  transfer.sentTimeoutNow = true;
+  emit(s, transfer);
 }
 
-function tell(s: RaftState, { target }: Transfer): void {
+function emit(s: RaftState, { target }: Transfer): void {
   send(s, target, { type: 'timeoutNow', term: s.term });
 }
 
 /** Called with each round of heartbeats, because the message may be lost. A target that got it is in a later term, and ignores it. */
-export function tellAgain(s: RaftState): void {
-  if (s.transfer?.told === true) tell(s, s.transfer);
+export function resendTimeoutNow(s: RaftState): void {
+  if (s.transfer?.sentTimeoutNow === true) emit(s, s.transfer);
 }
 
 /** @returns whether the time for a transfer is over */

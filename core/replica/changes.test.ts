@@ -8,9 +8,9 @@ function heard(voters: number[], learners: number[] = []): string | undefined {
     stage.tick(0);
     stage.settle([]);
   }
-  stage.told();
+  stage.takeEvents();
   stage.change(0, voters, learners);
-  return stage.told().find((line) => line.includes('to the client'));
+  return stage.takeEvents().find((line) => line.includes('to the client'));
 }
 
 test.each([

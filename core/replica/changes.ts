@@ -21,7 +21,7 @@ export class Changes {
     this.#options = options;
   }
 
-  tellMembers(to: number, { attempt }: MembersRequest): void {
+  emitMembers(to: number, { attempt }: MembersRequest): void {
     const { raft, replies } = this.#parts;
     if (isKnown(raft.members)) replies.send({ to, attempt }, this.#members(), 0);
     else replies.refuse({ to, attempt }, 'NOT_LEADER', raft.leader);
@@ -72,10 +72,10 @@ export class Changes {
   #members(): ToldMembers {
     const { incoming, learners, since, hosts } = this.#parts.raft.members;
     const { memberHosts } = this.#options;
-    const told = { voters: incoming, learners, since };
-    if (memberHosts === undefined) return told;
+    const reported = { voters: incoming, learners, since };
+    if (memberHosts === undefined) return reported;
     return {
-      ...told,
+      ...reported,
       hosts: since === 0 ? memberHosts.founders : hosts,
       committed: since <= this.#parts.raft.commitIndex,
       met: memberHosts.met(),

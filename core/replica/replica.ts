@@ -64,9 +64,9 @@ export class Replica implements Process {
   #transfers!: Transfers;
   #changes!: Changes;
   /** What the world was told last; `null`: it need not know, because the members are fixed. */
-  #toldMembers: Members | null = null;
-  #toldWish: readonly number[] | null = null;
-  #toldDecided: Members | null = null;
+  #emittedMembers: Members | null = null;
+  #emittedWish: readonly number[] | null = null;
+  #emittedDecided: Members | null = null;
 
   /**
    * Opens the log and recovers. Other replicas repair a damaged log. If term and vote are lost, the replica stops,
@@ -117,7 +117,7 @@ export class Replica implements Process {
     const { founders = ports.servers } = options;
     const members = founders.includes(ports.node) ? foundersOf(founders) : nobody;
     if (options.founders !== undefined) {
-      this.#toldMembers = nobody;
+      this.#emittedMembers = nobody;
       ports.emit({ kind: 'membersChanged', since: 0, voters: members.incoming, outgoing: [], learners: [] });
     }
     const raftOptions = {
@@ -174,7 +174,7 @@ export class Replica implements Process {
         if (this.#replies.accepts(from, m)) this.#transfers.start(now, from, m);
         break;
       case 'members':
-        if (this.#replies.accepts(from, m)) this.#changes.tellMembers(from, m);
+        if (this.#replies.accepts(from, m)) this.#changes.emitMembers(from, m);
         break;
       case 'change':
         if (this.#replies.accepts(from, m)) this.#changes.start(now, from, m);
@@ -270,16 +270,16 @@ export class Replica implements Process {
   }
 
   /** Tells the world who decides now, and who will after a change that is under way, so that it heals a majority of each first. Only a leader knows. */
-  #tellMembers(): void {
+  #emitMembers(): void {
     const { members, wishedVoters, role, commitIndex } = this.#raft;
     if (role !== 'leader') return;
     // Until the latest members are committed, the others may still go by those before.
     const decided = this.#raft.membersAt(commitIndex);
-    const isTold = members === this.#toldMembers && decided === this.#toldDecided;
-    if (isTold && wishedVoters === this.#toldWish) return;
-    this.#toldMembers = members;
-    this.#toldDecided = decided;
-    this.#toldWish = wishedVoters;
+    const isEmitted = members === this.#emittedMembers && decided === this.#emittedDecided;
+    if (isEmitted && wishedVoters === this.#emittedWish) return;
+    this.#emittedMembers = members;
+    this.#emittedDecided = decided;
+    this.#emittedWish = wishedVoters;
     const before = decided === members ? [] : [decided.outgoing, decided.incoming];
     const lists = [...before, members.outgoing, members.incoming, wishedVoters ?? []].filter(
       (list) => list.length > 0,
@@ -289,7 +289,7 @@ export class Replica implements Process {
 
   #flush(now: number): void {
     const raft = this.#raft;
-    if (this.#toldMembers !== null) this.#tellMembers();
+    if (this.#emittedMembers !== null) this.#emitMembers();
     if (this.#applier.applied < raft.commitIndex) this.#applyCommitted(now);
     // This runs after every input, and usually no part has work. These checks cost less than the calls.
     if (this.#reads.areDue) this.#reads.answer();

@@ -28,7 +28,7 @@ function drain(wal: Wal, disk: MemoryDisk): WalEvent[] {
   return events;
 }
 
-function told({ term, votedFor, base, baseTerm, entries }: Omit<RecoveredLog, 'snapshot'>): string {
+function format({ term, votedFor, base, baseTerm, entries }: Omit<RecoveredLog, 'snapshot'>): string {
   return `${term} ${votedFor} ${base}/${baseTerm} ${entries.map((e) => `${e.index}/${e.term}`).join(' ')}`;
 }
 
@@ -86,10 +86,10 @@ describe('a log with a damaged byte before a good record', () => {
       const bad = rotten(disk, first, at);
       const { wal, recovered } = open(bad);
       // Before the mark is durable the damage is found again.
-      expect(told(open(bad.afterPowerCut(loseAll)).recovered)).toBe(told(recovered));
+      expect(format(open(bad.afterPowerCut(loseAll)).recovered)).toBe(format(recovered));
       expect(drain(wal, bad)).toEqual([{ kind: 'ready' }]);
       const again = open(bad.afterPowerCut(loseAll));
-      expect(told(again.recovered)).toBe(told(recovered));
+      expect(format(again.recovered)).toBe(format(recovered));
       expect(again.recovered).toMatchObject({ repairing: true, damage: null });
     }
   });
@@ -123,7 +123,7 @@ describe('a log with a damaged byte before a good record', () => {
     drain(wal, ahead);
     const bad = rotten(ahead, first, headerBytes + 20);
     const { wal: repairing, recovered } = open(bad);
-    expect(told(recovered)).toBe('6 -1 9/6 ');
+    expect(format(recovered)).toBe('6 -1 9/6 ');
     drain(repairing, bad);
     const again = open(bad.afterPowerCut(loseAll)).recovered;
     expect(again).toMatchObject({ repairing: true, term: 6, votedFor: -1, base: 9 });
@@ -163,7 +163,7 @@ test('a misdirected write never removes confirmed records as torn, nor the term 
 
 test('a damaged segment header loses the log, but not term and vote if a record has them', () => {
   const { disk } = written();
-  expect(told(open(rotten(disk, first, 50)).recovered)).toBe('5 0 0/0 ');
+  expect(format(open(rotten(disk, first, 50)).recovered)).toBe('5 0 0/0 ');
   const { disk: fresh } = ((): { disk: MemoryDisk } => {
     const made = new MemoryDisk();
     drain(open(made).wal, made);
@@ -186,7 +186,7 @@ describe('if the snapshot before the log is damaged', () => {
   test('state and log are lost, term and vote are kept, and the replica repairs itself', () => {
     const bad = rotten(compacted(), path, 12);
     const { wal, recovered } = open(bad);
-    expect(told(recovered)).toBe('5 0 0/0 ');
+    expect(format(recovered)).toBe('5 0 0/0 ');
     expect(recovered).toMatchObject({
       repairing: true,
       snapshot: null,
@@ -209,16 +209,16 @@ describe('if the snapshot before the log is damaged', () => {
     wal.rebase(9, 6, 5, 0, []);
     drain(wal, disk);
     const { wal: next, recovered } = open(disk);
-    expect(told(recovered)).toBe('6 -1 9/6 ');
+    expect(format(recovered)).toBe('6 -1 9/6 ');
     drain(next, disk);
-    expect(told(open(rotten(disk, '0/snapshot-0000000000000009', 12)).recovered)).toBe('6 -1 0/0 ');
+    expect(format(open(rotten(disk, '0/snapshot-0000000000000009', 12)).recovered)).toBe('6 -1 0/0 ');
   });
 
   test('a good snapshot keeps its state if the log after it is damaged', () => {
     const disk = compacted();
     const segment = disk.paths().find((one) => one.includes('segment'))!;
     const { recovered } = open(rotten(disk, segment, headerBytes + 8));
-    expect(told(recovered)).toBe('5 0 2/1 ');
+    expect(format(recovered)).toBe('5 0 2/1 ');
     expect(recovered.snapshot?.index).toBe(2);
   });
 });

@@ -53,7 +53,7 @@ function openReady(disk: MemoryDisk): { wal: Wal; recovered: RecoveredLog } {
 }
 
 /** Describes a log in a few words: term, vote, base, and the text of each entry. */
-function told(log: KeptLog): string {
+function format(log: KeptLog): string {
   const entries = log.entries.map((e) => `${e.index}/${e.term}:${String(e.command)}`).join(' ');
   return `term ${log.term} vote ${log.votedFor} base ${log.base}/${log.baseTerm} ${entries}`;
 }
@@ -76,9 +76,9 @@ function withBatchInFlight(last: WriteBatch): { disk: MemoryDisk; acknowledged: 
   drain(wal, disk);
   wal.write(batch(3, 0, [entry(3, 3)]));
   drain(wal, disk);
-  const acknowledged = told(open(disk.afterProcessCrash()).recovered);
+  const acknowledged = format(open(disk.afterProcessCrash()).recovered);
   wal.write(last);
-  const all = told(open(disk.afterProcessCrash()).recovered);
+  const all = format(open(disk.afterProcessCrash()).recovered);
   return { disk, acknowledged, all };
 }
 
@@ -112,7 +112,7 @@ describe('a new replica', () => {
   test('starts empty, and is ready when its first segment, its name and its folder are durable', () => {
     const disk = new MemoryDisk();
     const { wal, recovered } = open(disk);
-    expect(told(recovered)).toBe('term 0 vote -1 base 0/0 ');
+    expect(format(recovered)).toBe('term 0 vote -1 base 0/0 ');
     const steps = [];
     while (wal.busy) {
       expect(disk.afterPowerCut(loseAll).paths()).toEqual([]);
@@ -145,7 +145,7 @@ describe('acknowledged data is recovered', () => {
     wal.write(batch(5, 1, []));
     drain(wal, disk);
     const { recovered } = open(disk.afterPowerCut(loseAll));
-    expect(told(recovered)).toBe('term 5 vote 1 base 0/0 1/1:command 1 of 1 2/2:other');
+    expect(format(recovered)).toBe('term 5 vote 1 base 0/0 1/1:command 1 of 1 2/2:other');
   });
 
   const last = batch(4, 1, [entry(3, 4, 'instead'), entry(4, 4, 'magic SLGRSLGR'), entry(5, 4, '')], 3);
@@ -158,12 +158,12 @@ describe('acknowledged data is recovered', () => {
       for (const tail of cuts(unsynced)) {
         const crashed = disk.afterPowerCut({ names: 0, tail });
         const { wal, recovered } = openReady(crashed);
-        const log = told(recovered);
+        const log = format(recovered);
         seen.add(log);
         // Only the truncation in flight can remove an earlier entry, and nothing removes a vote.
         if (log !== acknowledged)
           expect(log).toContain('term 4 vote 1 base 0/0 1/1:command 1 of 1 2/1:command 2 of 1');
-        expect(told(open(crashed.afterPowerCut(loseAll)).recovered)).toBe(log);
+        expect(format(open(crashed.afterPowerCut(loseAll)).recovered)).toBe(log);
         // Another entry takes the place of what was cut, under sequences that were used before.
         const next = recovered.base + recovered.entries.length + 1;
         wal.write(batch(9, 2, [entry(next, 9, 'after the cut')]));
@@ -182,12 +182,12 @@ describe('acknowledged data is recovered', () => {
     const { disk, acknowledged, all } = withBatchInFlight(last);
     const crashed = disk.afterProcessCrash();
     const { wal, recovered } = open(crashed);
-    expect(told(recovered)).toBe(all);
-    const seen = [told(open(crashed.afterPowerCut(loseAll)).recovered)];
+    expect(format(recovered)).toBe(all);
+    const seen = [format(open(crashed.afterPowerCut(loseAll)).recovered)];
     for (let ready = false; !ready;) {
       const event = wal.synced(crashed.complete() as number, null);
       ready = event?.kind === 'ready';
-      seen.push(told(open(crashed.afterPowerCut(loseAll)).recovered));
+      seen.push(format(open(crashed.afterPowerCut(loseAll)).recovered));
     }
     expect(seen[0]).toBe(acknowledged);
     expect(seen.at(-1)).toBe(all);
@@ -212,7 +212,7 @@ describe('torn or corrupt', () => {
     const { disk } = withBatchInFlight(batch(3, 0, [entry(4, 3)]));
     const path = '0/segment-0000000000000001';
     const { length } = disk.bytesOf(path);
-    const whole = told(open(disk.afterProcessCrash()).recovered);
+    const whole = format(open(disk.afterProcessCrash()).recovered);
     const lastRecord = length - headerBytes - 16;
     for (let at = 0; at < lastRecord; at += 1) {
       const rotten = disk.afterProcessCrash();
@@ -220,7 +220,7 @@ describe('torn or corrupt', () => {
       bytes[at] = (bytes[at] as number) ^ 0x10;
       const log = { told: '' };
       const code = codeOf(() => {
-        log.told = told(open(rotten).recovered);
+        log.told = format(open(rotten).recovered);
       });
       // Only the zeros between records may change unnoticed.
       if (code === 'no error') expect(log.told).toBe(whole);
@@ -237,7 +237,7 @@ describe('torn or corrupt', () => {
       const rotten = disk.afterProcessCrash();
       const bytes = rotten.bytesOf(path);
       bytes[at] = (bytes[at] as number) ^ 0x10;
-      expect(told(open(rotten).recovered)).toBe(acknowledged);
+      expect(format(open(rotten).recovered)).toBe(acknowledged);
     }
   });
 
@@ -314,7 +314,7 @@ describe('snapshots and compaction', () => {
     expect(drain(wal, disk)).toEqual([{ kind: 'rebased', base: 2 }]);
     expect(disk.paths()).toEqual(['0/segment-0000000000000002', '0/snapshot-0000000000000002']);
     const { recovered } = open(disk.afterProcessCrash());
-    expect(told(recovered)).toBe('term 4 vote 2 base 2/3 3/3:command 3 of 3 4/4:command 4 of 4');
+    expect(format(recovered)).toBe('term 4 vote 2 base 2/3 3/3:command 3 of 3 4/4:command 4 of 4');
     expect(recovered.snapshot).toEqual(snapshotAt(2, 3));
     wal.write(batch(4, 2, [entry(5, 4)]));
     drain(wal, disk);
@@ -343,10 +343,10 @@ describe('snapshots and compaction', () => {
       }
       for (const crashed of crashes) {
         const { recovered } = openReady(crashed);
-        seen.add(told(recovered));
-        expect(told(recovered)).toBe(recovered.base === 0 ? before : after);
+        seen.add(format(recovered));
+        expect(format(recovered)).toBe(recovered.base === 0 ? before : after);
         if (rebased) expect(recovered.base).toBe(2);
-        expect(told(open(crashed.afterPowerCut(loseAll)).recovered)).toBe(told(recovered));
+        expect(format(open(crashed.afterPowerCut(loseAll)).recovered)).toBe(format(recovered));
       }
     };
     wal.saveSnapshot(snapshotAt(2, 3));
@@ -372,9 +372,9 @@ describe('snapshots and compaction', () => {
       drain(wal, disk);
       const crashed = disk.afterPowerCut(loseAll);
       const { recovered } = openReady(crashed);
-      expect(told(recovered)).toBe(`term 4 vote 2 base ${snapshot.index}/4 `);
+      expect(format(recovered)).toBe(`term 4 vote 2 base ${snapshot.index}/4 `);
       const again = openReady(crashed.afterPowerCut(loseAll));
-      expect(told(again.recovered)).toBe(told(recovered));
+      expect(format(again.recovered)).toBe(format(recovered));
       again.wal.write(batch(5, 0, [entry(snapshot.index + 1, 5)]));
     }
   });
@@ -384,13 +384,13 @@ describe('snapshots and compaction', () => {
     wal.saveSnapshot(snapshotAt(9, 6));
     drain(wal, disk);
     const crashed = disk.afterPowerCut(loseAll);
-    expect(told(openReady(crashed).recovered)).toBe('term 6 vote -1 base 9/6 ');
-    expect(told(openReady(crashed.afterPowerCut(loseAll)).recovered)).toBe('term 6 vote -1 base 9/6 ');
+    expect(format(openReady(crashed).recovered)).toBe('term 6 vote -1 base 9/6 ');
+    expect(format(openReady(crashed.afterPowerCut(loseAll)).recovered)).toBe('term 6 vote -1 base 9/6 ');
   });
 
   test('a damaged snapshot is dropped if the log is complete, and otherwise SNAPSHOT_CORRUPT', () => {
     const { disk, wal } = written();
-    const whole = told(open(disk.afterProcessCrash()).recovered);
+    const whole = format(open(disk.afterProcessCrash()).recovered);
     wal.saveSnapshot(snapshotAt(2, 3));
     drain(wal, disk);
     const path = '0/snapshot-0000000000000002';
@@ -399,7 +399,7 @@ describe('snapshots and compaction', () => {
       const bytes = rotten.bytesOf(path);
       bytes[at] = (bytes[at] as number) ^ 4;
       const { recovered } = open(rotten);
-      expect(told(recovered)).toBe(whole);
+      expect(format(recovered)).toBe(whole);
       expect(recovered).toMatchObject({
         snapshot: null,
         repairing: false,
@@ -529,14 +529,14 @@ test('the log agrees with a model through any sequence of writes, crashes and co
       let disk = new MemoryDisk();
       let { wal } = openReady(disk);
       let model: KeptLog = { term: 0, votedFor: -1, base: 0, baseTerm: 0, entries: [] };
-      let possible = [told(model)];
+      let possible = [format(model)];
       let clock = 0;
       // Snapshots contain only committed entries, which are never truncated.
       let committed = 0;
       const reopen = (crashed: MemoryDisk, steps: number): void => {
         disk = crashed;
         const opened = open(disk);
-        expect(possible).toContain(told(opened.recovered));
+        expect(possible).toContain(format(opened.recovered));
         for (let i = 0; i < steps && opened.wal.busy; i += 1)
           opened.wal.synced(disk.complete() as number, null);
         if (opened.wal.busy)
@@ -544,7 +544,7 @@ test('the log agrees with a model through any sequence of writes, crashes and co
         wal = opened.wal;
         const { term, votedFor, base, baseTerm, entries } = opened.recovered;
         model = { term, votedFor, base, baseTerm, entries };
-        possible = [told(model)];
+        possible = [format(model)];
       };
       for (const a of actions) {
         clock += 1;
@@ -557,11 +557,11 @@ test('the log agrees with a model through any sequence of writes, crashes and co
           const b = batch(clock, clock % 3, fresh, truncateFrom);
           const states = statesWithin(model, b);
           wal.write(b);
-          possible = states.map(told);
+          possible = states.map(format);
           if (a.complete) {
             drain(wal, disk);
             model = states.at(-1) as KeptLog;
-            possible = [told(model)];
+            possible = [format(model)];
           } else
             reopen(
               disk.afterPowerCut({ names: 0, tail: (u) => u.slice(0, (clock * 37) % (u.length + 1)) }),
@@ -578,7 +578,7 @@ test('the log agrees with a model through any sequence of writes, crashes and co
             baseTerm,
             entries: model.entries.slice(base - model.base),
           };
-          possible = [told(model), told(later)];
+          possible = [format(model), format(later)];
           committed = Math.max(committed, base);
           wal.saveSnapshot(snapshotAt(base, baseTerm));
           let done = false;
@@ -590,7 +590,7 @@ test('the log agrees with a model through any sequence of writes, crashes and co
           }
           if (done) {
             model = later;
-            possible = [told(model)];
+            possible = [format(model)];
           } else
             reopen(
               a.steps % 2 === 0

@@ -168,7 +168,7 @@ function watchDurability(context: WatchContext): Watch {
   const disks = Array.from({ length: context.hosts }, () => new DurableLog());
   const members = Members.of(context);
   /** Whether this system reports its writes. Otherwise it cannot be judged. */
-  let tellsWrites = false;
+  let reportsWrites = false;
 
   /** Whether a server holds the entry durably, or held it until the world damaged its disk, and has not rejoined since. */
   const holds = (server: number, index: number, chain: number): boolean => {
@@ -243,7 +243,7 @@ function watchDurability(context: WatchContext): Watch {
     const from = book.removedFrom;
     const wasDurable = disk.index >= from;
     disk.cut(from, book.log(e.node), e.at, book.removedBy);
-    if (!tellsWrites || !wasDurable || !book.removedCommitted) return;
+    if (!reportsWrites || !wasDurable || !book.removedCommitted) return;
     // A follower of an older leader may have to remove entries that a later leader commits elsewhere. After it has reached the term of the
     // commitment, it follows only leaders that hold the entry.
     const inTerm = committed.inTermAt(from);
@@ -273,7 +273,7 @@ function watchDurability(context: WatchContext): Watch {
   return {
     on: {
       recordsWritten({ file, end, lastIndex }, e) {
-        tellsWrites = true;
+        reportsWrites = true;
         const disk = disks[e.node]!;
         disk.logFile = file;
         disk.pending.push({ file, end, lastIndex, copy: null });
@@ -313,7 +313,7 @@ function watchDurability(context: WatchContext): Watch {
         const { at, node } = e;
         const disk = disks[node]!;
         const lost = Math.min(disk.commit, disk.index);
-        if (from === 'leader' && index < lost && tellsWrites) {
+        if (from === 'leader' && index < lost && reportsWrites) {
           const name = nameOf(node);
           const text = `restored the snapshot of ${index}; its log was durable up to ${disk.index}`;
           context.fail({
@@ -342,7 +342,7 @@ function watchDurability(context: WatchContext): Watch {
         // node that declares again after its restart what it was the first to declare has only learned of it again.
         const first =
           committed.last === index && committed.byAt(index) === e.node && committed.atAt(index) === e.at;
-        if (!(leading || first) || !tellsWrites) return;
+        if (!(leading || first) || !reportsWrites) return;
         const log = book.log(e.node);
         if (index > log.last || !log.anchored) return;
         const chain = log.chainAt(index);
@@ -359,7 +359,7 @@ function watchDurability(context: WatchContext): Watch {
         const must = book.agreedUpTo(before, disk.damaged ? disk.inLog : disk.index);
         // Damage excuses the loss only if the replica noticed it: after losing acknowledged entries it must not vote.
         const excused = disk.damaged && repairing;
-        if (must > 0 && tellsWrites && !excused && !book.holdsCommitted(log, must)) {
+        if (must > 0 && reportsWrites && !excused && !book.holdsCommitted(log, must)) {
           const from = book.agreedUpTo(log, must) + 1;
           const found = log.last < from ? `only up to ${log.last}` : `another entry at ${from}`;
           const term = committed.termAt(from);

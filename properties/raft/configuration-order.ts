@@ -29,7 +29,7 @@ export const configurationOrder: Property = {
     const inForce: number[] = Array.from({ length: context.hosts }, () => 0);
     const ends: number[] = Array.from({ length: context.hosts }, () => -1);
 
-    const tell = ({ voters, outgoing, learners }: Configuration): string => {
+    const format = ({ voters, outgoing, learners }: Configuration): string => {
       const all = (hosts: readonly number[]): string => hosts.map(nameOf).join(', ');
       const old = outgoing.length === 0 ? '' : ` together with ${all(outgoing)}`;
       return `${all(voters)}${old}${learners.length === 0 ? '' : `, learners ${all(learners)}`}`;
@@ -54,21 +54,21 @@ export const configurationOrder: Property = {
       const at = committed.findIndex(({ since }) => since >= one.since);
       const known = committed[at];
       const isKnown = known?.since === one.since;
-      if (isKnown && tell(known) === tell(one)) return;
+      if (isKnown && format(known) === format(one)) return;
       const before = isKnown ? known : committed.at(at < 0 ? -1 : at - 1);
       if (!isKnown) committed.splice(at < 0 ? committed.length : at, 0, one);
       if (!isKnown && (before === undefined || at === 0 || overlap(before, one))) return;
       context.fail({
         rule: isKnown ? 'two-configurations' : 'no-overlap',
         message: isKnown
-          ? `Two configurations are committed at entry ${one.since}: ${tell(known)}; and ${tell(one)}.`
-          : `The members changed in one step that lets two majorities decide at once: from ${tell(before!)} to ${tell(one)} (entry ${one.since}).`,
+          ? `Two configurations are committed at entry ${one.since}: ${format(known)}; and ${format(one)}.`
+          : `The members changed in one step that lets two majorities decide at once: from ${format(before!)} to ${format(one)} (entry ${one.since}).`,
         about: { entry: one.since },
         expected: side(
-          tell(before!),
+          format(before!),
           isKnown ? 'Other servers committed this.' : 'Majorities of this and the next overlap.',
         ),
-        observed: side(tell(one), `${nameOf(e.node)} committed this at entry ${one.since}.`, one.since),
+        observed: side(format(one), `${nameOf(e.node)} committed this at entry ${one.since}.`, one.since),
         evidence: [evidence(o, e, `committed the configuration of entry ${one.since}`)],
       });
     };

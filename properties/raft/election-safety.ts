@@ -26,13 +26,13 @@ export const electionSafety: Property = {
     /** By voter: the candidate that it voted for in each term. */
     const votes: Map<number, number>[] = Array.from({ length: context.hosts }, () => new Map());
     /** Systems that report no votes are judged by their leaders alone. */
-    let votesAreTold = false;
+    let reportsVotes = false;
     const members = Members.of(context);
 
     return {
       on: {
         voted: (o, e) => {
-          votesAreTold = true;
+          reportsVotes = true;
           votes[e.node]?.set(o.term, o.candidate);
         },
         leaderElected: (o, e) => {
@@ -62,7 +62,7 @@ export const electionSafety: Property = {
             return;
           }
           if (other === undefined) leaders.set(o.term, { node: e.node, at: e.at });
-          if (!votesAreTold) return;
+          if (!reportsVotes) return;
           const votedForIt = (server: number): boolean => votes[server]?.get(o.term) === e.node;
           if (members.isQuorum(e.node, votedForIt)) return;
           const leader = nameOf(e.node);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { processAlive, progress, raftSafety } from '../index.ts';
-import { ObservedRun, sumOf, tellCorrectRun } from '../observed-run.test-support.ts';
+import { ObservedRun, sumOf, emitCorrectRun } from '../observed-run.test-support.ts';
 import type { About } from '../finding.ts';
 import type { Property } from '../property.ts';
 import { committedDurable } from './committed-durable.ts';
@@ -14,8 +14,8 @@ import { voteOnce } from './vote-once.ts';
 
 const run = (property: Property): ObservedRun => new ObservedRun([property]);
 /** The message of the only finding. Checks its rule, and that the observations in its proof exist. */
-const only = (told: ObservedRun, rule?: string, about?: About): string => {
-  const found = told.only();
+const only = (script: ObservedRun, rule?: string, about?: About): string => {
+  const found = script.only();
   if (rule !== undefined) {
     expect(found).toMatchObject({ rule, ...(about !== undefined && { about }) });
     expect(found.proof).not.toHaveLength(0);
@@ -25,8 +25,8 @@ const only = (told: ObservedRun, rule?: string, about?: About): string => {
 };
 
 test('the properties of Raft accept a correct run with an overwritten entry, crashes and snapshots', () => {
-  const told = tellCorrectRun(new ObservedRun([...raftSafety, progress])).end();
-  expect(told.findings).toEqual([]);
+  const script = emitCorrectRun(new ObservedRun([...raftSafety, progress])).end();
+  expect(script.findings).toEqual([]);
 });
 
 test('their ids are those that reports and the bug catalogue use', () => {
@@ -46,87 +46,92 @@ test('their ids are those that reports and the bug catalogue use', () => {
 
 describe('election-safety', () => {
   test('reports two leaders in a term', () => {
-    const told = run(electionSafety).elect(0, 1, 0, 0, [0, 1]);
-    told.see(2, { kind: 'leaderElected', term: 1, lastIndex: 0, lastTerm: 0 });
-    expect(only(told, 'two-leaders', { term: 1 })).toBe(
+    const script = run(electionSafety).elect(0, 1, 0, 0, [0, 1]);
+    script.see(2, { kind: 'leaderElected', term: 1, lastIndex: 0, lastTerm: 0 });
+    expect(only(script, 'two-leaders', { term: 1 })).toBe(
       'Two leaders in term 1: n0 was elected, and then n2 too.',
     );
-    expect(told.findings[0]?.nodes).toEqual([0, 2]);
+    expect(script.findings[0]?.nodes).toEqual([0, 2]);
   });
 
   test('reports a leader that counted a vote of another term', () => {
-    const told = run(electionSafety).see(1, { kind: 'voted', term: 1, candidate: 0 }).elect(0, 2, 0, 0, [0]);
-    expect(only(told, 'no-majority', { term: 2 })).toContain('without a majority');
+    const script = run(electionSafety)
+      .see(1, { kind: 'voted', term: 1, candidate: 0 })
+      .elect(0, 2, 0, 0, [0]);
+    expect(only(script, 'no-majority', { term: 2 })).toContain('without a majority');
   });
 
   test('reports a leader that did not vote for itself, if votes are observed', () => {
-    const told = run(electionSafety).see(1, { kind: 'voted', term: 1, candidate: 1 });
-    told.see(0, { kind: 'leaderElected', term: 2, lastIndex: 0, lastTerm: 0 });
-    expect(only(told)).toContain('without a majority: in that term no server voted for it');
+    const script = run(electionSafety).see(1, { kind: 'voted', term: 1, candidate: 1 });
+    script.see(0, { kind: 'leaderElected', term: 2, lastIndex: 0, lastTerm: 0 });
+    expect(only(script)).toContain('without a majority: in that term no server voted for it');
   });
 
   test('judges a system that does not report votes by its leaders alone', () => {
-    const told = run(electionSafety).see(0, { kind: 'leaderElected', term: 1, lastIndex: 0, lastTerm: 0 });
-    expect(told.findings).toEqual([]);
+    const script = run(electionSafety).see(0, { kind: 'leaderElected', term: 1, lastIndex: 0, lastTerm: 0 });
+    expect(script.findings).toEqual([]);
   });
 });
 
 describe('vote-once', () => {
   test('reports two votes in a term with a restart between them', () => {
-    const told = run(voteOnce).see(2, { kind: 'voted', term: 4, candidate: 0 });
-    told.see(2, { kind: 'started' }).see(2, { kind: 'voted', term: 4, candidate: 1 });
-    expect(only(told, 'two-votes', { term: 4 })).toBe('n2 voted twice in term 4: for n0, and then for n1.');
+    const script = run(voteOnce).see(2, { kind: 'voted', term: 4, candidate: 0 });
+    script.see(2, { kind: 'started' }).see(2, { kind: 'voted', term: 4, candidate: 1 });
+    expect(only(script, 'two-votes', { term: 4 })).toBe('n2 voted twice in term 4: for n0, and then for n1.');
   });
 
   test('reports a vote that was sent, but is not on disk after the restart', () => {
-    const told = run(voteOnce).see(2, { kind: 'voted', term: 4, candidate: 0 });
-    told.restart(2, { term: 3, votedFor: 1, terms: [] });
-    expect(only(told, 'forgotten-vote', { term: 4 })).toContain(
+    const script = run(voteOnce).see(2, { kind: 'voted', term: 4, candidate: 0 });
+    script.restart(2, { term: 3, votedFor: 1, terms: [] });
+    expect(only(script, 'forgotten-vote', { term: 4 })).toContain(
       'n2 forgot its vote: it had voted for n0 in term 4, and recovered term 3',
     );
   });
 
   test('accepts the same vote again', () => {
-    const told = run(voteOnce).see(2, { kind: 'voted', term: 4, candidate: 0 });
-    told.restart(2, { term: 4, votedFor: 0, terms: [] }).see(2, { kind: 'voted', term: 4, candidate: 0 });
-    expect(told.findings).toEqual([]);
+    const script = run(voteOnce).see(2, { kind: 'voted', term: 4, candidate: 0 });
+    script.restart(2, { term: 4, votedFor: 0, terms: [] }).see(2, { kind: 'voted', term: 4, candidate: 0 });
+    expect(script.findings).toEqual([]);
   });
 });
 
 describe('leader-append-only', () => {
   test('reports a leader that removes an entry of its log', () => {
-    const told = run(leaderAppendOnly).append(0, 1, 1).elect(0, 2, 1, 1, [0, 1]);
+    const script = run(leaderAppendOnly).append(0, 1, 1).elect(0, 2, 1, 1, [0, 1]);
     expect(
-      only(told.see(0, { kind: 'logTruncated', from: 1, last: 1 }), 'leader-removed', { term: 2, entry: 1 }),
+      only(script.see(0, { kind: 'logTruncated', from: 1, last: 1 }), 'leader-removed', {
+        term: 2,
+        entry: 1,
+      }),
     ).toContain('removed entry 1');
   });
 
   test('reports a leader that overwrites an entry of its log', () => {
-    const told = run(leaderAppendOnly)
+    const script = run(leaderAppendOnly)
       .append(0, 1, 1)
       .append(0, 2, 1)
       .elect(0, 2, 2, 1, [0, 1])
       .append(0, 1, 2);
-    expect(only(told)).toContain('removed entries 1 to 2');
+    expect(only(script)).toContain('removed entries 1 to 2');
   });
 });
 
 describe('log-matching', () => {
   test('reports two entries with the same index and term, but different entries before them', () => {
-    const told = run(logMatching).append(0, 1, 1).append(0, 2, 2).append(1, 1, 1, 99).append(1, 2, 2);
-    expect(only(told, 'different-logs', { entry: 1, term: 1 })).toContain(
+    const script = run(logMatching).append(0, 1, 1).append(0, 2, 2).append(1, 1, 1, 99).append(1, 2, 2);
+    expect(only(script, 'different-logs', { entry: 1, term: 1 })).toContain(
       'do not match: both have entry 1 of term 1',
     );
   });
 
   test('reports a conflict two terms back, found through later terms', () => {
-    const told = run(logMatching)
+    const script = run(logMatching)
       .append(0, 1, 1)
       .append(1, 1, 2)
       .append(1, 2, 3)
       .append(2, 1, 1)
       .append(2, 2, 3);
-    expect(only(told)).toContain('both have entry 2 of term 3');
+    expect(only(script)).toContain('both have entry 2 of term 3');
   });
 
   test('reports a gap in the log', () => {
@@ -136,8 +141,8 @@ describe('log-matching', () => {
   });
 
   test('reports a disk that returns another log', () => {
-    const told = run(logMatching).append(0, 1, 1).append(0, 2, 1).append(1, 1, 1, 5);
-    expect(told.violated).toEqual(['log-matching']);
+    const script = run(logMatching).append(0, 1, 1).append(0, 2, 1).append(1, 1, 1, 5);
+    expect(script.violated).toEqual(['log-matching']);
     const quiet = run(logMatching).append(0, 1, 1).append(0, 2, 1);
     quiet.see(1, {
       kind: 'recovered',
@@ -154,35 +159,35 @@ describe('log-matching', () => {
 
 describe('leader-completeness', () => {
   test('reports figure 8 of the paper: a leader of a term between loses an entry that was committed by counting replicas', () => {
-    const told = run(leaderCompleteness).elect(0, 2, 0, 0, [0, 1]).append(0, 1, 2).append(1, 1, 2);
-    told.elect(2, 3, 0, 0, [1, 2]).append(2, 1, 3);
-    told.elect(0, 4, 1, 2, [0, 1]).commit(0, 1, 4, true);
-    expect(told.findings).toEqual([]);
-    told.elect(2, 5, 1, 3, [1, 2]);
-    expect(only(told, 'missing-entry', { term: 5, entry: 1 })).toBe(
+    const script = run(leaderCompleteness).elect(0, 2, 0, 0, [0, 1]).append(0, 1, 2).append(1, 1, 2);
+    script.elect(2, 3, 0, 0, [1, 2]).append(2, 1, 3);
+    script.elect(0, 4, 1, 2, [0, 1]).commit(0, 1, 4, true);
+    expect(script.findings).toEqual([]);
+    script.elect(2, 5, 1, 3, [1, 2]);
+    expect(only(script, 'missing-entry', { term: 5, entry: 1 })).toBe(
       'n2 became leader of term 5 without entry 1 (term 2), which n0 had committed in term 4: its log has an entry of term 3 there.',
     );
   });
 
   test('reports a leader that lacks an entry that an earlier leader committed', () => {
-    const told = run(leaderCompleteness).elect(0, 2, 0, 0, [0, 1]).append(0, 1, 2).append(1, 1, 2);
-    told.commit(0, 1, 2, true).append(2, 1, 1).elect(2, 5, 1, 1, [1, 2]);
-    expect(only(told)).toBe(
+    const script = run(leaderCompleteness).elect(0, 2, 0, 0, [0, 1]).append(0, 1, 2).append(1, 1, 2);
+    script.commit(0, 1, 2, true).append(2, 1, 1).elect(2, 5, 1, 1, [1, 2]);
+    expect(only(script)).toBe(
       'n2 became leader of term 5 without entry 1 (term 2), which n0 had committed in term 2: its log has an entry of term 1 there.',
     );
   });
 
   test('does not expect an earlier leader to have entries that a later one committed', () => {
-    const told = run(leaderCompleteness).elect(0, 3, 0, 0, [0, 1]).append(0, 1, 3).commit(0, 1, 3, true);
-    told.see(2, { kind: 'leaderElected', term: 2, lastIndex: 0, lastTerm: 0 });
-    expect(told.findings).toEqual([]);
+    const script = run(leaderCompleteness).elect(0, 3, 0, 0, [0, 1]).append(0, 1, 3).commit(0, 1, 3, true);
+    script.see(2, { kind: 'leaderElected', term: 2, lastIndex: 0, lastTerm: 0 });
+    expect(script.findings).toEqual([]);
   });
 });
 
 describe('state-machine-safety', () => {
   test('reports two entries at one index', () => {
-    const told = run(stateMachineSafety).apply(0, 1, 1).apply(1, 1, 2);
-    expect(only(told, 'other-entry', { entry: 1 })).toContain(
+    const script = run(stateMachineSafety).apply(0, 1, 1).apply(1, 1, 2);
+    expect(only(script, 'other-entry', { entry: 1 })).toContain(
       'Different entries were applied at 1: n1 has an entry of term 2',
     );
   });
@@ -200,20 +205,20 @@ describe('state-machine-safety', () => {
   });
 
   test('reports a snapshot that differs from the applied state', () => {
-    const told = run(stateMachineSafety).apply(0, 1, 1);
-    told.see(1, { kind: 'snapshotRestored', index: 1, term: 1, digest: 8, from: 'leader' });
-    expect(only(told, 'other-snapshot', { entry: 1 })).toContain(
+    const script = run(stateMachineSafety).apply(0, 1, 1);
+    script.see(1, { kind: 'snapshotRestored', index: 1, term: 1, digest: 8, from: 'leader' });
+    expect(only(script, 'other-snapshot', { entry: 1 })).toContain(
       'A snapshot differs from the state that was applied at 1',
     );
   });
 
   test('reports a commit index that points into another log, or past its end', () => {
-    const told = run(stateMachineSafety)
+    const script = run(stateMachineSafety)
       .append(0, 1, 1)
       .commit(0, 1, 1, true)
       .append(1, 1, 2)
       .commit(1, 1, 2);
-    expect(only(told, 'different-commits', { entry: 1 })).toContain(
+    expect(only(script, 'different-commits', { entry: 1 })).toContain(
       'Two nodes hold different entries as committed at 1',
     );
     expect(
@@ -227,24 +232,27 @@ describe('committed-durable', () => {
     run(committedDurable).elect(0, 1, 0, 0, [0, 1]).store([0, 1, 2], 1, 1).commit(0, 1, 1, true);
 
   test('reports an entry that was committed before a follower had it on disk', () => {
-    const told = led().store([0], 2, 1).append(2, 2, 1).write(2, 2, 1).commit(0, 2, 1, true);
-    expect(only(told, 'no-durable-quorum', { entry: 2 })).toBe(
+    const script = led().store([0], 2, 1).append(2, 2, 1).write(2, 2, 1).commit(0, 2, 1, true);
+    expect(only(script, 'no-durable-quorum', { entry: 2 })).toBe(
       "An acknowledged entry is not safe. Entry 2 (term 1) was committed by n0 although no quorum held it durably: only n0 holds it on disk, 2 of 3 are needed. The logs of the others are durable only so far: n1's up to 1, n2's up to 1.",
     );
   });
 
   test('reports a follower that commits an entry first, without a quorum', () => {
-    const told = run(committedDurable).elect(0, 1, 0, 0, [0, 1]).store([0, 1, 2], 1, 1).commit(0, 1, 1, true);
-    told.append(0, 2, 1).append(1, 2, 1).write(1, 2, 1).fsync(1).commit(1, 2, 1);
-    expect(only(told)).toContain('Entry 2 (term 1) was committed by n1 although no quorum held it durably');
+    const script = run(committedDurable)
+      .elect(0, 1, 0, 0, [0, 1])
+      .store([0, 1, 2], 1, 1)
+      .commit(0, 1, 1, true);
+    script.append(0, 2, 1).append(1, 2, 1).write(1, 2, 1).fsync(1).commit(1, 2, 1);
+    expect(only(script)).toContain('Entry 2 (term 1) was committed by n1 although no quorum held it durably');
   });
 
   describe('when the world has damaged a disk', () => {
     /** n1 holds entries 1 and 2 durably. Its disk is damaged, and it restarts with only entry 1. */
     const rotted = (damaged: number, repairing = true): ObservedRun => {
-      const told = led().store([0, 1], 2, 1).commit(0, 2, 1, true);
-      told.see(damaged, { kind: 'damaged', file: 'log/1', from: 0, to: 1 });
-      return told.restart(1, { term: 1, votedFor: 0, terms: [1], repairing }).ready(1);
+      const script = led().store([0, 1], 2, 1).commit(0, 2, 1, true);
+      script.see(damaged, { kind: 'damaged', file: 'log/1', from: 0, to: 1 });
+      return script.restart(1, { term: 1, votedFor: 0, terms: [1], repairing }).ready(1);
     };
 
     test('accepts that the host lost what the damage hit', () => {
@@ -257,24 +265,24 @@ describe('committed-durable', () => {
 
     test('excuses the next recovery if the first one was not durable yet, but not otherwise', () => {
       const again = (durable: boolean): ObservedRun => {
-        const told = led().store([0, 1], 2, 1).commit(0, 2, 1, true);
-        told.see(1, { kind: 'damaged', file: 'snapshot-1', from: 0, to: 1 });
+        const script = led().store([0, 1], 2, 1).commit(0, 2, 1, true);
+        script.see(1, { kind: 'damaged', file: 'snapshot-1', from: 0, to: 1 });
         // Recovery finds a newer snapshot with all entries. It was only in the page cache, and the next power cut removes it.
-        told.restart(1, { term: 1, votedFor: 0, terms: [1, 1], repairing: true });
-        if (durable) told.ready(1);
-        return told.restart(1, { term: 1, votedFor: 0, terms: [], repairing: true });
+        script.restart(1, { term: 1, votedFor: 0, terms: [1, 1], repairing: true });
+        if (durable) script.ready(1);
+        return script.restart(1, { term: 1, votedFor: 0, terms: [], repairing: true });
       };
       expect(again(false).findings).toEqual([]);
       expect(only(again(true))).toContain('An acknowledged entry is lost');
     });
 
     test('excuses the next recovery for damage that hits before the first one is durable', () => {
-      const told = led().store([0, 1], 2, 1).commit(0, 2, 1, true);
-      told.restart(1, { term: 1, votedFor: 0, terms: [1, 1] });
-      told.see(1, { kind: 'damaged', file: 'log/snapshot-1', from: 0, to: 1 }).ready(1);
+      const script = led().store([0, 1], 2, 1).commit(0, 2, 1, true);
+      script.restart(1, { term: 1, votedFor: 0, terms: [1, 1] });
+      script.see(1, { kind: 'damaged', file: 'log/snapshot-1', from: 0, to: 1 }).ready(1);
       const left = { term: 1, votedFor: 0, terms: [], repairing: true };
-      expect(told.restart(1, left).findings).toEqual([]);
-      expect(only(told.ready(1).store([1], 1, 1).restart(1, left))).toContain(
+      expect(script.restart(1, left).findings).toEqual([]);
+      expect(only(script.ready(1).store([1], 1, 1).restart(1, left))).toContain(
         'An acknowledged entry is lost',
       );
     });
@@ -283,10 +291,10 @@ describe('committed-durable', () => {
       const file = 'log/snapshot-2';
       const left = { term: 1, votedFor: 0, terms: [], repairing: true };
       const rewritten = (...rottenThen: string[]): ObservedRun => {
-        const told = led().store([0, 1], 2, 1).commit(0, 2, 1, true);
-        told.see(1, { kind: 'damaged', file, from: 0, to: 1 });
-        for (const each of rottenThen) told.see(1, { kind: 'damaged', file: each, from: 0, to: 1 });
-        return told.see(1, { kind: 'snapshotRewritten', index: 2, term: 1, file: `${file}.tmp` });
+        const script = led().store([0, 1], 2, 1).commit(0, 2, 1, true);
+        script.see(1, { kind: 'damaged', file, from: 0, to: 1 });
+        for (const each of rottenThen) script.see(1, { kind: 'damaged', file: each, from: 0, to: 1 });
+        return script.see(1, { kind: 'snapshotRewritten', index: 2, term: 1, file: `${file}.tmp` });
       };
       expect(only(rewritten().restart(1, left))).toContain('An acknowledged entry is lost');
       const again = rewritten().see(1, { kind: 'damaged', file, from: 0, to: 1 });
@@ -297,13 +305,13 @@ describe('committed-durable', () => {
     });
 
     test('accepts the loss of entries that only a damaged snapshot held', () => {
-      const told = led().store([0, 2], 2, 1).append(1, 2, 1).commit(0, 2, 1, true).commit(1, 2, 1);
+      const script = led().store([0, 2], 2, 1).append(1, 2, 1).commit(0, 2, 1, true).commit(1, 2, 1);
       const file = 'log/snapshot-2.tmp';
-      told.see(1, { kind: 'fsynced', file, length: 9 }).see(1, { kind: 'folderSynced', folder: 'log' });
-      told.see(1, { kind: 'snapshotTaken', index: 2, term: 1, digest: 1, file });
+      script.see(1, { kind: 'fsynced', file, length: 9 }).see(1, { kind: 'folderSynced', folder: 'log' });
+      script.see(1, { kind: 'snapshotTaken', index: 2, term: 1, digest: 1, file });
       const whole = { term: 1, votedFor: 0, terms: [1] };
-      told.see(1, { kind: 'damaged', file: 'log/snapshot-2', from: 0, to: 1 });
-      expect(told.restart(1, whole).findings).toEqual([]);
+      script.see(1, { kind: 'damaged', file: 'log/snapshot-2', from: 0, to: 1 });
+      expect(script.restart(1, whole).findings).toEqual([]);
     });
 
     test('accepts no loss because of damage on another host', () => {
@@ -327,26 +335,26 @@ describe('committed-durable', () => {
   });
 
   test('reports entries that are applied, and snapshots that are taken, before they are committed', () => {
-    const told = run(stateMachineSafety)
+    const script = run(stateMachineSafety)
       .elect(0, 1, 0, 0, [0, 1])
       .store([0, 1, 2], 1, 1)
       .commit(0, 1, 1, true);
-    expect(only(told.append(1, 2, 1).apply(1, 2, 1), 'not-committed', { entry: 2 })).toBe(
+    expect(only(script.append(1, 2, 1).apply(1, 2, 1), 'not-committed', { entry: 2 })).toBe(
       'n1 applied entry 2, but nothing beyond entry 1 was committed.',
     );
   });
 
   test('does not count a completed write if its entries were replaced meanwhile', () => {
-    const told = led().append(1, 2, 1).write(1, 2, 1);
-    told.see(1, { kind: 'termChanged', term: 2 }).see(1, { kind: 'logTruncated', from: 2, last: 2 });
-    told.append(1, 2, 2).fsync(1);
-    told.elect(0, 2, 1, 1, [0, 2]).store([0], 2, 2).commit(0, 2, 2, true);
-    expect(only(told)).toContain("n1's up to 1");
+    const script = led().append(1, 2, 1).write(1, 2, 1);
+    script.see(1, { kind: 'termChanged', term: 2 }).see(1, { kind: 'logTruncated', from: 2, last: 2 });
+    script.append(1, 2, 2).fsync(1);
+    script.elect(0, 2, 1, 1, [0, 2]).store([0], 2, 2).commit(0, 2, 2, true);
+    expect(only(script)).toContain("n1's up to 1");
   });
 
   test('reports a follower that removes committed entries although they match', () => {
-    const told = led().see(1, { kind: 'logTruncated', from: 1, last: 1 });
-    expect(only(told, 'removed-committed', { entry: 1 })).toContain(
+    const script = led().see(1, { kind: 'logTruncated', from: 1, last: 1 });
+    expect(only(script, 'removed-committed', { entry: 1 })).toContain(
       'n1 removed what is committed from its log: entry 1 (term 1)',
     );
   });
@@ -356,19 +364,19 @@ describe('committed-durable', () => {
   });
 
   test('reports an older snapshot that replaces a newer log', () => {
-    const told = led().store([0, 1], 2, 1).commit(0, 2, 1, true).commit(1, 2, 1);
-    told.see(1, { kind: 'snapshotRestored', index: 1, term: 1, digest: 7, from: 'leader' });
-    expect(only(told, 'older-snapshot', { entry: 2 })).toContain(
+    const script = led().store([0, 1], 2, 1).commit(0, 2, 1, true).commit(1, 2, 1);
+    script.see(1, { kind: 'snapshotRestored', index: 1, term: 1, digest: 7, from: 'leader' });
+    expect(only(script, 'older-snapshot', { entry: 2 })).toContain(
       'older snapshot in the place of a newer log',
     );
   });
 
   test('reports a durable entry that is gone after a restart', () => {
-    const told = led().restart(1, { term: 1, votedFor: 0, terms: [] });
-    expect(only(told, 'lost-after-restart', { entry: 1 })).toContain(
+    const script = led().restart(1, { term: 1, votedFor: 0, terms: [] });
+    expect(only(script, 'lost-after-restart', { entry: 1 })).toContain(
       'An acknowledged entry is lost. Entry 1 (term 1) had been committed',
     );
-    expect(told.findings[0]?.evidence.map((one) => one.node)).toEqual([1, 0, 1]);
+    expect(script.findings[0]?.evidence.map((one) => one.node)).toEqual([1, 0, 1]);
   });
 
   test('counts an installed snapshot once its file and its folder are synced', () => {
@@ -392,11 +400,11 @@ describe('committed-durable', () => {
   });
 
   test('accepts the loss of entries that were only in the page cache', () => {
-    const told = led()
+    const script = led()
       .append(1, 2, 1)
       .write(1, 2, 1)
       .restart(1, { term: 1, votedFor: 0, terms: [1] });
-    expect(told.findings).toEqual([]);
+    expect(script.findings).toEqual([]);
   });
 
   test('counts entries that recovery found in the page cache once they are synced', () => {
@@ -412,15 +420,15 @@ describe('committed-durable', () => {
   });
 
   test('accepts a follower of an older leader that removes what a later leader commits without it', () => {
-    const told = run(committedDurable).store([0, 1, 2], 1, 1);
-    told.elect(0, 3, 1, 1, [0, 1]).store([0, 1], 2, 3).commit(0, 2, 3, true);
-    told.see(2, { kind: 'termChanged', term: 2 }).see(2, { kind: 'logTruncated', from: 1, last: 1 });
-    expect(told.findings).toEqual([]);
+    const script = run(committedDurable).store([0, 1, 2], 1, 1);
+    script.elect(0, 3, 1, 1, [0, 1]).store([0, 1], 2, 3).commit(0, 2, 3, true);
+    script.see(2, { kind: 'termChanged', term: 2 }).see(2, { kind: 'logTruncated', from: 1, last: 1 });
+    expect(script.findings).toEqual([]);
   });
 
   test('does not judge a system that does not report its writes', () => {
-    const told = run(committedDurable).append(0, 1, 1).commit(0, 1, 1, true);
-    expect(told.findings).toEqual([]);
+    const script = run(committedDurable).append(0, 1, 1).commit(0, 1, 1, true);
+    expect(script.findings).toEqual([]);
   });
 });
 
@@ -434,8 +442,8 @@ describe('monotonic', () => {
   });
 
   test('reports a node that recovers a term below that of its last entry', () => {
-    const told = run(monotonic).restart(0, { term: 1, votedFor: null, terms: [1, 2] });
-    expect(only(told)).toBe("n0's term went back from 2 to 1.");
+    const script = run(monotonic).restart(0, { term: 1, votedFor: null, terms: [1, 2] });
+    expect(only(script)).toBe("n0's term went back from 2 to 1.");
   });
 
   test('reports a term, a commit index or an applied index that goes back', () => {
@@ -452,15 +460,15 @@ describe('monotonic', () => {
   });
 
   test('accepts that a restart loses the commit index, the applied index and an unsaved term, but no term with a vote', () => {
-    const told = run(monotonic)
+    const script = run(monotonic)
       .see(0, { kind: 'voted', term: 2, candidate: 1 })
       .commit(0, 5, 2)
       .apply(0, 5, 2);
-    told.see(0, { kind: 'termChanged', term: 3 });
-    told.restart(0, { term: 2, votedFor: 1, terms: [] }).commit(0, 1, 2).apply(0, 1, 2);
-    expect(told.findings).toEqual([]);
-    told.restart(0, { term: 1, votedFor: null, terms: [] });
-    expect(only(told)).toBe("n0's term went back from 2 to 1.");
+    script.see(0, { kind: 'termChanged', term: 3 });
+    script.restart(0, { term: 2, votedFor: 1, terms: [] }).commit(0, 1, 2).apply(0, 1, 2);
+    expect(script.findings).toEqual([]);
+    script.restart(0, { term: 1, votedFor: null, terms: [] });
+    expect(only(script)).toBe("n0's term went back from 2 to 1.");
   });
 });
 

@@ -45,7 +45,7 @@ const reserved = /^(group|term|entry|key|lock|token|barrier|generation|session|r
 const COLUMN_MAX = 30;
 const VALUE_MAX = 60;
 
-export function told(lost: LostUpdate): Violation {
+export function reported(lost: LostUpdate): Violation {
   const { row, read, change, commit, otherRead, write } = lost;
   const name = nameOf(lost);
   const [was, changed, written] = lost.values.map(shown) as [string, string, string];
@@ -81,12 +81,12 @@ export function nameOf({ data, part }: LostUpdate): string {
 function sideBySide(one: Task, other: Task, steps: readonly (readonly [Step, string])[]): string[] {
   const line = (time: string, left: string, right: string): string =>
     `${time.padStart(10)}  ${cut(left, COLUMN_MAX).padEnd(COLUMN_MAX)}  ${cut(right, COLUMN_MAX)}`.trimEnd();
-  const told = steps
+  const lines = steps
     .toSorted(([a], [b]) => a.at - b.at)
     .map(([{ task, at }, did]) =>
       task.id === one.id ? line(seconds(at), did, '') : line(seconds(at), '', did),
     );
-  return [line('', one.by, other.by), line('', one.what, other.what), ...told];
+  return [line('', one.by, other.by), line('', one.what, other.what), ...lines];
 }
 
 function shown(value: string | undefined): string {

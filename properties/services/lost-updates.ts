@@ -2,7 +2,7 @@
 import { badProperty } from '../property.ts';
 import type { Property } from '../property.ts';
 import { KeyUpdates } from './key-updates.ts';
-import { nameOf, told } from './lost-update.ts';
+import { nameOf, reported } from './lost-update.ts';
 import type { LostUpdate } from './lost-update.ts';
 import { RowUpdates } from './row-updates.ts';
 import { Tasks } from './tasks.ts';
@@ -47,7 +47,7 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
       const rows = new RowUpdates();
       const judge = (lost: readonly LostUpdate[]): void => {
         const first = lost.find((one) => !mayBeLost(one));
-        if (first !== undefined) context.fail(told(first));
+        if (first !== undefined) context.fail(reported(first));
       };
       return {
         on: {

@@ -1,6 +1,6 @@
 /** Reads workflow commands back with the grammar of GitHub's runner. */
 import { describe, expect, test } from 'vitest';
-import { tellAnnotations } from './annotations.ts';
+import { formatAnnotations } from './annotations.ts';
 import { lostEntry, outcome } from '../result/campaign.test-support.ts';
 import {
   campaignOf,
@@ -23,7 +23,7 @@ function parse(line: string): Command {
   if (match === null) throw new Error(`no workflow command: ${line}`);
   const [, level, given, message] = match;
   const unescape = (text: string, codes: readonly [string, string][]): string =>
-    codes.reduce((told, [code, character]) => told.replaceAll(code, character), text);
+    codes.reduce((output, [code, character]) => output.replaceAll(code, character), text);
   const data: [string, string][] = [
     ['%0D', '\r'],
     ['%0A', '\n'],
@@ -39,12 +39,12 @@ function parse(line: string): Command {
   return { level: level!, properties, message: unescape(message!, data) };
 }
 
-const tell = (campaign: CampaignTally): Command[] =>
-  tellAnnotations(campaign, (file) => `packages/kv/${file}`).map(parse);
+const emit = (campaign: CampaignTally): Command[] =>
+  formatAnnotations(campaign, (file) => `packages/kv/${file}`).map(parse);
 
 describe('annotations', () => {
   test('name the line that defines the scenario, with the sentence and the command to run it again', () => {
-    expect(tell(campaignOf([states.held, states.violated]))).toEqual([
+    expect(emit(campaignOf([states.held, states.violated]))).toEqual([
       {
         level: 'error',
         properties: {
@@ -76,32 +76,34 @@ describe('annotations', () => {
     const failing = scenario({ file: 'shop.scenario.ts', line: 4 }, [
       { ...outcome(1, [{ ...lostEntry, details }]), story },
     ]);
-    const [told] = tellAnnotations(campaignOf([failing]), (file) => file.replace('/ci/shop/', '')).map(parse);
-    expect(told!.properties).toMatchObject({ file: '(sim)/customer.ts', line: '14' });
-    expect(told!.message).toContain('\nDecided at 2.000 s: n1 charged order 7 again\n');
+    const [reported] = formatAnnotations(campaignOf([failing]), (file) => file.replace('/ci/shop/', '')).map(
+      parse,
+    );
+    expect(reported!.properties).toMatchObject({ file: '(sim)/customer.ts', line: '14' });
+    expect(reported!.message).toContain('\nDecided at 2.000 s: n1 charged order 7 again\n');
   });
 
   test('warn about what is undecided, never tried or not run, and say nothing about what held', () => {
     const { held, undecided, off, missed, notRun } = states;
-    const told = tell(campaignOf([held, undecided, off, missed, notRun]));
-    expect(told.map(({ level, properties, message }) => [level, properties['title'], message])).toEqual([
+    const events = emit(campaignOf([held, undecided, off, missed, notRun]));
+    expect(events.map(({ level, properties, message }) => [level, properties['title'], message])).toEqual([
       ['warning', 'linearizable-register undecided in undecided, seed 2', 'out of budget'],
       ['warning', 'Coverage of missed not met', 'In 3 seeds: power-cut never fired.'],
       ['warning', 'not-run was not run', 'No seed was run.'],
     ]);
-    expect(told.every(({ properties }) => !('file' in properties))).toBe(true);
+    expect(events.every(({ properties }) => !('file' in properties))).toBe(true);
   });
 
   test('are at most ten of a level, as many as GitHub shows; the last one counts the rest', () => {
     const many = Array.from({ length: 14 }, (_, i) => ({ ...lostEntry, property: `property-${i}` }));
-    const told = tell(campaignOf([scenario({}, [outcome(1, many)])]));
-    expect(told).toHaveLength(10);
-    expect(told.at(-1)).toMatchObject({ level: 'error', properties: { title: 'Stormglass: 5 more' } });
+    const events = emit(campaignOf([scenario({}, [outcome(1, many)])]));
+    expect(events).toHaveLength(10);
+    expect(events.at(-1)).toMatchObject({ level: 'error', properties: { title: 'Stormglass: 5 more' } });
   });
 
   test('stay on one line whatever names and messages hold, and cannot contain another command', () => {
     for (const text of hostileTexts) {
-      const lines = tellAnnotations(hostileCampaign(text), (file) => file);
+      const lines = formatAnnotations(hostileCampaign(text), (file) => file);
       expect(lines.length).toBeGreaterThan(2);
       for (const line of lines) {
         expect(line).not.toMatch(/[\r\n\u0000-\u0008\u2028]/);
@@ -111,10 +113,10 @@ describe('annotations', () => {
   });
 
   test('are escaped as GitHub documents', () => {
-    const hostile = tell(hostileCampaign('100% a:b,c\nd'))[0]!;
+    const hostile = emit(hostileCampaign('100% a:b,c\nd'))[0]!;
     expect(hostile.properties['file']).toBe('packages/kv/100% a:b,c\nd');
     expect(hostile.message).toBe('100% a:b,c\nd');
-    expect(tellAnnotations(hostileCampaign('100% a:b,c\nd'), (file) => file)[0]).toContain(
+    expect(formatAnnotations(hostileCampaign('100% a:b,c\nd'), (file) => file)[0]).toContain(
       '::error file=100%25 a%3Ab%2Cc%0Ad,line=1,title=100%25 a%3Ab%2Cc d%2C seed 1%2C is not deterministic::100%25 a:b,c%0Ad',
     );
   });

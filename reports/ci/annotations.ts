@@ -27,7 +27,7 @@ interface Annotation {
  * One line a command: an error for each kind of violation and each seed that cannot be trusted, a warning for what is undecided, was never
  * tried, or was not run. At most ten of each: the last one says how many more there are. Empty where all held.
  */
-export function tellAnnotations(campaign: CampaignTally, inRepository: InRepository): string[] {
+export function formatAnnotations(campaign: CampaignTally, inRepository: InRepository): string[] {
   const all = [
     ...campaign.nondeterminism.map((trouble) => ofTrouble(campaign, trouble, 'is not deterministic')),
     ...campaign.failures.map((trouble) => ofTrouble(campaign, trouble, 'could not be run')),

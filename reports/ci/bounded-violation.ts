@@ -1,5 +1,5 @@
 /** A violation with bounded texts and lists, for files that are to stay small whatever a process says. */
-import type { ToldViolation, ViolationKind } from '../result/tally.ts';
+import type { ExplainedViolation, ViolationKind } from '../result/tally.ts';
 import { cut, visible } from '../words/visible-text.ts';
 
 const maxText = 1_000;
@@ -12,8 +12,8 @@ export function boundedKind(kind: ViolationKind): ViolationKind {
   return {
     ...kind,
     property: bounded(property),
-    told: boundedTold(told),
-    ...(smallest !== undefined && { smallest: boundedTold(smallest) }),
+    told: boundedViolation(told),
+    ...(smallest !== undefined && { smallest: boundedViolation(smallest) }),
   };
 }
 
@@ -25,13 +25,13 @@ function bounded<T>(data: T): T {
   return Object.fromEntries(Object.entries(data).map((entry) => bounded(entry))) as T;
 }
 
-function boundedTold(told: ToldViolation): ToldViolation {
-  const { finding, scenario, inForce, lastEvents } = told;
+function boundedViolation(violation: ExplainedViolation): ExplainedViolation {
+  const { finding, scenario, inForce, lastEvents } = violation;
   const { evidence, details, about } = finding;
   const rest = (all: readonly unknown[]): string => `… and ${all.length - maxPieces} more`;
   const last = evidence[maxPieces - 1];
   return {
-    ...told,
+    ...violation,
     ...bounded({ scenario, inForce: inForce.slice(0, maxPieces), lastEvents }),
     finding: bounded({
       ...finding,

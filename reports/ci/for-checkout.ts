@@ -5,11 +5,11 @@
 import type { Finding } from '../../properties/finding.ts';
 import { rerunCommand } from '../words/commands.ts';
 import { instant, label } from '../words/figures.ts';
-import type { CampaignTally, ToldViolation, ViolationKind } from '../result/tally.ts';
+import type { CampaignTally, ExplainedViolation, ViolationKind } from '../result/tally.ts';
 import { storySentence } from '../story/step.ts';
 import { whatMatters } from '../story/what-matters.ts';
 import { style } from '../words/style.ts';
-import { tellKind } from '../terminal/why.ts';
+import { formatKind } from '../terminal/why.ts';
 
 /** Writes the path of a file as the repository has it: with `/`, from its root. */
 export type InRepository = (file: string) => string;
@@ -35,20 +35,20 @@ export function placeOfCheck({ details = [] }: Finding): Place | null {
 }
 
 /** `Decided at 5.377 s: catalog got from shop: PUT /soap`; null if no single step decided. */
-export function decidingStep(told: ToldViolation): string | null {
-  const step = whatMatters(told.story ?? []);
-  return step === undefined ? null : `Decided at ${instant(step.at)}: ${storySentence(step, told)}`;
+export function decidingStep(violation: ExplainedViolation): string | null {
+  const step = whatMatters(violation.story ?? []);
+  return step === undefined ? null : `Decided at ${instant(step.at)}: ${storySentence(step, violation)}`;
 }
 
 /** The text of the terminal, with the paths and the command of a checkout. */
-export function tellForCheckout(
+export function formatForCheckout(
   kind: ViolationKind,
   runs: number,
   { eventLimitMs }: CampaignTally,
   inRepository: InRepository,
 ): string[] {
-  const lines = tellKind(kind, runs, style(false), (told) => [
-    `${label('Run again:')}${rerunCommand(told, eventLimitMs)}`,
+  const lines = formatKind(kind, runs, style(false), (violation) => [
+    `${label('Run again:')}${rerunCommand(violation, eventLimitMs)}`,
   ]);
   return lines.map((line) =>
     line.replace(

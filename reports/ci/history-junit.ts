@@ -15,7 +15,7 @@ export interface ReportedHistory {
 const suiteName = 'linearizability';
 
 /** The file `junit.xml`. @param wallMs what reading and judging all of them took */
-export function tellHistoriesJunit(histories: readonly ReportedHistory[], wallMs: number): string {
+export function formatHistoriesJunit(histories: readonly ReportedHistory[], wallMs: number): string {
   const cases = histories.map(({ name, ...rest }): Case => ({ name, outcome: outcomeOf(rest) }));
   const suite = element(
     'testsuite',

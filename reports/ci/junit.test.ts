@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { lostEntry, outcome } from '../result/campaign.test-support.ts';
-import { tellHistoriesJunit } from './history-junit.ts';
-import { tellJunit } from './junit.ts';
+import { formatHistoriesJunit } from './history-junit.ts';
+import { formatJunit } from './junit.ts';
 import {
   campaignOf,
   hostileCampaign,
@@ -39,7 +39,7 @@ const historiesOf = (texts: readonly string[]) =>
   );
 
 test('a recorded history is a case: a failure if it is not linearizable, an error if that is undecided', () => {
-  const report = tellHistoriesJunit(historiesOf(['run <1>']), 1_234.5);
+  const report = formatHistoriesJunit(historiesOf(['run <1>']), 1_234.5);
   expect(report).toContain(
     '<testsuite name="linearizability" tests="4" failures="1" errors="2" skipped="0" time="1.234">',
   );
@@ -53,7 +53,7 @@ test('a recorded history is a case: a failure if it is not linearizable, an erro
 describe('a case', () => {
   const caseOf = (campaign: CampaignTally, name: string): string => {
     const found = new RegExp(`<testcase name="${name}"[^>]*?(?:/>|>[\\s\\S]*?</testcase>)`).exec(
-      tellJunit(campaign),
+      formatJunit(campaign),
     );
     return found?.[0] ?? 'no such case';
   };
@@ -132,14 +132,14 @@ test('the report has a failure or an error exactly if the verdict is not "held"'
   ];
   const verdicts = campaigns.map((campaign) => [
     verdictOf(campaign),
-    /<(failure|error)\b/.test(tellJunit(campaign)),
+    /<(failure|error)\b/.test(formatJunit(campaign)),
   ]);
   expect(verdicts.every(([verdict, bad]) => bad === (verdict !== 'held'))).toBe(true);
   expect(new Set(verdicts.map(([verdict]) => verdict)).size).toBe(7);
 });
 
 test('a megabyte in every name and text gives a file of bounded size', () => {
-  for (const text of hostileTexts) expect(tellJunit(hostileCampaign(text)).length).toBeLessThan(300_000);
+  for (const text of hostileTexts) expect(formatJunit(hostileCampaign(text)).length).toBeLessThan(300_000);
 });
 
 describe('xmllint', () => {
@@ -177,8 +177,8 @@ describe('xmllint', () => {
 
   test("accepts every report against Jenkins' schema, hostile ones too", () => {
     const reports = [
-      ...[all, campaignOf([]), ...hostileTexts.map(hostileCampaign)].map((one) => tellJunit(one)),
-      tellHistoriesJunit(historiesOf(hostileTexts), 1_234.5),
+      ...[all, campaignOf([]), ...hostileTexts.map(hostileCampaign)].map((one) => formatJunit(one)),
+      formatHistoriesJunit(historiesOf(hostileTexts), 1_234.5),
     ];
     const { code, err } = xmllint(reports, '--noout', '--schema', schema);
     expect(err.split('\n').filter((line) => line !== '' && !line.endsWith(' validates'))).toEqual([]);
@@ -187,15 +187,15 @@ describe('xmllint', () => {
   });
 
   test('rejects a report with an extra element, so the schema is checked', () => {
-    const wrong = tellJunit(all).replace('<testsuite ', '<testsuite nonsense="1" ');
+    const wrong = formatJunit(all).replace('<testsuite ', '<testsuite nonsense="1" ');
     expect(xmllint([wrong], '--noout', '--schema', schema)).toMatchObject({ code: 3 });
-    expect(xmllint([tellJunit(all).replace('</testsuites>', '')], '--noout').code).toBe(1);
+    expect(xmllint([formatJunit(all).replace('</testsuites>', '')], '--noout').code).toBe(1);
   });
 
   test('reads back names, sentences with quotes and line ends, and counts', () => {
     const message = 'He said "1 < 2 & 3 > 2", \'twice\'.\n\tThen\u0000 he left.';
     const tally = scenario({ name: 'a "b" <c>' }, [outcome(1, [{ ...lostEntry, message }])]);
-    const report = tellJunit(campaignOf([tally]));
+    const report = formatJunit(campaignOf([tally]));
     const read = (path: string): string => xmllint([report], '--xpath', path).out.replace(/\n$/, '');
     expect(read('string(//testsuite/@name)')).toBe('a "b" <c>');
     expect(read('string(//failure/@message)')).toBe(message.replace('\u0000', '\\u0000'));

@@ -4,7 +4,7 @@
  * skipped, with what it assumes. There is a failure or an error exactly where the verdict is not "held".
  */
 import { boundedKind } from './bounded-violation.ts';
-import { asItIs, tellForCheckout, type InRepository } from './for-checkout.ts';
+import { asItIs, formatForCheckout, type InRepository } from './for-checkout.ts';
 import { counted, exact } from '../words/figures.ts';
 import { countsOf, junitFile, lines, maxMessage, seconds, testCase } from './junit-cases.ts';
 import type { Case, Outcome } from './junit-cases.ts';
@@ -15,10 +15,10 @@ import { cut } from '../words/visible-text.ts';
 import { element } from './xml.ts';
 
 /** Undecided searches, seeds that cannot be trusted, and things untried that are told one by one. */
-const maxTold = 5;
+const listedMax = 5;
 
 /** The file `junit.xml`: one document, UTF-8. Names and texts of any length and characters; times are wall time in seconds. */
-export function tellJunit(campaign: CampaignTally, inRepository: InRepository = asItIs): string {
+export function formatJunit(campaign: CampaignTally, inRepository: InRepository = asItIs): string {
   const suites = campaign.scenarios.map((tally) => ({
     tally,
     cases: casesOf(campaign, tally, inRepository),
@@ -73,7 +73,7 @@ function propertyOutcome(
     case 'violated': {
       const kind = boundedKind(cell.kind);
       const { message } = shownRun(kind).finding;
-      const body = lines(tellForCheckout(kind, tally.seeds, campaign, inRepository));
+      const body = lines(formatForCheckout(kind, tally.seeds, campaign, inRepository));
       return { as: 'failure', type: cell.property, message, body };
     }
     case 'undecided': {
@@ -100,7 +100,9 @@ function propertyOutcome(
 const named = (assumes: readonly string[]): string =>
   assumes.length === 0 ? '' : ` (${assumes.join(', ')})`;
 const first = (all: readonly string[]): string[] =>
-  all.length <= maxTold ? [...all] : [...all.slice(0, maxTold), `… and ${exact(all.length - maxTold)} more`];
+  all.length <= listedMax
+    ? [...all]
+    : [...all.slice(0, listedMax), `… and ${exact(all.length - listedMax)} more`];
 
 function coverageCase(tally: ScenarioTally): Case[] {
   const coverage = coverageOf(tally);

@@ -4,7 +4,7 @@ import type { Token } from 'markdown-it';
 import mermaid from 'mermaid';
 import { describe, expect, test } from 'vitest';
 import { lostEntry, outcome } from '../result/campaign.test-support.ts';
-import { tellMarkdown } from './markdown.ts';
+import { formatMarkdown } from './markdown.ts';
 import {
   campaignOf,
   hostileCampaign,
@@ -32,16 +32,16 @@ function table(page: string): string[][] {
 
 describe('a page', () => {
   test('starts with the verdict and its counts', () => {
-    const page = tellMarkdown(campaignOf([states.held, states.violated]));
+    const page = formatMarkdown(campaignOf([states.held, states.violated]));
     expect(page).toMatch(/^## ✗ Violated\n\nViolated: 1 kind of violation in 2 of 6 runs, /);
     expect(page).toContain('commit `1a2b3c4`');
-    expect(tellMarkdown(campaignOf([states.held]))).toMatch(/^## ✓ All held\n/);
+    expect(formatMarkdown(campaignOf([states.held]))).toMatch(/^## ✓ All held\n/);
   });
 
   test('has a matrix: one column for each property that did not simply hold, and one for the others', () => {
     const { held, violated, undecided, off, partlyOff, missed, notRun } = states;
     expect(
-      table(tellMarkdown(campaignOf([held, violated, undecided, off, partlyOff, missed, notRun]))),
+      table(formatMarkdown(campaignOf([held, violated, undecided, off, partlyOff, missed, notRun]))),
     ).toEqual([
       [
         'scenario',
@@ -60,11 +60,11 @@ describe('a page', () => {
       ['`missed`', '3', '✓', '✓', '', '', '? 1 untried'],
       ['`not-run`', '0 of 3', '?', '?', '', '', '·'],
     ]);
-    expect(table(tellMarkdown(campaignOf([held])))[1]).toEqual(['`held`', '3', '✓ 2', '·']);
+    expect(table(formatMarkdown(campaignOf([held])))[1]).toEqual(['`held`', '3', '✓ 2', '·']);
   });
 
   test('describes each violation as the terminal does, with the command and a diagram', async () => {
-    const page = tellMarkdown(campaignOf([states.violated]));
+    const page = formatMarkdown(campaignOf([states.violated]));
     expect(page).toContain('### ✗ `committed-durable` in `violated`, seed 2\n');
     expect(page).toContain(
       "  Run again:   npx stormglass run violated --scenario 'tests/kv, split.ts' --seed 2\n",
@@ -76,7 +76,7 @@ describe('a page', () => {
 
   test('lists what cannot be trusted', () => {
     const trouble = { scenario: 'held', seed: 1, message: 'event 7 differs', file: null, trace: null };
-    const page = tellMarkdown(campaignOf([states.held], { nondeterminism: [trouble] }));
+    const page = formatMarkdown(campaignOf([states.held], { nondeterminism: [trouble] }));
     expect(page).toMatch(/^## ✗ Not deterministic\n/);
     expect(page).toContain('held, seed 1, is not deterministic\n\n  event 7 differs');
   });
@@ -86,7 +86,7 @@ describe('the limit of 60 kB', () => {
   const many = Array.from({ length: 300 }, (_, i) => ({ ...lostEntry, property: `property-${i}` }));
 
   test('holds for hundreds of kinds of violation: the page names some, and counts the rest', () => {
-    const page = tellMarkdown(campaignOf([scenario({ name: 'many' }, [outcome(1, many)])]));
+    const page = formatMarkdown(campaignOf([scenario({ name: 'many' }, [outcome(1, many)])]));
     expect(bytes(page)).toBeLessThanOrEqual(60_000);
     expect(bytes(page)).toBeGreaterThan(45_000);
     const shown = page.match(/^### ✗ /gm)!.length;
@@ -98,7 +98,7 @@ describe('the limit of 60 kB', () => {
 
   test('holds for hundreds of scenarios: the page counts those without problems', () => {
     const held = Array.from({ length: 400 }, (_, i) => scenario({ name: `held-${i}` }, [outcome(1)]));
-    const page = tellMarkdown(campaignOf([...held, states.violated]));
+    const page = formatMarkdown(campaignOf([...held, states.violated]));
     expect(bytes(page)).toBeLessThanOrEqual(60_000);
     expect(table(page)).toHaveLength(51);
     expect(table(page).at(-1)![0]).toBe('`violated`');
@@ -109,7 +109,7 @@ describe('the limit of 60 kB', () => {
 describe('hostile names and messages', () => {
   test.each(hostileTexts.map((text) => [JSON.stringify(text.slice(0, 40)), text]))('%s', async (_, text) => {
     const hostile = hostileCampaign(text);
-    const page = tellMarkdown(hostile);
+    const page = formatMarkdown(hostile);
     expect(bytes(page)).toBeLessThanOrEqual(60_000);
     const tokens = markdown.parse(page, {});
     const inline = tokens.flatMap(({ children }) => children ?? []);

@@ -4,14 +4,14 @@
  */
 import { boundedKind } from './bounded-violation.ts';
 import { counted, exact } from '../words/figures.ts';
-import { asItIs, tellForCheckout, type InRepository } from './for-checkout.ts';
+import { asItIs, formatForCheckout, type InRepository } from './for-checkout.ts';
 import { codeName, fenced } from './markdown-text.ts';
 import { cellsOf, coverageOf, type Cell } from '../result/matrix.ts';
 import { sequenceDiagram } from './sequence-diagram.ts';
 import { style } from '../words/style.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../result/tally.ts';
-import { tellFigures, tellHeader, tellTroubles, verdictSentence } from '../terminal/terminal.ts';
+import { formatFigures, formatHeader, formatTroubles, verdictSentence } from '../terminal/terminal.ts';
 import { verdictOf, type Verdict } from '../result/verdict.ts';
 import { cut } from '../words/visible-text.ts';
 
@@ -35,27 +35,27 @@ const titles: { readonly [V in Verdict]: string } = {
   interrupted: '? Interrupted',
 };
 
-interface Told {
+interface Section {
   readonly kind: ViolationKind;
   readonly runs: number;
 }
 
 /** The file `summary.md`. Texts of any length and characters; what does not fit is left out, and said so. */
-export function tellMarkdown(campaign: CampaignTally, inRepository: InRepository = asItIs): string {
+export function formatMarkdown(campaign: CampaignTally, inRepository: InRepository = asItIs): string {
   const { commit, scenarios } = campaign;
-  const troubles = tellTroubles(campaign, plain);
+  const troubles = formatTroubles(campaign, plain);
   const parts = [
     `## ${titles[verdictOf(campaign)]}`,
     verdictSentence(campaign),
-    `${codeSpan(tellHeader(campaign))} · commit ${codeName(commit)} · hash ${codeName(campaignHash(campaign))}`,
+    `${codeSpan(formatHeader(campaign))} · commit ${codeName(commit)} · hash ${codeName(campaignHash(campaign))}`,
     ...matrix(scenarios),
-    block(tellFigures(campaign)),
+    block(formatFigures(campaign)),
     ...(troubles.length === 0 ? [] : [block(troubles)]),
   ];
-  const kinds: Told[] = scenarios
+  const kinds: Section[] = scenarios
     .flatMap((tally) => tally.kinds.map((kind) => ({ kind, runs: tally.seeds })))
     .sort((a, b) => a.kind.told.seed - b.kind.told.seed);
-  return withinBounds(parts, kinds, (told) => tellViolation(told, campaign, inRepository));
+  return withinBounds(parts, kinds, (reported) => formatViolation(reported, campaign, inRepository));
 }
 
 /** The header holds nothing of unknown origin but the versions of Node. */
@@ -68,21 +68,21 @@ function block(lines: readonly string[]): string {
 /** As many violations as fit, lowest seed first, and the names of those that do not. */
 function withinBounds(
   parts: readonly string[],
-  kinds: readonly Told[],
-  tell: (told: Told) => string,
+  kinds: readonly Section[],
+  format: (reported: Section) => string,
 ): string {
   const size = (text: string): number => new TextEncoder().encode(text).length;
   let text = parts.join('\n\n');
-  const left: Told[] = [];
+  const left: Section[] = [];
   for (const one of kinds) {
-    const told = `\n\n${tell(one)}`;
-    if (left.length === 0 && size(text) + size(told) <= maxBytes - tailBytes) text += told;
+    const output = `\n\n${format(one)}`;
+    if (left.length === 0 && size(text) + size(output) <= maxBytes - tailBytes) text += output;
     else left.push(one);
   }
   return `${text}${leftOut(left)}\n`;
 }
 
-function leftOut(left: readonly Told[]): string {
+function leftOut(left: readonly Section[]): string {
   if (left.length === 0) return '';
   const names = left
     .slice(0, maxNamed)
@@ -91,12 +91,16 @@ function leftOut(left: readonly Told[]): string {
   return `\n\n${counted(left.length, 'further kind')} of violation did not fit into ${exact(maxBytes / 1000)} kB and ${left.length === 1 ? 'is' : 'are'} not shown: ${names.join(', ')}${more}. They are in \`junit.xml\` and \`result.json\`.`;
 }
 
-function tellViolation({ kind, runs }: Told, campaign: CampaignTally, inRepository: InRepository): string {
+function formatViolation(
+  { kind, runs }: Section,
+  campaign: CampaignTally,
+  inRepository: InRepository,
+): string {
   const { told } = kind;
   const bounded = boundedKind(kind);
   return [
     `### ✗ ${codeName(kind.property)} in ${codeName(told.scenario)}, seed ${exact(told.seed)}`,
-    block(tellForCheckout(bounded, runs, campaign, inRepository).slice(2)),
+    block(formatForCheckout(bounded, runs, campaign, inRepository).slice(2)),
     fenced('mermaid', [sequenceDiagram(shownRun(bounded))]),
   ].join('\n\n');
 }
@@ -162,13 +166,13 @@ function matrixRow(tally: ScenarioTally, cells: readonly Cell[], named: readonly
     tally.seeds === tally.planned ? exact(tally.seeds) : `${exact(tally.seeds)} of ${exact(tally.planned)}`;
   const own = named.map((property) => {
     const cell = cells.find((one) => one.property === property);
-    return cell === undefined ? '' : tellCell(cell);
+    return cell === undefined ? '' : formatCell(cell);
   });
   const others = cells.filter((cell) => !named.includes(cell.property));
-  return tableRow([codeName(tally.about.name), seeds, ...own, tellOthers(others), tellCoverage(tally)]);
+  return tableRow([codeName(tally.about.name), seeds, ...own, formatOthers(others), formatCoverage(tally)]);
 }
 
-function tellCell(cell: Cell): string {
+function formatCell(cell: Cell): string {
   switch (cell.state) {
     case 'violated':
       return `✗ ${exact(cell.kind.seeds.length)}`;
@@ -181,7 +185,7 @@ function tellCell(cell: Cell): string {
   }
 }
 
-function tellOthers(cells: readonly Cell[]): string {
+function formatOthers(cells: readonly Cell[]): string {
   const marks: { readonly [S in Cell['state']]: string } = {
     violated: '✗',
     undecided: '?',
@@ -195,7 +199,7 @@ function tellOthers(cells: readonly Cell[]): string {
     .join(', ');
 }
 
-function tellCoverage(tally: ScenarioTally): string {
+function formatCoverage(tally: ScenarioTally): string {
   const coverage = coverageOf(tally);
   if (coverage === null) return '';
   if (coverage.state === 'met') return '✓';

@@ -4,7 +4,7 @@ import mermaid from 'mermaid';
 import { describe, expect, test } from 'vitest';
 import { sequenceDiagram } from './sequence-diagram.ts';
 import { hostileCampaign, hostileTexts, states } from '../page/state/states.test-support.ts';
-import type { ToldViolation } from '../result/tally.ts';
+import type { ExplainedViolation } from '../result/tally.ts';
 
 const { told } = states.violated.kinds[0]!;
 const event = (seq: number, at: number, host: number, kind: string, text: string) => ({
@@ -142,14 +142,14 @@ describe('a sequence diagram', () => {
   test('… and whatever the events and hosts', async () => {
     const text = fc.oneof(fc.string({ unit: 'binary', maxLength: 200 }), fc.constantFrom(...hostileTexts));
     const host = fc.nat(99);
-    const anyTold = fc
+    const anyViolation = fc
       .record({
         events: fc.array(fc.tuple(fc.nat(1e9), host, host, text), { maxLength: 30 }),
         evidence: fc.array(fc.record({ at: fc.nat(1e9), node: host, text }), { maxLength: 10 }),
         nodes: fc.array(host, { maxLength: 3 }),
         message: text,
       })
-      .map(({ events, evidence, nodes, message }): ToldViolation => ({
+      .map(({ events, evidence, nodes, message }): ExplainedViolation => ({
         ...told,
         finding: { ...told.finding, evidence, nodes, message },
         lastEvents: events.map(([at, from, to, said], seq) =>
@@ -157,7 +157,7 @@ describe('a sequence diagram', () => {
         ),
       }));
     await fc.assert(
-      fc.asyncProperty(anyTold, async (one) => {
+      fc.asyncProperty(anyViolation, async (one) => {
         const diagram = sequenceDiagram(one);
         expect(messages(diagram).length).toBeLessThanOrEqual(12);
         expect(diagram.length).toBeLessThanOrEqual(1_900);

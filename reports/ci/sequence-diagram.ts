@@ -5,7 +5,7 @@
 import { deliveryOf } from '../words/event-text.ts';
 import { instant } from '../words/figures.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
-import type { ToldViolation } from '../result/tally.ts';
+import type { ExplainedViolation } from '../result/tally.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { spokenIn, type Spoken } from './spoken.ts';
 
@@ -36,12 +36,12 @@ interface Line extends Spoken {
  * many).
  */
 export function sequenceDiagram(
-  told: Omit<ToldViolation, 'story'> & { readonly story?: readonly DiagramStep[] | undefined },
+  reported: Omit<ExplainedViolation, 'story'> & { readonly story?: readonly DiagramStep[] | undefined },
 ): string {
-  const { story = [], ...events } = told;
-  const lines = story.length > 0 ? storyLines(story.slice(-maxMessages), told) : eventLines(events);
+  const { story = [], ...events } = reported;
+  const lines = story.length > 0 ? storyLines(story.slice(-maxMessages), reported) : eventLines(events);
   for (const length of textLengths) {
-    const diagram = draw(lines, told, length);
+    const diagram = draw(lines, reported, length);
     if (diagram.length <= maxCharacters) return diagram;
   }
   throw new Error(`a diagram of ${lines.length} messages is longer than ${maxCharacters} characters`);
@@ -78,9 +78,9 @@ function storyLines(story: readonly DiagramStep[], run: RunHosts): Line[] {
   }));
 }
 
-function eventLines(told: ToldViolation): Line[] {
-  const { finding } = told;
-  const all = linesBefore(told);
+function eventLines(violation: ExplainedViolation): Line[] {
+  const { finding } = violation;
+  const all = linesBefore(violation);
   const room = maxMessages - 1;
   const shown = all.length <= room ? all : all.slice(all.length - (room - 1));
   const earlier = { from: null, to: null, head: '', text: `${all.length - shown.length} earlier` };
@@ -94,7 +94,7 @@ function eventLines(told: ToldViolation): Line[] {
 }
 
 /** The records before the violation and its evidence, in order, without repetitions. */
-function linesBefore({ finding, lastEvents }: ToldViolation): Line[] {
+function linesBefore({ finding, lastEvents }: ExplainedViolation): Line[] {
   const known = new Set(lastEvents.map(({ at, host, text }) => `${at} ${host} ${text}`));
   const evidence = finding.evidence
     .filter(({ at, node, text }) => !known.has(`${at} ${node} ${text}`))
@@ -102,7 +102,7 @@ function linesBefore({ finding, lastEvents }: ToldViolation): Line[] {
   return [...lastEvents, ...evidence].sort((a, b) => a.at - b.at || a.seq - b.seq).map(lineOf);
 }
 
-function lineOf({ at, host, kind, text }: ToldViolation['lastEvents'][number]): Line {
+function lineOf({ at, host, kind, text }: ExplainedViolation['lastEvents'][number]): Line {
   const head = `${instant(at)} `;
   const delivery = kind === 'deliver' ? deliveryOf(text) : null;
   if (delivery?.to !== host) return { from: null, to: host, head, text };

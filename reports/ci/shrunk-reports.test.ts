@@ -1,19 +1,19 @@
 /** A violation that was shrunk: every report shows the smallest run, how it relates to the whole one, and how to run it again. */
 import { describe, expect, test } from 'vitest';
 import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts';
-import type { CampaignTally, ToldViolation } from '../result/tally.ts';
+import type { CampaignTally, ExplainedViolation } from '../result/tally.ts';
 import { style } from '../words/style.ts';
-import { tellKind } from '../terminal/why.ts';
-import { tellAnnotations } from './annotations.ts';
-import { tellJunit } from './junit.ts';
-import { tellMarkdown } from './markdown.ts';
+import { formatKind } from '../terminal/why.ts';
+import { formatAnnotations } from './annotations.ts';
+import { formatJunit } from './junit.ts';
+import { formatMarkdown } from './markdown.ts';
 
 const message = 'Entry 1 is lost.';
 
 /** A campaign whose violation was shrunk. `repro` is null if the shrunk run has no file. */
 function shrunkCampaign(
   repro: string | null,
-  more: Pick<Partial<ToldViolation>, 'test'> = {},
+  more: Pick<Partial<ExplainedViolation>, 'test'> = {},
 ): CampaignTally {
   const tally = campaign([outcome(30), outcome(31, [lostEntry])]);
   const [kind] = tally.scenarios[0]!.kinds;
@@ -37,18 +37,18 @@ function shrunkCampaign(
   return tally;
 }
 
-const tellTerminal = ({ scenarios: [one] }: CampaignTally): string =>
-  tellKind(one!.kinds[0]!, one!.seeds, style(false)).join('\n');
+const formatTerminal = ({ scenarios: [one] }: CampaignTally): string =>
+  formatKind(one!.kinds[0]!, one!.seeds, style(false)).join('\n');
 const ofCi: readonly (readonly [string, (tally: CampaignTally) => string])[] = [
-  ['JUnit', tellJunit],
-  ['Markdown', tellMarkdown],
-  ['GitHub', (tally) => tellAnnotations(tally, (file) => file).join('\n')],
+  ['JUnit', formatJunit],
+  ['Markdown', formatMarkdown],
+  ['GitHub', (tally) => formatAnnotations(tally, (file) => file).join('\n')],
 ];
 
-test.each([['terminal', tellTerminal] as const, ...ofCi])(
+test.each([['terminal', formatTerminal] as const, ...ofCi])(
   '%s shows the smallest run, and its share of the whole run',
-  (_, tell) => {
-    const text = tell(shrunkCampaign('out/small.json')).replaceAll(/\s+/g, ' ');
+  (_, format) => {
+    const text = format(shrunkCampaign('out/small.json')).replaceAll(/\s+/g, ' ');
     expect(text).toContain(message);
     expect(text).not.toContain('An acknowledged entry is lost');
     expect(text).toContain('3 of 41 faults, 4 of 2,180 operations, 3 of 5 servers, without n1 and n4');
@@ -57,26 +57,26 @@ test.each([['terminal', tellTerminal] as const, ...ofCi])(
 
 describe('the terminal says how to replay', () => {
   test('both runs', () => {
-    const text = tellTerminal(shrunkCampaign('out/small.json'));
+    const text = formatTerminal(shrunkCampaign('out/small.json'));
     expect(text).toMatch(/Replay: +npx stormglass replay out\/small\.json/);
     expect(text).toMatch(/Whole run: +npx stormglass replay stormglass-out\/crash-during-fsync-31\.json/);
   });
 
   test('only the whole run if the smallest one has no file', () => {
-    const text = tellTerminal(shrunkCampaign(null, { test: { file: 'a.test.ts', name: 'holds' } }));
+    const text = formatTerminal(shrunkCampaign(null, { test: { file: 'a.test.ts', name: 'holds' } }));
     expect(text).toMatch(/Whole run: +STORMGLASS_SEED=31 npx vitest run a\.test\.ts -t/);
     expect(text).not.toMatch(/Replay:|Debug:/);
   });
 });
 
-test.each(ofCi)('%s finds the whole run again in a checkout, which has no repro files', (_, tell) => {
-  const text = tell(shrunkCampaign('out/small.json'));
+test.each(ofCi)('%s finds the whole run again in a checkout, which has no repro files', (_, format) => {
+  const text = format(shrunkCampaign('out/small.json'));
   expect(text).toMatch(/Run again: +npx stormglass run crash-during-fsync --seed 31/);
   expect(text).not.toMatch(/\.json|Debug:/);
-  const ofTest = tell(shrunkCampaign(null, { test: { file: 'a.test.ts', name: 'holds' } }));
+  const ofTest = format(shrunkCampaign(null, { test: { file: 'a.test.ts', name: 'holds' } }));
   expect(ofTest).toMatch(/Run again: +STORMGLASS_SEED=31 npx vitest run a\.test\.ts -t/);
 });
 
 test('the diagram of the Markdown shows the smallest run', () => {
-  expect(tellMarkdown(shrunkCampaign(null))).toMatch(/```mermaid[^`]*the only step/);
+  expect(formatMarkdown(shrunkCampaign(null))).toMatch(/```mermaid[^`]*the only step/);
 });

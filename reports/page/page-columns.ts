@@ -227,8 +227,8 @@ const derivable = Object.keys(derive) as Derived[];
 function derivedOf(events: EventTable, messages: MessageTable): Derived[] {
   const columns: { readonly [D in Derived]: readonly number[] } = { ...messages, previous: events.previous };
   return derivable.filter((name) => {
-    const told = derive[name](events, messages);
+    const reported = derive[name](events, messages);
     const own = columns[name];
-    return told.length === own.length && told.every((one, i) => one === own[i]);
+    return reported.length === own.length && reported.every((one, i) => one === own[i]);
   });
 }

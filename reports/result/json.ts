@@ -5,11 +5,11 @@ import { isConsistent } from './histogram.ts';
 import { measures } from './measures.ts';
 import { campaignHash } from './tally.ts';
 import type { Finding } from '../../properties/finding.ts';
-import type { CampaignTally, ScenarioTally, ToldViolation, Trouble, ViolationKind } from './tally.ts';
+import type { CampaignTally, ScenarioTally, ExplainedViolation, Trouble, ViolationKind } from './tally.ts';
 import { verdictOf } from './verdict.ts';
 
 type ScenarioDocument = RunDocument['scenarios'][number];
-type ToldDocument = ScenarioDocument['told'][number];
+type ViolationRunDocument = ScenarioDocument['told'][number];
 type TroubleDocument = RunDocument['failures'][number];
 
 const bySeed = (a: { readonly seed: number }, b: { readonly seed: number }): number => a.seed - b.seed;
@@ -70,7 +70,7 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     test,
     violations: tally.violations.toSorted(bySeed),
     told: tally.kinds
-      .map(toTold)
+      .map(toKindDocument)
       .sort((a, b) => bySeed(a, b) || byText(a.finding.property, b.finding.property)),
     undecided: tally.undecided.toSorted(bySeed),
     events,
@@ -88,25 +88,28 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
   };
 }
 
-function toTold({ told, smallest }: ViolationKind): Unwritten<ToldDocument> {
-  if (smallest?.shrunkFrom === undefined) return toToldRun(told);
-  return { ...toToldRun(told), smallest: { ...toToldRun(smallest), shrunkFrom: smallest.shrunkFrom } };
+function toKindDocument({ told, smallest }: ViolationKind): Unwritten<ViolationRunDocument> {
+  if (smallest?.shrunkFrom === undefined) return toViolationRun(told);
+  return {
+    ...toViolationRun(told),
+    smallest: { ...toViolationRun(smallest), shrunkFrom: smallest.shrunkFrom },
+  };
 }
 
-function toToldRun(told: ToldViolation): Unwritten<Omit<ToldDocument, 'smallest'>> {
-  const { seed, servers, hostNames, finding, story, isolation, repro } = told;
+function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<ViolationRunDocument, 'smallest'>> {
+  const { seed, servers, hostNames, finding, story, isolation, repro } = violation;
   return {
     seed,
     servers,
     hostNames,
-    finding: finding as Unwritten<ToldDocument['finding']>,
+    finding: finding as Unwritten<ViolationRunDocument['finding']>,
     // JSON has no infinity.
-    inForce: told.inForce.map((fault) => ({
+    inForce: violation.inForce.map((fault) => ({
       ...fault,
       toUs: Number.isFinite(fault.toUs) ? fault.toUs : null,
     })),
     // Events may carry more than is told.
-    lastEvents: told.lastEvents.map(({ seq, at, host, kind, text }) => ({ seq, at, host, kind, text })),
+    lastEvents: violation.lastEvents.map(({ seq, at, host, kind, text }) => ({ seq, at, host, kind, text })),
     story,
     isolation,
     repro,
@@ -143,7 +146,7 @@ export function fromRunDocument(document: RunDocument): CampaignTally {
 function fromScenario(document: ScenarioDocument): ScenarioTally {
   const { name, file, line, digest, minSeeds, properties, assumptions, families, test } = document;
   const { faults, reach, reachSentences, progressBoundUs } = document;
-  const kinds = document.told.map((told) => fromTold(told, document));
+  const kinds = document.told.map((reported) => fromKindDocument(reported, document));
   const listed = new Set(document.violations.map((violation) => violation.property));
   if (listed.size !== kinds.length || kinds.some((kind) => !listed.has(kind.property))) {
     throw new Error(`the violations of ${name} that are told are not those that are listed`);
@@ -192,27 +195,30 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
   };
 }
 
-function fromTold({ smallest, ...told }: ToldDocument, scenario: ScenarioDocument): ViolationKind {
+function fromKindDocument(
+  { smallest, ...told }: ViolationRunDocument,
+  scenario: ScenarioDocument,
+): ViolationKind {
   const { property } = told.finding;
   return {
     property,
     seeds: scenario.violations.filter((one) => one.property === property).map(({ seed }) => seed),
-    told: fromToldRun(told, scenario),
-    ...(smallest !== undefined && { smallest: fromToldRun(smallest, scenario) }),
+    told: fromViolationRun(told, scenario),
+    ...(smallest !== undefined && { smallest: fromViolationRun(smallest, scenario) }),
   };
 }
 
-function fromToldRun(
-  told: Omit<ToldDocument, 'smallest'>,
+function fromViolationRun(
+  reported: Omit<ViolationRunDocument, 'smallest'>,
   { name, file, test }: ScenarioDocument,
-): ToldViolation {
+): ExplainedViolation {
   return {
-    ...told,
+    ...reported,
     scenario: name,
     file,
     test,
     // What JSON does not hold is absent, never undefined.
-    finding: told.finding as Finding,
-    inForce: told.inForce.map((fault) => ({ ...fault, toUs: fault.toUs ?? Infinity })),
+    finding: reported.finding as Finding,
+    inForce: reported.inForce.map((fault) => ({ ...fault, toUs: fault.toUs ?? Infinity })),
   };
 }

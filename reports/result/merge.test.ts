@@ -9,7 +9,7 @@ import { readResult } from './result.ts';
 import type { RunDocument } from './result.ts';
 import { addSeed, emptyTally } from './tally.ts';
 import type { CampaignTally, SeedOutcome } from './tally.ts';
-import { tellCampaign } from '../terminal/terminal.ts';
+import { formatCampaign } from '../terminal/terminal.ts';
 import { style } from '../words/style.ts';
 
 const plain = style(false);
@@ -40,7 +40,7 @@ function shards(outcomes: readonly SeedOutcome[], of: number): NamedResult[] {
 }
 
 /** Everything except workers and wall time, which depend on the machine. */
-const told = (tally: CampaignTally): object => ({
+const reported = (tally: CampaignTally): object => ({
   ...toRunDocument(tally),
   workers: 0,
   wallMs: 0,
@@ -84,7 +84,7 @@ describe('shards', () => {
         const of = Math.min(n, outcomes.length);
         const results = shards(outcomes, of);
         if (reversed) results.reverse();
-        expect(told(mergeShards(results))).toEqual(told(shardOf(outcomes, 1, 1)));
+        expect(reported(mergeShards(results))).toEqual(reported(shardOf(outcomes, 1, 1)));
       }),
       { numRuns: 300 },
     );
@@ -92,7 +92,7 @@ describe('shards', () => {
 
   test('are described in the terminal like one run', () => {
     const outcomes = [1, 2, 3, 4, 5].map((seed) => outcome(seed, seed % 2 === 0 ? [lostEntry] : []));
-    const words = (tally: CampaignTally): string[] => tellCampaign({ ...tally, wallMs: 0 }, plain);
+    const words = (tally: CampaignTally): string[] => formatCampaign({ ...tally, wallMs: 0 }, plain);
     const one = fromRunDocument(written(shardOf(outcomes, 1, 1)));
     expect(words(mergeShards(shards(outcomes, 2))).map((line) => line.replace('out/2.json', 'x'))).toEqual(
       words(one).map((line) => line.replace('out/2.json', 'x')),

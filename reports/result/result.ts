@@ -77,7 +77,7 @@ const storyStep = z.strictObject({
 export const story = z.array(storyStep).max(storyStepsMax);
 
 /** A violation with what led to it. */
-const toldRun = z.strictObject({
+const violationRun = z.strictObject({
   seed,
   /** How many of the hosts serve; the others are clients. */
   servers: count,
@@ -97,9 +97,9 @@ const toldRun = z.strictObject({
 });
 
 /** For each violated property, the violation of the lowest seed. */
-const told = toldRun.extend({
+const reported = violationRun.extend({
   /** The same violation in the smallest run that shows it, if it was shrunk. `seed` feeds its random streams. */
-  smallest: toldRun
+  smallest: violationRun
     .extend({
       shrunkFrom: z.strictObject({
         seed,
@@ -168,7 +168,7 @@ const scenario = z.strictObject({
   violations: z.array(violation),
   /** The test that ran it, of those that no `run` did. */
   test: z.strictObject({ file: z.string(), name: z.string() }).optional(),
-  told: z.array(told),
+  told: z.array(reported),
   undecided: z.array(z.strictObject({ seed, property: z.string(), message: z.string() })),
   events: count,
   virtualMs: z.number().nonnegative(),

@@ -80,7 +80,7 @@ export interface SeedOutcome extends Readonly<
 }
 
 /** A violation as it is told: of its kind, the one of the lowest seed. */
-export interface ToldViolation extends RunHosts, FailingRun {
+export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly finding: Finding;
   readonly inForce: readonly FaultData[];
   readonly lastEvents: readonly EventData[];
@@ -98,13 +98,13 @@ export interface ToldViolation extends RunHosts, FailingRun {
 export interface ViolationKind {
   readonly property: string;
   seeds: number[];
-  told: ToldViolation;
+  told: ExplainedViolation;
   /** The same violation in the smallest run that shows it. */
-  smallest?: ToldViolation;
+  smallest?: ExplainedViolation;
 }
 
 /** The run that reports show: the smallest one, if the violation was shrunk. */
-export function shownRun({ smallest, told }: ViolationKind): ToldViolation {
+export function shownRun({ smallest, told }: ViolationKind): ExplainedViolation {
   return smallest ?? told;
 }
 
@@ -113,7 +113,7 @@ export function smallestOf(
   { kinds }: Pick<ScenarioTally, 'kinds'>,
   seed: number,
   property: string,
-): ToldViolation | undefined {
+): ExplainedViolation | undefined {
   const smallest = kinds.find((kind) => kind.property === property)?.smallest;
   return smallest?.shrunkFrom?.seed === seed ? smallest : undefined;
 }
@@ -266,7 +266,7 @@ export function addSeed(
 ): void {
   const { seed, events, findings, inForce, lastEvents, unserved: why } = outcome;
   const { name: scenario, file, test } = tally.about;
-  const told = (finding: Finding): ToldViolation => ({
+  const reported = (finding: Finding): ExplainedViolation => ({
     ...hostsOf(run),
     scenario,
     seed,
@@ -292,7 +292,11 @@ export function addSeed(
     unserved: why === undefined ? undefined : { seed, why },
     // Rounded before they are compared: a document holds tenths, and shards are to come to what one run comes to.
     slowest: [{ seed, events, elapsedMs: Math.round(outcome.elapsedMs * 10) / 10 }],
-    kinds: findings.map((finding) => ({ property: finding.property, seeds: [seed], told: told(finding) })),
+    kinds: findings.map((finding) => ({
+      property: finding.property,
+      seeds: [seed],
+      told: reported(finding),
+    })),
     violations: findings.map(({ property, rule, message }) => ({ seed, property, rule, message, repro })),
     undecided: outcome.undecided.map((open) => ({ seed, ...open })),
   });
@@ -305,7 +309,7 @@ export function addSeed(
 export function addLedTo(
   { kinds }: ScenarioTally,
   { seed, property }: { readonly seed: number; readonly property: string },
-  { lastEvents, ...led }: Pick<ToldViolation, 'lastEvents' | 'story' | 'calls' | 'isolation'>,
+  { lastEvents, ...led }: Pick<ExplainedViolation, 'lastEvents' | 'story' | 'calls' | 'isolation'>,
 ): void {
   for (const kind of kinds) {
     if (kind.told.seed !== seed) continue;

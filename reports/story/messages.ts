@@ -2,7 +2,7 @@
 import type { Observation } from '../../core/observe.ts';
 import type { Causes } from '../../properties/run/causality.ts';
 import { hostName } from '../../properties/run/hosts.ts';
-import { tellObservation } from '../words/observation-words.ts';
+import { formatObservation } from '../words/observation-words.ts';
 import { observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
 import { messageText, stepText } from '../words/step-words.ts';
 import type { ConflictStep, StorySources, Subject } from './conflict.ts';
@@ -114,12 +114,12 @@ function senderText(record: RunRecord, step: number, subject: Subject): string |
     const said =
       weighed?.rule === 'object'
         ? 100 + weighed.weight
-        : (weighed?.weight ?? telling.indexOf(observation.kind) + 1);
+        : (weighed?.weight ?? explaining.indexOf(observation.kind) + 1);
     if (said <= weight) continue;
     best = observation;
     weight = said;
   }
-  return best === null ? null : tellObservation(best, record);
+  return best === null ? null : formatObservation(best, record);
 }
 
 /** The message that a step received, in the words of its sender. */
@@ -129,7 +129,7 @@ function sentText(record: RunRecord, received: number): string {
 }
 
 /** Further kinds that explain a message, the best one last. */
-const telling = ['applied', 'entryAppended', 'voted', 'readServed'];
+const explaining = ['applied', 'entryAppended', 'voted', 'readServed'];
 
 /** A loss matters if nothing else arrives on the link for this long: until then, the receiver knows nothing of it. */
 const silenceMinUs = 40_000;

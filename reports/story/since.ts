@@ -1,7 +1,7 @@
 /** Finds the beginning of an observation that a host repeats, and the message before it. */
 import type { Observation } from '../../core/observe.ts';
 import type { Causes } from '../../properties/run/causality.ts';
-import { tellObservation } from '../words/observation-words.ts';
+import { formatObservation } from '../words/observation-words.ts';
 import { observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
 import type { StorySources } from './conflict.ts';
 import { isRoutine } from './messages.ts';
@@ -42,7 +42,7 @@ function beginning(record: RunRecord, causes: Causes, of: number, observation: O
     times += 1;
   }
   if (times < 3) return [];
-  const text = `${tellObservation(observation, record)}, and ${times - 1} times more since`;
+  const text = `${formatObservation(observation, record)}, and ${times - 1} times more since`;
   const found: Candidate[] = [{ rule: 'operation', weight: 78, step: first, text }];
   for (let step = causes.previous[first]!; step >= 0; step = causes.previous[step]!) {
     const message = steps.message[step]!;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Observation } from '../../core/observe.ts';
 import { RecordBuilder } from '../../properties/run/run-record.test-support.ts';
-import { tellStory } from './story.ts';
+import { buildStory } from './story.ts';
 import { story as schema } from '../result/result.ts';
 import { sentenceMax, storySentence } from './step.ts';
 import type { Finding } from '../../properties/finding.ts';
@@ -79,23 +79,23 @@ function lostEntry() {
 describe('a story', () => {
   test('has the steps that led to the conflict, in order, and ends with it', () => {
     const { run, finding } = lostEntry();
-    const told = tellStory(run.record(), finding);
-    expect(told.map((step) => `${step.number} ${step.seq} ${storySentence(step, run.record())}`)).toEqual([
+    const story = buildStory(run.record(), finding);
+    expect(story.map((step) => `${step.number} ${step.seq} ${storySentence(step, run.record())}`)).toEqual([
       '1 2 n0 appended entry 8 (term 3) as leader',
       '2 3 n1 appended entry 8 (term 3), on append from n0',
       '3 6 n0 committed 8',
       '4 7 n1 lost power',
       '5 8 n1 recovered up to 7',
     ]);
-    expect(told.map((step) => step.rule)).toEqual(['entry', 'entry', 'conflict', 'host', 'conflict']);
-    expect(told[1]!.message).toEqual({ from: 0, label: 'append', seq: 2 });
-    expect(schema.parse(told)).toEqual(told);
+    expect(story.map((step) => step.rule)).toEqual(['entry', 'entry', 'conflict', 'host', 'conflict']);
+    expect(story[1]!.message).toEqual({ from: 0, label: 'append', seq: 2 });
+    expect(schema.parse(story)).toEqual(story);
   });
 
   test('has no steps that did not happen before the conflict', () => {
     const { run, finding, apart, elsewhere } = lostEntry();
     const record = run.record();
-    const seqs = tellStory(record, finding).map((step) => step.seq);
+    const seqs = buildStory(record, finding).map((step) => step.seq);
     expect(seqs).not.toContain(record.steps.seq[apart]);
     expect(seqs).not.toContain(record.steps.seq[elsewhere]);
   });
@@ -113,20 +113,20 @@ describe('a story', () => {
       toUs: 8_000,
       cut: null,
     });
-    const faults = tellStory(run.record(), { ...finding, at: 4e6 }).filter((step) => step.node === null);
+    const faults = buildStory(run.record(), { ...finding, at: 4e6 }).filter((step) => step.node === null);
     // The short fault counts, too: it ended less than two seconds before.
     expect(faults.map((step) => step.text)).toEqual(['slow of n1 began', 'partition of n1 began']);
   });
 
   test('of a finding without evidence ends with the last step of a host that it names', () => {
     const { run, finding } = lostEntry();
-    const told = tellStory(run.record(), {
+    const story = buildStory(run.record(), {
       ...finding,
       evidence: [],
       nodes: [2],
       message: 'Something is wrong.',
     });
-    expect(told.map((step) => [step.node, step.rule])).toEqual([
+    expect(story.map((step) => [step.node, step.rule])).toEqual([
       [2, 'near'],
       [2, 'conflict'],
     ]);
@@ -135,21 +135,21 @@ describe('a story', () => {
   test('uses the text of evidence without a reference, at its host and time', () => {
     const { run, finding } = lostEntry();
     const own = { at: 3_000, node: 1, text: 'lost what it had promised' };
-    const told = tellStory(run.record(), { ...finding, evidence: [own] });
-    expect(told.at(-1)).toMatchObject({ seq: 3, node: 1, rule: 'conflict', text: own.text });
+    const story = buildStory(run.record(), { ...finding, evidence: [own] });
+    expect(story.at(-1)).toMatchObject({ seq: 3, node: 1, rule: 'conflict', text: own.text });
   });
 
   test('does not use the text of evidence for a step at another time', () => {
     const { run, finding } = lostEntry();
     run.step(0);
     const late = { at: 9_000_000, node: 1, text: 'had not heard of entry 8' };
-    const told = tellStory(run.record(), { ...finding, seq: 99, evidence: [late] });
-    expect(told.at(-1)).toMatchObject({ seq: 8, node: 1, rule: 'conflict' });
-    expect(told.at(-1)!.text).not.toBe(late.text);
+    const story = buildStory(run.record(), { ...finding, seq: 99, evidence: [late] });
+    expect(story.at(-1)).toMatchObject({ seq: 8, node: 1, rule: 'conflict' });
+    expect(story.at(-1)!.text).not.toBe(late.text);
   });
 
   test('is empty if nothing was recorded', () => {
-    expect(tellStory(new RecordBuilder(3).record(), lostEntry().finding)).toEqual([]);
+    expect(buildStory(new RecordBuilder(3).record(), lostEntry().finding)).toEqual([]);
   });
 });
 
@@ -209,11 +209,11 @@ describe('a story stays within twelve sentences of 90 characters', () => {
         cut: null,
       });
     }
-    const told = tellStory(run.record(), finding);
-    expect(told).toHaveLength(12);
-    expect(told.map((step) => step.number)).toEqual(told.map((_, i) => i + 1));
-    expect(told.every((step) => storySentence(step, run.record()).length <= sentenceMax)).toBe(true);
-    expect(told.filter((step) => step.node === null)).toHaveLength(2);
+    const story = buildStory(run.record(), finding);
+    expect(story).toHaveLength(12);
+    expect(story.map((step) => step.number)).toEqual(story.map((_, i) => i + 1));
+    expect(story.every((step) => storySentence(step, run.record()).length <= sentenceMax)).toBe(true);
+    expect(story.filter((step) => step.node === null)).toHaveLength(2);
   });
 
   test('with too much evidence: it has the first and the last', () => {
@@ -222,19 +222,19 @@ describe('a story stays within twelve sentences of 90 characters', () => {
       run.step(i % 3, { at: i * 1_000, observed: [{ kind: 'termChanged', term: i }] });
       return { at: i * 1_000, node: i % 3, text: `moved to term ${i}` };
     });
-    const told = tellStory(run.record(), { ...finding, evidence });
-    const conflict = told.filter((step) => step.rule === 'conflict');
+    const story = buildStory(run.record(), { ...finding, evidence });
+    const conflict = story.filter((step) => step.rule === 'conflict');
     expect(conflict.map((step) => step.at)).toEqual([0, 37_000, 38_000, 39_000]);
-    expect(told.length).toBeLessThanOrEqual(12);
+    expect(story.length).toBeLessThanOrEqual(12);
   });
 
   test('without observations: it has the last steps', () => {
     const run = new RecordBuilder(2);
     let message = -1;
     for (let i = 0; i < 10; i += 1) message = run.send(run.step(i % 2, { message }), (i + 1) % 2, 'ask');
-    const told = tellStory(run.record(), { ...finding, evidence: [], nodes: [1] });
-    expect(told.map((step) => step.rule)).toEqual(['near', 'near', 'near', 'message', 'conflict']);
-    expect(told[0]!.text).toBe('heard from n0: ask');
+    const story = buildStory(run.record(), { ...finding, evidence: [], nodes: [1] });
+    expect(story.map((step) => step.rule)).toEqual(['near', 'near', 'near', 'message', 'conflict']);
+    expect(story[0]!.text).toBe('heard from n0: ask');
   });
 });
 
@@ -254,8 +254,8 @@ test('if two hosts never exchanged messages, the story has their last message fr
     nodes: [2],
     evidence,
   };
-  const told = tellStory(run.record(), finding);
-  expect(told.filter((step) => step.rule === 'message').map(({ node, text }) => [node, text])).toEqual([
+  const story = buildStory(run.record(), finding);
+  expect(story.filter((step) => step.rule === 'message').map(({ node, text }) => [node, text])).toEqual([
     [1, 'heard from n0: n1 is first'],
     [2, 'heard from n0: n2 is first'],
   ]);

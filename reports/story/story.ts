@@ -8,7 +8,7 @@
 import type { Observation } from '../../core/observe.ts';
 import { causalPast, causesOf } from '../../properties/run/causality.ts';
 import { hostName } from '../../properties/run/hosts.ts';
-import { oneLine, tellObservation } from '../words/observation-words.ts';
+import { oneLine, formatObservation } from '../words/observation-words.ts';
 import type { HappeningKind } from './programs/happenings.ts';
 import { lostUpdate } from './programs/lost-update.ts';
 import { whyOf } from './programs/why.ts';
@@ -42,10 +42,10 @@ const faultLingersUs = 2_000_000;
  * Tells the story of a finding. It is empty only if nothing was recorded.
  * @param record the run up to the violation, or beyond it
  */
-export function tellStory(record: RunRecord, finding: Finding): Story {
+export function buildStory(record: RunRecord, finding: Finding): Story {
   const conflict = conflictOf(record, finding);
   if (conflict.length === 0) return [];
-  if (record.ofPrograms === true) return tellProgramStory(record, conflict, finding);
+  if (record.ofPrograms === true) return buildProgramStory(record, conflict, finding);
   const causes = causesOf(record);
   const past = causalPast(causes, [
     ...conflict.map((one) => one.step),
@@ -54,8 +54,8 @@ export function tellStory(record: RunRecord, finding: Finding): Story {
   const subject = subjectOf(record, conflict, finding);
   const sources = { record, causes, past, conflict, subject };
   const inVain = standstill(sources, finding);
-  const conflicts = conflictsTold(record, conflict, inVain.length > 0);
-  const told = [...didBefore(sources), ...conflicts, ...inVain];
+  const conflicts = conflictCandidates(record, conflict, inVain.length > 0);
+  const reported = [...didBefore(sources), ...conflicts, ...inVain];
   // Where all stand still, it does not matter what else clients do.
   const matters = ({ step }: Candidate): boolean =>
     inVain.length === 0 || record.steps.host[step]! < record.servers;
@@ -65,16 +65,16 @@ export function tellStory(record: RunRecord, finding: Finding): Story {
     ...since(sources),
     ...timersBetween(sources),
     ...(isWaiting(conflict) && inVain.length === 0 ? refusedCandidacy(record, conflict.at(-1)!.step) : []),
-  ].filter(({ step }) => !told.some((one) => one.step === step));
+  ].filter(({ step }) => !reported.some((one) => one.step === step));
   const faults = faultsInForce(sources);
-  const before = told.length + faults.length;
-  const chosen = [...told, ...choose(record, strongest(found), before, storyStepsMax - before)];
+  const before = reported.length + faults.length;
+  const chosen = [...reported, ...choose(record, strongest(found), before, storyStepsMax - before)];
   const filled = [...chosen, ...near(sources, chosen)];
   return inOrder(record, filled, faults);
 }
 
-function tellProgramStory(record: RunRecord, conflict: readonly ConflictStep[], finding: Finding): Story {
-  const conflicts = conflictsTold(record, conflict);
+function buildProgramStory(record: RunRecord, conflict: readonly ConflictStep[], finding: Finding): Story {
+  const conflicts = conflictCandidates(record, conflict);
   const past = causalPast(
     causesOf(record),
     conflict.map((one) => one.step),
@@ -82,19 +82,19 @@ function tellProgramStory(record: RunRecord, conflict: readonly ConflictStep[], 
   const timers = timersBetween({ record, past, conflict }).filter(
     ({ step }) => !conflict.some((one) => one.step === step),
   );
-  const told = [...timers, ...conflicts];
-  const taken = new Set(told.map((one) => one.step));
+  const reported = [...timers, ...conflicts];
+  const taken = new Set(reported.map((one) => one.step));
   const why = whyOf(record, finding, conflict.at(-1)!.step, storyStepsMax - taken.size);
   if (why.length > 0) {
     const causes = why.map((one) => ({ ...one, rule: 'object' as const }));
-    const told = [...causes, ...conflicts];
-    return inOrder(record, told, networkFaults(record, why).slice(0, storyStepsMax - told.length));
+    const shown = [...causes, ...conflicts];
+    return inOrder(record, shown, networkFaults(record, why).slice(0, storyStepsMax - shown.length));
   }
   const lost = lostUpdate(record, conflict);
   if (lost.length > 0) return inOrder(record, lost, []);
   const led = ledTo(record, topicOf(finding), conflict.at(-1)!.step, taken);
   const found = led.map(({ step, kind, text }) => ({ step, text, rule: ruleOf[kind], weight: 0 }));
-  return inOrder(record, [...found, ...told], []);
+  return inOrder(record, [...found, ...reported], []);
 }
 
 /** Faults of the network between hosts of the cause, up to the step that decides. If that is a request, up to its answer. */
@@ -150,14 +150,14 @@ function isWaiting(conflict: readonly ConflictStep[]): boolean {
 
 /** Earlier transitions of the object in the last step of the conflict, for example the arrival that tripped the barrier. */
 function didBefore({ record, conflict, subject }: StorySources): Candidate[] {
-  const { step, observation: told } = conflict.at(-1)!;
+  const { step, observation: reported } = conflict.at(-1)!;
   const observed = observationsOf(record, step).map(({ observation }) => observation);
   return observed
-    .slice(0, Math.max(0, told === null ? 0 : observed.indexOf(told)))
+    .slice(0, Math.max(0, reported === null ? 0 : observed.indexOf(reported)))
     .flatMap((observation) => {
       const weighed = weigh(observation, true, subject);
       if (weighed?.rule !== 'object') return [];
-      return [{ ...weighed, step, text: tellObservation(observation, record) }];
+      return [{ ...weighed, step, text: formatObservation(observation, record) }];
     })
     .slice(-didBeforeMax);
 }
@@ -168,7 +168,11 @@ const didBeforeMax = 2;
  * The steps of the conflict. If there are too many, the first one and the last ones.
  * @param inVain nothing changed any more
  */
-function conflictsTold(record: RunRecord, conflict: readonly ConflictStep[], inVain = false): Candidate[] {
+function conflictCandidates(
+  record: RunRecord,
+  conflict: readonly ConflictStep[],
+  inVain = false,
+): Candidate[] {
   const [first, ...rest] = conflict;
   const kept = first === undefined ? [] : [first, ...rest.slice(-(ruleMax.conflict - 1))];
   return kept.map((one) => ({
@@ -192,11 +196,11 @@ function conflictText(
       : stepText(record, step);
   }
   const by = deciders(record, step, observation);
-  if (evidence === null) return tellObservation(observation, record) + by;
+  if (evidence === null) return formatObservation(observation, record) + by;
   if (evidence.operation !== undefined && evidence.observation === undefined)
     return operationText(record, step, observation, evidence);
   return (
-    (evidence.text === describe(observation) ? tellObservation(observation, record) : evidence.text) + by
+    (evidence.text === describe(observation) ? formatObservation(observation, record) : evidence.text) + by
   );
 }
 
@@ -289,12 +293,12 @@ function strongest(found: readonly Candidate[]): Candidate[] {
 
 /**
  * Chooses the steps with the greatest weights, and the latest of equal ones. Each rule has a maximum. Steps that matter little only fill a story up to five.
- * @param told the number of steps that the story has already
+ * @param reported the number of steps that the story has already
  */
 function choose(
   record: RunRecord,
   candidates: readonly Candidate[],
-  told: number,
+  reported: number,
   room: number,
 ): Candidate[] {
   const chosen: Candidate[] = [];
@@ -302,7 +306,7 @@ function choose(
   const said = new Set<string>();
   for (const one of [...candidates].sort((a, b) => b.weight - a.weight || b.step - a.step)) {
     if (chosen.length >= room) break;
-    if (one.weight < weightMin && told + chosen.length >= storyStepsMin) break;
+    if (one.weight < weightMin && reported + chosen.length >= storyStepsMin) break;
     const before = used.get(one.rule) ?? 0;
     // A repeated text says nothing new, for example a write that was refused twenty times.
     const words = `${record.steps.host[one.step]!} ${one.text}`;
@@ -363,7 +367,7 @@ interface StoryFault {
 function inOrder(record: RunRecord, chosen: readonly Candidate[], faults: readonly StoryFault[]): Story {
   const { steps, messages } = record;
   const max = record.ofPrograms === true ? programSentenceMax : sentenceMax;
-  const told = chosen.map(({ step, text, rule, decides, place }) => {
+  const reported = chosen.map(({ step, text, rule, decides, place }) => {
     const node = steps.host[step]!;
     const message = steps.message[step]!;
     const sent = messages.step[message];
@@ -386,7 +390,7 @@ function inOrder(record: RunRecord, chosen: readonly Candidate[], faults: readon
     node: null,
     rule: 'fault' as const,
   }));
-  return [...told, ...outside]
+  return [...reported, ...outside]
     .sort((a, b) => a.seq - b.seq || (a.node ?? -1) - (b.node ?? -1))
     .map((one, i) => ({ number: i + 1, ...one }));
 }

@@ -4,7 +4,7 @@
  */
 import type { StorySources } from './conflict.ts';
 import type { Candidate } from './rules.ts';
-import { tellObservation } from '../words/observation-words.ts';
+import { formatObservation } from '../words/observation-words.ts';
 
 const placesMax = 2;
 /** The same as for a crash of a host of the conflict. */
@@ -21,7 +21,7 @@ export function timersBetween(sources: Omit<StorySources, 'causes' | 'subject'>)
   const runs = new Map<string, { repeats: boolean; times: number; candidate: Candidate | null }>();
   for (const { step, observation } of record.observations) {
     if (observation.kind !== 'timerRan' || step > last) continue;
-    const text = tellObservation(observation, record);
+    const text = formatObservation(observation, record);
     const known = runs.get(text);
     const isBetween = step > first && past[step] === 1;
     runs.set(text, {

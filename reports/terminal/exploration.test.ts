@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { style } from '../words/style.ts';
-import { tellExploration } from './exploration.ts';
+import { formatExploration } from './exploration.ts';
 import type { ExplorationFacts } from './exploration.ts';
 
 const facts: ExplorationFacts = {
@@ -13,20 +13,20 @@ const facts: ExplorationFacts = {
   difference: null,
   openEnded: [],
 };
-const told = (more: Partial<ExplorationFacts>): string => {
-  const lines = tellExploration({ ...facts, ...more }, style(false));
+const format = (more: Partial<ExplorationFacts>): string => {
+  const lines = formatExploration({ ...facts, ...more }, style(false));
   return lines.map((line) => line.trim()).join(' ');
 };
 
 test('the last sentence says exactly what was covered', () => {
   const space = 'all schedules of 3 servers and 2 operations with up to 1 crash and 1 other deviation';
   const events = 'A run goes on for 80 events after its last deviation.';
-  expect(told({})).toBe(`✓ Covered ${space}: 1.9 M runs, none violated. ${events}`);
-  expect(told({ complete: false, level: 1, runs: 40 })).toBe(
+  expect(format({})).toBe(`✓ Covered ${space}: 1.9 M runs, none violated. ${events}`);
+  expect(format({ complete: false, level: 1, runs: 40 })).toBe(
     `? Not complete: 40 runs of ${space}, none violated. The calm order holds. ${events}`,
   );
-  expect(told({ violated: true, level: 2, runs: 400 })).toBe(
+  expect(format({ violated: true, level: 2, runs: 400 })).toBe(
     `✗ Violated by one of ${space}, after 400 runs. All schedules with up to 1 deviation hold. ${events}`,
   );
-  expect(told({ openEnded: ['progress'] })).toContain('Not judged: what must hold in the end (progress).');
+  expect(format({ openEnded: ['progress'] })).toContain('Not judged: what must hold in the end (progress).');
 });

@@ -33,7 +33,7 @@ export interface DeviationData {
 }
 
 /** `all schedules of 3 servers and 2 operations with up to 1 crash and 1 other deviation` */
-function tellSpace({ servers, operations, crashes, deviations }: ExploredBounds): string {
+function formatSpace({ servers, operations, crashes, deviations }: ExploredBounds): string {
   const surprises = [
     ...(crashes > 0 ? [counted(crashes, 'crash', 'crashes')] : []),
     ...(deviations > 0 ? [counted(deviations, crashes > 0 ? 'other deviation' : 'deviation')] : []),
@@ -44,7 +44,7 @@ function tellSpace({ servers, operations, crashes, deviations }: ExploredBounds)
 }
 
 /** `All schedules with up to 2 deviations hold.` */
-function tellHeld(level: number): string {
+function formatHeld(level: number): string {
   if (level === 0) return '';
   return level === 1
     ? ' The calm order holds.'
@@ -52,7 +52,7 @@ function tellHeld(level: number): string {
 }
 
 /** The verdict, and exactly what was covered. */
-export function tellExploration(facts: ExplorationFacts, style: Style): string[] {
+export function formatExploration(facts: ExplorationFacts, style: Style): string[] {
   const { bounds, same, openEnded } = facts;
   const [mark, verdict] = verdictOf(facts, style);
   const notes = [
@@ -72,25 +72,28 @@ function verdictOf(facts: ExplorationFacts, style: Style): readonly [mark: strin
   const { bounds, runs, level, complete, violated, difference } = facts;
   if (difference !== null)
     return [style.bad('✗'), `Not deterministic: the same schedule ran in another way. ${difference}`];
-  const space = tellSpace(bounds);
+  const space = formatSpace(bounds);
   if (violated)
-    return [style.bad('✗'), `Violated by one of ${space}, after ${counted(runs, 'run')}.${tellHeld(level)}`];
+    return [
+      style.bad('✗'),
+      `Violated by one of ${space}, after ${counted(runs, 'run')}.${formatHeld(level)}`,
+    ];
   if (complete) return [style.good('✓'), `Covered ${space}: ${short(runs)} runs, none violated.`];
   return [
     style.warn('?'),
-    `Not complete: ${counted(runs, 'run')} of ${space}, none violated.${tellHeld(level)}`,
+    `Not complete: ${counted(runs, 'run')} of ${space}, none violated.${formatHeld(level)}`,
   ];
 }
 
 /** The search stopped, because an event did not end. @param frames where it was, innermost first */
-export function tellEndless(limitMs: number, frames: readonly string[], style: Style): string[] {
+export function formatEndless(limitMs: number, frames: readonly string[], style: Style): string[] {
   return [
     `${style.bad('✗')} An event did not end within ${duration(limitMs * 1_000)}, so the search stopped.`,
     ...frames.map((frame) => `    ${frame}`),
   ];
 }
 
-export function tellSearching(at: {
+export function formatSearching(at: {
   readonly runs: number;
   readonly level: number;
   readonly seconds: number;
@@ -98,7 +101,7 @@ export function tellSearching(at: {
   return `  ▸ schedules with ${counted(at.level, 'deviation')} · ${counted(at.runs, 'run')} · ${exact(at.runs / at.seconds)} runs/s`;
 }
 
-export function tellDeviations(deviations: readonly DeviationData[]): string[] {
+export function formatDeviations(deviations: readonly DeviationData[]): string[] {
   if (deviations.length === 0) return [`${label('schedule')}the calm order, without any deviation`];
   return deviations.flatMap(({ at, seq, text }, i) =>
     hanging(

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { tellHostView, tellPlain } from './host-view.ts';
+import { formatHostView, formatPlain } from './host-view.ts';
 import { style } from '../words/style.ts';
 
 describe('a host at an event', () => {
   test('is shown with its state, its durable files, clocks, deadlines and cut links', () => {
-    const lines = tellHostView(
+    const lines = formatHostView(
       {
         host: 1,
         up: true,
@@ -45,8 +45,13 @@ describe('a host at an event', () => {
   });
 
   test('may have any state, or none', () => {
-    expect(tellPlain(null, 2)).toEqual([]);
-    expect(tellPlain('asleep', 2)).toEqual(['  asleep']);
-    expect(tellPlain({ peers: [1, 2], seen: { a: [1] } }, 0)).toEqual(['peers', '  1', '  2', 'seen  a [1]']);
+    expect(formatPlain(null, 2)).toEqual([]);
+    expect(formatPlain('asleep', 2)).toEqual(['  asleep']);
+    expect(formatPlain({ peers: [1, 2], seen: { a: [1] } }, 0)).toEqual([
+      'peers',
+      '  1',
+      '  2',
+      'seen  a [1]',
+    ]);
   });
 });

@@ -22,13 +22,13 @@ export interface HostViewData {
 /** Rows of a list in a process's state that are shown; more would push the rest off the screen. */
 const rowsMax = 24;
 
-export function tellHostView(view: HostViewData, run: RunHosts, style: Style): string[] {
+export function formatHostView(view: HostViewData, run: RunHosts, style: Style): string[] {
   const name = hostName(view.host, run);
   const doing = view.up ? (view.paused ? 'paused' : 'up') : 'down';
   const links = (hosts: readonly number[]): string => hosts.map((host) => hostName(host, run)).join(', ');
   return [
     `${style.strong(name)}  ${doing}, boot ${view.boot}`,
-    ...tellPlain(view.state, 2),
+    ...formatPlain(view.state, 2),
     '  disk',
     ...view.files.map(({ path, bytes, durable }) => {
       const rest = durable === bytes ? 'durable' : `${exact(durable)} of them durable`;
@@ -43,7 +43,7 @@ export function tellHostView(view: HostViewData, run: RunHosts, style: Style): s
 }
 
 /** Plain data of any process as lines: scalars of an object together, lists a row each. */
-export function tellPlain(value: unknown, indent: number): string[] {
+export function formatPlain(value: unknown, indent: number): string[] {
   const pad = ' '.repeat(indent);
   if (!isRecord(value)) return value === null || value === undefined ? [] : [`${pad}${scalar(value)}`];
   const fields = Object.entries(value);

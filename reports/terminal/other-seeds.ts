@@ -14,7 +14,7 @@ export interface OtherSeedsFacts {
 }
 
 /** One or two sentences, after the one that says that the recorded run holds. */
-export function tellOtherSeeds({ property, before, now }: OtherSeedsFacts): string {
+export function formatOtherSeeds({ property, before, now }: OtherSeedsFacts): string {
   if (now.runs === 0) return 'No other random choices were tried.';
   const runs = `${counted(now.runs, 'run')} with other random choices`;
   const earlier = before === null ? '' : `; before, ${exact(before.violated)} of ${exact(before.runs)} did`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { replayAnswer, tellReplay } from './replay-answer.ts';
+import { replayAnswer, formatReplay } from './replay-answer.ts';
 import type { ReplayFacts } from './replay-answer.ts';
 
 const run = {
@@ -17,27 +17,27 @@ const same: ReplayFacts = {
 const other = { hash: '000000000001', checkpoints: ['a1', 'a2', 'b3'] };
 
 test('the same run', () => {
-  expect(tellReplay(same)).toBe(
+  expect(formatReplay(same)).toBe(
     'Same run: 3,911 events, hash 8c1f0a52e9d4 as recorded. committed-durable violated again at event 3,911.',
   );
 });
 
 test('the code changed, and it still violates', () => {
-  expect(tellReplay({ ...same, replayed: { ...same.replayed, ...other, digest: 'bb' } })).toBe(
+  expect(formatReplay({ ...same, replayed: { ...same.replayed, ...other, digest: 'bb' } })).toBe(
     'Code changed since 1a2b3c4, and it still violates: committed-durable at event 3,911 (hash differs after event 2,000).',
   );
 });
 
 test('the code changed, and the run holds now', () => {
   expect(
-    tellReplay({ ...same, replayed: { ...same.replayed, ...other, digest: 'bb', violation: null } }),
+    formatReplay({ ...same, replayed: { ...same.replayed, ...other, digest: 'bb', violation: null } }),
   ).toBe('Code changed since 1a2b3c4, and it holds now (hash differs after event 2,000).');
 });
 
 test('a different run from the same files is nondeterminism, and both Node versions are named', () => {
   const facts = { ...same, replayed: { ...same.replayed, ...other, node: '24.1.0' } };
   expect(replayAnswer(facts)).toBe('nondeterministic');
-  expect(tellReplay(facts)).toContain('Recorded on node 20.20.2, replayed on node 24.1.0');
+  expect(formatReplay(facts)).toContain('Recorded on node 20.20.2, replayed on node 24.1.0');
 });
 
 test('an event that never ends has no hash: the run violates again, or holds now', () => {
@@ -55,7 +55,7 @@ test.each([
   [undefined, 'Stormglass changed since the repro was made (your files may have, too),'],
 ])('it says what has changed: %o', (parts, said) => {
   const replayed = { ...same.replayed, ...other, digest: 'bb', parts: { stormglass: 'a', own: 'b' } };
-  expect(tellReplay({ recorded: { ...same.recorded, parts }, replayed })).toContain(
+  expect(formatReplay({ recorded: { ...same.recorded, parts }, replayed })).toContain(
     `${said} and it still violates`,
   );
 });

@@ -47,7 +47,7 @@ export function firstDifference(a: readonly string[], b: readonly string[]): num
   return null;
 }
 
-export function tellReplay(facts: ReplayFacts): string {
+export function formatReplay(facts: ReplayFacts): string {
   const { recorded, replayed } = facts;
   const at =
     replayed.violation === null

@@ -2,10 +2,11 @@ import { expect, test } from 'vitest';
 import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts';
 import type { ViolationKind } from '../result/tally.ts';
 import { style } from '../words/style.ts';
-import { tellSearch, type Search } from './smaller-run.ts';
+import { formatSearch, type Search } from './smaller-run.ts';
 
 const kind = campaign([outcome(31, [lostEntry])]).scenarios[0]!.kinds[0]!;
-const tell = (one: ViolationKind, search: Search): string => tellSearch(one, search, style(false)).join('\n');
+const format = (one: ViolationKind, search: Search): string =>
+  formatSearch(one, search, style(false)).join('\n');
 
 test.each<[Search, string]>([
   [{ ended: 'complete', runs: 40 }, '40 smaller runs held.'],
@@ -14,13 +15,13 @@ test.each<[Search, string]>([
   [{ ended: 'time' }, 'ended at its limit of time. Longer:'],
   [{ ended: 'not-shown' }, 'the violation did not occur when its run was repeated.'],
 ])('a search that found nothing says why: %j', (search, why) => {
-  const text = tell(kind, search).replaceAll('\n', ' ');
+  const text = format(kind, search).replaceAll('\n', ' ');
   expect(text).toContain(`No smaller run shows committed-durable in crash-during-fsync, seed 31: ${why}`);
 });
 
 test('a search that found nothing smaller still says what to do about transactions', () => {
   const isolation = 'Two transactions overlap.';
-  const text = tell({ ...kind, told: { ...kind.told, isolation } }, { ended: 'work', runs: 40 });
+  const text = format({ ...kind, told: { ...kind.told, isolation } }, { ended: 'work', runs: 40 });
   expect(text).toContain('\n  isolation    Two transactions overlap.');
 });
 
@@ -29,7 +30,7 @@ test('a run that is only shorter does not claim that there is none', () => {
   const shrunkFrom = { seed: 31, repro: 'out/31.json', before: size, after: size, isSmallest: true };
   const finding = { ...kind.told.finding, seq: kind.told.finding.seq - 1 };
   const shorter = { ...kind, smallest: { ...kind.told, finding, shrunkFrom } };
-  const text = tell(shorter, { ended: 'complete', runs: 12 });
+  const text = format(shorter, { ended: 'complete', runs: 12 });
   expect(text).toContain('Nothing can be left out of this run: 1 fault, 0 operations, 3 servers.');
 });
 
@@ -38,8 +39,8 @@ test('a smaller run is told with its story, and with the limit that ended the se
   const after = { ...size, operations: 2 };
   const shrunkFrom = { seed: 31, repro: 'out/31.json', before: size, after, isSmallest: false };
   const smaller = { ...kind, smallest: { ...kind.told, repro: 'out/31.shrunk.json', shrunkFrom } };
-  const text = tell(smaller, { ended: 'time', runs: 12 });
+  const text = format(smaller, { ended: 'time', runs: 12 });
   expect(text).toContain('4 faults, 2 of 90\n  operations, 3 servers');
   expect(text).toContain('  search       ended at its limit of time after 12 runs. Longer: npx stormglass');
-  expect(tell(smaller, { ended: 'complete', runs: 12 })).not.toContain('  search');
+  expect(format(smaller, { ended: 'complete', runs: 12 })).not.toContain('  search');
 });

@@ -1,10 +1,10 @@
 /** Tells what came of the search for a smaller run with a violation. */
-import type { ToldViolation, ViolationKind } from '../result/tally.ts';
+import type { ExplainedViolation, ViolationKind } from '../result/tally.ts';
 import { shellWord } from '../words/commands.ts';
 import { columns, counted, exact, hanging, label, wrap } from '../words/figures.ts';
 import { isWhole } from '../words/shrunk-words.ts';
 import type { Style } from '../words/style.ts';
-import { advice, tellViolation } from './why.ts';
+import { advice, formatViolation } from './why.ts';
 
 export interface Search {
   /**
@@ -16,13 +16,13 @@ export interface Search {
 }
 
 /** Tells the smaller run of a violation, or why there is none. */
-export function tellSearch({ smallest, told }: ViolationKind, search: Search, style: Style): string[] {
+export function formatSearch({ smallest, told }: ViolationKind, search: Search, style: Style): string[] {
   const repro = smallest?.repro ?? told.repro;
   const isOver = search.ended === 'complete' || repro === null;
   const why = `${endOf(search)}.${isOver ? '' : ` Longer: npx stormglass shrink ${shellWord(repro)}`}`;
   // With as many faults and operations, a run may still be shorter.
   if (smallest !== undefined && (isSmaller(smallest) || smallest.finding.seq < told.finding.seq)) {
-    const lines = tellViolation(smallest, style);
+    const lines = formatViolation(smallest, style);
     return search.ended === 'complete' ? lines : [...lines, ...hanging(label('search'), why)];
   }
   const what = `${told.finding.property} in ${told.scenario}, seed ${exact(told.seed)}`;
@@ -30,7 +30,7 @@ export function tellSearch({ smallest, told }: ViolationKind, search: Search, st
   return [...wrap(`No smaller run shows ${what}: ${why}`, columns), ...advice(smallest ?? told)];
 }
 
-function isSmaller({ shrunkFrom }: ToldViolation): boolean {
+function isSmaller({ shrunkFrom }: ExplainedViolation): boolean {
   return shrunkFrom !== undefined && !isWhole(shrunkFrom);
 }
 

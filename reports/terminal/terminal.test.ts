@@ -3,18 +3,18 @@ import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts
 import { style, wantsColour } from '../words/style.ts';
 import type { Finding } from '../../properties/finding.ts';
 import type { SeedOutcome } from '../result/tally.ts';
-import { tellBadInput, tellCampaign, tellHeader, tellScenario } from './terminal.ts';
+import { formatBadInput, formatCampaign, formatHeader, formatScenario } from './terminal.ts';
 
 const plain = style(false);
 const held = campaign([outcome(1), outcome(2)], 2);
 
 describe('a campaign', () => {
   test('starts with the version and what is run', () => {
-    expect(tellHeader(held)).toBe('stormglass 0.1.0 · node 20.20.2 · 2 workers · 1 scenario × seeds 1–2');
+    expect(formatHeader(held)).toBe('stormglass 0.1.0 · node 20.20.2 · 2 workers · 1 scenario × seeds 1–2');
   });
 
   test('that held says so first, then lists what was watched, tried and reached', () => {
-    expect(tellCampaign(held, plain).join('\n')).toBe(
+    expect(formatCampaign(held, plain).join('\n')).toBe(
       `All held: 2 runs, 1 min of virtual time in 41 s wall.
   properties   2 watched, 1.0 M observations; 3,002 operations linearizable
   weather      6 crashes (2 in mid-fsync), 4 partitions, 600 messages lost; the
@@ -24,21 +24,21 @@ describe('a campaign', () => {
 
   Look inside one:  npx stormglass replay crash-during-fsync --seed 1 --trace`,
     );
-    expect(tellScenario(held.scenarios[0]!, plain)).toEqual([
+    expect(formatScenario(held.scenarios[0]!, plain)).toEqual([
       '  ✓ crash-during-fsync            2 seeds        1 min    ops       3,006',
     ]);
   });
 
   test('that was violated lists each kind once, before the summary', () => {
-    const lines = tellCampaign(campaign([outcome(1, [lostEntry]), outcome(2, [lostEntry])]), plain);
+    const lines = formatCampaign(campaign([outcome(1, [lostEntry]), outcome(2, [lostEntry])]), plain);
     expect(lines.filter((line) => line.startsWith('✗'))).toHaveLength(1);
     expect(lines).toContain('Violated: 1 kind of violation in 2 of 2 runs, 1 min of virtual time in 41 s');
   });
 
   test('judges coverage from minSeeds on, and only counts it below', () => {
     const untried = { ...outcome(1), reach: {} };
-    expect(tellCampaign(campaign([untried], 1), plain)[0]).toMatch(/^Coverage not met/);
-    const few = tellCampaign(campaign([untried], 50), plain).join('\n');
+    expect(formatCampaign(campaign([untried], 1), plain)[0]).toMatch(/^Coverage not met/);
+    const few = formatCampaign(campaign([untried], 50), plain).join('\n');
     expect(few).toMatch(/^All held/);
     expect(few).toContain('not judged   1 fault class or reach untried so far');
   });
@@ -46,7 +46,7 @@ describe('a campaign', () => {
   test("with a user's scenario prints the command with its file", () => {
     const { scenarios, ...rest } = campaign([outcome(1)]);
     const own = scenarios.map((tally) => ({ ...tally, about: { ...tally.about, file: 'own/my kv.ts' } }));
-    expect(tellCampaign({ ...rest, scenarios: own }, plain).at(-1)).toBe(
+    expect(formatCampaign({ ...rest, scenarios: own }, plain).at(-1)).toBe(
       "  Look inside one:  npx stormglass replay crash-during-fsync --scenario 'own/my kv.ts' --seed 1 --trace",
     );
   });
@@ -59,14 +59,14 @@ describe('a campaign', () => {
       file: null,
       trace: null,
     };
-    const text = tellCampaign({ ...held, nondeterminism: [trouble] }, plain).join('\n');
+    const text = formatCampaign({ ...held, nondeterminism: [trouble] }, plain).join('\n');
     expect(text).toContain('✗ crash-during-fsync, seed 1, is not deterministic\n\n  event 3 differs');
     expect(text).toMatch(/A process takes numbers from\s+ports.random/);
   });
 
   test('has no ✓ for a scenario with a seed that differed', () => {
     const [tally] = campaign([outcome(1)]).scenarios;
-    const [line, note] = tellScenario({ ...tally!, troubled: 1 }, plain);
+    const [line, note] = formatScenario({ ...tally!, troubled: 1 }, plain);
     expect(line).toContain('✗ crash-during-fsync');
     expect(note).toBe('      1 seed not to be trusted');
   });
@@ -74,17 +74,17 @@ describe('a campaign', () => {
   test('names the next step after an error outside the simulated world, or shows where it was thrown', () => {
     const trouble = { scenario: 'own/kv', seed: 3, message: 'no such key', file: 'kv.mjs', trace: 'at fold' };
     const failed = { ...held, failures: [trouble] };
-    expect(tellCampaign(failed, plain)).toContain(
+    expect(formatCampaign(failed, plain)).toContain(
       '  See where:  npx stormglass run own/kv --scenario kv.mjs --seed 3 --debug',
     );
-    expect(tellCampaign(failed, plain, true)).toContain('  at fold');
+    expect(formatCampaign(failed, plain, true)).toContain('  at fold');
   });
 
   test('says how many scenarios did not run, which repros are missing, and what was verified', () => {
     const [done] = campaign([outcome(1)]).scenarios;
     const [idle] = campaign([]).scenarios;
     const cut = { ...held, scenarios: [{ ...done!, verified: 1 }, idle!], complete: false };
-    const text = tellCampaign({ ...cut, reproLost: 'cannot write into out (ENOSPC).' }, plain).join('\n');
+    const text = formatCampaign({ ...cut, reproLost: 'cannot write into out (ENOSPC).' }, plain).join('\n');
     expect(text).toContain('Undecided: nothing was violated, but 1 scenario had no seed run;');
     expect(text).toContain('Repro files are missing: cannot write into out (ENOSPC).');
     expect(text).toContain('  verified     1 run, each twice more in lockstep');
@@ -93,13 +93,13 @@ describe('a campaign', () => {
   test('says which faults fired without any effect', () => {
     const inert = { ...outcome(1), touched: { 'power-cut': 0 } };
     const tally = campaign(Array.from({ length: 50 }, (_, i) => ({ ...inert, seed: i + 1 })));
-    expect(tellCampaign(tally, plain).join('\n')).toMatch(
+    expect(formatCampaign(tally, plain).join('\n')).toMatch(
       /0 of 1\s+fault class touched anything, never power-cut[^]*power-cut fired 100\s+times\s+and\s+touched\s+nothing/,
     );
   });
 
   test('does not hold if no client got an answer, or nothing was judged, from two seeds on', () => {
-    const told = (
+    const format = (
       counts: Partial<SeedOutcome['counts']>,
       findings: readonly Finding[] = [],
       seeds = 2,
@@ -108,33 +108,33 @@ describe('a campaign', () => {
         const one = outcome(seed, findings);
         return { ...one, faults: { 'power-cut': 0 }, counts: { ...one.counts, ...counts } };
       });
-      return tellCampaign(campaign(idle), plain).join('\n');
+      return formatCampaign(campaign(idle), plain).join('\n');
     };
-    const silent = told({ operationsOk: 0, operationsOpen: 600 });
+    const silent = format({ operationsOk: 0, operationsOpen: 600 });
     expect(silent).toContain('Coverage not met: nothing was violated');
     expect(silent).toContain('  untried      crash-during-fsync: none of 1,206 operations succeeded\n');
     // Faults that never fired are judged only after more seeds.
     expect(silent).toContain('  not judged   1 fault class or reach untried so far');
-    const nothing = told({ operationsOk: 0, operationsFail: 0, operationsInfo: 0, activeRuns: 0 });
+    const nothing = format({ operationsOk: 0, operationsFail: 0, operationsInfo: 0, activeRuns: 0 });
     expect(nothing).toContain('crash-during-fsync: no process did anything');
-    expect(told({ operationsJudged: 0 })).toContain('crash-during-fsync: no model knows what was asked\n');
+    expect(format({ operationsJudged: 0 })).toContain('crash-during-fsync: no model knows what was asked\n');
     // Seeds whose plans switch the models off show them no operations.
-    expect(told({ operationsShown: 0, operationsJudged: 0 })).toContain('All held');
-    expect(told({ operationsOk: 0 }, [lostEntry])).not.toContain('succeeded');
-    const alone = told({ operationsOk: 0 }, [], 1);
+    expect(format({ operationsShown: 0, operationsJudged: 0 })).toContain('All held');
+    expect(format({ operationsOk: 0 }, [lostEntry])).not.toContain('succeeded');
+    const alone = format({ operationsOk: 0 }, [], 1);
     expect(alone).toContain('All held');
     expect(alone).toContain('  not judged   crash-during-fsync: none of 3 operations succeeded\n');
   });
 
   test('fits into 80 columns', () => {
-    const lines = tellCampaign(campaign([outcome(1, [lostEntry]), outcome(2)]), plain);
+    const lines = formatCampaign(campaign([outcome(1, [lostEntry]), outcome(2)]), plain);
     expect(lines.filter((line) => line.length > 80)).toEqual([]);
   });
 });
 
 test('bad input gives one clear line and the next step', () => {
   const problem = { code: 'BAD_SEEDS', message: 'no "ten".', next: ['try: npx stormglass run --seeds 10'] };
-  expect(tellBadInput(problem, plain)).toEqual([
+  expect(formatBadInput(problem, plain)).toEqual([
     'error BAD_SEEDS  no "ten".',
     '  try: npx stormglass run --seeds 10',
   ]);

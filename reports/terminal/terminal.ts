@@ -17,15 +17,15 @@ import {
 } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../result/tally.ts';
 import { verdictOf, type Verdict } from '../result/verdict.ts';
-import { someSeeds, tellKind } from './why.ts';
+import { someSeeds, formatKind } from './why.ts';
 
 const maxReachesNamed = 8;
-const maxTroublesTold = 3;
+const troublesListedMax = 3;
 const maxSilentNamed = 6;
 const maxOpenNamed = 3;
 
 /** `stormglass 0.1.0 · node 20.20.2 · 2 workers · 16 scenarios × seeds 1–40` */
-export function tellHeader(campaign: CampaignTally): string {
+export function formatHeader(campaign: CampaignTally): string {
   const { version, node, workers, scenarios, first, seeds, shard } = campaign;
   const range = seeds === 1 ? `seed ${exact(first)}` : `seeds ${exact(first)}–${exact(first + seeds - 1)}`;
   const part = shard.of === 1 ? '' : `, shard ${shard.index}/${shard.of}`;
@@ -36,7 +36,7 @@ const endedOperations = ({ counts }: ScenarioTally): number =>
   counts.operationsOk + counts.operationsFail + counts.operationsInfo;
 
 /** One line a scenario, once it is done: what was run and whether it held. */
-export function tellScenario(tally: ScenarioTally, style: Style): string[] {
+export function formatScenario(tally: ScenarioTally, style: Style): string[] {
   const seeds = `${exact(tally.seeds)} ${tally.seeds === 1 ? 'seed ' : 'seeds'}`;
   const head = `  ${mark(tally, style)} ${tally.about.name.padEnd(25)}${seeds.padStart(12)}${duration(tally.virtualUs).padStart(13)}    ops${exact(endedOperations(tally)).padStart(12)}`;
   const notes = [
@@ -57,7 +57,7 @@ function mark(tally: ScenarioTally, style: Style): string {
 }
 
 /** A progress bar with the rate, for a terminal's last line; `done` of `planned` seeds of the scenario at work. */
-export function tellProgress(at: {
+export function formatProgress(at: {
   readonly scenario: string;
   readonly done: number;
   readonly planned: number;
@@ -75,7 +75,7 @@ export function tellProgress(at: {
 }
 
 /** The same as a plain line, where nothing can be redrawn. */
-export function tellProgressPlainly(at: {
+export function formatProgressPlainly(at: {
   readonly scenario: string;
   readonly runs: number;
   readonly planned: number;
@@ -98,38 +98,38 @@ function clip(line: string): string {
  * The end of a campaign: each kind of violation once, lowest seed first, then the summary.
  * @param traces whether to show where errors outside the simulated world were thrown
  */
-export function tellCampaign(campaign: CampaignTally, style: Style, traces = false): string[] {
-  return [...tellViolations(campaign, style), ...tellEnd(campaign, style, traces)];
+export function formatCampaign(campaign: CampaignTally, style: Style, traces = false): string[] {
+  return [...formatViolations(campaign, style), ...formatEnd(campaign, style, traces)];
 }
 
 /** Each kind of violation once, lowest seed first. @param known a kind that was told before */
-export function tellViolations(campaign: CampaignTally, style: Style, known?: ViolationKind): string[] {
+export function formatViolations(campaign: CampaignTally, style: Style, known?: ViolationKind): string[] {
   const kinds = campaign.scenarios.flatMap((tally) =>
     tally.kinds.filter((kind) => kind !== known).map((kind) => ({ kind, runs: tally.seeds })),
   );
   kinds.sort((a, b) => a.kind.told.seed - b.kind.told.seed);
-  return kinds.flatMap(({ kind, runs }) => [...tellKind(kind, runs, style), '']);
+  return kinds.flatMap(({ kind, runs }) => [...formatKind(kind, runs, style), '']);
 }
 
 /** What could not be trusted, then the summary. */
-export function tellEnd(campaign: CampaignTally, style: Style, traces = false): string[] {
-  const rest = [...tellTroubles(campaign, style, traces), ...tellLostRepros(campaign)];
-  return [...rest, ...tellSummary(campaign, style)];
+export function formatEnd(campaign: CampaignTally, style: Style, traces = false): string[] {
+  const rest = [...formatTroubles(campaign, style, traces), ...formatLostRepros(campaign)];
+  return [...rest, ...formatSummary(campaign, style)];
 }
 
 /** The first seeds that differed when they were run again, and the first that could not be run. */
-export function tellTroubles(campaign: CampaignTally, style: Style, traces = false): string[] {
+export function formatTroubles(campaign: CampaignTally, style: Style, traces = false): string[] {
   return [
     ...campaign.nondeterminism
-      .slice(0, maxTroublesTold)
-      .flatMap((t) => tellTrouble(t, 'is not deterministic', style, [])),
+      .slice(0, troublesListedMax)
+      .flatMap((t) => formatTrouble(t, 'is not deterministic', style, [])),
     ...campaign.failures
-      .slice(0, maxTroublesTold)
-      .flatMap((t) => tellTrouble(t, 'could not be run', style, whereItBroke(t, traces))),
+      .slice(0, troublesListedMax)
+      .flatMap((t) => formatTrouble(t, 'could not be run', style, whereItBroke(t, traces))),
   ];
 }
 
-function tellTrouble(trouble: Trouble, what: string, style: Style, more: readonly string[]): string[] {
+function formatTrouble(trouble: Trouble, what: string, style: Style, more: readonly string[]): string[] {
   return [
     `${style.bad('✗')} ${style.strong(trouble.scenario)}, seed ${exact(trouble.seed)}, ${what}`,
     '',
@@ -145,24 +145,24 @@ function whereItBroke({ scenario, file, seed, trace }: Trouble, traces: boolean)
   return [`  See where:  ${seedCommand('run', scenario, file)} --seed ${seed} --debug`, ''];
 }
 
-function tellLostRepros({ reproLost }: CampaignTally): string[] {
+function formatLostRepros({ reproLost }: CampaignTally): string[] {
   if (reproLost === null) return [];
   return [...wrap(`Repro files are missing: ${reproLost} Replay these seeds by number.`, columns), ''];
 }
 
 /** The summary: verdict, then what was watched, what the weather did, what was reached, the hash, what to type next. */
-export function tellSummary(campaign: CampaignTally, style: Style): string[] {
+export function formatSummary(campaign: CampaignTally, style: Style): string[] {
   return [
     ...wrap(verdictSentence(campaign), columns).map((line, i) =>
       i === 0 ? paint(line, verdictOf(campaign), style) : line,
     ),
-    ...tellFigures(campaign),
+    ...formatFigures(campaign),
     '',
     ...nextSteps(campaign),
   ];
 }
 
-export function tellFigures(campaign: CampaignTally): string[] {
+export function formatFigures(campaign: CampaignTally): string[] {
   return [
     ...hanging(label('properties'), propertiesSentence(campaign)),
     ...hanging(label('weather'), weatherSentence(campaign)),
@@ -340,7 +340,7 @@ function nextSteps(campaign: CampaignTally): string[] {
 }
 
 /** One clear line and the next step: `error BAD_SEEDS  --seeds takes …` */
-export function tellBadInput(
+export function formatBadInput(
   error: { readonly code: string; readonly message: string; readonly next: readonly string[] },
   style: Style,
 ): string[] {

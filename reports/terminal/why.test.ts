@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts';
 import { style } from '../words/style.ts';
-import { tellKind } from './why.ts';
+import { formatKind } from './why.ts';
 
 test('a violation is printed with sentence, conflict, faults, earlier steps, and how to replay it', () => {
   const [tally] = campaign([outcome(40), outcome(35, [lostEntry]), outcome(31, [lostEntry])]).scenarios;
-  expect(tellKind(tally!.kinds[0]!, tally!.seeds, style(false)).join('\n')).toBe(
+  expect(formatKind(tally!.kinds[0]!, tally!.seeds, style(false)).join('\n')).toBe(
     `✗ committed-durable — crash-during-fsync, seed 31, at 4.182 s (event 3,911)
 
   An acknowledged entry is lost. Entry 118 (term 3, put k7 = 41) was committed
@@ -32,7 +32,7 @@ test('its causes are a numbered story with advice if the run was recorded', () =
   ] as const;
   const isolation = 'Two transactions overlap.';
   const [tally] = campaign([{ ...outcome(31, [lostEntry]), story, isolation }]).scenarios;
-  const lines = tellKind(tally!.kinds[0]!, tally!.seeds, style(false));
+  const lines = formatKind(tally!.kinds[0]!, tally!.seeds, style(false));
   const from = lines.findIndex((line) => line.startsWith('  story'));
   expect(lines.slice(from, from + 5).join('\n')).toBe(
     `  story        1   4.012 s  n2 appended entry 118 (term 3) (event 3,701)
@@ -47,7 +47,7 @@ test('its causes are a numbered story with advice if the run was recorded', () =
 test('the line for the debugger names the event where it happened, even if it was found after the run', () => {
   const late = { ...lostEntry, at: 30_000_000, seq: 9_999 };
   const [tally] = campaign([outcome(31, [late])]).scenarios;
-  const lines = tellKind(tally!.kinds[0]!, tally!.seeds, style(false));
+  const lines = formatKind(tally!.kinds[0]!, tally!.seeds, style(false));
   expect(lines.at(-1)).toBe('  Debug:       … --until 3890 --focus n0,n2 --dump n2');
 });
 
@@ -67,6 +67,6 @@ test('the line for the debugger names the event and the hosts that decided', () 
     { number: 2, seq: 3_911, at: 4_182_000, node: 2, text: 'found', rule: 'conflict' },
   ] as const;
   const [tally] = campaign([{ ...outcome(31, [lostEntry]), story }]).scenarios;
-  const lines = tellKind(tally!.kinds[0]!, tally!.seeds, style(false));
+  const lines = formatKind(tally!.kinds[0]!, tally!.seeds, style(false));
   expect(lines.at(-1)).toBe('  Debug:       … --until 3701 --focus n1,n0 --dump n0');
 });

@@ -11,7 +11,7 @@ import { replayCommands } from '../words/commands.ts';
 import { storySentence, type StoryStep } from '../story/step.ts';
 import type { Style } from '../words/style.ts';
 import { shownRun } from '../result/tally.ts';
-import type { EventData, FaultData, ToldViolation, ViolationKind } from '../result/tally.ts';
+import type { EventData, FaultData, ExplainedViolation, ViolationKind } from '../result/tally.ts';
 
 /** More of the last events than this would push the sentence off the screen. */
 const maxLastEvents = 12;
@@ -20,60 +20,69 @@ const maxSeedsNamed = 6;
 const maxHostsFocused = 3;
 
 /** What to type next, as the last lines. */
-type NextSteps = (told: ToldViolation) => readonly string[];
+type NextSteps = (violation: ExplainedViolation) => readonly string[];
 
 /** Tells a violation that several seeds may show; `runs` is the number of seeds of its scenario that were done. */
-export function tellKind(
+export function formatKind(
   kind: ViolationKind,
   runs: number,
   style: Style,
   next: NextSteps = replayHere,
 ): string[] {
-  return tell(shownRun(kind), style, [seenIn(kind.seeds, runs)], next);
+  return format(shownRun(kind), style, [seenIn(kind.seeds, runs)], next);
 }
 
-export function tellViolation(told: ToldViolation, style: Style, next: NextSteps = replayHere): string[] {
-  return tell(told, style, [], next);
+export function formatViolation(
+  violation: ExplainedViolation,
+  style: Style,
+  next: NextSteps = replayHere,
+): string[] {
+  return format(violation, style, [], next);
 }
 
-function tell(told: ToldViolation, style: Style, more: readonly string[], next: NextSteps): string[] {
-  const { finding, shrunkFrom: from } = told;
+function format(
+  violation: ExplainedViolation,
+  style: Style,
+  more: readonly string[],
+  next: NextSteps,
+): string[] {
+  const { finding, shrunkFrom: from } = violation;
   const sections = [
     from === undefined ? [] : wrap(shrunkSentence(from), columns - 2).map((line) => `  ${line}`),
     wrap(finding.message, columns - 2).map((line) => `  ${line}`),
     // Details say what the evidence does, and more.
     finding.details === undefined || finding.details.length === 0
-      ? finding.evidence.flatMap((e) => hanging(`    ${moment(e.at, e.node, told)}  `, e.text))
+      ? finding.evidence.flatMap((e) => hanging(`    ${moment(e.at, e.node, violation)}  `, e.text))
       : finding.details.map((line) => `    ${line}`),
     sidesOf(finding).flatMap(([name, text]) => hanging(label(name), text)),
-    [...faults(told), ...whatLed(told), ...advice(told), ...more],
-    next(told),
+    [...faults(violation), ...whatLed(violation), ...advice(violation), ...more],
+    next(violation),
   ];
-  const head = `${style.bad('✗')} ${style.strong(finding.property)} — ${told.scenario}, seed ${exact((from ?? told).seed)}, at ${instant(finding.at)} (event ${exact(finding.seq)})`;
+  const head = `${style.bad('✗')} ${style.strong(finding.property)} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${instant(finding.at)} (event ${exact(finding.seq)})`;
   return [head, ...sections.filter((lines) => lines.length > 0).flatMap((lines) => ['', ...lines])];
 }
 
-function replayHere(told: ToldViolation): string[] {
+function replayHere(violation: ExplainedViolation): string[] {
   return [
-    ...replayCommands(told).map(([name, command]) => `${label(`${name}:`)}${command}`),
+    ...replayCommands(violation).map(([name, command]) => `${label(`${name}:`)}${command}`),
     // The options are for the run that is shown.
-    ...(told.shrunkFrom !== undefined && told.repro === null
+    ...(violation.shrunkFrom !== undefined && violation.repro === null
       ? []
-      : [`${label('Debug:')}… ${debugOptions(told)}`]),
+      : [`${label('Debug:')}… ${debugOptions(violation)}`]),
   ];
 }
 
 /** Options for the replay to stop at the event, with the hosts involved. If a step of the story decides, these are its event and its hosts. */
-function debugOptions(told: ToldViolation): string {
-  const { finding, lastEvents, story = [] } = told;
+function debugOptions(violation: ExplainedViolation): string {
+  const { finding, lastEvents, story = [] } = violation;
   const deciding = story.find(({ decides }) => decides === true);
   if (deciding?.node != null) {
     const { node, seq, message } = deciding;
-    const names = [...new Set([message?.from ?? node, node])].map((host) => hostName(host, told));
+    const names = [...new Set([message?.from ?? node, node])].map((host) => hostName(host, violation));
     return `--until ${seq} --focus ${names.join(',')} --dump ${names.at(-1)!}`;
   }
   const hosts = [...new Set(finding.evidence.map((e) => e.node))].slice(0, maxHostsFocused);
-  const names = hosts.map((host) => hostName(host, told));
+  const names = hosts.map((host) => hostName(host, violation));
   // A finding at the end of the run happened before: at the last event in its evidence of these hosts.
   const isLate = (finding.evidence.at(-1)?.at ?? finding.at) < finding.at;
   const until = `--until ${(isLate ? lastEvents.at(-1)?.seq : undefined) ?? finding.seq}`;
@@ -95,17 +104,17 @@ function moment(at: number, host: number, run: RunHosts): string {
 }
 
 /** The faults that were in force when it happened, and those that had ended shortly before. */
-function faults(told: ToldViolation): string[] {
-  const { inForce, finding } = told;
+function faults(violation: ExplainedViolation): string[] {
+  const { inForce, finding } = violation;
   const atUs = finding.evidence.at(-1)?.at ?? finding.at;
   const isOver = ({ toUs }: FaultData): boolean => toUs <= atUs;
   return [
     ...faultLines(
       'in force',
       inForce.filter((fault) => !isOver(fault)),
-      told,
+      violation,
     ),
-    ...faultLines('just ended', inForce.filter(isOver), told),
+    ...faultLines('just ended', inForce.filter(isOver), violation),
   ];
 }
 
@@ -123,19 +132,19 @@ function faultLines(word: string, all: readonly FaultData[], run: RunHosts): str
 }
 
 /** The story; where there is none, the last events of the hosts involved. */
-function whatLed(told: ToldViolation): string[] {
-  const { story = [], lastEvents } = told;
-  if (story.length === 0) return before(lastEvents, told);
+function whatLed(violation: ExplainedViolation): string[] {
+  const { story = [], lastEvents } = violation;
+  if (story.length === 0) return before(lastEvents, violation);
   const digits = String(story.length).length;
   const widest = Math.max(...story.map((step) => instant(step.at).length));
   return story.flatMap((step, i) => {
     const head = `${label(i === 0 ? 'story' : step.decides === true ? 'decides' : '')}${String(step.number).padStart(digits)}  ${instant(step.at).padStart(widest)}  `;
-    return hanging(head, `${storySentence(step, told)} (${placeOf(step)}event ${exact(step.seq)})`);
+    return hanging(head, `${storySentence(step, violation)} (${placeOf(step)}event ${exact(step.seq)})`);
   });
 }
 
 /** What to do about it, if that is known. */
-export function advice({ isolation }: ToldViolation): string[] {
+export function advice({ isolation }: ExplainedViolation): string[] {
   return isolation === undefined ? [] : hanging(label('isolation'), isolation);
 }
 

@@ -12,7 +12,7 @@
 import { causalPast, causesOf, vectorClocks } from '../../properties/run/causality.ts';
 import { exact, instant } from '../words/figures.ts';
 import { hostName } from '../../properties/run/hosts.ts';
-import { oneLine, tellObservation } from '../words/observation-words.ts';
+import { oneLine, formatObservation } from '../words/observation-words.ts';
 import { observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
 import { stepText } from '../words/step-words.ts';
 import { conflictOf } from '../story/conflict.ts';
@@ -24,7 +24,7 @@ export const shivizExpression = String.raw`(?<date>\S+ s) #(?<seq>\d+) (?<kind>\
 /** Steps that a log holds at most: ShiViz draws each as a circle, and more than a few thousand are no picture. */
 export const shivizStepsMax = 10_000;
 
-const observationsTold = 3;
+const observationsListed = 3;
 /** Kinds that tell nothing beside the step itself. */
 const dull = new Set(['fsyncStarted', 'recordsWritten', 'journaled', 'applied', 'folderSynced']);
 
@@ -67,10 +67,11 @@ function clockText(clock: Int32Array, record: RunRecord): string {
 }
 
 function eventText(record: RunRecord, step: number): string {
-  const told = observationsOf(record, step)
+  const reported = observationsOf(record, step)
     .map((one) => one.observation)
     .filter(({ kind }) => !dull.has(kind));
-  const words = told.slice(0, observationsTold).map((one) => tellObservation(one, record));
-  const more = told.length > observationsTold ? [`and ${told.length - observationsTold} more`] : [];
+  const words = reported.slice(0, observationsListed).map((one) => formatObservation(one, record));
+  const more =
+    reported.length > observationsListed ? [`and ${reported.length - observationsListed} more`] : [];
   return oneLine([stepText(record, step), ...words, ...more].join('; '));
 }

@@ -171,14 +171,14 @@ const words: Words = { ...raft, ...locks, ...barriers, ...clients, ...programs, 
  * Tells an observation, without its host's name; one of an unknown kind by its fields. Values are cut at 40 characters and hold no control characters.
  * @param run whose hosts the observation names
  */
-export function tellObservation(observation: Observation, run: RunHosts): string {
+export function formatObservation(observation: Observation, run: RunHosts): string {
   const { kind, ...fields } = observation;
-  const tell = Object.hasOwn(words, kind)
+  const format = Object.hasOwn(words, kind)
     ? (words[kind as KnownObservation['kind']] as (o: Observation, name: Name) => string)
     : null;
-  if (tell !== null) {
+  if (format !== null) {
     try {
-      return tell(observation, (host) => hostName(host, run));
+      return format(observation, (host) => hostName(host, run));
     } catch {
       // A process of one's own may give a known kind another shape: then its fields say what it is.
     }

@@ -3,7 +3,7 @@ import type { Observation } from '../../core/observe.ts';
 import { deliveryOf } from './event-text.ts';
 import { instant } from './figures.ts';
 import { hostName } from '../../properties/run/hosts.ts';
-import { operationWords, tellObservation } from './observation-words.ts';
+import { operationWords, formatObservation } from './observation-words.ts';
 import { countWhile, observationsOf } from '../../properties/run/run-record.ts';
 import type { ObservedStep, RunRecord } from '../../properties/run/run-record.ts';
 
@@ -29,7 +29,7 @@ export function stepText(record: RunRecord, step: number): string {
 /** An observation with what else is known of it: what was asked in an operation that got no answer, what a power cut took. */
 export function observationText(record: RunRecord, step: number, observation: Observation): string {
   const { kind, id, outcome, power } = observation as { readonly [field: string]: unknown };
-  const text = tellObservation(observation, record);
+  const text = formatObservation(observation, record);
   if (kind === 'crashed' && power === true) return `${text}${notDurable(record, step)}`;
   if (kind !== 'completed' || outcome === 'ok') return text;
   const asked = record.observations.find(

@@ -13,7 +13,7 @@ import type { Measured, Measuring, Section } from './section.ts';
 import { allSections, coreSections } from './sections.ts';
 import { measure as elections } from './sections/elections.ts';
 import { binned, longSpreadOf, spreadOf } from './spread.ts';
-import { barsOf, tellSection } from './table.ts';
+import { barsOf, formatSection } from './table.ts';
 
 /** A hundredth of the work, measured once. */
 function small(change: Partial<Measuring> = {}): Measuring {
@@ -65,7 +65,7 @@ describe('each section', () => {
       }
       const ids = [...figures, ...distributions].map(({ id }) => id);
       expect(new Set(ids).size).toBe(ids.length);
-      const lines = tellSection(section, measured, style(false));
+      const lines = formatSection(section, measured, style(false));
       expect(lines[0]).toBe(section.name);
       for (const { label } of [...figures, ...distributions])
         expect(lines.join('\n')).toContain(`  ${label} `);
@@ -83,7 +83,7 @@ describe('each section', () => {
   test('prints violations, which make its figures void', () => {
     const section = { name: 'elections', about: 'A.' };
     const violations = ['seed 1: vote-once: two votes'];
-    expect(tellSection(section, { violations }, style(false)).join('\n')).toContain(
+    expect(formatSection(section, { violations }, style(false)).join('\n')).toContain(
       '✗ void, violated: seed 1: vote-once: two votes',
     );
   });

@@ -11,7 +11,7 @@
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { nearest } from '../../core/text/nearest.ts';
-import { tellBadInput } from '../../reports/terminal/terminal.ts';
+import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import { style } from '../../reports/words/style.ts';
 import { bugs } from '../raft/bugs/all.ts';
 import { standardChaosLasting } from '../raft/catalogue/standard-chaos.ts';
@@ -93,6 +93,6 @@ try {
   process.exitCode = await main();
 } catch (error) {
   if (!(error instanceof InputError)) throw error;
-  console.error(tellBadInput(error.problem, style(false)).join('\n'));
+  console.error(formatBadInput(error.problem, style(false)).join('\n'));
   process.exitCode = 2;
 }

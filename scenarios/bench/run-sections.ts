@@ -13,7 +13,7 @@ import type { RunFacts } from './document.ts';
 import { measureInOwnProcess } from './own-process.ts';
 import { Interrupted, usualSettings } from './section.ts';
 import type { Measured, Section, Settings } from './section.ts';
-import { tellSection } from './table.ts';
+import { formatSection } from './table.ts';
 import { makeTemporaryFolder } from './temporary-folder.ts';
 
 const repeatsMax = 100;
@@ -85,7 +85,7 @@ export async function runSections(
       const measured = await measureInOwnProcess<Measured>(`sections/${name}`, input, options);
       progress.redraw('');
       results.set(section, measured);
-      if (!json) outlet.say(tellSection(section, measured, outlet.style));
+      if (!json) outlet.say(formatSection(section, measured, outlet.style));
     }
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;

@@ -30,7 +30,7 @@ export function compact(value: number): string {
   return value >= 100 ? value.toFixed(0) : value.toFixed(2);
 }
 
-export function tellSection(
+export function formatSection(
   { name, about }: Pick<Section, 'name' | 'about'>,
   measured: Measured,
   paint: Style,
@@ -39,8 +39,8 @@ export function tellSection(
   return [
     paint.strong(name),
     ...wrap(about, columns - 2).map((line) => `  ${line}`),
-    ...(distributions.length > 0 ? tellDistributions(distributions, paint) : []),
-    ...tellFigures(figures, paint),
+    ...(distributions.length > 0 ? formatDistributions(distributions, paint) : []),
+    ...formatFigures(figures, paint),
     ...notes.flatMap((note) => wrap(note, columns - 4).map((line, i) => `${i === 0 ? '  ' : '    '}${line}`)),
     ...violations.flatMap((one) =>
       wrap(`void, violated: ${one}`, columns - 4).map(
@@ -51,7 +51,7 @@ export function tellSection(
   ];
 }
 
-function tellFigures(figures: readonly Figure[], paint: Style): string[] {
+function formatFigures(figures: readonly Figure[], paint: Style): string[] {
   const present = [...new Set(figures.map(({ unit }) => unit))];
   return present.flatMap((unit) => [
     paint.faint(figureRow(units[unit], 'median', 'middle half', 'least–most')),
@@ -69,7 +69,7 @@ function rowOf(label: string, unit: Unit, { min, p25, median, p75, max }: Spread
   return figureRow(label, written(median), between(p25, p75), between(min, max));
 }
 
-function tellDistributions(distributions: readonly Distribution[], paint: Style): string[] {
+function formatDistributions(distributions: readonly Distribution[], paint: Style): string[] {
   const headings = times.map(([heading]) => heading);
   return [
     paint.faint(timeRow('virtual ms', headings)),

@@ -36,7 +36,7 @@ const options: CampaignOptions = {
   verifyEvery: 0,
   failFast: false,
   timeLimitMs: Infinity,
-  silenceMs: 1_000,
+  watchdogMs: 1_000,
 };
 
 /** `again`: the request is to find the event that did not end. */
@@ -44,11 +44,11 @@ type Answer = (request: Request & { type: 'run' }, again: boolean) => Reply | Wo
 
 /**
  * Workers without threads. Answers may arrive in another order than requests.
- * @param tell answers with what led to a violation
+ * @param emit answers with what led to a violation
  */
 function pretend(
   answer: Answer,
-  tell: (seed: number, findIsolation: boolean) => Reply = ledTo,
+  emit: (seed: number, findIsolation: boolean) => Reply = ledTo,
 ): AcquireWorker {
   let turn = 0;
   return (): RunWorker => ({
@@ -56,7 +56,7 @@ function pretend(
       turn += 1;
       for (let wait = (turn * 7) % 5; wait > 0; wait -= 1) await Promise.resolve();
       if (request.type === 'plan') return { type: 'planned', plan: plan as never, seedEpoch: 1 };
-      if (request.type === 'tell-seed') return tell(request.seed, request.findIsolation);
+      if (request.type === 'tell-seed') return emit(request.seed, request.findIsolation);
       if (request.type !== 'run') throw new Error('a campaign runs seeds, also again');
       const reply = answer(request, request.locate === true);
       if (reply instanceof WorkerLost) throw reply;
@@ -106,16 +106,16 @@ describe('a campaign', () => {
 
   test('runs only the lowest seed of a violation again, to tell what led to it', async () => {
     for (const workers of [1, 2, 7]) {
-      const told: number[] = [];
+      const events: number[] = [];
       const acquire = pretend(
         (request) => ran(request, request.seed >= 7),
         (seed) => {
-          told.push(seed);
+          events.push(seed);
           return ledTo(seed);
         },
       );
       const tally = await runCampaign({ ...options, workers }, acquire);
-      expect(told).toEqual([7, 7]);
+      expect(events).toEqual([7, 7]);
       const kinds = tally.scenarios.flatMap((scenario) => scenario.kinds);
       expect(kinds.map((kind) => kind.told.lastEvents[0]?.text)).toEqual(['seed 7', 'seed 7']);
     }
@@ -128,7 +128,8 @@ describe('a campaign', () => {
         { ...options, workers },
         pretend((request) => ran(request, request.ref.name === 'two' && request.seed >= 7)),
         {
-          onFirstTold: ({ told }) => heard.push(`${told.scenario} ${told.seed}: ${told.lastEvents[0]?.text}`),
+          onFirstStory: ({ told }) =>
+            heard.push(`${told.scenario} ${told.seed}: ${told.lastEvents[0]?.text}`),
           onScenario: ({ about }) => heard.push(about.name),
         },
       );
@@ -139,15 +140,15 @@ describe('a campaign', () => {
   test('names each scenario that ended, also if the first violation could not be told', async () => {
     const heard: string[] = [];
     const lost: AcquireWorker = () => ({
-      async ask(request, silenceMs) {
+      async ask(request, watchdogMs) {
         if (request.type === 'tell-seed') throw new WorkerLost('died', '', 0);
-        return pretend((one) => ran(one, true))().ask(request, silenceMs);
+        return pretend((one) => ran(one, true))().ask(request, watchdogMs);
       },
       async stop() {},
       release() {},
     });
     await runCampaign(options, lost, {
-      onFirstTold: () => heard.push('told'),
+      onFirstStory: () => heard.push('told'),
       onScenario: ({ about }) => heard.push(about.name),
     });
     expect(heard).toEqual(['one', 'two']);

@@ -23,7 +23,7 @@ import type { Reply } from './worker-messages.ts';
 import type { ScenarioDescription, ScenarioRef, Source } from '../project/scenario-ref.ts';
 
 /** Processor time without a sign of life after which an event counts as endless, in ms. */
-export const defaultSilenceMs = 10_000;
+export const defaultWatchdogMs = 10_000;
 /** Largest number of workers: more threads than a machine has cores do not help. */
 export const maxWorkers = 256;
 /** A campaign that is over by then needs one worker only. */
@@ -46,7 +46,7 @@ export interface CampaignOptions {
   readonly failFast: boolean;
   /** Wall time; Infinity without a limit. */
   readonly timeLimitMs: number;
-  readonly silenceMs: number;
+  readonly watchdogMs: number;
   /** Violations are shrunk after the campaign, and told again. */
   readonly willShrink?: boolean;
 }
@@ -55,7 +55,7 @@ export interface CampaignWatch {
   /** A seed has ended, in any order. */
   onSeed?(scenario: number, virtualUs: number, violated: boolean): void;
   /** The first violation of the campaign has its story. Reports can show it while other seeds still run. */
-  onFirstTold?(kind: ViolationKind): void;
+  onFirstStory?(kind: ViolationKind): void;
   /** All seeds of a scenario have ended; called in the order of the scenarios, and not before the story of an earlier violation. */
   onScenario?(tally: ScenarioTally): void;
   /** Keeps the repro of a violation; returns its path, null where it is not kept. */
@@ -75,11 +75,11 @@ export function shardSeeds(
 export async function describeSources(
   sources: readonly Source[],
   acquire: AcquireWorker,
-  silenceMs: number,
+  watchdogMs: number,
 ): Promise<readonly ScenarioDescription[]> {
   const worker = acquire();
   try {
-    const reply = await worker.ask({ type: 'describe', sources }, silenceMs * loadingFactor);
+    const reply = await worker.ask({ type: 'describe', sources }, watchdogMs * loadingFactor);
     if (reply.type !== 'described') throw unexpected(reply);
     // A user's files may share state, so a worker that loaded several must not run one of them.
     if (sources.filter(({ from }) => from === 'file').length <= 1) worker.release();
@@ -138,7 +138,7 @@ function failureIn(reply: Reply): Failure {
 }
 
 /** A seed with a violation that reports tell, and that was not told yet. */
-interface Untold {
+interface PendingStory {
   readonly tally: ScenarioTally;
   readonly ref: ScenarioRef;
   readonly seed: number;
@@ -171,9 +171,9 @@ class Campaign {
   readonly #bySeed: boolean;
   readonly #workers = new Set<RunWorker>();
   readonly #arrived = new Map<number, Arrival>();
-  readonly #untold: Untold[] = [];
+  readonly #withoutStory: PendingStory[] = [];
   /** The first violation, until it is told. */
-  #first: Untold | null | undefined;
+  #first: PendingStory | null | undefined;
   /** Scenarios that have ended meanwhile. */
   #ended: ScenarioTally[] = [];
   #next = 0;
@@ -241,8 +241,8 @@ class Campaign {
   async #work(): Promise<void> {
     let worker = this.#newWorker();
     for (;;) {
-      while (this.#untold.length > 0 && !this.#leaving) {
-        if (await this.#tell(worker, this.#untold.shift()!)) continue;
+      while (this.#withoutStory.length > 0 && !this.#leaving) {
+        if (await this.#addStory(worker, this.#withoutStory.shift()!)) continue;
         this.#workers.delete(worker);
         if (this.#leaving) return;
         worker = this.#newWorker();
@@ -265,24 +265,24 @@ class Campaign {
   }
 
   /** Returns false if the worker was lost. The violation then stays without a story. */
-  async #tell(worker: RunWorker, untold: Untold): Promise<boolean> {
-    const isTold = await this.#askForStory(worker, untold);
-    if (untold === this.#first) {
-      const { tally, finding } = untold;
+  async #addStory(worker: RunWorker, pending: PendingStory): Promise<boolean> {
+    const hasStory = await this.#askForStory(worker, pending);
+    if (pending === this.#first) {
+      const { tally, finding } = pending;
       const kind = tally.kinds.find(({ property }) => property === finding.property);
-      if (isTold && kind !== undefined) this.#watch.onFirstTold?.(kind);
+      if (hasStory && kind !== undefined) this.#watch.onFirstStory?.(kind);
       this.#first = null;
       for (const ended of this.#ended.splice(0)) this.#watch.onScenario?.(ended);
     }
-    return isTold;
+    return hasStory;
   }
 
-  async #askForStory(worker: RunWorker, { tally, ref, seed, finding }: Untold): Promise<boolean> {
-    const { silenceMs, willShrink } = this.#options;
+  async #askForStory(worker: RunWorker, { tally, ref, seed, finding }: PendingStory): Promise<boolean> {
+    const { watchdogMs, willShrink } = this.#options;
     // It takes less time in the smallest run.
     const findIsolation = willShrink !== true;
     const request = { type: 'tell-seed', ref, seed, finding, findIsolation } as const;
-    const reply = await orLost(worker.ask(request, silenceMs));
+    const reply = await orLost(worker.ask(request, watchdogMs));
     if (reply instanceof WorkerLost) return false;
     if (reply.type === 'seed-told') addLedTo(tally, { seed, property: finding.property }, reply.ledTo);
     else this.#fail(tally, seed, failureIn(reply));
@@ -314,11 +314,11 @@ class Campaign {
 
   /** @param locate report each event, to find the one that does not end; the run is otherwise the same */
   async #runTask(worker: RunWorker, task: number, locate = false): Promise<Arrival> {
-    const { silenceMs, verifyEvery } = this.#options;
+    const { watchdogMs, verifyEvery } = this.#options;
     const seed = this.#seed(task);
     const verify = verifyEvery > 0 && this.#ordinal(task) % verifyEvery === 0;
     const { ref } = this.#description(task);
-    const reply = await worker.ask({ type: 'run', ref, seed, verify, ...(locate && { locate }) }, silenceMs);
+    const reply = await worker.ask({ type: 'run', ref, seed, verify, ...(locate && { locate }) }, watchdogMs);
     if (reply.type === 'ran') return { type: 'ran', reply, ended: true, verified: verify };
     return { type: 'failed', ...failureIn(reply) };
   }
@@ -333,7 +333,7 @@ class Campaign {
     const worker = this.#newWorker();
     try {
       // A new worker loads the scenario first.
-      const patienceMs = this.#options.silenceMs * loadingFactor;
+      const patienceMs = this.#options.watchdogMs * loadingFactor;
       const planned = await worker.ask({ type: 'plan', ref, seed }, patienceMs);
       if (planned.type === 'refused') throw inputError(planned.problem);
       if (planned.type !== 'planned')
@@ -343,7 +343,7 @@ class Campaign {
       if (!(again instanceof WorkerLost)) return again;
       const { plan, seedEpoch } = planned;
       const at = again.event === null ? lost : again;
-      const result = lifelessResult(ref, seed, at, this.#options.silenceMs, plan.world);
+      const result = lifelessResult(ref, seed, at, this.#options.watchdogMs, plan.world);
       const reply = { type: 'ran', result, plan, seedEpoch, difference: null } as const;
       return { type: 'ran', reply, ended: false, verified: false };
     } catch (error) {
@@ -396,12 +396,12 @@ class Campaign {
       const path = plan === null ? null : this.#keep(tally, ref, result, plan, seedEpoch, arrival.ended);
       addSeed(tally, arrival.ended ? result : { ...result, hash: null }, plan?.world ?? { servers: 0 }, path);
       const [finding] = result.findings;
-      const isTold = tally.kinds.some(({ told }) => told.seed === seed);
+      const hasStory = tally.kinds.some(({ told }) => told.seed === seed);
       // Seeds are added up in order, so no later one takes the place of this one.
-      if (finding !== undefined && isTold && arrival.ended) {
-        const untold = { tally, ref, seed, finding };
-        this.#untold.push(untold);
-        if (this.#first === undefined) this.#first = untold;
+      if (finding !== undefined && hasStory && arrival.ended) {
+        const pending = { tally, ref, seed, finding };
+        this.#withoutStory.push(pending);
+        if (this.#first === undefined) this.#first = pending;
       }
     }
     if (this.#ordinal(task) !== this.#seeds.count - 1) return;
@@ -444,7 +444,7 @@ export function emptyCampaign(options: CampaignOptions): CampaignTally {
     first: options.first,
     seeds: options.seeds,
     shard: options.shard,
-    ...(options.silenceMs > defaultSilenceMs && { eventLimitMs: options.silenceMs }),
+    ...(options.watchdogMs > defaultWatchdogMs && { eventLimitMs: options.watchdogMs }),
     scenarios: options.scenarios.map((scenario) =>
       emptyTally(
         {
@@ -483,7 +483,7 @@ export function lifelessResult(
   ref: ScenarioRef,
   seed: number,
   lost: WorkerLost,
-  silenceMs: number,
+  watchdogMs: number,
   run: RunHosts,
 ): SeedResult {
   const { event } = lost;
@@ -492,7 +492,7 @@ export function lifelessResult(
   const what = event === null ? `An event ${after}` : `Event ${where}`;
   const message =
     lost.reason === 'silent'
-      ? `${what} did not end within ${silenceMs / 1000} s of processor time, and its worker was stopped.`
+      ? `${what} did not end within ${watchdogMs / 1000} s of processor time, and its worker was stopped.`
       : `The worker died ${event === null ? after : `at event ${where}`}: ${lost.message}.`;
   const at = event?.atUs ?? lost.virtualMs * 1000;
   const nodes = event === null ? [] : [event.host];
@@ -501,7 +501,7 @@ export function lifelessResult(
   };
   const seq = event?.seq ?? 0;
   const finding = { property: 'process-alive', message, at, seq, nodes, evidence: [], ...details };
-  return resultUpTo(finding, ref, seed, silenceMs);
+  return resultUpTo(finding, ref, seed, watchdogMs);
 }
 
 /** The result of a run that left nothing but this finding. */

@@ -11,7 +11,7 @@ const standardEventsMax = 2_000_000;
 interface OtherSeedsTask extends FoundRun {
   /** A fixed number of runs, however long they are. Missing: as many as the standard limits allow. */
   readonly runs?: number | undefined;
-  readonly silenceMs: number;
+  readonly watchdogMs: number;
   readonly onTried?: (tried: OtherSeeds) => void;
 }
 
@@ -23,14 +23,14 @@ interface OtherSeedsOutcome {
 
 /** @throws InputError if the scenario cannot run the plan; Error if a run failed outside the simulated world */
 export async function askOtherSeeds(worker: RunWorker, task: OtherSeedsTask): Promise<OtherSeedsOutcome> {
-  const { ref, pinned, found, runs, silenceMs, onTried } = task;
+  const { ref, pinned, found, runs, watchdogMs, onTried } = task;
   let soFar: OtherSeedsOutcome = { tried: { runs: 0, violated: 0, example: null }, unfinished: 1 };
   const limits = {
     runsMax: runs ?? standardRuns,
     eventsMax: runs === undefined ? standardEventsMax : Infinity,
   };
   const reply = await orLost(
-    worker.ask({ type: 'other-seeds', ref, pinned, found, ...limits }, silenceMs, (part) => {
+    worker.ask({ type: 'other-seeds', ref, pinned, found, ...limits }, watchdogMs, (part) => {
       if (part.type !== 'seed-begins') return;
       soFar = { tried: part.tried, unfinished: part.seed };
       onTried?.(part.tried);

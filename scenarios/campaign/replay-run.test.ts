@@ -10,16 +10,16 @@ import type { ScenarioRef } from '../project/scenario-ref.ts';
 
 const ref: ScenarioRef = { from: 'catalogue', name: 'a', file: '', exportName: 'default' };
 const plan = { world: { servers: 3, clients: 1 } };
-const options: ReplayOptions = { ref, seed: 1, repro: null, silenceMs: 100, exports: ['chrome'] };
+const options: ReplayOptions = { ref, seed: 1, repro: null, watchdogMs: 100, exports: ['chrome'] };
 
 /** Workers that give these answers in turn. `limits` has the time limit of each request. */
 function pretend(...answers: readonly ((request: Request & { type: 'replay' }) => object | WorkerLost)[]) {
   const limits: number[] = [];
   const acquire: AcquireWorker = () => ({
-    async ask(request, silenceMs) {
+    async ask(request, watchdogMs) {
       if (request.type !== 'replay') return { type: 'planned', plan, seedEpoch: 1 } as unknown as Reply;
       const answer = answers[limits.length]!(request);
-      limits.push(silenceMs);
+      limits.push(watchdogMs);
       if (answer instanceof WorkerLost) throw answer;
       return {
         type: 'ran',

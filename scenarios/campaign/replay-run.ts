@@ -27,7 +27,7 @@ export interface ReplayOptions extends Pick<
   readonly isOtherSeed?: boolean;
   /** The run of the repro has just reached an event that never ends. It is not run into that event again. */
   readonly isEndless?: boolean;
-  readonly silenceMs: number;
+  readonly watchdogMs: number;
   readonly dump?: (world: WorldPlan) => readonly number[];
   /** Called with the events in order, if a trace is needed; `run` has the names of the hosts. */
   readonly onEvents?: (events: readonly TracedEvent[], run: RunHosts) => void;
@@ -46,23 +46,23 @@ export interface Replayed
 
 /** @throws InputError if the scenario can no longer be loaded; Error if the run failed outside the simulated world. */
 export async function replayRun(options: ReplayOptions, acquire: AcquireWorker): Promise<Replayed> {
-  const { ref, seed, repro, silenceMs, onEvents } = options;
+  const { ref, seed, repro, watchdogMs, onEvents } = options;
   const pinned: Pinned | null = repro === null ? null : pinnedOf(repro);
   let drawn: Replayed['drawn'] =
     repro === null || pinned === null ? null : { plan: pinned.plan, seedEpoch: repro.seedEpoch };
   if (options.isEndless === true && repro !== null) {
-    const result = resultUpTo(repro.violation as Finding, ref, seed, silenceMs);
+    const result = resultUpTo(repro.violation as Finding, ref, seed, watchdogMs);
     return recordBefore(result, options, pinned, drawn, acquire);
   }
   const worker = acquire();
   try {
     if (drawn === null) {
-      const planned = await worker.ask({ type: 'plan', ref, seed }, silenceMs);
+      const planned = await worker.ask({ type: 'plan', ref, seed }, watchdogMs);
       if (planned.type !== 'planned') throw unexpected(planned);
       drawn = { plan: planned.plan, seedEpoch: planned.seedEpoch };
     }
     const { world } = drawn.plan;
-    const reply = await worker.ask(requestOf(options, pinned, drawn.plan), silenceMs, (part) => {
+    const reply = await worker.ask(requestOf(options, pinned, drawn.plan), watchdogMs, (part) => {
       if (part.type === 'traced') onEvents?.(part.events, world);
     });
     if (reply.type !== 'ran') throw unexpected(reply);
@@ -84,10 +84,10 @@ function replayedOf(reply: RanReply, known: RunHosts & Pick<Replayed, 'drawn'>):
 async function askPatiently(
   worker: RunWorker,
   request: ReplayRequest,
-  silenceMs: number,
+  watchdogMs: number,
 ): Promise<RanReply | null> {
   try {
-    const reply = await orLost(worker.ask({ ...request, trace: false }, patience * silenceMs));
+    const reply = await orLost(worker.ask({ ...request, trace: false }, patience * watchdogMs));
     return reply instanceof WorkerLost || reply.type !== 'ran' ? null : reply;
   } finally {
     await worker.stop();
@@ -117,30 +117,30 @@ async function lostRun(
   first: WorkerLost,
   acquire: AcquireWorker,
 ): Promise<Replayed> {
-  const { ref, seed, silenceMs } = options;
+  const { ref, seed, watchdogMs } = options;
   const run = hostsOf(drawn?.plan.world ?? { servers: 0 });
   // The repro says that this event never ended before, so it need not be seen twice now.
   const isAsRecorded = first.event !== null && first.event.seq === endlessEvent(options);
-  const again = isAsRecorded ? first : await locateEvent(acquire(), { ref, seed, pinned }, silenceMs);
+  const again = isAsRecorded ? first : await locateEvent(acquire(), { ref, seed, pinned }, watchdogMs);
   if (again !== null && !(again instanceof WorkerLost)) {
     // Each event ended this time, so the machine was slow. The other requested data needs one more run.
-    const told =
+    const reported =
       drawn === null
         ? null
-        : await askPatiently(acquire(), requestOf(options, pinned, drawn.plan), silenceMs);
-    return told === null
+        : await askPatiently(acquire(), requestOf(options, pinned, drawn.plan), watchdogMs);
+    return reported === null
       ? { result: again, ended: true, ...run, drawn }
-      : replayedOf(told, { ...run, drawn });
+      : replayedOf(reported, { ...run, drawn });
   }
   const lost = again?.event == null ? first : again;
-  const result = lifelessResult(ref, seed, lost, silenceMs, run);
+  const result = lifelessResult(ref, seed, lost, watchdogMs, run);
   return recordBefore(result, options, pinned, drawn, acquire);
 }
 
 /** Adds the page of a run that never ended, if one is requested: it shows the time before the last event. */
 async function recordBefore(
   result: SeedResult,
-  { ref, seed, silenceMs, page }: ReplayOptions,
+  { ref, seed, watchdogMs, page }: ReplayOptions,
   pinned: Pinned | null,
   drawn: Replayed['drawn'],
   acquire: AcquireWorker,
@@ -153,7 +153,7 @@ async function recordBefore(
     const [finding] = result.findings;
     const asked = { ...page, whatIf: false, finding: finding ?? null };
     const request = { type: 'replay', ref, seed, pinned, trace: false, until, page: asked } as const;
-    const reply = await worker.ask(request, silenceMs);
+    const reply = await worker.ask(request, watchdogMs);
     if (reply.type !== 'ran') throw unexpected(reply);
     return { ...replayed, page: reply.page };
   } catch (error) {
@@ -169,11 +169,11 @@ async function recordBefore(
 async function locateEvent(
   worker: RunWorker,
   what: Pick<ReplayRequest, 'ref' | 'seed' | 'pinned'>,
-  silenceMs: number,
+  watchdogMs: number,
 ): Promise<SeedResult | WorkerLost | null> {
   try {
     const request = { type: 'replay', ...what, trace: false, locate: true } as const;
-    const reply = await orLost(worker.ask(request, silenceMs));
+    const reply = await orLost(worker.ask(request, watchdogMs));
     if (reply instanceof WorkerLost) return reply;
     return reply.type === 'ran' ? reply.result : null;
   } finally {

@@ -9,7 +9,7 @@ const tally = { scenarios: [{ about: { name: 'one' }, kinds: [kind] }] } as unkn
 const options = {
   refs: new Map([['one', { from: 'file', name: 'one', file: 'one.ts' } as never]]),
   workers: 1,
-  silenceMs: 1_000,
+  watchdogMs: 1_000,
   cpuMs: 60_000,
   onSmaller: () => {},
   keep: () => 'one-1.shrunk.json',

@@ -8,7 +8,7 @@ import { isWhole } from '../../reports/words/shrunk-words.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import { InputError } from '../input/input-error.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
-import { shrunkRepro, toldShrunk } from '../replay/shrunk-repro.ts';
+import { shrunkRepro, shrunkViolation } from '../replay/shrunk-repro.ts';
 import { standardEventsMax } from '../shrink/limits.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import { loadingFactor, orLost, unexpected } from './campaign.ts';
@@ -19,7 +19,7 @@ export interface ShrinkKindsOptions {
   /** The scenarios of the campaign by name. */
   readonly refs: ReadonlyMap<string, ScenarioRef>;
   readonly workers: number;
-  readonly silenceMs: number;
+  readonly watchdogMs: number;
   /** Processor time for all violations together. On a busy machine, little can be done in a given wall time. */
   readonly cpuMs: number;
   /** Called with each smaller run of a violation. */
@@ -73,7 +73,7 @@ export async function shrinkKinds(
 
 async function shrinkKind(
   { scenario, kind }: Task,
-  { refs, silenceMs, cpuMs, onSmaller, keep }: ShrinkKindsOptions,
+  { refs, watchdogMs, cpuMs, onSmaller, keep }: ShrinkKindsOptions,
   acquire: AcquireWorker,
   signal: AbortSignal,
 ): Promise<Search> {
@@ -81,7 +81,7 @@ async function shrinkKind(
   const ref = refs.get(scenario.about.name)!;
   const planner = acquire();
   const planned = await orLost(
-    planner.ask({ type: 'plan', ref, seed: told.seed }, silenceMs * loadingFactor),
+    planner.ask({ type: 'plan', ref, seed: told.seed }, watchdogMs * loadingFactor),
   );
   // The violation is still told, as it was found.
   if (planned instanceof WorkerLost) return { ended: 'lost' };
@@ -96,7 +96,7 @@ async function shrinkKind(
       cpuMs,
       isNew: true,
       calls: told.calls,
-      silenceMs,
+      watchdogMs,
       onSmaller: (smaller) => onSmaller(kind, smaller),
     },
     acquire,
@@ -112,7 +112,7 @@ async function shrinkKind(
     return search;
   }
   const found = { seed: told.seed, repro: told.repro };
-  kind.smallest = toldShrunk(
+  kind.smallest = shrunkViolation(
     told,
     outcome,
     found,

@@ -18,7 +18,7 @@ interface ShrinkTask extends FoundRun {
   readonly isNew?: boolean;
   /** The operations of clients that its story is about. */
   readonly calls?: StoryCalls | undefined;
-  readonly silenceMs: number;
+  readonly watchdogMs: number;
   readonly onSmaller?: (smaller: SmallerRun) => void;
 }
 
@@ -36,7 +36,7 @@ export async function shrinkViolation(
   acquire: AcquireWorker,
   signal?: AbortSignal,
 ): Promise<ShrinkOutcome> {
-  const { ref, pinned, found, eventsMax, timeMs, cpuMs, isNew, calls, silenceMs, onSmaller } = task;
+  const { ref, pinned, found, eventsMax, timeMs, cpuMs, isNew, calls, watchdogMs, onSmaller } = task;
   const isInterrupted = (): boolean => signal?.aborted === true;
   if (isInterrupted()) return { answer: 'none', reason: 'interrupted' };
   const worker = acquire();
@@ -53,7 +53,7 @@ export async function shrinkViolation(
   try {
     const request = { type: 'shrink', ref, pinned, found, eventsMax, cpuMs, isNew, calls } as const;
     const reply = await orLost(
-      worker.ask(request, silenceMs, (part) => {
+      worker.ask(request, watchdogMs, (part) => {
         if (part.type !== 'smaller') return;
         smallest = part;
         onSmaller?.(part);
@@ -62,14 +62,14 @@ export async function shrinkViolation(
     if (reply instanceof WorkerLost) {
       const reason = isInterrupted() ? 'interrupted' : isLate ? 'time' : 'lost';
       if (smallest === null) return { answer: 'none', reason, lost: reply };
-      const outcome = await told(task, smallest, acquire);
+      const outcome = await reported(task, smallest, acquire);
       return outcome.answer === 'shrunk' ? { ...outcome, stopped: reason } : outcome;
     }
     if (reply.type !== 'shrunk') throw unexpected(reply);
     const { outcome } = reply;
     isIdle = true;
     if (outcome.answer !== 'shrunk') return outcome;
-    const others = { ref, pinned: outcome.smallest.run, found, silenceMs };
+    const others = { ref, pinned: outcome.smallest.run, found, watchdogMs };
     const { tried, unfinished } = await askOtherSeeds(worker, others);
     isIdle = unfinished === null;
     // A count that the clock cut short would differ from machine to machine.
@@ -84,13 +84,17 @@ export async function shrinkViolation(
 }
 
 /** The smallest run so far, run once more in a new worker for its story. */
-async function told(task: ShrinkTask, smallest: SmallerRun, acquire: AcquireWorker): Promise<ShrinkOutcome> {
+async function reported(
+  task: ShrinkTask,
+  smallest: SmallerRun,
+  acquire: AcquireWorker,
+): Promise<ShrinkOutcome> {
   const worker = acquire();
-  const { ref, found, silenceMs } = task;
+  const { ref, found, watchdogMs } = task;
   try {
     // No events are left for shrinking: the answer is this run itself.
     const request = { type: 'shrink', ref, pinned: smallest.run, found, eventsMax: 0 } as const;
-    const reply = await orLost(worker.ask(request, silenceMs * loadingFactor));
+    const reply = await orLost(worker.ask(request, watchdogMs * loadingFactor));
     if (reply instanceof WorkerLost) return { answer: 'none', reason: 'lost', lost: reply };
     if (reply.type !== 'shrunk') throw unexpected(reply);
     const { outcome } = reply;

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { Silence } from './silence.ts';
-import { lifeSigns } from './worker-messages.ts';
+import { Watchdog } from './silence.ts';
+import { heartbeats } from './worker-messages.ts';
 
 test('a worker that waits for a processor is not stuck, one that works or sleeps for too long is', () => {
-  const life = new Int32Array(lifeSigns.slots);
-  const silence = new Silence(life, 1_000);
+  const life = new Int32Array(heartbeats.slots);
+  const watchdog = new Watchdog(life, 1_000);
   const looks = (workedMs: number, sleptMs: number): number => {
-    Atomics.add(life, lifeSigns.beats, 1);
-    for (let look = 0; look < 1_000; look += 1) if (silence.add({ workedMs, sleptMs })) return look;
+    Atomics.add(life, heartbeats.beats, 1);
+    for (let look = 0; look < 1_000; look += 1) if (watchdog.add({ workedMs, sleptMs })) return look;
     return Infinity;
   };
   expect(looks(0, 0)).toBe(Infinity);

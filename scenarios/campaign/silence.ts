@@ -4,10 +4,10 @@
  */
 import type { Worker } from 'node:worker_threads';
 import { threadTimeMs } from '../run/thread-time.ts';
-import { lifeSigns } from './worker-messages.ts';
+import { heartbeats } from './worker-messages.ts';
 
 /** Making files and pages of a run always ends, but takes longer for a long run: the limit is multiplied by this. */
-const tellingFactor = 30;
+const reportFactor = 30;
 /** Sleep counts as a part of its length, because files and other threads are slower on a busy machine. */
 const sleepPart = 1 / 4;
 /** How often a worker is looked at within its time limit. */
@@ -20,7 +20,7 @@ interface Spent {
 }
 
 /** Adds up what a worker did since its last sign of life. */
-export class Silence {
+export class Watchdog {
   readonly #life: Int32Array;
   readonly #limitMs: number;
   /** Call `add` in this interval. */
@@ -36,13 +36,13 @@ export class Silence {
 
   /** @returns whether the limit is reached */
   add({ workedMs, sleptMs }: Spent): boolean {
-    const beats = Atomics.load(this.#life, lifeSigns.beats);
+    const beats = Atomics.load(this.#life, heartbeats.beats);
     // More means that the machine slept, or that the whole process was stopped.
     const slept = Math.min(sleptMs, this.everyMs) * sleepPart;
     this.#countedMs = beats === this.#beats ? this.#countedMs + workedMs + slept : 0;
     this.#beats = beats;
-    const isTelling = Atomics.load(this.#life, lifeSigns.telling) === 1;
-    return this.#countedMs >= this.#limitMs * (isTelling ? tellingFactor : 1);
+    const isReporting = Atomics.load(this.#life, heartbeats.telling) === 1;
+    return this.#countedMs >= this.#limitMs * (isReporting ? reportFactor : 1);
   }
 }
 
@@ -75,6 +75,6 @@ export class WorkerTime {
   }
 
   #threadTimeMs(): number | null {
-    return threadTimeMs(Atomics.load(this.#life, lifeSigns.thread));
+    return threadTimeMs(Atomics.load(this.#life, heartbeats.thread));
   }
 }

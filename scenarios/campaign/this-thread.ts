@@ -1,7 +1,7 @@
 /** Requests served in the main thread. In a file of its own, so that the main thread loads the simulator only when it needs it. */
 import type { AcquireWorker } from './worker-thread.ts';
 import { loadRef } from '../project/load-scenario.ts';
-import { lifeSigns, type Part } from './worker-messages.ts';
+import { heartbeats, type Part } from './worker-messages.ts';
 import { WorkerService } from './worker-service.ts';
 
 /**
@@ -11,10 +11,10 @@ import { WorkerService } from './worker-service.ts';
 export function workerInThisThread(onBeforeLast: () => void): AcquireWorker {
   return () => {
     let onPart: ((part: Part) => void) | undefined;
-    const life = new Int32Array(lifeSigns.slots);
+    const life = new Int32Array(heartbeats.slots);
     const service = new WorkerService(life, (part) => onPart?.(part), loadRef, onBeforeLast);
     return {
-      ask(request, _silenceMs, given) {
+      ask(request, _watchdogMs, given) {
         onPart = given;
         return service.answer(request);
       },

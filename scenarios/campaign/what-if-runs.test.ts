@@ -68,13 +68,13 @@ test('each answer belongs to its run, in any order of the answers', async () => 
   const held = new Set([1, 4]);
   for (const workers of [1, 2, 50]) {
     const { acquire, left } = pretend((run) => came(held.has(run) ? 'held' : 'still'));
-    const told: number[] = [];
-    const runs = { ref, workers, silenceMs: 1_000, onRun: (done: number) => told.push(done) };
+    const events: number[] = [];
+    const runs = { ref, workers, watchdogMs: 1_000, onRun: (done: number) => events.push(done) };
     const { without, reseeded } = await whatIfInWorkers(question, runs, acquire);
     expect(without.map(({ outcome }) => outcome)).toEqual(['still', 'held', 'still']);
     expect(reseeded?.instants.map(({ violated }) => violated)).toEqual([1, 2]);
     expect(reseeded?.inevitableStep).toBe(2);
-    expect(told).toEqual([1, 2, 3, 4, 5, 6, 7]);
+    expect(events).toEqual([1, 2, 3, 4, 5, 6, 7]);
     expect(left()).toBe(0);
   }
 });
@@ -83,7 +83,7 @@ test('a run whose worker is lost has an endless event, and the other runs contin
   const { acquire } = pretend((run) =>
     run === 0 ? new WorkerLost('silent', 'it is gone', 7) : came('held'),
   );
-  const { without } = await whatIfInWorkers(question, { ref, workers: 2, silenceMs: 1_000 }, acquire);
+  const { without } = await whatIfInWorkers(question, { ref, workers: 2, watchdogMs: 1_000 }, acquire);
   expect(without.map(({ outcome, property, atUs }) => [outcome, property, atUs])).toEqual([
     ['other', 'process-alive', 7_000],
     ['held', null, null],
@@ -95,14 +95,14 @@ test('a run that fails to start is undecided', async () => {
   const { acquire } = pretend((run) =>
     run === 2 ? { type: 'failed', message: 'no such host', trace: '' } : came('held'),
   );
-  const { without } = await whatIfInWorkers(question, { ref, workers: 2, silenceMs: 1_000 }, acquire);
+  const { without } = await whatIfInWorkers(question, { ref, workers: 2, watchdogMs: 1_000 }, acquire);
   expect(without.map(({ outcome }) => outcome)).toEqual(['held', 'held', 'undecided']);
 });
 
 test('a scenario that no longer loads ends all runs and workers', async () => {
   const problem = { code: 'SCENARIO_GONE', message: 'it is gone.', next: [] };
   const { acquire, left } = pretend((run) => (run === 1 ? { type: 'refused', problem } : came('held')));
-  const answer = whatIfInWorkers(question, { ref, workers: 2, silenceMs: 1_000 }, acquire);
+  const answer = whatIfInWorkers(question, { ref, workers: 2, watchdogMs: 1_000 }, acquire);
   await expect(answer).rejects.toThrow(InputError);
   await new Promise((resolve) => setImmediate(resolve));
   expect(left()).toBe(0);

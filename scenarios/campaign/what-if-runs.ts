@@ -10,7 +10,7 @@ export interface WhatIfRuns {
   readonly ref: ScenarioRef;
   readonly workers: number;
   /** Wall time without a sign of life after which an event counts as endless, in ms. */
-  readonly silenceMs: number;
+  readonly watchdogMs: number;
   /** Called after each run with the number of finished runs and the total. */
   readonly onRun?: (done: number, of: number) => void;
 }
@@ -28,7 +28,7 @@ export async function withWhatIf(
 /** Executes all runs of a question and adds up the results. @throws InputError if the scenario can no longer be loaded */
 export async function whatIfInWorkers(
   question: WhatIfQuestion,
-  { ref, workers, silenceMs, onRun }: WhatIfRuns,
+  { ref, workers, watchdogMs, onRun }: WhatIfRuns,
   acquire: AcquireWorker,
 ): Promise<WhatIf> {
   const { tasks, subject } = question;
@@ -36,7 +36,7 @@ export async function whatIfInWorkers(
   let next = 0;
   let done = 0;
   const ask = async (worker: RunWorker, run: WhatIfRun): Promise<WhatIfOutcome> => {
-    const reply = await worker.ask({ type: 'what-if', ref, subject, run }, silenceMs);
+    const reply = await worker.ask({ type: 'what-if', ref, subject, run }, watchdogMs);
     if (reply.type === 'answered') return reply.outcome;
     // Without one of its episodes, a plan may be invalid for the scenario.
     if (reply.type === 'failed') return { outcome: 'undecided', property: null, atUs: null };

@@ -165,7 +165,7 @@ export type ThreadState = { readonly type: 'busy' } | { readonly type: 'rested' 
  * current event (0: none yet), its host, and the part of its time below one ms. `telling` is 1 when the run is over and its reports are being made. `thread` is
  * the worker's thread, as the system knows it.
  */
-export const lifeSigns = {
+export const heartbeats = {
   beats: 0,
   virtualMs: 1,
   event: 2,

@@ -4,7 +4,7 @@ import type { Handlers } from '../../properties/property.ts';
 import { HistoryRecorder } from '../../properties/history/history.ts';
 import { isLinearizability } from '../../properties/history/linearizability/linearizable.ts';
 import { isBuiltIn } from '../../properties/history/linearizability/models-by-name.ts';
-import { onLifeSign } from '../../sim/guest/program/heartbeat.ts';
+import { onHeartbeat } from '../../sim/guest/program/heartbeat.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import type { Bounds } from '../explore/bounds.ts';
 import type { Explorer } from '../explore/explorer.ts';
@@ -19,11 +19,11 @@ import { misfit, type Pinned } from '../replay/repro-fit.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import type { RunOptions, TracedEvent } from '../run/run-contract.ts';
-import { runSeed, tellSeed, verifySeed } from '../run/run-seed.ts';
+import { runSeed, explainSeed, verifySeed } from '../run/run-seed.ts';
 import { usedMs } from '../run/thread-time.ts';
 import { recorderOf } from '../run/what-led-to.ts';
 import { runWhatIf } from '../replay/what-if.ts';
-import { lifeSigns, type Part, type Reply, type Request } from './worker-messages.ts';
+import { heartbeats, type Part, type Reply, type Request } from './worker-messages.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 
 /** Events in one message of a trace. Sending them one by one would cost more than the run. */
@@ -52,7 +52,7 @@ export class WorkerService {
     this.#life = life;
     this.#sendPart = sendPart;
     this.#load = load;
-    onLifeSign(() => void Atomics.add(life, lifeSigns.beats, 1));
+    onHeartbeat(() => void Atomics.add(life, heartbeats.beats, 1));
   }
 
   /** Returns the reply to a request; never rejects. */
@@ -63,7 +63,7 @@ export class WorkerService {
   /** Sends the reply as soon as it is ready. Work that a process left to the runtime runs right after, and may never end. */
   async serve(request: Request, give: (reply: Reply) => void): Promise<void> {
     this.#beat(0);
-    Atomics.store(this.#life, lifeSigns.telling, 0);
+    Atomics.store(this.#life, heartbeats.telling, 0);
     try {
       const work = await this.#prepare(request);
       await inMacrotask(() => give(work()));
@@ -93,9 +93,9 @@ export class WorkerService {
       case 'tell-seed':
         return () => {
           // The run has ended before. Telling it may take longer.
-          Atomics.store(this.#life, lifeSigns.telling, 1);
+          Atomics.store(this.#life, heartbeats.telling, 1);
           const { seed, finding, findIsolation } = request;
-          const ledTo = tellSeed(scenario, seed, finding, { findIsolation, onProgress });
+          const ledTo = explainSeed(scenario, seed, finding, { findIsolation, onProgress });
           return { type: 'seed-told', ledTo };
         };
       case 'replay': {
@@ -139,7 +139,7 @@ export class WorkerService {
       }
       case 'tell': {
         const explorer = await this.#explorer(scenario, request.bounds);
-        return () => ({ type: 'told', violation: explorer.tell(request.violation), seedEpoch });
+        return () => ({ type: 'told', violation: explorer.explain(request.violation), seedEpoch });
       }
       case 'what-if': {
         const { subject, run } = request;
@@ -227,9 +227,9 @@ export class WorkerService {
     const notPrinted = printing?.end();
     const [finding] = ran.findings;
     const isUntold = printing !== null && finding !== undefined;
-    const result = isUntold ? { ...ran, ...tellSeed(scenario, request.seed, finding, options) } : ran;
+    const result = isUntold ? { ...ran, ...explainSeed(scenario, request.seed, finding, options) } : ran;
     // All events have ended; making the reports may take longer.
-    Atomics.store(this.#life, lifeSigns.telling, 1);
+    Atomics.store(this.#life, heartbeats.telling, 1);
     flush();
     const record = runRecorder?.record(scenario.name, request.seed, plan.world);
     const exported = (request.exports ?? []).map(
@@ -265,9 +265,9 @@ export class WorkerService {
   #locating(): Pick<RunOptions, 'onEntering'> {
     return {
       onEntering: (seq, atUs, host) => {
-        Atomics.store(this.#life, lifeSigns.host, host);
-        Atomics.store(this.#life, lifeSigns.microseconds, atUs % 1000);
-        Atomics.store(this.#life, lifeSigns.event, seq);
+        Atomics.store(this.#life, heartbeats.host, host);
+        Atomics.store(this.#life, heartbeats.microseconds, atUs % 1000);
+        Atomics.store(this.#life, heartbeats.event, seq);
         this.#beat(atUs);
       },
     };
@@ -284,8 +284,8 @@ export class WorkerService {
   }
 
   #beat(virtualUs: number): void {
-    Atomics.add(this.#life, lifeSigns.beats, 1);
-    Atomics.store(this.#life, lifeSigns.virtualMs, Math.floor(virtualUs / 1000));
+    Atomics.add(this.#life, heartbeats.beats, 1);
+    Atomics.store(this.#life, heartbeats.virtualMs, Math.floor(virtualUs / 1000));
   }
 }
 

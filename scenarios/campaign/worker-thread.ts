@@ -4,8 +4,8 @@
  */
 import { Worker } from 'node:worker_threads';
 import { whereBusy } from '../run/where-busy.ts';
-import { Silence, WorkerTime } from './silence.ts';
-import { lifeSigns, type Part, type Reply, type Request, type ThreadState } from './worker-messages.ts';
+import { Watchdog, WorkerTime } from './silence.ts';
+import { heartbeats, type Part, type Reply, type Request, type ThreadState } from './worker-messages.ts';
 
 /** Workers with a request under way. */
 let atWork = 0;
@@ -43,10 +43,10 @@ export class WorkerLost extends Error {
 
 export interface RunWorker {
   /**
-   * @param silenceMs processor time without a sign of life after which the worker is terminated
+   * @param watchdogMs processor time without a sign of life after which the worker is terminated
    * @throws WorkerLost; the worker cannot be used again
    */
-  ask(request: Request, silenceMs: number, onPart?: (part: Part) => void): Promise<Reply>;
+  ask(request: Request, watchdogMs: number, onPart?: (part: Part) => void): Promise<Reply>;
   /** Terminates the worker; a request under way is rejected with WorkerLost. */
   stop(): Promise<void>;
   /** Gives an idle worker back. The next `acquireWorker` in this turn of the event loop reuses it, with all that it has loaded; else it is stopped. */
@@ -75,7 +75,7 @@ const youngGenerationMb = 96;
 const restMs = 250;
 
 class WorkerThread implements RunWorker {
-  readonly #life = new Int32Array(new SharedArrayBuffer(4 * lifeSigns.slots));
+  readonly #life = new Int32Array(new SharedArrayBuffer(4 * heartbeats.slots));
   #settle: { resolve(reply: Reply): void; reject(error: Error): void } | null = null;
   #onPart: ((part: Part) => void) | undefined;
   /** Why its thread ended, if that was between two requests. */
@@ -130,11 +130,11 @@ class WorkerThread implements RunWorker {
     void spent.terminate();
   }
 
-  ask(request: Request, silenceMs: number, onPart?: (part: Part) => void): Promise<Reply> {
+  ask(request: Request, watchdogMs: number, onPart?: (part: Part) => void): Promise<Reply> {
     if (this.#settle !== null) throw new Error('a worker takes one request at a time');
     return new Promise<Reply>((resolve, reject) => {
       this.#onPart = onPart;
-      const watch = this.#watch(silenceMs);
+      const watch = this.#watch(watchdogMs);
       atWork += 1;
       const leave = (): void => {
         clearInterval(watch);
@@ -171,8 +171,8 @@ class WorkerThread implements RunWorker {
     });
   }
 
-  #watch(silenceMs: number): NodeJS.Timeout {
-    const silence = new Silence(this.#life, silenceMs);
+  #watch(watchdogMs: number): NodeJS.Timeout {
+    const watchdog = new Watchdog(this.#life, watchdogMs);
     let thread = this.#thread;
     let time = new WorkerTime(thread, this.#life);
     const watch = setInterval(() => {
@@ -180,10 +180,10 @@ class WorkerThread implements RunWorker {
         thread = this.#thread;
         time = new WorkerTime(thread, this.#life);
       }
-      if (!silence.add(time.sinceLast(atWork))) return;
+      if (!watchdog.add(time.sinceLast(atWork))) return;
       clearInterval(watch);
       void this.#giveUp();
-    }, silence.everyMs);
+    }, watchdog.everyMs);
     return watch;
   }
 
@@ -204,10 +204,10 @@ class WorkerThread implements RunWorker {
 
   #lost(reason: 'silent' | 'died', message: string, frames: readonly string[] = []): void {
     this.#death ??= message;
-    const virtualMs = Atomics.load(this.#life, lifeSigns.virtualMs);
-    const seq = Atomics.load(this.#life, lifeSigns.event);
-    const atUs = virtualMs * 1000 + Atomics.load(this.#life, lifeSigns.microseconds);
-    const event = seq === 0 ? null : { seq, atUs, host: Atomics.load(this.#life, lifeSigns.host) };
+    const virtualMs = Atomics.load(this.#life, heartbeats.virtualMs);
+    const seq = Atomics.load(this.#life, heartbeats.event);
+    const atUs = virtualMs * 1000 + Atomics.load(this.#life, heartbeats.microseconds);
+    const event = seq === 0 ? null : { seq, atUs, host: Atomics.load(this.#life, heartbeats.host) };
     this.#take()?.reject(new WorkerLost(reason, message, virtualMs, event, frames));
   }
 }

@@ -3,24 +3,24 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { leftBehind } from '../run/left-behind.ts';
 import { ownThread } from '../run/thread-time.ts';
 import { WorkerService } from './worker-service.ts';
-import { lifeSigns } from './worker-messages.ts';
+import { heartbeats } from './worker-messages.ts';
 import type { Request, ThreadState } from './worker-messages.ts';
 
 const port = parentPort;
 if (port === null) throw new Error('worker.ts is the entry of a worker thread');
 const { life } = workerData as { life: SharedArrayBuffer };
 const signs = new Int32Array(life);
-Atomics.store(signs, lifeSigns.thread, ownThread());
+Atomics.store(signs, heartbeats.thread, ownThread());
 const service = new WorkerService(signs, (batch) => port.postMessage(batch));
-const tell = (type: ThreadState['type']): void => port.postMessage({ type });
+const report = (type: ThreadState['type']): void => port.postMessage({ type });
 
 port.on('message', (request: Request) => {
   if (request.type !== 'describe' && process.listenerCount('uncaughtException') === 0) {
-    process.on('uncaughtException', tellOfBackground);
+    process.on('uncaughtException', reportBackgroundError);
   }
   void service.serve(request, (reply) => {
     if (leftBehind.any) {
-      tell('busy');
+      report('busy');
       setImmediate(restIfDone);
     }
     port.postMessage(reply);
@@ -31,14 +31,14 @@ port.on('message', (request: Request) => {
 function restIfDone(): void {
   if (process.getActiveResourcesInfo().some((kind) => kind !== 'MessagePort')) return;
   leftBehind.any = false;
-  tell('rested');
+  report('rested');
 }
 
 /**
  * An error between two requests belongs to no run. It must not stop the worker, because then the number of workers would decide which run is lost. The verdict
  * already reports work that a process left behind.
  */
-function tellOfBackground(error: unknown): void {
+function reportBackgroundError(error: unknown): void {
   if (leftBehind.any) return;
   const what = error instanceof Error ? error.stack : String(error);
   process.stderr.write(

@@ -20,12 +20,12 @@ interface TestedRun extends FoundRun {
 export async function writeTest(
   { ref, pinned, found, eventsMax, share }: TestedRun,
   folder: string,
-  silenceMs: number,
+  watchdogMs: number,
   acquire: AcquireWorker,
 ): Promise<string | null> {
   const worker = acquire();
   try {
-    const reply = await worker.ask({ type: 'write-test', ref, pinned, found, eventsMax }, silenceMs);
+    const reply = await worker.ask({ type: 'write-test', ref, pinned, found, eventsMax }, watchdogMs);
     if (reply.type !== 'test-written') throw unexpected(reply);
     const { test, rule } = reply;
     const { property, message } = found;

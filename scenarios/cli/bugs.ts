@@ -49,7 +49,7 @@ export function bugs(ids: readonly string[], json: boolean, outlet: Outlet): num
     for (const first of firstSeeds) {
       const hunt = huntOf(bug, first);
       hunts.push(hunt);
-      outlet.say([told(bug, hunt)]);
+      outlet.say([format(bug, hunt)]);
     }
   }
   const escaped = hunts.filter((hunt) => hunt.caught === null).length;
@@ -70,7 +70,7 @@ function huntOf(bug: PlantedBug, first: number): Hunt {
   return { bug: bug.id, first, seedsMax, caught, withoutIt };
 }
 
-function told(bug: PlantedBug, { first, caught, withoutIt }: Hunt): string {
+function format(bug: PlantedBug, { first, caught, withoutIt }: Hunt): string {
   if (caught === null) {
     return row(bug.id, 'NOT CAUGHT', bug.scenarios.join(','), `${first}…`, `${seedsMax}`);
   }

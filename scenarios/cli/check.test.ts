@@ -438,9 +438,9 @@ describe('a register that held something before the first operation', () => {
     const { code, out } = await checked(['begun.edn']);
     expect(code).toBe(1);
     expect(out).toContain('--initial 88');
-    const told = await checked(['begun.edn'], { initial: '88' });
-    expect(told.code).toBe(0);
-    expect(told.out).toContain('at first 88');
+    const reported = await checked(['begun.edn'], { initial: '88' });
+    expect(reported.code).toBe(0);
+    expect(reported.out).toContain('at first 88');
     expect((await checked(['stale.edn'])).out).not.toContain('--initial');
   });
 

@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs';
 import { historyFormats, type HistoryFormat } from '../../properties/history/formats/history-event.ts';
 import { counted } from '../../reports/words/figures.ts';
-import { tellBadInput } from '../../reports/terminal/terminal.ts';
+import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { InputError } from '../input/input-error.ts';
 import { wholeNumber } from '../input/whole-number.ts';
@@ -10,7 +10,13 @@ import type { ArgumentsOf } from './commands.ts';
 import { firstValue } from './check/choose-model.ts';
 import { codes, documentOf } from './check/check-document.ts';
 import { writeReports, type WrittenReports } from './check/check-files.ts';
-import { tellHistory, tellSummary, tellTable, tellWritten, verdictOfFile } from './check/check-words.ts';
+import {
+  formatHistory,
+  formatSummary,
+  formatTable,
+  formatWritten,
+  verdictOfFile,
+} from './check/check-words.ts';
 import type { FileOutcome } from './check/check-words.ts';
 import { isRegularFile, namedFiles, shownName, standardInput } from './check/history-input.ts';
 import { judgeFile, judgeStream } from './check/judge-file.ts';
@@ -50,8 +56,8 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
     // The document is for programs; standard error also gets the problem as text.
     const [only] = outcomes;
     if (outcomes.length === 1 && only !== undefined && 'problem' in only)
-      outlet.say(tellBadInput(only.problem, outlet.style));
-  } else tell(outcomes, written, ms, outlet);
+      outlet.say(formatBadInput(only.problem, outlet.style));
+  } else report(outcomes, written, ms, outlet);
   const verdicts = outcomes.map(verdictOfFile);
   const isInterrupted = outcomes.some((one) => !('problem' in one) && one.cut === 'interrupted');
   const held = isInterrupted ? exitCodes.interrupted : exitCodes.held;
@@ -113,7 +119,7 @@ function signsOfLife(file: string, outlet: Outlet): (operations?: number) => voi
   };
 }
 
-function tell(
+function report(
   outcomes: readonly FileOutcome[],
   written: WrittenReports | null,
   ms: number,
@@ -121,14 +127,14 @@ function tell(
 ): void {
   const [only] = outcomes;
   if (outcomes.length === 1 && only !== undefined && !('problem' in only)) {
-    outlet.say(tellHistory(only, written?.each[0] ?? null, outlet.style));
+    outlet.say(formatHistory(only, written?.each[0] ?? null, outlet.style));
     return;
   }
   const problems = outcomes.flatMap((one) =>
-    'problem' in one ? ['', ...tellBadInput(one.problem, outlet.style)] : [],
+    'problem' in one ? ['', ...formatBadInput(one.problem, outlet.style)] : [],
   );
   outlet.say([
-    ...[...tellTable(outcomes, outlet.style), ...problems, '', ...tellSummary(outcomes, ms)],
-    ...(written === null ? [] : ['', ...tellWritten(written.all)]),
+    ...[...formatTable(outcomes, outlet.style), ...problems, '', ...formatSummary(outcomes, ms)],
+    ...(written === null ? [] : ['', ...formatWritten(written.all)]),
   ]);
 }

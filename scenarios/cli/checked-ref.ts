@@ -13,7 +13,7 @@ import { pick } from './select.ts';
 export async function checkedRef(
   repro: Repro,
   args: { readonly what: string; readonly scenario?: string | undefined },
-  silenceMs: number,
+  watchdogMs: number,
 ): Promise<ScenarioRef> {
   const ref = refOf(repro, args.scenario ?? null);
   const source =
@@ -25,7 +25,7 @@ export async function checkedRef(
       [`try: npx stormglass replay ${args.what} --scenario FILE, from the folder that it was recorded in`],
     );
   }
-  const known = await describeSources([source], acquireWorker, silenceMs);
+  const known = await describeSources([source], acquireWorker, watchdogMs);
   const exact = known.find((s) => s.name === ref.name && s.ref.exportName === ref.exportName);
   if (exact !== undefined) return exact.ref;
   if (ref.from === 'file' && known.every((s) => s.name !== ref.name)) {

@@ -129,9 +129,9 @@ describe('run', () => {
     expect(ran.status).toBe(2);
     // With --json, the text on standard error may be lost.
     const run = `"${program}" run steady-state --seed 1 --json 2>/dev/full`;
-    const told = spawnSync('sh', ['-c', `"${process.execPath}" ${run}`], { encoding: 'utf8' });
-    expect(runDocument.parse(JSON.parse(told.stdout)).scenarios).toHaveLength(1);
-    expect(told.status).toBe(0);
+    const reported = spawnSync('sh', ['-c', `"${process.execPath}" ${run}`], { encoding: 'utf8' });
+    expect(runDocument.parse(JSON.parse(reported.stdout)).scenarios).toHaveLength(1);
+    expect(reported.status).toBe(0);
   });
 
   test('takes several names, and the last value of an option that is given twice', async () => {

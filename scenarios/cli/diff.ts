@@ -10,7 +10,7 @@ import { openRepro } from '../replay/open-repro.ts';
 import { replayRun } from '../campaign/replay-run.ts';
 import type { TracedEvent } from '../run/run-contract.ts';
 import { checkedRef } from './checked-ref.ts';
-import { tellEvent } from './inspect.ts';
+import { formatEvent } from './inspect.ts';
 import type { Outlet } from '../output/outlet.ts';
 import { readTrace, type RecordedTrace } from './open-trace.ts';
 
@@ -37,16 +37,16 @@ export async function diff(a: string, b: string, outlet: Outlet): Promise<number
     outlet.say([`Same: ${counted(at, 'event')}.`]);
     return exitCodes.held;
   }
-  const tell = (event: TracedEvent | undefined, side: Side): string =>
-    event === undefined ? 'has ended' : tellEvent(event, side.trace).trimStart();
+  const format = (event: TracedEvent | undefined, side: Side): string =>
+    event === undefined ? 'has ended' : formatEvent(event, side.trace).trimStart();
   outlet.say([
     `They differ from event ${exact((events[at] ?? others[at])!.seq)} on; ${counted(at, 'event')} before it ${at === 1 ? 'is' : 'are'} the same.`,
     '',
     ...events
       .slice(Math.max(0, at - eventsBefore), at)
-      .map((event) => `    ${tellEvent(event, left.trace).trimStart()}`),
-    `A   ${tell(events[at], left)}`,
-    `B   ${tell(others[at], right)}`,
+      .map((event) => `    ${formatEvent(event, left.trace).trimStart()}`),
+    `A   ${format(events[at], left)}`,
+    `B   ${format(others[at], right)}`,
     '',
     `A: ${a}`,
     `B: ${b}`,
@@ -74,11 +74,11 @@ async function sideOf(path: string): Promise<Side> {
     ]);
   }
   const repro = openRepro(path);
-  const silenceMs = eventLimitOf(undefined, undefined, repro);
-  const ref = await checkedRef(repro, { what: path }, silenceMs);
+  const watchdogMs = eventLimitOf(undefined, undefined, repro);
+  const ref = await checkedRef(repro, { what: path }, watchdogMs);
   const events: TracedEvent[] = [];
   const replayed = await replayRun(
-    { ref, seed: repro.seed, repro, silenceMs, onEvents: (batch) => events.push(...batch) },
+    { ref, seed: repro.seed, repro, watchdogMs, onEvents: (batch) => events.push(...batch) },
     acquireWorker,
   );
   return {

@@ -37,7 +37,7 @@ export async function emitTest(
   path: string,
   ref: ScenarioRef,
   { smallest, result }: ShrunkRun,
-  silenceMs: number,
+  watchdogMs: number,
 ): Promise<string> {
   const run = {
     ref,
@@ -46,7 +46,7 @@ export async function emitTest(
     eventsMax: standardEventsMax,
     share: shareOf(smallest),
   };
-  const text = await writeTest(run, resolve(dirname(path)), silenceMs, acquireWorker);
+  const text = await writeTest(run, resolve(dirname(path)), watchdogMs, acquireWorker);
   if (text === null)
     return 'No test written: the violation needs more than a test can say. Keep the repro and replay it.';
   writeWhole(dirname(path), basename(path), text);

@@ -1,6 +1,6 @@
 /** How long one event may take. A repro keeps the limit that its run needed, so that its replay needs no option. */
 import type { Repro } from '../../reports/result/repro.ts';
-import { defaultSilenceMs } from '../campaign/campaign.ts';
+import { defaultWatchdogMs } from '../campaign/campaign.ts';
 import { wallTime } from './arguments.ts';
 
 /**
@@ -13,10 +13,10 @@ export function eventLimitOf(
   repro?: Repro,
 ): number {
   const given = wallTime(option, '--event-limit', 'BAD_EVENT_LIMIT');
-  return given ?? Math.max(configured ?? defaultSilenceMs, repro?.eventLimitMs ?? 0);
+  return given ?? Math.max(configured ?? defaultWatchdogMs, repro?.eventLimitMs ?? 0);
 }
 
 /** The repro with the limit of its run, if its replay may need it. */
 export function withEventLimit(repro: Repro, limitMs: number): Repro {
-  return limitMs > defaultSilenceMs ? { ...repro, eventLimitMs: limitMs } : repro;
+  return limitMs > defaultWatchdogMs ? { ...repro, eventLimitMs: limitMs } : repro;
 }

@@ -1,15 +1,15 @@
 /** `stormglass explore`: tries every order of messages, timeouts and crashes in a small world. */
 import { availableParallelism } from 'node:os';
 import {
-  tellDeviations,
-  tellEndless,
-  tellExploration,
-  tellSearching,
+  formatDeviations,
+  formatEndless,
+  formatExploration,
+  formatSearching,
 } from '../../reports/terminal/exploration.ts';
 import { exitCodes, type Verdict } from '../../reports/result/verdict.ts';
-import { tellViolation } from '../../reports/terminal/why.ts';
+import { formatViolation } from '../../reports/terminal/why.ts';
 import { plainJson } from '../../reports/words/visible-text.ts';
-import { defaultSilenceMs, maxWorkers, unexpected } from '../campaign/campaign.ts';
+import { defaultWatchdogMs, maxWorkers, unexpected } from '../campaign/campaign.ts';
 import { acquireWorker, WorkerLost } from '../campaign/worker-thread.ts';
 import type { Reply, Request } from '../campaign/worker-messages.ts';
 import type { Bounds } from '../explore/bounds.ts';
@@ -21,7 +21,7 @@ import { Outlet, standardOut } from '../output/outlet.ts';
 import { loadConfig } from '../project/config.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { makeRepro } from '../replay/repro-file.ts';
-import { toldOf } from '../replay/shrunk-repro.ts';
+import { violationOf } from '../replay/shrunk-repro.ts';
 import { wallTime, workerCount } from './arguments.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { selectScenarios } from './select.ts';
@@ -43,7 +43,7 @@ function boundsOf(args: ArgumentsOf<'explore'>): Partial<Bounds> {
 export async function explore(args: ArgumentsOf<'explore'>): Promise<number> {
   const limitMs = wallTime(args.time, '--time', 'BAD_TIME_LIMIT') ?? Infinity;
   const { config, files } = await loadConfig(process.cwd());
-  const silenceMs = config.eventLimitMs ?? defaultSilenceMs;
+  const watchdogMs = config.eventLimitMs ?? defaultWatchdogMs;
   const given = workerCount(args.workers) ?? config.workers;
   const out = args.out ?? config.out ?? standardOut;
   checkWritable(out);
@@ -53,14 +53,14 @@ export async function explore(args: ArgumentsOf<'explore'>): Promise<number> {
     args.scenario,
     loaded,
     acquireWorker,
-    silenceMs,
+    watchdogMs,
   );
   const { ref } = selected!;
   const bounds = boundsOf(args);
   const outlet = new Outlet(args.color, args.json);
   const stop = stopOnSignal();
   const count = given ?? Math.min(maxWorkers, availableParallelism());
-  const asks = Array.from({ length: count }, () => askOf(ref, bounds, silenceMs));
+  const asks = Array.from({ length: count }, () => askOf(ref, bounds, watchdogMs));
   const progress = new Searching(outlet);
   try {
     const whole = await asks[0]!.complete();
@@ -71,12 +71,16 @@ export async function explore(args: ArgumentsOf<'explore'>): Promise<number> {
       onProgress: (now) => progress.show(now),
     });
     progress.end();
-    const told = found.violation === null ? null : await asks[0]!.tell(found.violation);
-    const repro = told === null ? null : writeExplored(out, ref, told);
+    const reported = found.violation === null ? null : await asks[0]!.explain(found.violation);
+    const repro = reported === null ? null : writeExplored(out, ref, reported);
     const verdict = verdictOf(found, stop.aborted);
-    const facts = { ...found, bounds: whole, violated: told !== null, openEnded: found.switchedOff };
+    const facts = { ...found, bounds: whole, violated: reported !== null, openEnded: found.switchedOff };
     if (args.json) {
-      const violation = told && { deviations: told.deviations, finding: told.result.findings[0], repro };
+      const violation = reported && {
+        deviations: reported.deviations,
+        finding: reported.result.findings[0],
+        repro,
+      };
       const { runs, same, complete, difference, switchedOff } = found;
       outlet.document({
         schema: 1,
@@ -91,13 +95,13 @@ export async function explore(args: ArgumentsOf<'explore'>): Promise<number> {
         violation,
       });
     }
-    if (told !== null) outlet.say([...tellFound(told, ref, repro!, outlet), '']);
-    outlet.say(tellExploration(facts, outlet.style));
+    if (reported !== null) outlet.say([...formatFound(reported, ref, repro!, outlet), '']);
+    outlet.say(formatExploration(facts, outlet.style));
     return exitCodes[verdict];
   } catch (error) {
     if (!(error instanceof WorkerLost) || error.reason !== 'silent') throw error;
     progress.end();
-    outlet.say(tellEndless(patience * silenceMs, error.frames, outlet.style));
+    outlet.say(formatEndless(patience * watchdogMs, error.frames, outlet.style));
     return exitCodes.violated;
   } finally {
     progress.end();
@@ -115,20 +119,20 @@ function verdictOf({ complete, difference, violation }: Found, isInterrupted: bo
 interface Asks {
   readonly ask: Ask;
   complete(): Promise<Bounds>;
-  tell(violation: NonNullable<Found['violation']>): Promise<Violating & { readonly seedEpoch: number }>;
+  explain(violation: NonNullable<Found['violation']>): Promise<Violating & { readonly seedEpoch: number }>;
   stop(): Promise<void>;
 }
 
 /** Asks a worker. If it is lost, another one tries again with more patience, because the machine may only be slow. */
-function askOf(ref: ScenarioRef, bounds: Partial<Bounds>, silenceMs: number): Asks {
+function askOf(ref: ScenarioRef, bounds: Partial<Bounds>, watchdogMs: number): Asks {
   let worker = acquireWorker();
   const ask = async (request: Request): Promise<Reply> => {
     try {
-      return await worker.ask(request, silenceMs);
+      return await worker.ask(request, watchdogMs);
     } catch (error) {
       if (!(error instanceof WorkerLost)) throw error;
       worker = acquireWorker();
-      return worker.ask(request, patience * silenceMs);
+      return worker.ask(request, patience * watchdogMs);
     }
   };
   const explored = async (schedules: Parameters<Ask>[0]) => {
@@ -139,7 +143,7 @@ function askOf(ref: ScenarioRef, bounds: Partial<Bounds>, silenceMs: number): As
   return {
     ask: async (schedules) => (await explored(schedules)).runs,
     complete: async () => (await explored([])).bounds,
-    tell: async (violation) => {
+    explain: async (violation) => {
       const reply = await ask({ type: 'tell', ref, bounds, violation });
       if (reply.type !== 'told') throw unexpected(reply);
       return { ...reply.violation, seedEpoch: reply.seedEpoch };
@@ -158,15 +162,15 @@ function writeExplored(
   return writeWhole(out, name, `${plainJson(makeRepro(ref, result, plan, seedEpoch, true), 1)}\n`);
 }
 
-function tellFound(
+function formatFound(
   { deviations, plan, result }: Violating,
   ref: ScenarioRef,
   repro: string,
   outlet: Outlet,
 ): string[] {
   const file = ref.from === 'file' ? shownPath(ref.file) : null;
-  const told = { ...toldOf(result, plan.world), repro, file };
-  return [...tellViolation(told, outlet.style), '', ...tellDeviations(deviations)];
+  const reported = { ...violationOf(result, plan.world), repro, file };
+  return [...formatViolation(reported, outlet.style), '', ...formatDeviations(deviations)];
 }
 
 /** Shows how far the search is: a line that is redrawn on a terminal, a plain line now and then elsewhere. */
@@ -183,7 +187,7 @@ class Searching {
     const now = performance.now();
     if (now - this.#shownAt < (this.#outlet.live ? redrawEveryMs : plainEveryMs)) return;
     this.#shownAt = now;
-    const line = tellSearching({ ...found, seconds: (now - this.#began) / 1_000 });
+    const line = formatSearching({ ...found, seconds: (now - this.#began) / 1_000 });
     if (this.#outlet.live) this.#outlet.redraw(line);
     else this.#outlet.say([line]);
   }

@@ -75,12 +75,12 @@ describe('init in an empty project', () => {
     );
     expect(code).toBe(1);
     // The first failing seed and its figures change with the packages.
-    const told = (text: string): string =>
+    const format = (text: string): string =>
       text
         .slice(text.indexOf('✗ nobodyPaysTwice'), text.indexOf('(stormglass/customer.ts'))
         .replace(/ {2}This is the smallest run[^]*?\n\n/, '')
         .replaceAll(/\d[\d.,]*/g, 'N');
-    expect(told(out.replaceAll(`${realpathSync(folder)}/`, ''))).toBe(told(readme));
+    expect(format(out.replaceAll(`${realpathSync(folder)}/`, ''))).toBe(format(readme));
   });
 
   test('names the package manager of the project', async () => {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { eventText } from '../../reports/words/event-text.ts';
 import { exact, instant } from '../../reports/words/figures.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
-import { tellHostView } from '../../reports/terminal/host-view.ts';
+import { formatHostView } from '../../reports/terminal/host-view.ts';
 import { style } from '../../reports/words/style.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { visible } from '../../reports/words/visible-text.ts';
@@ -80,7 +80,7 @@ export async function inspectRun(
         if (args.out !== undefined)
           all.push(...wanted.filter(({ kind }) => kind !== 'printed' && kind !== 'value'));
         const said = args.trace ? wanted : wanted.filter(({ kind }) => kind === 'value');
-        outlet.say(said.map((event) => tellEvent(event, run)));
+        outlet.say(said.map((event) => formatEvent(event, run)));
         if (!args.trace && print === undefined && until !== undefined)
           last = [...last, ...wanted].slice(-eventsShown);
       },
@@ -92,9 +92,9 @@ export async function inspectRun(
   const { result, notPrinted = [] } = replayed;
   outlet.say(notPrinted);
   if (until !== undefined && result.events < until) throw beyond(until, result.events, args.what);
-  outlet.say(last.map((event) => tellEvent(event, replayed)));
+  outlet.say(last.map((event) => formatEvent(event, replayed)));
   const views = result.views ?? [];
-  for (const view of views) outlet.say(['', ...tellHostView(view, replayed, outlet.style)]);
+  for (const view of views) outlet.say(['', ...formatHostView(view, replayed, outlet.style)]);
   if (args.out !== undefined) writeFiles(args.out, all, replayed, outlet);
   if (until === undefined) {
     if (print !== undefined || views.length > 0) outlet.say(['']);
@@ -163,7 +163,7 @@ function writeFiles(
     writeFileSync(written[0]!, traceFile(result, replayed, events));
     for (const view of result.views ?? []) {
       const path = slashed(join(folder, `${name}-${hostName(view.host, replayed)}-${result.events}.txt`));
-      writeFileSync(path, `${visible(tellHostView(view, replayed, style(false)).join('\n'))}\n`);
+      writeFileSync(path, `${visible(formatHostView(view, replayed, style(false)).join('\n'))}\n`);
       written.push(path);
     }
   } catch (error) {
@@ -173,7 +173,7 @@ function writeFiles(
 }
 
 /** `   3,905    4.179 s  n2  deliver  …` */
-export function tellEvent(event: TracedEvent, run: RunHosts): string {
+export function formatEvent(event: TracedEvent, run: RunHosts): string {
   const host = event.host < 0 ? '' : hostName(event.host, run);
   const width = Math.max(3, ...(run.hostNames ?? []).map((name) => name.length));
   return `${exact(event.seq).padStart(8)} ${instant(event.at).padStart(10)}  ${host.padEnd(width)} ${event.kind.padEnd(8)} ${eventText(event, run)}`;

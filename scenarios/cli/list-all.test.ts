@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { catalogue } from '../raft/catalogue/index.ts';
-import { nameTables, tellTables } from './list-all.ts';
+import { nameTables, formatTables } from './list-all.ts';
 
 const tables = nameTables();
 
@@ -27,5 +27,5 @@ test('every fault, property and reach of the catalogue is listed with a sentence
 });
 
 test('no line is longer than 80 columns', () => {
-  expect(tellTables(tables).filter((line) => line.length > 80)).toEqual([]);
+  expect(formatTables(tables).filter((line) => line.length > 80)).toEqual([]);
 });

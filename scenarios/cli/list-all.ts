@@ -44,7 +44,13 @@ export function nameTables(): NameTables {
 }
 
 /** The tables as text, 80 columns wide. */
-export function tellTables({ properties, faults, reaches, selectors, bugs: planted }: NameTables): string[] {
+export function formatTables({
+  properties,
+  faults,
+  reaches,
+  selectors,
+  bugs: planted,
+}: NameTables): string[] {
   const constructors = [...new Set(faults.map((fault) => fault.constructor))];
   return [
     ...table('Properties: what must hold', properties),

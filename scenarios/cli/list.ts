@@ -1,7 +1,7 @@
 /** `stormglass list`: prints the scenarios, what each one tries, and what it must reach. */
 import { counted, hanging } from '../../reports/words/figures.ts';
 import { loadConfig } from '../project/config.ts';
-import { defaultSilenceMs } from '../campaign/campaign.ts';
+import { defaultWatchdogMs } from '../campaign/campaign.ts';
 import { acquireWorker } from '../campaign/worker-thread.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { pick, selectScenarios } from './select.ts';
@@ -11,12 +11,12 @@ import { Outlet } from '../output/outlet.ts';
 export async function list(args: ArgumentsOf<'list'>): Promise<number> {
   const outlet = new Outlet(args.color, args.json);
   const config = await loadConfig(process.cwd());
-  const silenceMs = config.config.eventLimitMs ?? defaultSilenceMs;
-  const scenarios = [...(await selectScenarios([], args.scenario, config, acquireWorker, silenceMs))];
+  const watchdogMs = config.config.eventLimitMs ?? defaultWatchdogMs;
+  const scenarios = [...(await selectScenarios([], args.scenario, config, acquireWorker, watchdogMs))];
   if (args.scenario === undefined && config.files.length > 0) {
     // The user's scenarios come first; those of the catalogue can always be run by name.
     scenarios.push(
-      ...(await selectScenarios([], undefined, { files: [], config: {} }, acquireWorker, silenceMs)),
+      ...(await selectScenarios([], undefined, { files: [], config: {} }, acquireWorker, watchdogMs)),
     );
     pick([], scenarios);
   }
@@ -25,8 +25,8 @@ export async function list(args: ArgumentsOf<'list'>): Promise<number> {
   const tables = names?.nameTables();
   if (args.json) outlet.document({ schema: 1, scenarios: scenarios.map(toDocument), ...tables });
   else {
-    outlet.say(tellList(scenarios));
-    if (tables !== undefined) outlet.say(names!.tellTables(tables));
+    outlet.say(formatList(scenarios));
+    if (tables !== undefined) outlet.say(names!.formatTables(tables));
   }
   return 0;
 }
@@ -43,7 +43,7 @@ function toDocument({
   return { name, summary, minSeeds, properties, faults, reach, from: ref.from, file: ref.file };
 }
 
-export function tellList(scenarios: readonly ScenarioDescription[]): string[] {
+export function formatList(scenarios: readonly ScenarioDescription[]): string[] {
   const width = Math.max(0, ...scenarios.map((scenario) => scenario.name.length)) + 4;
   const lines = scenarios.flatMap((scenario) => [
     ...hanging(`  ${scenario.name}`.padEnd(width), scenario.summary === '' ? '—' : scenario.summary),

@@ -4,7 +4,7 @@ import { hideBin } from 'yargs/helpers';
 import yargs from 'yargs';
 import type { PositionalOptions } from 'yargs';
 import { printed, style, wantsColour } from '../../reports/words/style.ts';
-import { tellBadInput } from '../../reports/terminal/terminal.ts';
+import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import type { CannotRun } from '../../sim/cannot-run.ts';
 import { checkRuntime } from '../../sim/guest/versions/supported.ts';
 import { packageVersion } from '../project/build-identity.ts';
@@ -172,7 +172,7 @@ try {
   );
   const trace = problem.trace ?? (error instanceof Error ? error.stack : undefined);
   const lines = [
-    ...tellBadInput(problem, style(colour)),
+    ...formatBadInput(problem, style(colour)),
     ...(words.includes('--debug') && trace !== undefined ? [trace] : []),
   ];
   process.stderr.write(`${printed(lines)}\n`);

@@ -15,7 +15,7 @@ export async function members(args: ArgumentsOf<'members'>, outlet: Outlet): Pro
     const isChange = Object.values(change).some((list) => list.length > 0);
     const now = await (isChange ? client.changeMembers(change, { withinMs }) : client.members());
     if (args.json) outlet.document({ schema: 1, members: now.members });
-    else outlet.say(tell(now));
+    else outlet.say(format(now));
     return 0;
   } catch (error) {
     if (error instanceof HostError) throw new InputError(error.code, error.what, [error.next]);
@@ -49,7 +49,7 @@ function changeOf({ add, 'add-learner': learners, remove }: ArgumentsOf<'members
   return { add: listOf(add), addLearners: listOf(learners), remove: ids.map(Number) };
 }
 
-function tell({ members: all }: GroupMembers): string[] {
+function format({ members: all }: GroupMembers): string[] {
   const width = Math.max(...all.map(({ address }) => address.length));
   return all.map(({ id, address, role }) => `replica ${id}  ${address.padEnd(width)}  ${role}`);
 }

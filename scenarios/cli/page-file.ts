@@ -9,7 +9,7 @@ import { exitCodes } from '../../reports/result/verdict.ts';
 import { acquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
 import { withWhatIf } from '../campaign/what-if-runs.ts';
-import { tellShrunk } from '../page/shrunk-page.ts';
+import { withShrunkRun } from '../page/shrunk-page.ts';
 import { writeRunPage } from '../page/write-page.ts';
 import type { Replayed, ReplayOptions } from '../campaign/replay-run.ts';
 import { makeRepro } from '../replay/repro-file.ts';
@@ -70,10 +70,10 @@ export async function writePage(
     await makeAndWrite(file, replayed, what, outlet);
     return code;
   } catch (error) {
-    const told = ofReport(error);
-    if (!(told instanceof InputError)) throw told;
+    const reported = ofReport(error);
+    if (!(reported instanceof InputError)) throw reported;
     outlet.redraw('');
-    sayProblem(told.problem);
+    sayProblem(reported.problem);
     return code === exitCodes.held ? notWritten : code;
   }
 }
@@ -98,13 +98,13 @@ async function makeAndWrite(
       ],
     );
   }
-  const { ref, silenceMs } = what;
+  const { ref, watchdogMs } = what;
   const workers = Math.min(maxWorkers, availableParallelism());
   const onRun = (done: number, of: number): void =>
     outlet.redraw(`  ▸ what if: ${exact(done)} of ${exact(of)} runs`);
   const recorded = what.isOtherSeed === true ? null : what.repro;
-  const made = await tellShrunk(replayed.page, recorded, { ref, silenceMs }, acquireWorker);
-  const page = await withWhatIf(made, replayed, { ref, workers, silenceMs, onRun }, acquireWorker);
+  const made = await withShrunkRun(replayed.page, recorded, { ref, watchdogMs }, acquireWorker);
+  const page = await withWhatIf(made, replayed, { ref, workers, watchdogMs, onRun }, acquireWorker);
   outlet.redraw('');
   const repro = what.repro === null || what.isOtherSeed === true ? ownRepro(replayed, what) : what.repro;
   writeRunPage(dirname(file), basename(file), page, {

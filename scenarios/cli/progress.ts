@@ -1,5 +1,5 @@
 /** Progress of a campaign: a line that is redrawn on a terminal, a plain line a minute elsewhere. */
-import { tellProgress, tellProgressPlainly } from '../../reports/terminal/terminal.ts';
+import { formatProgress, formatProgressPlainly } from '../../reports/terminal/terminal.ts';
 import type { Outlet } from '../output/outlet.ts';
 
 const redrawEveryMs = 200;
@@ -47,11 +47,11 @@ export class Progress {
     if (this.#outlet.live) {
       const timesRealTime = this.#virtualUs / 1e6 / seconds;
       this.#outlet.redraw(
-        tellProgress({ ...common, done: this.#done[at] ?? 0, planned: this.#perScenario, timesRealTime }),
+        formatProgress({ ...common, done: this.#done[at] ?? 0, planned: this.#perScenario, timesRealTime }),
       );
     } else {
       this.#outlet.say([
-        tellProgressPlainly({ ...common, runs, planned: this.#perScenario * this.#names.length }),
+        formatProgressPlainly({ ...common, runs, planned: this.#perScenario * this.#names.length }),
       ]);
     }
   }

@@ -1,5 +1,5 @@
 /** After a replay that holds: whether the violation is gone, or only hidden from this run. */
-import { tellOtherSeeds } from '../../reports/terminal/other-seeds.ts';
+import { formatOtherSeeds } from '../../reports/terminal/other-seeds.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import { replayCommand, shellWord } from '../../reports/words/commands.ts';
@@ -21,11 +21,11 @@ export interface OtherSeedsArguments {
   readonly scenario: string | undefined;
   /** Undefined: as many as when the repro was made, or the standard number. */
   readonly runs: number | undefined;
-  readonly silenceMs: number;
+  readonly watchdogMs: number;
 }
 
 export async function replayOtherSeeds(
-  { repro, ref, what, scenario, runs: asked, silenceMs }: OtherSeedsArguments,
+  { repro, ref, what, scenario, runs: asked, watchdogMs }: OtherSeedsArguments,
   outlet: Outlet,
 ): Promise<number> {
   const { violation: found, otherSeeds: before = null } = repro;
@@ -39,7 +39,7 @@ export async function replayOtherSeeds(
       ref,
       pinned: pinnedOf(repro),
       found,
-      silenceMs,
+      watchdogMs,
       runs,
       onTried: (soFar) =>
         outlet.redraw(
@@ -49,7 +49,7 @@ export async function replayOtherSeeds(
     acquireWorker,
   );
   outlet.redraw('');
-  outlet.say(wrap(tellOtherSeeds({ property: found.property, before, now: tried }), columns));
+  outlet.say(wrap(formatOtherSeeds({ property: found.property, before, now: tried }), columns));
   const endless = stop.aborted ? null : unfinished;
   if (endless !== null) outlet.say([`With seed ${exact(endless)}, an event did not end.`]);
   const example = tried.example ?? endless;

@@ -2,15 +2,15 @@
 import { existsSync } from 'node:fs';
 import { replayCommand } from '../../reports/words/commands.ts';
 import { columns, counted, duration, wrap } from '../../reports/words/figures.ts';
-import { replayAnswer, tellReplay } from '../../reports/terminal/replay-answer.ts';
+import { replayAnswer, formatReplay } from '../../reports/terminal/replay-answer.ts';
 import { whyIdle } from '../../reports/result/tally.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
-import { tellViolation } from '../../reports/terminal/why.ts';
+import { formatViolation } from '../../reports/terminal/why.ts';
 import { loadConfig } from '../project/config.ts';
 import { acquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
 import { wholeNumber } from '../input/whole-number.ts';
-import { toldOf } from '../replay/shrunk-repro.ts';
+import { violationOf } from '../replay/shrunk-repro.ts';
 import { reproWithSeed } from '../replay/with-seed.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { replayFacts, replayRun, type ReplayOptions, type Replayed } from '../campaign/replay-run.ts';
@@ -58,34 +58,34 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
   };
   if (!isRepro(args)) {
     const seed = neededSeed(args);
-    const silenceMs = eventLimitOf(args['event-limit'], eventLimitMs);
-    const [found] = await selectScenarios([args.what], args.scenario, config, acquireWorker, silenceMs);
+    const watchdogMs = eventLimitOf(args['event-limit'], eventLimitMs);
+    const [found] = await selectScenarios([args.what], args.scenario, config, acquireWorker, watchdogMs);
     if (found === undefined) throw new Error('a scenario that was selected is not there');
     const { ref } = found;
     const command = replayCommand({ scenario: ref.name, seed, repro: null, file: fileOf(ref) });
-    return perform({ ref, seed, repro: null, silenceMs }, command, (replayed) =>
-      tellSeed(replayed, ref, null, outlet),
+    return perform({ ref, seed, repro: null, watchdogMs }, command, (replayed) =>
+      printSeed(replayed, ref, null, outlet),
     );
   }
   const otherSeeds = otherSeedsCount(args['other-seeds']);
   const { openRepro } = await import('../replay/open-repro.ts');
   const repro = openRepro(args.what);
-  const silenceMs = eventLimitOf(args['event-limit'], eventLimitMs, repro);
+  const watchdogMs = eventLimitOf(args['event-limit'], eventLimitMs, repro);
   const isOtherSeed = args.seed !== undefined;
   const seed = isOtherSeed ? oneSeed(args.seed) : repro.seed;
-  const ref = await checkedRef(repro, args, silenceMs);
+  const ref = await checkedRef(repro, args, watchdogMs);
   const command = replayCommand({ scenario: ref.name, seed, repro: args.what, file: null, isOtherSeed });
   if (isOtherSeed) {
-    const what = { ref, seed, repro: reproWithSeed(repro, seed), isOtherSeed, silenceMs };
-    return perform(what, command, (replayed) => tellSeed(replayed, ref, args.what, outlet));
+    const what = { ref, seed, repro: reproWithSeed(repro, seed), isOtherSeed, watchdogMs };
+    return perform(what, command, (replayed) => printSeed(replayed, ref, args.what, outlet));
   }
-  const code = await perform({ ref, seed, repro, silenceMs }, command, (replayed) =>
-    tellRepro(replayed, repro, ref, args.what, outlet),
+  const code = await perform({ ref, seed, repro, watchdogMs }, command, (replayed) =>
+    printRepro(replayed, repro, ref, args.what, outlet),
   );
   if (code !== exitCodes.held || looksInside(args) || otherSeeds === 0) return code;
   const { replayOtherSeeds } = await import('./replay-other-seeds.ts');
   const { what, scenario } = args;
-  return replayOtherSeeds({ repro, ref, what, scenario, runs: otherSeeds, silenceMs }, outlet);
+  return replayOtherSeeds({ repro, ref, what, scenario, runs: otherSeeds, watchdogMs }, outlet);
 }
 
 /** @returns undefined for the standard number */
@@ -116,10 +116,10 @@ function neededSeed({ what, seed }: ArgumentsOf<'replay'>): number {
  * Prints the result of a run that nothing recorded can be compared with.
  * @param repro path of the repro whose plan was run with another seed; null: the plan was drawn
  */
-function tellSeed(replayed: Replayed, ref: ScenarioRef, repro: string | null, outlet: Outlet): number {
+function printSeed(replayed: Replayed, ref: ScenarioRef, repro: string | null, outlet: Outlet): number {
   const { result } = replayed;
   if (result.findings.length > 0) {
-    outlet.say(tellFindings(replayed, ref, repro, outlet, repro !== null));
+    outlet.say(formatFindings(replayed, ref, repro, outlet, repro !== null));
     return exitCodes.violated;
   }
   const summary = `${counted(result.events, 'event')}, ${duration(result.virtualUs)} of virtual time, hash ${result.hash}.`;
@@ -139,22 +139,30 @@ function tellSeed(replayed: Replayed, ref: ScenarioRef, repro: string | null, ou
 }
 
 /** Prints whether the replay matches the repro. */
-function tellRepro(replayed: Replayed, repro: Repro, ref: ScenarioRef, what: string, outlet: Outlet): number {
+function printRepro(
+  replayed: Replayed,
+  repro: Repro,
+  ref: ScenarioRef,
+  what: string,
+  outlet: Outlet,
+): number {
   const facts = replayFacts(repro, ref, replayed);
   const answer = replayAnswer(facts);
   if (answer === 'nondeterministic') {
     outlet.say(
-      wrap(tellReplay(facts), columns - 2).map((line, i) => (i === 0 ? outlet.style.bad('✗ ') : '  ') + line),
+      wrap(formatReplay(facts), columns - 2).map(
+        (line, i) => (i === 0 ? outlet.style.bad('✗ ') : '  ') + line,
+      ),
     );
     return exitCodes.nondeterministic;
   }
-  const told =
-    replayed.result.findings.length === 0 ? [] : ['', ...tellFindings(replayed, ref, what, outlet)];
-  outlet.say([...wrap(tellReplay(facts), columns), ...told]);
+  const lines =
+    replayed.result.findings.length === 0 ? [] : ['', ...formatFindings(replayed, ref, what, outlet)];
+  outlet.say([...wrap(formatReplay(facts), columns), ...lines]);
   return replayed.result.findings.length === 0 ? exitCodes.held : exitCodes.violated;
 }
 
-function tellFindings(
+function formatFindings(
   replayed: Replayed,
   ref: ScenarioRef,
   repro: string | null,
@@ -163,7 +171,7 @@ function tellFindings(
 ): string[] {
   const { result } = replayed;
   return result.findings.flatMap((finding, i) => {
-    const told = { ...toldOf(result, replayed, finding), repro, isOtherSeed, file: fileOf(ref) };
-    return [...(i === 0 ? [] : ['']), ...tellViolation(told, outlet.style)];
+    const reported = { ...violationOf(result, replayed, finding), repro, isOtherSeed, file: fileOf(ref) };
+    return [...(i === 0 ? [] : ['']), ...formatViolation(reported, outlet.style)];
   });
 }

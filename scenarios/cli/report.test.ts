@@ -46,7 +46,7 @@ function outcome(text: string): object {
       elapsedMs: 0,
       slowest: [],
       violations: scenario.violations.map((violation) => ({ ...violation, repro: null })),
-      told: scenario.told.map((told) => ({ ...told, repro: null })),
+      told: scenario.told.map((reported) => ({ ...reported, repro: null })),
     })),
   };
 }

@@ -4,12 +4,12 @@ import { dirname, join } from 'node:path';
 import { mergeShards, ShardError, type NamedResult } from '../../reports/result/merge.ts';
 import { readResult } from '../../reports/result/result.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
-import { tellCampaign, tellHeader, tellScenario } from '../../reports/terminal/terminal.ts';
+import { formatCampaign, formatHeader, formatScenario } from '../../reports/terminal/terminal.ts';
 import { loadConfig } from '../project/config.ts';
 import { InputError } from '../input/input-error.ts';
 import { existingPages } from '../page/existing-pages.ts';
 import { checkWritable } from '../input/whole-file.ts';
-import { asksForFiles, report as tellReports, reportersOf, wordsOutlet } from '../output/reporters.ts';
+import { asksForFiles, report as writeReports, reportersOf, wordsOutlet } from '../output/reporters.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { standardOut } from '../output/outlet.ts';
 
@@ -30,10 +30,10 @@ export async function report(args: ArgumentsOf<'report'>): Promise<number> {
   const { json, color } = args;
   const plan = { reporters, out, files, json, color, resultName: 'merged.json' };
   const outlet = wordsOutlet(plan);
-  outlet.say([tellHeader(tally), '']);
-  for (const scenario of tally.scenarios) outlet.say(tellScenario(scenario, outlet.style));
-  outlet.say(['', ...tellCampaign(tally, outlet.style, args.debug)]);
-  return tellReports(tally, plan, () => Promise.resolve(existingPages(tally, paths.map(dirname), out)));
+  outlet.say([formatHeader(tally), '']);
+  for (const scenario of tally.scenarios) outlet.say(formatScenario(scenario, outlet.style));
+  outlet.say(['', ...formatCampaign(tally, outlet.style, args.debug)]);
+  return writeReports(tally, plan, () => Promise.resolve(existingPages(tally, paths.map(dirname), out)));
 }
 
 function merged(paths: readonly string[]): CampaignTally {

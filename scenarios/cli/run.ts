@@ -2,9 +2,14 @@
 import { availableParallelism } from 'node:os';
 import { tuneEngine } from '../campaign/engine.ts';
 import type * as Shrinking from '../campaign/shrink-kinds.ts';
-import { tellEnd, tellHeader, tellScenario, tellViolations } from '../../reports/terminal/terminal.ts';
-import { tellViolation } from '../../reports/terminal/why.ts';
-import { tellSearch } from '../../reports/terminal/smaller-run.ts';
+import {
+  formatEnd,
+  formatHeader,
+  formatScenario,
+  formatViolations,
+} from '../../reports/terminal/terminal.ts';
+import { formatViolation } from '../../reports/terminal/why.ts';
+import { formatSearch } from '../../reports/terminal/smaller-run.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import { duration } from '../../reports/words/figures.ts';
@@ -43,7 +48,7 @@ export async function run(
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME') ?? standardShrinkMs;
   const { options, plan } = await prepare(args);
   const outlet = wordsOutlet(plan);
-  outlet.say([...introduce(options), tellHeader(emptyCampaign(options)), '']);
+  outlet.say([...introduce(options), formatHeader(emptyCampaign(options)), '']);
   const stop = stopOnSignal();
   // Loaded while the campaign runs, so that the search can begin with the workers of the campaign.
   let shrinking: Promise<typeof Shrinking> | undefined;
@@ -51,10 +56,10 @@ export async function run(
     if (args.shrink) shrinking ??= import('../campaign/shrink-kinds.ts');
   };
   const { tally, first } = await perform(options, plan.out, outlet, stop, onViolation);
-  outlet.say(['', ...tellViolations(tally, outlet.style, first)]);
+  outlet.say(['', ...formatViolations(tally, outlet.style, first)]);
   if (shrinking !== undefined && !tally.interrupted)
     await shrinkViolations(await shrinking, tally, options, plan.out, shrinkMs, outlet, stop);
-  outlet.say(tellEnd(tally, outlet.style, args.debug));
+  outlet.say(formatEnd(tally, outlet.style, args.debug));
   return report(tally, plan, () => makePages(tally, options, plan, args['what-if'], stop));
 }
 
@@ -62,7 +67,7 @@ export async function run(
 async function shrinkViolations(
   { canShrink, shrinkKinds }: typeof Shrinking,
   tally: CampaignTally,
-  { scenarios, workers, silenceMs }: CampaignOptions,
+  { scenarios, workers, watchdogMs }: CampaignOptions,
   out: string,
   cpuMs: number,
   outlet: Outlet,
@@ -75,11 +80,11 @@ async function shrinkViolations(
   const onSmaller = ({ told }: ViolationKind, smaller: SmallerRun): void =>
     outlet.redraw(`  ▸ ${told.scenario}, seed ${told.seed}: ${shareOf(smaller)}`);
   const keep = (repro: Repro, seed: number): string =>
-    writeShrunkRepro(out, withEventLimit(repro, silenceMs), seed);
+    writeShrunkRepro(out, withEventLimit(repro, watchdogMs), seed);
   try {
-    const options = { refs, workers, silenceMs, cpuMs, onSmaller, keep };
+    const options = { refs, workers, watchdogMs, cpuMs, onSmaller, keep };
     const searches = await shrinkKinds(tally, options, acquireWorker, stop);
-    for (const [kind, search] of searches) outlet.say([...tellSearch(kind, search, outlet.style), '']);
+    for (const [kind, search] of searches) outlet.say([...formatSearch(kind, search, outlet.style), '']);
   } finally {
     outlet.redraw('');
   }
@@ -88,7 +93,7 @@ async function shrinkViolations(
 /** Makes the pages of the violations; none after an interruption, because the command should end then. */
 async function makePages(
   tally: CampaignTally,
-  { scenarios, workers, silenceMs }: CampaignOptions,
+  { scenarios, workers, watchdogMs }: CampaignOptions,
   plan: ReportPlan,
   whatIf: boolean,
   stop: AbortSignal,
@@ -101,7 +106,12 @@ async function makePages(
   const { out } = plan;
   const { writeRunPages } = await import('../page/run-pages.ts');
   try {
-    return await writeRunPages(tally, { refs, out, workers, silenceMs, whatIf, onPage }, acquireWorker, stop);
+    return await writeRunPages(
+      tally,
+      { refs, out, workers, watchdogMs, whatIf, onPage },
+      acquireWorker,
+      stop,
+    );
   } finally {
     outlet.redraw('');
   }
@@ -122,17 +132,17 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<{ options: CampaignOpt
   };
   const givenWorkers = workerCount(args.workers);
   const config = await loadConfig(process.cwd());
-  const silenceMs = eventLimitOf(args['event-limit'], config.config.eventLimitMs);
+  const watchdogMs = eventLimitOf(args['event-limit'], config.config.eventLimitMs);
   const out = args.out ?? config.config.out ?? standardOut;
   checkWritable(out);
-  const scenarios = await selectScenarios(args.names ?? [], args.scenario, config, acquireWorker, silenceMs);
+  const scenarios = await selectScenarios(args.names ?? [], args.scenario, config, acquireWorker, watchdogMs);
   const workers = givenWorkers ?? config.config.workers ?? Math.min(maxWorkers, availableParallelism());
   const { index, of } = asked.shard;
   const resultName = of === 1 ? 'result.json' : `result-${index}of${of}.json`;
   const files = asksForFiles(reporters, args.out);
   const { json, color } = args;
   const plan = { reporters, out, files, json, color, resultName };
-  return { options: { ...asked, workers, silenceMs, scenarios }, plan };
+  return { options: { ...asked, workers, watchdogMs, scenarios }, plan };
 }
 
 async function perform(
@@ -144,11 +154,11 @@ async function perform(
 ): Promise<{ tally: CampaignTally; first: ViolationKind | undefined }> {
   const names = options.scenarios.map((scenario) => scenario.name);
   const progress = new Progress(outlet, names, shardSeeds(options.first, options.seeds, options.shard).count);
-  const told = new Set<ScenarioTally>();
+  const reported = new Set<ScenarioTally>();
   let first: ViolationKind | undefined;
-  const tell = (tally: ScenarioTally): void => {
-    told.add(tally);
-    outlet.say(tellScenario(tally, outlet.style));
+  const print = (tally: ScenarioTally): void => {
+    reported.add(tally);
+    outlet.say(formatScenario(tally, outlet.style));
   };
   try {
     const tally = await runCampaign(
@@ -159,18 +169,18 @@ async function perform(
           progress.seedDone(scenario, virtualUs, violated);
           if (violated) onViolation();
         },
-        onFirstTold: (kind) => {
+        onFirstStory: (kind) => {
           first = kind;
-          outlet.say([...tellViolation(kind.told, outlet.style), '']);
+          outlet.say([...formatViolation(kind.told, outlet.style), '']);
         },
-        onScenario: tell,
-        keep: (repro) => writeRepro(out, withEventLimit(repro, options.silenceMs)),
+        onScenario: print,
+        keep: (repro) => writeRepro(out, withEventLimit(repro, options.watchdogMs)),
       },
       stop,
     );
     // Scenarios that were cut short have no line yet. With a time limit, some may not have started.
     const timed = Number.isFinite(options.timeLimitMs);
-    for (const cut of tally.scenarios) if (!told.has(cut) && (timed || cut.seeds > 0)) tell(cut);
+    for (const cut of tally.scenarios) if (!reported.has(cut) && (timed || cut.seeds > 0)) print(cut);
     return { tally, first };
   } finally {
     progress.end();

@@ -17,12 +17,12 @@ export async function selectScenarios(
   file: string | undefined,
   config: LoadedConfig,
   acquire: AcquireWorker,
-  silenceMs: number,
+  watchdogMs: number,
 ): Promise<readonly ScenarioDescription[]> {
   const files = file === undefined ? config.files : [resolve(file)];
   const own: Source[] = files.map((path) => ({ from: 'file', file: path }));
   const sources: Source[] = own.length > 0 && names.length === 0 ? own : [...own, { from: 'catalogue' }];
-  return pick(names, await describeSources(sources, acquire, silenceMs));
+  return pick(names, await describeSources(sources, acquire, watchdogMs));
 }
 
 /** Returns the scenarios with these names, in this order; all without names. A user's scenario takes precedence over one of the catalogue. */

@@ -20,7 +20,7 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
   const stop = stopOnSignal();
   let running: RunningReplica | null = null;
   let leading = '';
-  const tellLeader = (): void => {
+  const printLeader = (): void => {
     if (running === null) return;
     const { leader, term } = running;
     const now = leader < 0 ? '' : `term ${term}: replica ${leader} leads`;
@@ -31,7 +31,7 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
     onNotice: (line) => outlet.say([line]),
     onEvent: () => {
       record?.flush();
-      tellLeader();
+      printLeader();
     },
     ...(record !== null && { onObservation: (o: Observation, e: Envelope) => record.add(o, e) }),
     ...(given.cluster !== undefined && { cluster: given.cluster }),
@@ -45,10 +45,10 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
   await running.stop();
   record?.close();
   if (end === 'signal') return endedBy(stop);
-  return tellStopped(end);
+  return printStopped(end);
 }
 
-function tellStopped({ code, message }: Stopped): number {
+function printStopped({ code, message }: Stopped): number {
   process.stderr.write(`stopped: ${message.startsWith(code) ? message : `${code}: ${message}`}\n`);
   return code === 'THREW' ? exitCodes['internal-error'] : exitCodes.violated;
 }

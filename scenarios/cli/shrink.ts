@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { columns, duration, wrap } from '../../reports/words/figures.ts';
 import { plainJson } from '../../reports/words/visible-text.ts';
 import { shareOf } from '../../reports/words/shrunk-words.ts';
-import { tellViolation } from '../../reports/terminal/why.ts';
+import { formatViolation } from '../../reports/terminal/why.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import { shrinkViolation, type ShrinkOutcome } from '../campaign/shrink-violation.ts';
@@ -15,7 +15,7 @@ import { Outlet, sayProblem, standardOut } from '../output/outlet.ts';
 import { loadConfig } from '../project/config.ts';
 import { openRepro } from '../replay/open-repro.ts';
 import { pinnedOf, reproName } from '../replay/repro-file.ts';
-import { shrunkRepro, toldShrunk, type ShrunkRun } from '../replay/shrunk-repro.ts';
+import { shrunkRepro, shrunkViolation, type ShrunkRun } from '../replay/shrunk-repro.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { thoroughEventsMax } from '../shrink/limits.ts';
 import { wallTime } from './arguments.ts';
@@ -37,11 +37,11 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
   const cpuMs = givenCpuMs ?? (timeMs === undefined ? standardCpuMs : undefined);
   const out = args.out ?? config.out ?? standardOut;
   const repro = openRepro(what);
-  const silenceMs = eventLimitOf(undefined, config.eventLimitMs, repro);
+  const watchdogMs = eventLimitOf(undefined, config.eventLimitMs, repro);
   const name = basename(what).replace(/(\.shrunk)?\.(json|html?)$/i, '');
   const test = args.emit === undefined ? null : testTarget(args.emit, join(out, `${name}.test.ts`));
   checkWritable(out);
-  const ref = await checkedRef(repro, { what, scenario }, silenceMs);
+  const ref = await checkedRef(repro, { what, scenario }, watchdogMs);
   const stop = stopOnSignal();
   const outcome = await shrinkViolation(
     {
@@ -50,7 +50,7 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
       found: repro.violation,
       timeMs,
       cpuMs,
-      silenceMs,
+      watchdogMs,
       eventsMax: thoroughEventsMax,
       onSmaller: (smaller) => outlet.redraw(`  ▸ ${shareOf(smaller)}`),
     },
@@ -59,18 +59,18 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
   );
   outlet.redraw('');
   if (outcome.answer !== 'shrunk') {
-    const code = tellNotShrunk(outcome, repro, what, silenceMs, outlet);
+    const code = printNotShrunk(outcome, repro, what, watchdogMs, outlet);
     return stop.aborted ? exitCodes.interrupted : code;
   }
-  tellShrunk(outcome, repro, ref, what, out, silenceMs, outlet);
+  printShrunk(outcome, repro, ref, what, out, watchdogMs, outlet);
   if (test !== null && !stop.aborted) {
-    const written = await emitTest(test, ref, outcome, silenceMs);
+    const written = await emitTest(test, ref, outcome, watchdogMs);
     outlet.say(['', ...wrap(written, columns)]);
   }
   return stop.aborted ? exitCodes.interrupted : exitCodes.violated;
 }
 
-function tellShrunk(
+function printShrunk(
   outcome: ShrunkRun,
   repro: Repro,
   ref: ScenarioRef,
@@ -88,7 +88,9 @@ function tellShrunk(
     ? shownPath(what)
     : written(out, shrunkName(what, repro), withEventLimit(shrunkRepro(ref, shrunk, found), limitMs));
   const file = ref.from === 'file' ? shownPath(ref.file) : null;
-  outlet.say(tellViolation(toldShrunk({ scenario: ref.name, file }, shrunk, found, path), outlet.style));
+  outlet.say(
+    formatViolation(shrunkViolation({ scenario: ref.name, file }, shrunk, found, path), outlet.style),
+  );
 }
 
 /** Whether a repro that was shrunk before cannot be made smaller. */
@@ -113,11 +115,11 @@ function written(folder: string, name: string, repro: Repro): string | null {
   }
 }
 
-function tellNotShrunk(
+function printNotShrunk(
   outcome: Exclude<ShrinkOutcome, { answer: 'shrunk' }>,
   repro: Repro,
   what: string,
-  silenceMs: number,
+  watchdogMs: number,
   outlet: Outlet,
 ): number {
   const { property } = repro.violation;
@@ -145,13 +147,13 @@ function tellNotShrunk(
           ? 'Interrupted before a smaller run was found.'
           : outcome.reason === 'time'
             ? `No smaller run was found in this time. Allow more with --time-limit.`
-            : whyLost(outcome.lost, silenceMs),
+            : whyLost(outcome.lost, watchdogMs),
       );
       return outcome.reason === 'interrupted' ? exitCodes.interrupted : exitCodes.violated;
   }
 }
 
-function whyLost(lost: WorkerLost | undefined, silenceMs: number): string {
+function whyLost(lost: WorkerLost | undefined, watchdogMs: number): string {
   if (lost?.reason === 'died') return `The search ended with its worker: ${lost.message.replace(/\.$/, '')}.`;
-  return `The search ended, because an event did not end within ${duration(silenceMs * 1_000)} of processor time. If it only needs longer, raise eventLimitMs in the configuration.`;
+  return `The search ended, because an event did not end within ${duration(watchdogMs * 1_000)} of processor time. If it only needs longer, raise eventLimitMs in the configuration.`;
 }

@@ -9,7 +9,7 @@ import type { AnyModel } from '../../properties/history/linearizability/model.ts
 import { typedValue } from './check/choose-model.ts';
 
 /** A sentence with advice, or an empty text. @param model a built-in model with its default initial value */
-export function unlessSentence(
+export function hintSentence(
   model: AnyModel,
   { operations, format }: Pick<ParsedHistory, 'operations' | 'format'>,
   found: NotLinearizable,

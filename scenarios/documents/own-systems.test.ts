@@ -84,12 +84,12 @@ describe('docs/own-systems.md and docs/reference.md', () => {
   test('the example prints the violation that the page shows', async () => {
     const command = ['run', '--scenario', 'register.ts', '--seeds', '5', '--no-shrink'];
     const start = page.indexOf(`<!-- capture: npx stormglass ${command.join(' ')} -->`);
-    const told = (text: string): string =>
+    const format = (text: string): string =>
       text.slice(text.indexOf('✗ linearizable-cas-register'), text.indexOf('Violated: '));
-    const shown = told(page.slice(start));
+    const shown = format(page.slice(start));
     const { code, out } = await run(...command);
     expect(shown).toContain('The history is not linearizable: read → ');
-    expect(told(out)).toBe(shown);
+    expect(format(out)).toBe(shown);
     expect(code).toBe(1);
   });
 

@@ -134,10 +134,10 @@ describe('README.md and docs/', () => {
     const command = ['run', '--scenario', 'bully.ts', '--seeds', '20'];
     const { code, out } = await stormglass(...command);
     const shown = captureOf(`npx stormglass ${command.join(' ')}`);
-    const told = (text: string): string =>
+    const format = (text: string): string =>
       text.slice(text.indexOf('✗ one-leader'), text.indexOf('  in force'));
-    expect(told(shown)).toContain('and so does n');
-    expect(told(out)).toBe(told(shown));
+    expect(format(shown)).toContain('and so does n');
+    expect(format(out)).toBe(format(shown));
     expect(code).toBe(1);
   });
 
@@ -146,15 +146,15 @@ describe('README.md and docs/', () => {
     // How far the search for a smaller run comes in its time depends on the machine.
     const { code, out } = await stormglass(...command, '--workers', '1', '--no-shrink');
     // The first failing seed and its figures may change with the package.
-    const told = (text: string): string =>
+    const format = (text: string): string =>
       text
         .slice(text.indexOf('✗ balanceIsNotNegative'), text.indexOf('  story '))
         .replace(/ {2}This is the smallest run[^]*?\n\n/, '')
         .replaceAll(/\(\S*\/(?=wallet-client)/g, '(')
         .replaceAll(/\d[\d.,]*/g, 'N');
     const shown = captureOf('npx stormglass run --scenario wallet-scenario.ts --seeds 20');
-    expect(told(shown)).toContain('the balance is -N');
-    expect(told(out)).toBe(told(shown));
+    expect(format(shown)).toContain('the balance is -N');
+    expect(format(out)).toBe(format(shown));
     expect(code).toBe(1);
   });
 
@@ -219,13 +219,13 @@ describe('README.md and docs/', () => {
     const { code, out } = shown(runNode(folder, words, { ...process.env, NO_COLOR: '1' }));
     expect(out).toMatch(/Tests\s+1 failed \| 1 passed/);
     // Real time differs between runs, and with it the unit and the width of the column.
-    const told = (text: string): string =>
+    const format = (text: string): string =>
       text
         .slice(text.indexOf('LinearizabilityError: '), text.indexOf('in `result`.'))
         .replaceAll(/\d+\.\d+(–\d+\.\d+)? m?s */g, 'T ');
-    const capture = told(captureOf('npx vitest run seats.test.ts'));
+    const capture = format(captureOf('npx vitest run seats.test.ts'));
     expect(capture).toContain('Property failed after 2 operations: linearizable-seats');
-    expect(told(out)).toBe(capture);
+    expect(format(out)).toBe(capture);
     expect(code).toBe(1);
   });
 

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { hostsOf } from '../../properties/run/hosts.ts';
-import type { ToldViolation } from '../../reports/result/tally.ts';
-import { tellViolation } from '../../reports/terminal/why.ts';
+import type { ExplainedViolation } from '../../reports/result/tally.ts';
+import { formatViolation } from '../../reports/terminal/why.ts';
 import { style } from '../../reports/words/style.ts';
 import { bugs } from '../raft/bugs/all.ts';
 import { knownRun } from '../raft/bugs/known-run.ts';
-import { toldShrunk } from '../replay/shrunk-repro.ts';
+import { shrunkViolation } from '../replay/shrunk-repro.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { shrinkRepro } from '../shrink/shrink-repro.ts';
 import { standardEventsMax } from '../shrink/limits.ts';
@@ -18,8 +18,8 @@ const storyOf = (kind: string, id: string): string | undefined =>
   stories.find((story) => story[1] === kind && story[2] === id)?.[3];
 
 /** Without the commands at the end: readers do not have these repro files. */
-function told(violation: ToldViolation): string {
-  const lines = tellViolation(violation, style(false));
+function format(violation: ExplainedViolation): string {
+  const lines = formatViolation(violation, style(false));
   return `${lines.slice(0, lines.findIndex((line) => line.startsWith('  Replay:')) - 1).join('\n')}\n`;
 }
 
@@ -33,7 +33,7 @@ describe('docs/shrinking.md', () => {
     const { inForce, lastEvents, story = [] } = runSeed(scenario, seed, { plan });
     const at = { scenario: scenario.name, file: null, repro: null };
     const whole = { ...hostsOf(plan.world), ...at, seed, finding, inForce, lastEvents, story };
-    expect(told(whole)).toBe(storyOf('whole run', id));
+    expect(format(whole)).toBe(storyOf('whole run', id));
 
     const shrunk = shrinkRepro(scenario, { plan, decisions: [], resolutions }, finding, {
       eventsMax: standardEventsMax,
@@ -41,6 +41,6 @@ describe('docs/shrinking.md', () => {
       onProgress: () => {},
     });
     if (shrunk.answer !== 'shrunk') throw new Error(shrunk.answer);
-    expect(told(toldShrunk(at, shrunk, { seed, repro: null }, null))).toBe(storyOf('shrunk run', id));
+    expect(format(shrunkViolation(at, shrunk, { seed, repro: null }, null))).toBe(storyOf('shrunk run', id));
   });
 });

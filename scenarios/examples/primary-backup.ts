@@ -22,7 +22,7 @@ function server(ports: Ports): Process {
   let primary = ports.node === 0 && ports.boot === 1;
   let value = 0;
   const arm = (key: number, us: number): void => ports.timers.set(key, ports.clock.monotonicUs() + us);
-  const tell = (message: Message): void => {
+  const report = (message: Message): void => {
     for (const other of ports.servers) if (other !== ports.node) ports.transport.send(other, message);
   };
   return {
@@ -30,7 +30,7 @@ function server(ports: Ports): Process {
     wake() {
       if (!primary) ports.emit({ kind: 'tookOver', value });
       primary = true;
-      tell({ type: 'beat' });
+      report({ type: 'beat' });
       arm(BEAT, 50_000);
     },
     receive(from, received) {
@@ -40,7 +40,7 @@ function server(ports: Ports): Process {
       if (message.type !== 'ask' || !primary) return;
       // The bug: it answers before a backup has the write, and never checks whether it is still the primary.
       value = Math.max(value, message.write ?? 0);
-      tell({ type: 'copy', value });
+      report({ type: 'copy', value });
       ports.transport.send(from, { type: 'answer', id: message.id, value });
     },
   };

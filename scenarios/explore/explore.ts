@@ -26,5 +26,5 @@ export async function explore(scenario: Scenario, given: Partial<Bounds> = {}): 
   } = await search(bounds, {
     workers: [(schedules) => inMacrotask(() => schedules.map((deviations) => explorer.run(deviations)))],
   });
-  return { ...found, bounds, violation: violation && explorer.tell(violation) };
+  return { ...found, bounds, violation: violation && explorer.explain(violation) };
 }

@@ -81,7 +81,7 @@ export class Explorer {
   }
 
   /** Runs a schedule again for its story. */
-  tell({ deviations, untilUs }: FoundSchedule): Violating {
+  explain({ deviations, untilUs }: FoundSchedule): Violating {
     const { world, ...rest } = withDeviations(this.plan, deviations);
     const plan = { ...rest, world: { ...world, phases: { ...world.phases, weatherUs: untilUs } } };
     const witness = new Witness(this.codec);

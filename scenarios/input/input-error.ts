@@ -21,8 +21,8 @@ export class InputError extends Error {
   constructor(code: string, message: string, next: readonly string[], trace?: string) {
     super(visibleInLine(message));
     this.name = 'InputError';
-    const told = { code, message: this.message, next: next.map(visibleInLine) };
-    this.problem = trace === undefined ? told : { ...told, trace };
+    const reported = { code, message: this.message, next: next.map(visibleInLine) };
+    this.problem = trace === undefined ? reported : { ...reported, trace };
   }
 }
 

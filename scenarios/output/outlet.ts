@@ -1,5 +1,5 @@
 /** Output of commands: standard output and error, with or without colour. On a terminal it can redraw the last line. */
-import { tellBadInput } from '../../reports/terminal/terminal.ts';
+import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import type { InputProblem } from '../input/input-error.ts';
 import { printed, style, wantsColour, type Style } from '../../reports/words/style.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
@@ -60,7 +60,7 @@ export class Outlet {
 /** Prints a problem on standard error. */
 export function sayProblem(problem: InputProblem, colour?: boolean): void {
   const outlet = new Outlet(colour, true);
-  outlet.say(tellBadInput(problem, outlet.style));
+  outlet.say(formatBadInput(problem, outlet.style));
 }
 
 /** Exit code if everything held but the output could not be written, as for reports. */

@@ -12,12 +12,12 @@
  * The result document is written to the same folder: `result.json` (`result-1of4.json` for a shard, `merged.json` for merged shards), also if only `--out` is given.
  */
 import { dirname, join, relative, resolve } from 'node:path';
-import { tellAnnotations } from '../../reports/ci/annotations.ts';
+import { formatAnnotations } from '../../reports/ci/annotations.ts';
 import { toRunDocument } from '../../reports/result/json.ts';
-import { tellJunit } from '../../reports/ci/junit.ts';
-import { tellMarkdown } from '../../reports/ci/markdown.ts';
+import { formatJunit } from '../../reports/ci/junit.ts';
+import { formatMarkdown } from '../../reports/ci/markdown.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
-import { tellBadInput } from '../../reports/terminal/terminal.ts';
+import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import { exitCodes, verdictOf } from '../../reports/result/verdict.ts';
 import { plainJson, visible } from '../../reports/words/visible-text.ts';
 import { slashed } from '../../sim/guest/checkout/real-paths.ts';
@@ -36,7 +36,7 @@ export type Reporter = (typeof reporterNames)[number];
 
 const notWritten = 2;
 /** Most missing pages that are listed one by one. */
-const missingTold = 5;
+const missingListedMax = 5;
 
 export interface ReportPlan {
   readonly reporters: ReadonlySet<Reporter>;
@@ -89,15 +89,15 @@ export async function report(
   const written: (string | null)[] = [];
   if (plan.files) {
     written.push(write(plan, plan.resultName, `${plainJson(document, 1)}\n`));
-    if (plan.reporters.has('junit')) written.push(write(plan, 'junit.xml', tellJunit(tally, inRepository)));
+    if (plan.reporters.has('junit')) written.push(write(plan, 'junit.xml', formatJunit(tally, inRepository)));
     if (plan.reporters.has('markdown'))
-      written.push(write(plan, 'summary.md', tellMarkdown(tally, inRepository)));
+      written.push(write(plan, 'summary.md', formatMarkdown(tally, inRepository)));
   }
   const made = plan.reporters.has('html') ? makePages() : null;
   // Await only a promise: while the process exits, asynchronous code no longer runs.
   const pages = made instanceof Promise ? await made : made;
   if (pages !== null) {
-    tellMissing(plan, pages.missing);
+    warnOfMissing(plan, pages.missing);
     if (!pages.interrupted) written.push(write(plan, reportName, campaignPageText(tally, pages)));
   }
   const paths = written.filter((path) => path !== null);
@@ -105,14 +105,14 @@ export async function report(
   const forPeople = plan.reporters.has('terminal');
   // Also printed without the terminal reporter, so that the log of a failed job says where the reports are. Annotations are printed alone.
   if (paths.length > 0 && (forPeople || !plan.reporters.has('github')))
-    outlet.say([...(forPeople ? [''] : []), `Written: ${paths.join(', ')}${tellLinked(plan, pages)}`]);
-  if (plan.reporters.has('github')) outlet.command(tellAnnotations(tally, inRepository));
+    outlet.say([...(forPeople ? [''] : []), `Written: ${paths.join(', ')}${formatLinked(plan, pages)}`]);
+  if (plan.reporters.has('github')) outlet.command(formatAnnotations(tally, inRepository));
   const code = exitCodes[pages?.interrupted === true ? 'interrupted' : verdictOf(tally)];
   return code === 0 && paths.length < written.length ? notWritten : code;
 }
 
 /** Text that says how many pages of runs the page links to. */
-function tellLinked({ out }: ReportPlan, pages: RunPages | null): string {
+function formatLinked({ out }: ReportPlan, pages: RunPages | null): string {
   const links = pages?.links ?? [];
   const [one] = links;
   if (one === undefined) return '';
@@ -125,11 +125,11 @@ function folderOf(out: string, links: readonly LinkedPage[]): string {
   return [...new Set(links.map(({ href }) => slashed(dirname(join(out, href)))))].join(', ');
 }
 
-function tellMissing({ color }: ReportPlan, missing: readonly MissingPage[]): void {
+function warnOfMissing({ color }: ReportPlan, missing: readonly MissingPage[]): void {
   if (missing.length === 0) return;
   const outlet = new Outlet(color, true);
-  const shown = missing.slice(0, missingTold).map(({ scenario, seed, property, problem }) =>
-    tellBadInput(
+  const shown = missing.slice(0, missingListedMax).map(({ scenario, seed, property, problem }) =>
+    formatBadInput(
       {
         code: 'PAGE_NOT_MADE',
         message: visible(
@@ -140,7 +140,7 @@ function tellMissing({ color }: ReportPlan, missing: readonly MissingPage[]): vo
       outlet.style,
     ),
   );
-  const rest = missing.length - missingTold;
+  const rest = missing.length - missingListedMax;
   outlet.say([...shown.flat(), ...(rest > 0 ? [`  … and ${rest} more pages`] : [])]);
 }
 
@@ -150,9 +150,9 @@ function write({ out, color }: ReportPlan, name: string, text: string): string |
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const { problem } = error;
-    const told = { ...problem, message: `${name} was not written: ${problem.message}` };
+    const reported = { ...problem, message: `${name} was not written: ${problem.message}` };
     // Always on standard error, because the report continues on standard output.
-    sayProblem(told, color);
+    sayProblem(reported, color);
     return null;
   }
 }

@@ -5,20 +5,20 @@ import type { CampaignTally } from '../../reports/result/tally.ts';
 import type { MissingPage, RunPages } from './run-pages.ts';
 import { pageAssets } from './write-page.ts';
 
-const missingTold = 3;
+const missingListedMax = 3;
 
 export function campaignPageText(tally: CampaignTally, { links, missing }: RunPages): string {
   const pages = new Map(
     links.map(({ scenario, seed, property, href }) => [runKey(scenario, seed, property), href]),
   );
-  return campaignHtml(tally, { assets: pageAssets('campaign'), pages, notes: tellMissing(missing) });
+  return campaignHtml(tally, { assets: pageAssets('campaign'), pages, notes: formatMissing(missing) });
 }
 
-function tellMissing(missing: readonly MissingPage[]): string[] {
-  const rest = missing.length - missingTold;
+function formatMissing(missing: readonly MissingPage[]): string[] {
+  const rest = missing.length - missingListedMax;
   return [
     ...missing
-      .slice(0, missingTold)
+      .slice(0, missingListedMax)
       .map(
         ({ scenario, seed, property, problem }) =>
           `There is no page for ${property} in ${scenario}, seed ${seed}: ${problem.replace(/\.$/, '')}.`,

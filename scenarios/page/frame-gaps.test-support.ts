@@ -35,7 +35,7 @@ const pan = `new Promise((done) => {
 })`;
 
 /** Gaps between frames in milliseconds, rising. */
-function told(name: string, gaps: readonly number[]): string {
+function format(name: string, gaps: readonly number[]): string {
   const rising = [...gaps].sort((a, b) => a - b);
   const at = (share: number) => rising[Math.floor(share * (rising.length - 1))]!.toFixed(1);
   return `${name}: ${gaps.length} frames, median ${at(0.5)} ms, p95 ${at(0.95)} ms, longest ${at(1)} ms\n`;
@@ -71,7 +71,7 @@ async function main(): Promise<void> {
     for (const [name, closer] of views) {
       for (let i = 0; i < closer; i += 1) await page.keyboard.press('+');
       await page.mouse.move(box.x + 300, box.y + 150);
-      process.stdout.write(told(name, await page.evaluate<number[]>(pan)));
+      process.stdout.write(format(name, await page.evaluate<number[]>(pan)));
     }
   } finally {
     await browser.close();

@@ -60,8 +60,8 @@ test('what failed, and what nobody knows the end of, says so', () => {
   ];
   const result = checkLinearizable(cell, history);
   if (result.verdict !== 'violation') throw new Error('expected a violation');
-  const told = historyViolation(cell, history, result).around.map(({ text, toUs }) => [text, toUs]);
-  expect(told).toEqual([
+  const events = historyViolation(cell, history, result).around.map(({ text, toUs }) => [text, toUs]);
+  expect(events).toEqual([
     ['{"f":"write","key":"x","value":1} → failed', 1],
     ['{"f":"write","key":"x","value":1} → unknown', -1],
     ['{"f":"read","key":"x"} → 7', 5],

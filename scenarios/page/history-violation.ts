@@ -31,10 +31,10 @@ export function historyViolation(
   const times = timesFor(
     shown.flatMap((one) => [one.invokedUs, one.completedUs].filter((us) => us !== undefined)),
   );
-  const tell = (one: Operation): ShownOperation => {
+  const report = (one: Operation): ShownOperation => {
     const { id, process, outcome, invokedAt, completedAt } = one;
     const isOk = outcome === 'ok';
-    const told = describeOperation(model, one.op, isOk ? one.value : undefined);
+    const text = describeOperation(model, one.op, isOk ? one.value : undefined);
     const { place = 0, state = '' } = id === odd.id ? {} : (order.get(id) ?? {});
     return {
       id,
@@ -43,7 +43,7 @@ export function historyViolation(
       when: interval(one, times),
       place,
       state,
-      text: isOk ? told : `${told} → ${outcome === 'fail' ? 'failed' : 'unknown'}`,
+      text: isOk ? text : `${text} → ${outcome === 'fail' ? 'failed' : 'unknown'}`,
       outcome: isOk ? 'ok' : outcome === 'fail' ? 'failed' : 'unknown',
       fromUs: invokedAt,
       toUs: Number.isFinite(completedAt) && outcome !== 'info' ? completedAt : -1,
@@ -51,12 +51,12 @@ export function historyViolation(
   };
   return {
     key: key === null ? null : String(key),
-    odd: tell(odd),
+    odd: report(odd),
     possible,
-    smallest: smallest.map(tell),
+    smallest: smallest.map(report),
     smallestSize: history.length,
     smallestText: textOf(model, history),
-    around: around.shown.map(tell),
+    around: around.shown.map(report),
     leftOut: around.leftOut,
   };
 }

@@ -410,8 +410,8 @@ describe(`the lanes${whySkipped}`, () => {
 
   it('requests from before the slice without an answer do not cover requests in the slice', async () => {
     const lanes = await LanesOf.open('unheard');
-    const told = (await lanes.texts()).map(({ text }) => text).filter((text) => text.startsWith('put'));
-    expect(told).toEqual(['put heard']);
+    const lines = (await lanes.texts()).map(({ text }) => text).filter((text) => text.startsWith('put'));
+    expect(lines).toEqual(['put heard']);
   });
 
   it('in real time one finger pans, and two fingers zoom', async () => {

@@ -16,7 +16,7 @@ import { makeRepro } from '../replay/repro-file.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { reportName, runPageName, runPagesFolder, type PagedViolation } from './page-names.ts';
 import { withWhatIf } from '../campaign/what-if-runs.ts';
-import { tellShrunk } from './shrunk-page.ts';
+import { withShrunkRun } from './shrunk-page.ts';
 import { writeRunPage } from './write-page.ts';
 
 /** Only this many pages get a what-if, because each costs some hundred runs. */
@@ -27,7 +27,7 @@ export interface RunPagesPlan {
   readonly refs: ReadonlyMap<string, ScenarioRef>;
   readonly out: string;
   readonly workers: number;
-  readonly silenceMs: number;
+  readonly watchdogMs: number;
   readonly whatIf: boolean;
   /** Called before each page, with its number and the total. */
   readonly onPage?: (violation: PagedViolation, number: number, of: number) => void;
@@ -138,7 +138,7 @@ async function makePage(
 async function makeAndWrite(
   kind: ShownKind,
   { file, smallest, repro: path }: Found,
-  { refs, out, silenceMs, whatIf, workers }: RunPagesPlan,
+  { refs, out, watchdogMs, whatIf, workers }: RunPagesPlan,
   acquire: AcquireWorker,
 ): Promise<string> {
   const { property, scenario, seed, scenarios } = kind;
@@ -159,7 +159,7 @@ async function makeAndWrite(
         : replayCommand({ scenario, seed, repro: smallest, file }),
   };
   const isEndless = known?.hash === null;
-  const what = { ref, seed: known?.seed ?? seed, repro: known, isEndless, silenceMs, page };
+  const what = { ref, seed: known?.seed ?? seed, repro: known, isEndless, watchdogMs, page };
   const replayed = await replayRun(what, acquire);
   const { result, ended, drawn } = replayed;
   const finding = result.findings.find((one) => one.property === property);
@@ -171,8 +171,8 @@ async function makeAndWrite(
     );
   const repro =
     known ?? makeRepro(ref, { ...result, findings: [finding] }, drawn.plan, drawn.seedEpoch, ended);
-  const made = await tellShrunk(replayed.page, repro, { ref, silenceMs }, acquire);
-  const answered = await withWhatIf(made, replayed, { ref, workers, silenceMs }, acquire);
+  const made = await withShrunkRun(replayed.page, repro, { ref, watchdogMs }, acquire);
+  const answered = await withWhatIf(made, replayed, { ref, workers, watchdogMs }, acquire);
   const name = runPageName(kind);
   const extras = { repro: embeddedRepro(repro), campaign: `../${reportName}` };
   writeRunPage(join(out, runPagesFolder), name, answered, extras);

@@ -15,10 +15,10 @@ import { vitestText } from '../replay/vitest-text.ts';
 const eventsMax = 200_000;
 
 /** Returns the page unchanged if its run was not shrunk. */
-export async function tellShrunk(
+export async function withShrunkRun(
   page: RunPage,
   repro: Repro | null,
-  { ref, silenceMs }: { readonly ref: ScenarioRef; readonly silenceMs: number },
+  { ref, watchdogMs }: { readonly ref: ScenarioRef; readonly watchdogMs: number },
   acquire: AcquireWorker,
 ): Promise<RunPage> {
   const from = repro?.shrunkFrom;
@@ -27,7 +27,7 @@ export async function tellShrunk(
   const file = ref.from === 'file' ? shownPath(ref.file) : null;
   const command = replayCommand({ scenario: ref.name, seed, repro: from.repro, file });
   const run = { ref, pinned: pinnedOf(repro), found: repro.violation, eventsMax, share: shareOf(from) };
-  const test = await orLost(writeTest(run, process.cwd(), silenceMs, acquire));
+  const test = await orLost(writeTest(run, process.cwd(), watchdogMs, acquire));
   // The seed of the shrunk run draws another plan, so the page and its test name the seed in which the violation was found.
   const vitestTest = test === null || test instanceof WorkerLost ? vitestText(ref, seed, true) : test;
   const about = { ...page.about, seed, vitestTest };

@@ -174,10 +174,10 @@ function nextStep(text: string): string {
 }
 
 /** Line and column in the file, if the error contains them: ` (line 3, column 7)`. */
-function placeIn(file: string, told: string): string {
+function placeIn(file: string, text: string): string {
   for (const name of [file, slashed(file), pathToFileURL(file).href]) {
-    const from = told.indexOf(`${name}:`);
-    const [, line, column] = from < 0 ? [] : (/^:(\d+):(\d+)/.exec(told.slice(from + name.length)) ?? []);
+    const from = text.indexOf(`${name}:`);
+    const [, line, column] = from < 0 ? [] : (/^:(\d+):(\d+)/.exec(text.slice(from + name.length)) ?? []);
     if (line !== undefined) return ` (line ${line}, column ${column!})`;
   }
   return '';

@@ -1,6 +1,6 @@
 /** `npm run real-bugs`: runs public bugs of npm packages in their bad and their mended version, and prints the table. `--help` has the options and exit codes. */
 import { exitCodes } from '../../reports/result/verdict.ts';
-import { tellBadInput } from '../../reports/terminal/terminal.ts';
+import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import { style } from '../../reports/words/style.ts';
 import { InputError } from '../input/input-error.ts';
 import { stopOnSignal } from '../input/stop-on-signal.ts';
@@ -45,6 +45,6 @@ try {
   process.exitCode = await main();
 } catch (error) {
   if (!(error instanceof InputError)) throw error;
-  console.error(tellBadInput(error.problem, style(false)).join('\n'));
+  console.error(formatBadInput(error.problem, style(false)).join('\n'));
   process.exitCode = 2;
 }

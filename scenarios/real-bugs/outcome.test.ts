@@ -39,8 +39,8 @@ test.each<[string, Partial<Row>]>([
   ['1.0.0: found, but the list says that it is out of reach', { bug: outOfReach }],
   ['1.0.1: seed 4 fails: it has two owners', { mended: found.bad }],
   ['1.0.1: the verdict is coverage-not-met', { mended: { ...held, verdict: 'coverage-not-met' } }],
-])('unexpected: %s', (told, change) => {
-  expect(surprises({ ...found, ...change })).toEqual([`lock ${told} (log)`]);
+])('unexpected: %s', (text, change) => {
+  expect(surprises({ ...found, ...change })).toEqual([`lock ${text} (log)`]);
 });
 
 test('the table counts only the bug itself as found', () => {

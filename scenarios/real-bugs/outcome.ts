@@ -27,17 +27,19 @@ export function foundAt({ bug, bad: { verdict, violation } }: Row): number | und
 /** One sentence for each result that the list does not expect. */
 export function surprises(row: Row): string[] {
   const { bug, seeds, bad, mended } = row;
-  const tell = (version: string | undefined, { log }: Outcome, text: string): string =>
+  const format = (version: string | undefined, { log }: Outcome, text: string): string =>
     `${bug.name} ${version}: ${text} (${log})`;
   const failure = ({ verdict, violation }: Outcome): string =>
     violation === undefined
       ? `the verdict is ${verdict}`
       : `seed ${violation.seed} fails: ${violation.message}`;
-  const told: string[] = [];
+  const lines: string[] = [];
   if (foundAt(row) !== undefined) {
-    if (bug.isOutOfReach) told.push(tell(bug.bad, bad, 'found, but the list says that it is out of reach'));
-  } else if (bad.verdict !== 'held') told.push(tell(bug.bad, bad, `this is not the bug: ${failure(bad)}`));
-  else if (!bug.isOutOfReach) told.push(tell(bug.bad, bad, `not found up to seed ${seeds}`));
-  if (mended !== undefined && mended.verdict !== 'held') told.push(tell(bug.mended, mended, failure(mended)));
-  return told;
+    if (bug.isOutOfReach)
+      lines.push(format(bug.bad, bad, 'found, but the list says that it is out of reach'));
+  } else if (bad.verdict !== 'held') lines.push(format(bug.bad, bad, `this is not the bug: ${failure(bad)}`));
+  else if (!bug.isOutOfReach) lines.push(format(bug.bad, bad, `not found up to seed ${seeds}`));
+  if (mended !== undefined && mended.verdict !== 'held')
+    lines.push(format(bug.mended, mended, failure(mended)));
+  return lines;
 }

@@ -16,7 +16,7 @@ interface Result {
 }
 
 /** Node tells only a process itself how much CPU time it has used. */
-const tellsCpu = `data:text/javascript,${encodeURIComponent(`
+const printsCpu = `data:text/javascript,${encodeURIComponent(`
   import { writeSync } from 'node:fs';
   import { isMainThread } from 'node:worker_threads';
   if (isMainThread) process.on('exit', () => {
@@ -35,7 +35,7 @@ export async function runVersion(
   const child = spawn(
     process.execPath,
     [
-      ...['--import', tellsCpu, 'dist/scenarios/cli/main.js', 'run'],
+      ...['--import', printsCpu, 'dist/scenarios/cli/main.js', 'run'],
       ...['--scenario', join(folder, bug.name, 'scenario.ts'), '--out', folder, '--seeds', String(seeds)],
       // With one worker, the first violation is that of the lowest seed.
       ...['--workers', '1', '--fail-fast', '--no-shrink', '--reporter', 'terminal'],

@@ -64,18 +64,18 @@ async function reached(text: string): Promise<void> {
 async function fates(seed: number, count: number): Promise<string> {
   const through = await proxy({ seed, cutOneIn: 5 });
   let socket = await connected(through);
-  let told = '';
+  let text = '';
   for (let n = 0; n < count; n += 1) {
     heard = '';
     const answered = await asked(socket, 'ping');
-    told += answered ? '.' : heard === 'ping' ? '?' : 'x';
+    text += answered ? '.' : heard === 'ping' ? '?' : 'x';
     if (!answered) socket = await connected(through);
   }
   expect(through.cuts).toEqual({
-    requests: told.replaceAll(/[^x]/g, '').length,
-    replies: told.replaceAll(/[^?]/g, '').length,
+    requests: text.replaceAll(/[^x]/g, '').length,
+    replies: text.replaceAll(/[^?]/g, '').length,
   });
-  return told;
+  return text;
 }
 
 describe('the proxy', () => {

@@ -203,7 +203,7 @@ export class RecordedClient<Op = unknown, Value = unknown> {
   #busy(op: Op, current: Op): RecordingError {
     return new RecordingError(
       'CLIENT_BUSY',
-      `Process ${this.#process} cannot start ${told(op)} while its ${told(current)} is open.`,
+      `Process ${this.#process} cannot start ${format(op)} while its ${format(current)} is open.`,
       'Await the open operation first, or use another client of the recorder. It may share the connection.',
     );
   }
@@ -211,14 +211,14 @@ export class RecordedClient<Op = unknown, Value = unknown> {
   #timedOut(op: Op, timeoutMs: number): RecordingError {
     return new RecordingError(
       'TIMED_OUT',
-      `Process ${this.#process} got no answer to ${told(op)} within ${timeoutMs} ms.`,
+      `Process ${this.#process} got no answer to ${format(op)} within ${timeoutMs} ms.`,
       'The operation is recorded. Catch this error to continue with the client.',
     );
   }
 }
 
 /** Formats an operation that JSON may not support: large integers, cycles. */
-function told(op: unknown): string {
+function format(op: unknown): string {
   try {
     return JSON.stringify(op) ?? String(op);
   } catch {

@@ -3,7 +3,7 @@ import { hostsOf } from '../../properties/run/hosts.ts';
 import { runPageOf } from '../../reports/page/data/run-page-of.ts';
 import type { PlacedHistory, RunAbout, RunPage } from '../../reports/page/run-page.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
-import { tellStory } from '../../reports/story/story.ts';
+import { buildStory } from '../../reports/story/story.ts';
 import type { Story } from '../../reports/story/step.ts';
 import type { Finding } from '../../properties/finding.ts';
 import { buildIdentity } from '../project/build-identity.ts';
@@ -50,7 +50,7 @@ export interface MadePage {
 /** Makes the page, except for parts that need more runs. */
 export function pageOfRun(run: RecordedRun, request: PageRequest): MadePage {
   const { scenario, plan, pinned, result, record } = run;
-  const finding = toldFinding(result, request);
+  const finding = findingToShow(result, request);
   const story = finding === null ? [] : storyOf(run, finding);
   const [open] = result.undecided;
   const property = finding?.property ?? open?.property;
@@ -69,17 +69,25 @@ export function pageOfRun(run: RecordedRun, request: PageRequest): MadePage {
   });
   if (!request.whatIf || finding === null || request.finding !== null) return { page };
   const { decisions = [] } = pinned ?? {};
-  const told = { ...result, findings: [finding] };
+  const reported = { ...result, findings: [finding] };
   const { progressBoundUs } = scenario;
   const { runsPrograms } = scenario.system;
-  const facts = { plan, result: told, story, steps: record.steps, decisions, progressBoundUs, runsPrograms };
+  const facts = {
+    plan,
+    result: reported,
+    story,
+    steps: record.steps,
+    decisions,
+    progressBoundUs,
+    runsPrograms,
+  };
   return { page, whatIf: askWhatIf(facts) };
 }
 
 function storyOf({ result, record }: RecordedRun, finding: Finding): Story {
   return finding === result.findings[0] && result.story !== undefined
     ? result.story
-    : tellStory(record, finding);
+    : buildStory(record, finding);
 }
 
 /** The history of clients, judged again in a run that goes to its end. */
@@ -89,7 +97,7 @@ function placed(run: RecordedRun, finding: Finding | null): PlacedHistory | null
 }
 
 /** The requested violation, or another one if the run now has that instead, as after a change of the code. */
-function toldFinding({ findings }: SeedResult, { property, finding }: PageRequest): Finding | null {
+function findingToShow({ findings }: SeedResult, { property, finding }: PageRequest): Finding | null {
   return findings.find((one) => one.property === property) ?? findings[0] ?? finding;
 }
 

@@ -58,10 +58,10 @@ describe('after a violation of linearizability, the operation without a place is
   test.each([
     ['linearizable-register', 'read-by-role', 'follower-reads', 2, /^get k0 → /],
     ['linearizable-lock', 'unlock-by-name', 'zombie-holder', 1, /^release l0, token 45, .* → held 0×$/],
-  ] as const)('%s', (property, bug, name, seed, told) => {
+  ] as const)('%s', (property, bug, name, seed, reported) => {
     const { finding, placed } = placedRun(property, bug, name, seed);
     const odd = isViolated(placed);
-    expect(odd.text).toMatch(told);
+    expect(odd.text).toMatch(reported);
     expect(finding.message).toContain(`${odd.text} by process ${odd.process}`);
     const { toUs: at, host: node, id: operation, text } = odd;
     expect(finding.evidence).toContainEqual({ at, node, operation, text });

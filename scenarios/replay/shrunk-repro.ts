@@ -1,6 +1,6 @@
 /** The repro of a shrunk run, and what reports tell of it. */
 import type { Repro } from '../../reports/result/repro.ts';
-import type { ToldViolation } from '../../reports/result/tally.ts';
+import type { ExplainedViolation } from '../../reports/result/tally.ts';
 import type { RunSize, ShrunkFrom } from '../../reports/words/shrunk-words.ts';
 import { hostName, hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
@@ -49,15 +49,15 @@ export function writeShrunkRepro(folder: string, repro: Repro, seed: number): st
   return writeWhole(folder, name, `${plainJson(repro, 1)}\n`);
 }
 
-export function toldShrunk(
-  told: Pick<ToldViolation, 'scenario' | 'file' | 'test'>,
+export function shrunkViolation(
+  reported: Pick<ExplainedViolation, 'scenario' | 'file' | 'test'>,
   shrunk: ShrunkRun,
   found: FoundIn,
   repro: string | null,
-): ToldViolation {
-  const { scenario, file, test } = told;
+): ExplainedViolation {
+  const { scenario, file, test } = reported;
   return {
-    ...toldOf(shrunk.result, shrunk.smallest.run.plan.world),
+    ...violationOf(shrunk.result, shrunk.smallest.run.plan.world),
     scenario,
     repro,
     file,
@@ -67,11 +67,11 @@ export function toldShrunk(
 }
 
 /** What a run itself tells of a violation. The story is that of the first one. */
-export function toldOf(
+export function violationOf(
   { scenario, seed, findings, inForce, lastEvents, story, isolation }: SeedResult,
   run: RunHosts,
   finding = findings[0]!,
-): Omit<ToldViolation, 'repro' | 'file'> {
-  const told = { scenario, seed, ...hostsOf(run), finding, inForce, lastEvents };
-  return finding === findings[0] ? { ...told, story, isolation } : told;
+): Omit<ExplainedViolation, 'repro' | 'file'> {
+  const reported = { scenario, seed, ...hostsOf(run), finding, inForce, lastEvents };
+  return finding === findings[0] ? { ...reported, story, isolation } : reported;
 }

@@ -66,21 +66,21 @@ describe('the text of a Vitest test', () => {
         assertionResults: { status: string; title: string; failureMessages: string[] }[];
       }[];
     };
-    const told = new Map(
+    const reported = new Map(
       testResults.map(({ name, assertionResults: [only] }) => [
         relative(folder, name).replace(/.*\//, ''),
         only,
       ]),
     );
-    expect(told.get('package.test.ts')).toMatchObject({
+    expect(reported.get('package.test.ts')).toMatchObject({
       status: 'passed',
       title: 'steady-state holds with seed 1',
     });
-    expect(told.get('odd.test.ts')).toMatchObject({
+    expect(reported.get('odd.test.ts')).toMatchObject({
       status: 'passed',
       title: `${hostileName} holds with seed 1`,
     });
-    const violating = told.get('own.test.ts');
+    const violating = reported.get('own.test.ts');
     expect(violating?.status).toBe('failed');
     expect(violating?.failureMessages.join()).toContain('Property failed after 1 seed: seen in own/violates');
     expect(ran.status).toBe(1);

@@ -9,10 +9,10 @@ import { violating, whatIf } from './what-if.test-support.ts';
 describe('a lease that starts again when its leader is lost', () => {
   const { scenario, facts } = violating('lease-not-late', 'lease-restarts-on-election', 'lease-failover', 1);
   const question = askWhatIf(facts);
-  const told = whatIf(scenario, { ...facts }, { eventsMax: 100_000 });
+  const reported = whatIf(scenario, { ...facts }, { eventsMax: 100_000 });
 
   test('holds without the crash of the leader', () => {
-    expect(told.without.find(({ fault }) => fault === 'leader-crash of n0 at 5.298 s')).toEqual({
+    expect(reported.without.find(({ fault }) => fault === 'leader-crash of n0 at 5.298 s')).toEqual({
       fault: 'leader-crash of n0 at 5.298 s',
       fromUs: 5_297_654,
       outcome: 'held',
@@ -22,7 +22,7 @@ describe('a lease that starts again when its leader is lost', () => {
   });
 
   test('is violated with any random numbers, because faults are its cause', () => {
-    const { reseeded } = told;
+    const { reseeded } = reported;
     expect(reseeded!.instants.every(({ violated }) => violated === reseeded!.runs)).toBe(true);
     expect(reseeded).toMatchObject({ inevitableStep: 1, inevitableUs: facts.story[0]!.at });
   });
@@ -38,10 +38,10 @@ describe('a lease that starts again when its leader is lost', () => {
 describe('a stale vote that is counted', () => {
   const { scenario, facts } = violating('election-safety', 'stale-vote-counted', 'lossy-and-slow', 46);
   const question = askWhatIf(facts);
-  const told = whatIf(scenario, facts, { eventsMax: 450_000 });
+  const reported = whatIf(scenario, facts, { eventsMax: 450_000 });
 
   test('is inevitable from the candidacy in the next term on, but not before', () => {
-    const { instants, runs, inevitableStep, inevitableUs } = told.reseeded!;
+    const { instants, runs, inevitableStep, inevitableUs } = reported.reseeded!;
     expect(instants[0]!.violated).toBe(0);
     expect(instants.at(-1)!.violated).toBe(runs);
     const step = facts.story.find(({ number }) => number === inevitableStep)!;
@@ -54,7 +54,7 @@ describe('a stale vote that is counted', () => {
   });
 
   test('is still violated without an unrelated fault', () => {
-    expect(told.without.find(({ fault }) => fault === 'lossy of n2 at 12.733 s')).toMatchObject({
+    expect(reported.without.find(({ fault }) => fault === 'lossy of n2 at 12.733 s')).toMatchObject({
       outcome: 'still',
       property: null,
     });

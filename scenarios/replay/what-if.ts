@@ -113,10 +113,10 @@ export function askWhatIf(facts: WhatIfFacts, eventsMax: number = standardEvents
   const ofHistory = judgesHistories(finding.property);
   // A finding during the run ends it there.
   const atEnd = result.virtualUs >= lengthUs && !ofHistory;
-  const told = story.at(-1) ?? finding;
+  const reported = story.at(-1) ?? finding;
   // A server that stopped receiving may have done nothing for a long time, so its story can end long before the violation.
-  const isToldWhole = told.at >= (finding.evidence.at(-1)?.at ?? finding.at);
-  const conflict = atEnd || ofHistory || isToldWhole ? told : finding;
+  const isShownWhole = reported.at >= (finding.evidence.at(-1)?.at ?? finding.at);
+  const conflict = atEnd || ofHistory || isShownWhole ? reported : finding;
   const foundUs = ofHistory ? conflict.at : finding.at;
   // The functions at the end may run much later in another run.
   const judgedLast = plan.atEnd?.includes(finding.property) === true;
@@ -203,8 +203,10 @@ function instantsOf(
   steps: WhatIfFacts['steps'],
   many: number,
 ): readonly Instant[] {
-  const told = story.filter((step, i) => step.seq > 0 && step.seq < seq && step.seq !== story[i + 1]?.seq);
-  const instants: Instant[] = told.map((step) => ({ seq: step.seq, atUs: step.at, step: step.number }));
+  const explained = story.filter(
+    (step, i) => step.seq > 0 && step.seq < seq && step.seq !== story[i + 1]?.seq,
+  );
+  const instants: Instant[] = explained.map((step) => ({ seq: step.seq, atUs: step.at, step: step.number }));
   const gapAfter = (i: number): number => (instants[i + 1]?.atUs ?? atUs) - (instants[i]?.atUs ?? 0);
   // Steps at almost the same time count as one; the last one before the violation is kept.
   while (instants.length > many) {

@@ -2,7 +2,7 @@
 import type { Finding } from '../../properties/finding.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { internalError } from '../../sim/guest/blame/causes.ts';
-import { takeTrouble } from '../../sim/guest/errors/troubles.ts';
+import { takeSimulatorError } from '../../sim/guest/errors/troubles.ts';
 import { ProcessFailure } from '../../sim/runtime.ts';
 
 /**
@@ -10,7 +10,7 @@ import { ProcessFailure } from '../../sim/runtime.ts';
  * @throws CannotRun if the run has no verdict
  */
 export function checkBlame([first]: readonly Finding[], thrown: unknown): void {
-  const trouble = takeTrouble();
+  const trouble = takeSimulatorError();
   if (thrown instanceof Error && !(thrown instanceof ProcessFailure))
     throw Object.assign(internalError(`Stormglass failed: ${String(thrown)}`), { stack: thrown.stack });
   if (first === undefined || trouble === null) return;

@@ -8,7 +8,7 @@ import type { RunRecord } from '../../properties/run/run-record.ts';
 import { isolationAdvice, overlappingIn } from '../../reports/story/programs/overlapping.ts';
 import type { Story } from '../../reports/story/step.ts';
 import { inTrial, type Trial } from '../../sim/servers/postgres/trial.ts';
-import { undoLate } from '../../sim/guest/monkey-patches/monkey-patches.ts';
+import { undoLatePatches } from '../../sim/guest/monkey-patches/monkey-patches.ts';
 
 /** Runs the seed again. Requests must have the same ids as in the recorded run. */
 export interface Again {
@@ -48,6 +48,6 @@ function isGoneOneByOne(begunBy: ReadonlySet<string>, { message }: Finding, { ju
 }
 
 function runTrial<T>(trial: Trial, run: () => T): T {
-  undoLate();
+  undoLatePatches();
   return inTrial(trial, run);
 }

@@ -69,20 +69,20 @@ describe('a handler that returns', () => {
       process: ({ transport }) => ({ receive: (from, m) => transport.send(from, m), wake() {} }),
       client: (ports, _, done) => ({ invoke() {}, receive() {}, wake() {}, ...client(ports, done) }),
     });
-    const told = (system: System): string | undefined => {
+    const format = (system: System): string | undefined => {
       const workload = { draw: () => ({ mode: 'closed', operations: [{ waitUs: 5, op: {} }] }) as const };
       const spec = { name: 'left', nodes: 1, clients: 1, durationMs: 100, properties: [], network: calm };
       return runSeed(scenario({ ...spec, process: system, workload }), 1).findings[0]?.message;
     };
-    expect(told(system(() => ({ invoke: later })))).toMatch(
+    expect(format(system(() => ({ invoke: later })))).toMatch(
       /^c0 is not synchronous: invoke\(\) left a timer/,
     );
-    expect(told(system(() => (later(), {})))).toMatch(/^c0 is not synchronous: start\(\) left a timer/);
+    expect(format(system(() => (later(), {})))).toMatch(/^c0 is not synchronous: start\(\) left a timer/);
     const woken = ({ clock, timers }: Ports) => ({
       invoke: () => timers.set(3, clock.monotonicUs() + 5),
       wake: later,
     });
-    expect(told(system(woken))).toMatch(/^c0 is not synchronous: wake\(\) left a timer/);
+    expect(format(system(woken))).toMatch(/^c0 is not synchronous: wake\(\) left a timer/);
   });
 
   test('a promise is reported with the work that it waits for', () => {

@@ -4,7 +4,7 @@ import type { Ports, Process } from '../../core/ports.ts';
 import { evidence } from '../../properties/finding.ts';
 import type { Evidence } from '../../properties/finding.ts';
 import type { Property } from '../../properties/property.ts';
-import { tellJunit } from '../../reports/ci/junit.ts';
+import { formatJunit } from '../../reports/ci/junit.ts';
 import { campaignPageOf } from '../../reports/page/campaign/campaign-page-of.ts';
 import { runHtml } from '../../reports/page/html/run-html.ts';
 import { runPageOf } from '../../reports/page/data/run-page-of.ts';
@@ -12,7 +12,7 @@ import { campaign } from '../../reports/result/campaign.test-support.ts';
 import { fromRunDocument, toRunDocument } from '../../reports/result/json.ts';
 import { readResult } from '../../reports/result/result.ts';
 import { addSeed, emptyTally } from '../../reports/result/tally.ts';
-import { tellCampaign } from '../../reports/terminal/terminal.ts';
+import { formatCampaign } from '../../reports/terminal/terminal.ts';
 import { style } from '../../reports/words/style.ts';
 import { scenario } from '../author/define.ts';
 import { aboutOf } from '../page/planted-page.test-support.ts';
@@ -97,9 +97,9 @@ test('terminal, page, JUnit and result document show the finding of a new proper
   const assets = { script: '', scriptHash: '', style: '' };
   const data = { type: 'application/json', text: '{}' };
   const reports = {
-    terminal: tellCampaign(whole, style(false)).join('\n'),
+    terminal: formatCampaign(whole, style(false)).join('\n'),
     page: runHtml(page, { assets, data, repro: null, campaign: null }),
-    junit: tellJunit(whole),
+    junit: formatJunit(whole),
   };
   for (const [name, text] of Object.entries(reports))
     for (const words of [

@@ -120,8 +120,8 @@ describe('the story of a leader that never checks whether it still leads', () =>
       process: (ports) => (ports.node === 0 ? registry(ports) : member(ports)),
       faults: [pauses({ everyMs: [2_000, 4_000], lastMs: [1_200, 2_500] })],
     });
-    const told = firstStory(latch, 3);
-    expect(told).toContainEqual(expect.stringMatching(/^n\d observed leads, and \d+ times more since$/));
-    expect(told).toContainEqual(expect.stringMatching(/^n(\d) heard from n0: \{"leader":\1\}$/));
+    const lines = firstStory(latch, 3);
+    expect(lines).toContainEqual(expect.stringMatching(/^n\d observed leads, and \d+ times more since$/));
+    expect(lines).toContainEqual(expect.stringMatching(/^n(\d) heard from n0: \{"leader":\1\}$/));
   });
 });

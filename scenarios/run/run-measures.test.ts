@@ -12,13 +12,13 @@ const lossyAndSlow = catalogued('lossy-and-slow');
 const lockStorm = catalogued('lock-storm');
 const barrierResets = catalogued('barrier-resets');
 
-type Told = readonly [at: number, node: number, observation: Observation, group?: number];
+type Emitted = readonly [at: number, node: number, observation: Observation, group?: number];
 
 /** The measures of these observations, `at` in milliseconds. */
-function measure(told: readonly Told[], groups?: readonly GroupFacts[]): Measures {
+function measure(run: readonly Emitted[], groups?: readonly GroupFacts[]): Measures {
   const measures = new RunMeasures();
   const on: Handlers = measures.on(groups);
-  told.forEach(([at, node, observation, group = 0]) => {
+  run.forEach(([at, node, observation, group = 0]) => {
     // Observations of one host at one time belong to one event.
     const seq = at * 10 + node;
     on[observation.kind]?.(observation as never, { at: at * 1000, node, group, boot: 1, seq });
@@ -56,7 +56,7 @@ describe('the time without a leader', () => {
     ]);
   });
 
-  const first: readonly Told[] = [
+  const first: readonly Emitted[] = [
     [0, 0, elected(1)],
     [0, 0, committed],
   ];

@@ -53,7 +53,7 @@ describe('a run', () => {
   });
 
   test('counts operations of clients, or of servers if there are no clients', () => {
-    const telling = (clients: number): Scenario =>
+    const emitting = (clients: number): Scenario =>
       scenario({
         name: 'telling',
         nodes: 1,
@@ -82,8 +82,8 @@ describe('a run', () => {
         },
         workload: { draw: () => ({ mode: 'closed', operations: [{ waitUs: 5_000, op: { f: 'read' } }] }) },
       });
-    expect(runSeed(telling(0), 1).counts).toMatchObject({ operationsOk: 1, operationsOpen: 0 });
-    expect(runSeed(telling(1), 1).counts).toMatchObject({ operationsOk: 0, operationsOpen: 1 });
+    expect(runSeed(emitting(0), 1).counts).toMatchObject({ operationsOk: 1, operationsOpen: 0 });
+    expect(runSeed(emitting(1), 1).counts).toMatchObject({ operationsOk: 0, operationsOpen: 1 });
   });
 
   test('counts reaches and faults with names like __proto__', () => {

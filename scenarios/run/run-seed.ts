@@ -3,12 +3,12 @@ import { perGroup, routed } from '../../properties/per-group.ts';
 import type { Finding } from '../../properties/finding.ts';
 import { Watchers } from '../../properties/watchers.ts';
 import type { Assumption, Handlers, Property } from '../../properties/property.ts';
-import { endAllLeftOn } from '../../sim/guest/program/leaks.ts';
-import { showLife } from '../../sim/guest/program/heartbeat.ts';
-import { takeTrouble } from '../../sim/guest/errors/troubles.ts';
+import { closeAllLeaks } from '../../sim/guest/program/leaks.ts';
+import { heartbeat } from '../../sim/guest/program/heartbeat.ts';
+import { takeSimulatorError } from '../../sim/guest/errors/troubles.ts';
 import { checkDrain } from '../../sim/guest/engine/drain.ts';
 import { hideGlobals } from '../../sim/guest/environment/global-object.ts';
-import { beginRun, endRun, undoLate } from '../../sim/guest/monkey-patches/monkey-patches.ts';
+import { beginRun, endRun, undoLatePatches } from '../../sim/guest/monkey-patches/monkey-patches.ts';
 import { inUtc } from '../../sim/guest/node/time/current-zone.ts';
 import { lockstep, type Divergence } from '../../sim/lockstep.ts';
 import { driftOf } from '../../sim/nemesis/clocks.ts';
@@ -175,7 +175,7 @@ function forceAround(faults: readonly FaultData[], atUs: number): FaultData[] {
 /** Steps to event `until` or to the end of the run. A violation ends the run. */
 function runUntil(world: World, until: number, { onProgress, onBeforeLast }: RunOptions): void {
   while (world.events < until - 1 && world.step()) {
-    showLife();
+    heartbeat();
     if (world.events % STEPS_PER_SIGN === 0) onProgress?.(world.nowUs);
   }
   if (world.isStopped || world.events >= until) return;
@@ -198,7 +198,7 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
  * Runs a seed again, and returns what led to its violation.
  * @param finding the first one of `runSeed`
  */
-export function tellSeed(
+export function explainSeed(
   scenario: Scenario,
   seed: number,
   finding: Finding,
@@ -238,14 +238,14 @@ function withPrograms<T>(work: () => T): T {
   try {
     return work();
   } finally {
-    endAllLeftOn();
+    closeAllLeaks();
     endRun();
   }
 }
 
 function runAndJudge(scenario: Scenario, seed: number, options: RunOptions): SeedResult {
   const startedAt = performance.now();
-  takeTrouble();
+  takeSimulatorError();
   const plan = options.plan ?? scenario.plan(seed);
   const { world: worldPlan } = plan;
   const hosts = worldPlan.servers + worldPlan.clients;
@@ -317,7 +317,7 @@ function runAndJudge(scenario: Scenario, seed: number, options: RunOptions): See
   const isUnserved = scenario.system.runsPrograms === true && tally.counts.ok === 0;
   const unserved = isUnserved ? whyUnserved(world, worldPlan.servers + worldPlan.clients) : null;
   // Also before the run is repeated for its story.
-  const shared = undoLate();
+  const shared = undoLatePatches();
   // Without programs, others have changed it: a test runner, for one.
   const doubts = scenario.system.runsPrograms === true ? doubtsOf(watchers.findings, hosts, shared) : [];
   const findings = (doubts.length > 0 ? [] : watchers.findings).map((found) => {
@@ -404,12 +404,12 @@ export function verifyRun(
 ): Verification {
   let twin: World | null = null;
   // `onProgress` comes only every few thousand events, which may take longer than one event is allowed to.
-  const options = { ...choices, onEntering: showLife };
+  const options = { ...choices, onEntering: heartbeat };
   const make = (): World => (twin = makeWorld(scenario, plan, options, () => {}));
   const divergence = watched(scenario, () => {
     const found = lockstep(make, make, onProgress);
     // Two worlds at once disturb one another if a program changes classes late. One after the other, they do not.
-    return found === null || undoLate().length === 0 ? found : oneByOne(make);
+    return found === null || undoLatePatches().length === 0 ? found : oneByOne(make);
   });
   if (divergence !== null) return { same: false, message: divergence.message, divergence };
   const { hash } = twin as unknown as World;
@@ -423,7 +423,7 @@ function oneByOne(make: () => World): Divergence | null {
   const [first, second] = [1, 2].map(() => {
     const world = make();
     while (world.step());
-    undoLate();
+    undoLatePatches();
     return world;
   });
   if (first!.agreesWith(second!)) return null;

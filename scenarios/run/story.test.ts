@@ -1,7 +1,7 @@
 /** Stories of real runs with planted bugs. Each contains the steps that a person would name. */
 import { describe, expect, test } from 'vitest';
 import type { RunRecord } from '../../properties/run/run-record.ts';
-import { tellStory } from '../../reports/story/story.ts';
+import { buildStory } from '../../reports/story/story.ts';
 import { sentenceMax, storySentence } from '../../reports/story/step.ts';
 import type { Story } from '../../reports/story/step.ts';
 import { plant } from '../raft/bugs/bug.ts';
@@ -68,16 +68,16 @@ function checkStory({ record, finding, story, servers }: ReturnType<typeof runOf
     else expect(record.faults.map((fault) => fault.seq)).toContain(step.seq);
   }
   // The record goes beyond the violation, and must give the same story as the repeated run, which ends there.
-  expect(tellStory(record, finding)).toEqual(story);
+  expect(buildStory(record, finding)).toEqual(story);
 }
 
 /** The story must have these sentences in this order. Others may stand between them. */
-function tells(story: Story, servers: number, sentences: readonly RegExp[]): void {
+function expectSteps(story: Story, servers: number, sentences: readonly RegExp[]): void {
   let from = 0;
-  const told = story.map((step) => storySentence(step, { servers }));
+  const lines = story.map((step) => storySentence(step, { servers }));
   for (const sentence of sentences) {
-    const at = told.findIndex((text, i) => i >= from && sentence.test(text));
-    if (at < 0) throw new Error(`no ${String(sentence)} from ${from} on in:\n${told.join('\n')}`);
+    const at = lines.findIndex((text, i) => i >= from && sentence.test(text));
+    if (at < 0) throw new Error(`no ${String(sentence)} from ${from} on in:\n${lines.join('\n')}`);
     from = at + 1;
   }
 }
@@ -160,13 +160,13 @@ describe('the story of a planted bug has the decisive steps', () => {
   ] as const)('$bug.0: $what', ({ bug: [property, bug, name, seed], sentences }) => {
     const run = runOf(property, bug, name, seed);
     checkStory(run);
-    tells(run.story, run.servers, sentences);
+    expectSteps(run.story, run.servers, sentences);
   });
 
   test('linearizable-lock: the grant that stood when another holding was released', () => {
     const run = runOf('linearizable-lock', 'unlock-by-name', 'zombie-holder', 1);
     checkStory(run);
-    tells(run.story, run.servers, [
+    expectSteps(run.story, run.servers, [
       /granted l0 .* token 88/,
       /asked: release l0 under token 45/,
       /freed l0, token 45/,
@@ -216,7 +216,7 @@ describe('where nothing went on, the story tells what was sent, refused and vote
     },
   ] as const)('$bug.0: $what', ({ bug: [bug, name, seed], sentences }) => {
     const run = runOf('progress', bug, name, seed);
-    tells(run.story, run.servers, sentences);
+    expectSteps(run.story, run.servers, sentences);
     expect(run.story.length).toBeLessThanOrEqual(12);
   });
 });

@@ -1,12 +1,12 @@
 /** Finds what led to a violation by repeating the run with a recorder. Recording costs more than running, and most runs hold. */
 import type { Finding } from '../../properties/finding.ts';
 import { callsOfStory, type StoryCalls } from '../../reports/story/programs/calls-of-story.ts';
-import { tellStory } from '../../reports/story/story.ts';
+import { buildStory } from '../../reports/story/story.ts';
 import type { Story } from '../../reports/story/step.ts';
 import { plainCodec } from '../../sim/digest.ts';
 import { linksCut } from '../../sim/nemesis/partitions.ts';
 import { isolationOf } from './isolation.ts';
-import { showLife } from '../../sim/guest/program/heartbeat.ts';
+import { heartbeat } from '../../sim/guest/program/heartbeat.ts';
 import type { World } from '../../sim/world.ts';
 import { makeWorld } from './make-world.ts';
 import type { RunOptions, TracedEvent } from './run-contract.ts';
@@ -72,12 +72,12 @@ export function whatLedTo(
     if (events.length > LAST_EVENTS) events.shift();
   });
   const onStep = ({ events, nowUs }: World): void => {
-    showLife();
+    heartbeat();
     if (events % STEPS_PER_SIGN === 0) options.onProgress?.(nowUs);
   };
   while (!reached && world.step()) onStep(world);
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);
-  const story = tellStory(record, finding);
+  const story = buildStory(record, finding);
   const runAgainUntil = (isOver: () => boolean): void => {
     const again = makeWorld(scenario, plan, options, ignore, recorderOf(scenario, plan), ignore);
     while (!isOver() && again.nowUs <= untilUs && again.step()) onStep(again);

@@ -71,13 +71,14 @@ function framesOf(session: Session, threadId: number): Promise<readonly string[]
       send('Debugger.pause');
     });
     session.on('NodeWorker.receivedMessageFromWorker', ({ params }) => {
-      const { method, params: told } = JSON.parse(params.message) as Heard;
+      const { method, params: reported } = JSON.parse(params.message) as Heard;
       if (isOver || params.sessionId !== sessionId) return;
-      if (method === 'Debugger.scriptParsed') files.set(told?.scriptId ?? '', usersFile(told?.url ?? ''));
+      if (method === 'Debugger.scriptParsed')
+        files.set(reported?.scriptId ?? '', usersFile(reported?.url ?? ''));
       // However busy the machine is, there is progress.
       limit.refresh();
       if (method !== 'Debugger.paused') return;
-      const frames = (told?.callFrames ?? []).flatMap((frame) => {
+      const frames = (reported?.callFrames ?? []).flatMap((frame) => {
         const file = files.get(frame.location.scriptId) ?? null;
         return file === null ? [] : [textOf(frame, file)];
       });

@@ -99,11 +99,11 @@ test('an atEnd function that does not await its request: the assertion behind it
 });
 
 test('a misspelt host gets the names that exist', async () => {
-  const told = '"shpo" is not a host here; the hosts are shop';
+  const reported = '"shpo" is not a host here; the hosts are shop';
   const { findings } = await run(shop({ properties: [atEnd('misspells')], durationMs: 1_000 }));
-  expect(findings[0]!.details).toEqual(expect.arrayContaining([`${told}.`, 'try: connect to shop']));
+  expect(findings[0]!.details).toEqual(expect.arrayContaining([`${reported}.`, 'try: connect to shop']));
   const { unserved } = await run(shop({ workload: calls({ misspells: {} }), durationMs: 1_000 }));
-  expect(unserved).toBe(told);
+  expect(unserved).toBe(reported);
 });
 
 test('models judge the results of calls', async () => {

@@ -62,11 +62,11 @@ test('a host that is down does not answer, a program that has ended refuses conn
     process: system,
     network: { lossPpm: 0 },
   });
-  const told: unknown[] = [];
-  const listener = { printed: ({ text }: { text?: unknown }) => void told.push(text) };
+  const events: unknown[] = [];
+  const listener = { printed: ({ text }: { text?: unknown }) => void events.push(text) };
   const { findings } = await inMacrotask(() => runSeed(world, 1, { listener }));
   expect(findings).toEqual([]);
-  expect(told.slice(0, 5)).toEqual([
+  expect(events.slice(0, 5)).toEqual([
     'here hello soon',
     'ended ECONNREFUSED soon',
     'away silent late',
@@ -74,5 +74,5 @@ test('a host that is down does not answer, a program that has ended refuses conn
     '192.0.2.1 EHOSTUNREACH soon',
   ]);
   // The first host is down, and its attempt takes a quarter of a second.
-  expect(new Set(told.slice(5))).toEqual(new Set(['both replica 2 soon', 'both replica 2 late']));
+  expect(new Set(events.slice(5))).toEqual(new Set(['both replica 2 soon', 'both replica 2 late']));
 });

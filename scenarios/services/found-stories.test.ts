@@ -45,9 +45,9 @@ describe.skipIf(!existsSync(given))('found mistakes (skipped without ../shared/f
       expect(seed, 'no seed is violated').toBeLessThan(from + 20);
       const { story, isolation } = await inMacrotask(() => runSeed(scenario, seed));
       if (story === undefined) continue;
-      const told = story.map((step) => storySentence(step, scenario.plan(seed).world));
+      const lines = story.map((step) => storySentence(step, scenario.plan(seed).world));
       const deciding = story.findIndex((step) => step.decides === true);
-      expect(told[deciding], told.join('\n')).toMatch(decides);
+      expect(lines[deciding], lines.join('\n')).toMatch(decides);
       // Only there, transactions of PostgreSQL are the cause.
       expect(isolation !== undefined, isolation).toBe(service === 'points');
       return;

@@ -142,11 +142,11 @@ test('lostUpdates() finds a balance that another request overwrites, unless its 
 
 test('the story of a lost update has all its steps, with the lines of the program', async () => {
   const { story = [] } = await inMacrotask(() => runSeed(bank('overwriting', [], [lostUpdates()]), 5));
-  const told = story.map(
+  const lines = story.map(
     ({ text, place, decides }) =>
       `${decides === true ? '► ' : ''}${text.replace(/-?\d+ WHERE/, 'N WHERE')} (${place})`,
   );
-  expect(told).toEqual([
+  expect(lines).toEqual([
     'ran for client-3: SELECT balance FROM accounts WHERE id = 1  (overwriting.ts:12)',
     'ran for client-3: UPDATE accounts SET balance = N WHERE id = 1 RETURNING balance (overwriting.ts:14)',
     '► ran for client-2: SELECT balance FROM accounts WHERE id = 1  (overwriting.ts:12)',
@@ -171,9 +171,9 @@ test.each([
     'line 5: .*duplicate key .*\\. Key \\(id\\)=\\(1\\) already exists',
   ],
   ['with data for COPY', 'CREATE TABLE a (id int);\nCOPY a FROM stdin;\n1\n\\.\n', 'line 3: .*syntax error'],
-])('a mistake in the schema ends the run without a verdict: %s', async (_when, schema, told) => {
+])('a mistake in the schema ends the run without a verdict: %s', async (_when, schema, text) => {
   writeFileSync(join(from, 'wrong.sql'), schema);
   const process = services({ db: postgres({ schema: join(from, 'wrong.sql') }) });
   const world = scenario({ name: 'wrong', durationMs: 100, process, properties: [] });
-  await expect(inMacrotask(() => runSeed(world, 1))).rejects.toThrow(new RegExp(`wrong.sql, ${told}`));
+  await expect(inMacrotask(() => runSeed(world, 1))).rejects.toThrow(new RegExp(`wrong.sql, ${text}`));
 });

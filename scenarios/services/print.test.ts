@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { lifeSigns, type Part, type Reply } from '../campaign/worker-messages.ts';
+import { heartbeats, type Part, type Reply } from '../campaign/worker-messages.ts';
 import { WorkerService } from '../campaign/worker-service.ts';
 import { scenario } from '../author/define.ts';
 import { printPointOf } from '../replay/print/print-point.ts';
@@ -43,7 +43,7 @@ console.log(exports.greet(hostname()));
 `;
 
 /** Runs the programs of a new folder, because a thread compiles each file once. */
-async function replayWith(prints: readonly string[]): Promise<{ reply: Reply; told: string[] }> {
+async function replayWith(prints: readonly string[]): Promise<{ reply: Reply; messages: string[] }> {
   const here = mkdtempSync(join(folder, 'run-'));
   writeFileSync(join(here, 'wallet.ts'), wallet);
   writeFileSync(join(here, 'rate.ts'), 'export const rate = 2;\n');
@@ -57,13 +57,13 @@ async function replayWith(prints: readonly string[]): Promise<{ reply: Reply; to
     }),
     properties: [],
   });
-  const told: string[] = [];
+  const lines: string[] = [];
   const hear = (part: Part): void => {
     if (part.type !== 'traced') return;
     for (const { kind, host, text } of part.events)
-      if (kind === 'value' || kind === 'printed') told.push(`${host} ${kind} ${text}`);
+      if (kind === 'value' || kind === 'printed') lines.push(`${host} ${kind} ${text}`);
   };
-  const service = new WorkerService(new Int32Array(lifeSigns.slots), hear, () => Promise.resolve(run));
+  const service = new WorkerService(new Int32Array(heartbeats.slots), hear, () => Promise.resolve(run));
   const ref = { from: 'file', file: join(here, 'run.ts'), exportName: 'default', name: 'wallets' } as const;
   const print = prints.length === 0 ? undefined : prints.map(printPointOf);
   const reply = await service.answer({
@@ -74,7 +74,7 @@ async function replayWith(prints: readonly string[]): Promise<{ reply: Reply; to
     trace: true,
     print,
   });
-  return { reply, told };
+  return { reply, messages: lines };
 }
 
 const problemOf = async (print: string): Promise<readonly string[]> => {
@@ -95,7 +95,7 @@ test('shows variables on every host, and leaves the run as it is', async () => {
     'wallet.ts:20 amount',
     'old.cjs:3 name',
   ]);
-  const values = printed.told.filter((line) => line.includes(' value '));
+  const values = printed.messages.filter((line) => line.includes(' value '));
   expect(values.filter((line) => line.startsWith('0'))).toEqual([
     "0 value wallet.ts:6 name = 'ann'",
     '0 value wallet.ts:8 balance + rate as number = 7',
@@ -113,14 +113,14 @@ test('shows variables on every host, and leaves the run as it is', async () => {
   ]);
   expect(values.filter((line) => line.startsWith('1'))).toHaveLength(13);
   expect(values.filter((line) => line.startsWith('2'))).toEqual(["2 value old.cjs:3 name = 'old'"]);
-  expect(printed.told.filter((line) => !line.includes(' value '))).toEqual(plain.told);
-  expect(plain.told.length).toBeGreaterThan(6);
+  expect(printed.messages.filter((line) => !line.includes(' value '))).toEqual(plain.messages);
+  expect(plain.messages.length).toBeGreaterThan(6);
   const [one, other] = [plain.reply, printed.reply].map((reply) => reply.type === 'ran' && reply.result.hash);
   expect(other).toBe(one);
 });
 
 test('says why an expression has no value', async () => {
-  const { reply, told } = await replayWith([
+  const { reply, messages } = await replayWith([
     'wallet.ts:8 accounts.delete(name)',
     'wallet.ts:8 nobody',
     'wallet.ts:8 name.first.letter',
@@ -133,7 +133,7 @@ test('says why an expression has no value', async () => {
       "wallet.ts:8 name.first.letter: TypeError: Cannot read properties of undefined (reading 'letter'). Print only what is there: write a?.b for a.b. (4 times)",
     ],
   });
-  expect(told.filter((line) => line.includes(' value '))).toHaveLength(1);
+  expect(messages.filter((line) => line.includes(' value '))).toHaveLength(1);
 });
 
 describe('refuses, with what to write instead,', () => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { storySentence } from '../../reports/story/step.ts';
-import { countLeftOn } from '../../sim/guest/program/leaks.ts';
+import { countLeaks } from '../../sim/guest/program/leaks.ts';
 import { atEnd, calls, childKills, crashes, pauses, scenario, services } from '../index.ts';
 import type { Scenario, Service } from '../index.ts';
 import { inMacrotask } from '../run/macrotask.ts';
@@ -164,7 +164,7 @@ test('a child that has ended leaves no port open and no hook on', async () => {
     await once(spawn('node', ['-e', code]), 'exit');
     (await import('node:net')).createServer().listen(80, () => console.log('free'));`;
   const left: number[] = [];
-  expect(await linesOf(text, {}, () => left.push(countLeftOn()))).toEqual(['free']);
+  expect(await linesOf(text, {}, () => left.push(countLeaks()))).toEqual(['free']);
   expect(left).toEqual([0]);
 });
 
@@ -215,8 +215,8 @@ describe('a cluster whose workers are killed', () => {
   test('charges an order twice, and the story tells why', async () => {
     const world = worldOf({});
     const { story = [] } = await inMacrotask(() => runSeed(world, SEED));
-    const told = story.map((step) => storySentence(step, world.plan(SEED).world)).join('\n');
-    expect(told).toMatch(
+    const text = story.map((step) => storySentence(step, world.plan(SEED).world)).join('\n');
+    expect(text).toMatch(
       /shop got from client-\d.*POST \/(\d+)[^]*bank got from shop.*POST \/\1[^]*shop lost its child process \d+ \(node program-\d+\.mjs\): it was killed[^]*This was the second time/,
     );
   });

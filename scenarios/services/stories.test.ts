@@ -75,10 +75,10 @@ async function firstStory(one: Scenario): Promise<string[]> {
 }
 
 /** The story must have these steps in this order. Others may stand between them. */
-function tells(story: readonly string[], sentences: readonly RegExp[]): void {
+function expectSteps(story: readonly string[], sentences: readonly RegExp[]): void {
   let at = 0;
   for (const sentence of sentences) {
-    const found = story.findIndex((told, i) => i >= at && sentence.test(told));
+    const found = story.findIndex((text, i) => i >= at && sentence.test(text));
     expect(found, `${String(sentence)} in\n${story.join('\n')}`).toBeGreaterThanOrEqual(0);
     at = found + 1;
   }
@@ -97,7 +97,7 @@ test('a retry during a pause charges an order twice', async () => {
   const story = await firstStory(payments);
   const order = /order (\d+)/.exec(story.at(-1)!)![1]!;
   expect(story).toContainEqual(expect.stringMatching(/^shop stood still until \d+\.\d+ s$/));
-  tells(story, [
+  expectSteps(story, [
     new RegExp(
       `^shop got from client-\\d.*: POST /charge {"order":${order}}, and (did not answer|answered after \\d+ ms)$`,
     ),
@@ -123,7 +123,7 @@ test('two requests that read the stock before either writes it sell one piece tw
   });
   const story = await firstStory(stock);
   const item = /buy item (\w+)/.exec(story.join(' '))![1]!;
-  tells(story, [
+  expectSteps(story, [
     new RegExp(`^client-1 asked: buy item ${item}$`),
     new RegExp(`^redis answered shop-\\d.*: GET stock:${item} → (\\d|nil)$`),
     new RegExp(`^redis answered shop-\\d.*: GET stock:${item} → (\\d|nil)$`),

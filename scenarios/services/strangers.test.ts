@@ -65,8 +65,8 @@ test.each([
   ['a getter less', 'delete Object.prototype.__proto__', '({}).__proto__ === undefined'],
 ])('no other program sees a change of a shared class: %s', async (kind, change, isChanged) => {
   const run = `./${kind.replaceAll(' ', '-')}.mjs`;
-  const tell = `console.log(${isChanged})`;
-  writeFileSync(join(from, run), `${tell}; ${change}; setTimeout(() => ${tell}, 10);`);
+  const emit = `console.log(${isChanged})`;
+  writeFileSync(join(from, run), `${emit}; ${change}; setTimeout(() => ${emit}, 10);`);
   const world = scenario({
     name: 'changes',
     durationMs: 100,

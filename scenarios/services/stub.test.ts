@@ -91,9 +91,9 @@ const violated = async (client: string): Promise<string[]> => {
 };
 
 test('a retry after a lost answer of a payment provider charges twice', async () => {
-  const told = await violated('careless');
-  expect(told).toContainEqual(expect.stringMatching(/^order \d+ was charged twice/));
-  expect(told).toContainEqual(expect.stringMatching(/the answer (got lost|takes \d+ s): POST \/charges/));
+  const lines = await violated('careless');
+  expect(lines).toContainEqual(expect.stringMatching(/^order \d+ was charged twice/));
+  expect(lines).toContainEqual(expect.stringMatching(/the answer (got lost|takes \d+ s): POST \/charges/));
 });
 
 test('with an idempotency key for each order, no order is charged twice', async () => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { requestsOf } from '../../properties/run/requests.ts';
-import { countLeftOn } from '../../sim/guest/program/leaks.ts';
+import { countLeaks } from '../../sim/guest/program/leaks.ts';
 import { crashes } from '../../sim/nemesis/crashes.ts';
 import { scenario } from '../author/define.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -87,7 +87,7 @@ test('a crash of the host ends the threads, and leaves nothing for the next run'
   const first = await runOf(world);
   expect(first.lines.length).toBeGreaterThan(1);
   expect([...new Set(first.lines)]).toEqual(['alone 1']);
-  expect(countLeftOn()).toBe(0);
+  expect(countLeaks()).toBe(0);
   expect(await runOf(world)).toEqual(first);
 });
 

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { countLeftOn } from '../../sim/guest/program/leaks.ts';
+import { countLeaks } from '../../sim/guest/program/leaks.ts';
 import { scenario } from '../author/define.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { inMacrotask } from '../run/macrotask.ts';
@@ -61,7 +61,7 @@ test('async hooks and contexts end with their program, and with the run', async 
     (async () => { await null; console.log(heard < 20); process.exit(0); })();`);
   expect(lines.length).toBeGreaterThan(5);
   expect(new Set(lines)).toEqual(new Set(['true']));
-  expect(countLeftOn()).toBe(0);
+  expect(countLeaks()).toBe(0);
   expect(await areHooksOn()).toBe(before);
 });
 

@@ -4,7 +4,7 @@ import type { RunSize } from '../../reports/words/shrunk-words.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { SeedResult } from '../run/run-contract.ts';
-import { runSeed, tellSeed, verifyRun } from '../run/run-seed.ts';
+import { runSeed, explainSeed, verifyRun } from '../run/run-seed.ts';
 import { runSize } from './run-size.ts';
 import { shrinkRun, type ShrinkLimit, type ShrinkOptions } from './shrink-run.ts';
 import { isShown, recordedSought, soughtOf, tryRun, watching, type FoundViolation } from './try-run.ts';
@@ -61,7 +61,7 @@ export function shrinkRepro(
   const before = runSize(shown);
   const needed = (): StoryCalls | undefined =>
     scenario.system.runsPrograms === true && eventsMax > 0
-      ? tellSeed(scenario, seed, shown.finding, { ...run, findIsolation: false, onProgress }).calls
+      ? explainSeed(scenario, seed, shown.finding, { ...run, findIsolation: false, onProgress }).calls
       : undefined;
   const shrunk = shrinkRun(scenario, sought, shown, {
     eventsMax,

@@ -252,8 +252,8 @@ class Shrinking {
    */
   #keepCallsOfStory(): boolean {
     const from = this.#best;
-    const told = smaller.operationsNamed(from, this.#options.calls?.ids ?? []);
-    this.#keepTogether(told, patienceWithFew);
+    const reported = smaller.operationsNamed(from, this.#options.calls?.ids ?? []);
+    this.#keepTogether(reported, patienceWithFew);
     for (const count of largeOperations) {
       if (this.#best !== from || count * from.taken.length > smaller.operationsOf(from).length / 2) break;
       this.#keepTogether(smaller.largestOperations(from, count), 0);

@@ -91,15 +91,15 @@ export function expectLinearizable(
   };
   if (result.verdict === 'violation') {
     const doubted = failuresInDoubt(model, all, checking);
-    fail('NOT_LINEARIZABLE', tellViolation(model, judged, result, doubted, verbose));
+    fail('NOT_LINEARIZABLE', formatViolation(model, judged, result, doubted, verbose));
   }
   if (result.verdict === 'undecided') {
     const spent = Math.max(result.states, options.maxStates ?? 0);
-    fail('UNDECIDED', tellUndecided(model, judged, result, spent));
+    fail('UNDECIDED', formatUndecided(model, judged, result, spent));
   }
   const answered = judged.filter((o) => o.outcome === 'ok').length;
   if (answered < minAnswered) {
-    fail('TOO_FEW_ANSWERS', tellTooFew(model, judged, answered, minAnswered));
+    fail('TOO_FEW_ANSWERS', formatTooFew(model, judged, answered, minAnswered));
   }
 }
 
@@ -126,7 +126,7 @@ function failuresInDoubt(
  * @param judged the operations of the model
  * @param doubted failed operations among them that would explain the history
  */
-function tellViolation(
+function formatViolation(
   model: AnyModel,
   judged: readonly Operation[],
   result: NotLinearizable,
@@ -143,12 +143,12 @@ function tellViolation(
     ...result.details.map((line) => `  ${line}`),
     `Got error: ${result.message}`,
     '',
-    ...(doubted.length === 0 ? [] : [tellDoubt(model, doubted)]),
+    ...(doubted.length === 0 ? [] : [formatDoubt(model, doubted)]),
     ...(verbose ? listing(model, judged, result) : [verboseHint]),
   ].join('\n');
 }
 
-function tellDoubt(model: AnyModel, doubted: readonly Operation[]): string {
+function formatDoubt(model: AnyModel, doubted: readonly Operation[]): string {
   const named = doubted
     .slice(0, namedMax)
     .map((o) => `#${o.id} ${describeOperation(model, o.op, undefined)} by process ${o.process}`);
@@ -163,7 +163,7 @@ function tellDoubt(model: AnyModel, doubted: readonly Operation[]): string {
 const verboseHint =
   'Hint: expectLinearizable(history, model, { verbose: true }) lists every operation on the key; the error holds the finding as data in `result`.';
 
-function tellUndecided(
+function formatUndecided(
   model: AnyModel,
   judged: readonly Operation[],
   result: Undecided,
@@ -179,7 +179,12 @@ function tellUndecided(
   ].join('\n');
 }
 
-function tellTooFew(model: AnyModel, judged: readonly Operation[], answered: number, least: number): string {
+function formatTooFew(
+  model: AnyModel,
+  judged: readonly Operation[],
+  answered: number,
+  least: number,
+): string {
   return [
     `Too little was judged: ${counted(answered, 'answered operation')} of ${model.name}, at least ${exact(least)} expected`,
     `{ ${summary(judged)} }`,
@@ -206,8 +211,8 @@ function listing(model: AnyModel, judged: readonly Operation[], result: NotLinea
     const end = o.outcome === 'info' ? 'unknown' : o.outcome === 'fail' ? 'failed' : '';
     const mark = o.id === operation.id ? '✗' : matter.has(o.id) ? '•' : ' ';
     const span = `${o.invokedAt}–${o.completedAt === Infinity ? '' : o.completedAt}`;
-    const told = describeOperation(model, o.op, o.outcome === 'ok' ? o.value : undefined);
-    return `  ${mark} #${o.id}  process ${o.process}  ${span}  ${told}${end === '' ? '' : ` → ${end}`}`;
+    const text = describeOperation(model, o.op, o.outcome === 'ok' ? o.value : undefined);
+    return `  ${mark} #${o.id}  process ${o.process}  ${span}  ${text}${end === '' ? '' : ` → ${end}`}`;
   });
   const where = key === null ? 'All operations' : `All operations on ${JSON.stringify(key)}`;
   const cut = onKey.length - listed.length;

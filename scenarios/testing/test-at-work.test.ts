@@ -1,11 +1,11 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { callingLine, testAtWork } from './test-at-work.ts';
+import { callingLine, currentTest } from './test-at-work.ts';
 
 const later = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 test('alone', () => {
-  expect(testAtWork()).toEqual({
+  expect(currentTest()).toEqual({
     test: { file: 'scenarios/testing/test-at-work.test.ts', name: 'alone' },
     fullName: 'alone',
   });
@@ -13,12 +13,12 @@ test('alone', () => {
 
 describe('at once', () => {
   test.concurrent('the first to begin', async ({ expect }) => {
-    const names = [testAtWork()?.test.name];
+    const names = [currentTest()?.test.name];
     await later(20);
-    names.push(testAtWork()?.test.name);
+    names.push(currentTest()?.test.name);
     // By then the others have ended.
     await later(200);
-    expect([...names, testAtWork()?.fullName]).toEqual([
+    expect([...names, currentTest()?.fullName]).toEqual([
       'the first to begin',
       'the first to begin',
       'at once > the first to begin',
@@ -26,16 +26,16 @@ describe('at once', () => {
   });
 
   test.concurrent('the last to begin', async ({ expect }) => {
-    const helper = () => testAtWork();
+    const helper = () => currentTest();
     expect(helper()).toMatchObject({ test: { name: 'the last to begin' } });
     await later(50);
   });
 
   test.concurrent.each([1, 2])('with %i', async () => {
-    const told = testAtWork()!;
+    const reported = currentTest()!;
     await later(50);
-    expect(told.test.name).toBe('');
-    expect(told.fullName).toMatch(/#\d+$/);
+    expect(reported.test.name).toBe('');
+    expect(reported.fullName).toMatch(/#\d+$/);
   });
 });
 

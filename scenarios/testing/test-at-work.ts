@@ -10,7 +10,7 @@ import { shownPath } from '../input/shown-path.ts';
 import { testLine } from '../project/definition-line.ts';
 
 /** A test, and its full name including its suites. */
-export interface TestAtWork {
+export interface CurrentTest {
   /** Its own name; empty if it is not clear which of several tests it is. */
   readonly test: ScenarioTest;
   readonly fullName: string;
@@ -25,7 +25,7 @@ interface Task {
   readonly result?: { readonly state?: string };
 }
 
-let untold = 0;
+let unreported = 0;
 
 /** `expect` of a runner, which knows the test. */
 interface Expect {
@@ -33,7 +33,7 @@ interface Expect {
 }
 
 /** Returns the calling test. Call it before the first `await`. */
-export function testAtWork(): TestAtWork | null {
+export function currentTest(): CurrentTest | null {
   const global = globalThis as unknown as {
     readonly [key: symbol]: unknown;
     readonly __vitest_worker__?: { readonly current?: Task };
@@ -56,8 +56,8 @@ export function testAtWork(): TestAtWork | null {
   const own = line === null ? null : testAt(testPath, line, [...new Set(names.map((all) => all.at(-1)!))]);
   const known = names.filter((all) => all.at(-1) === own);
   // Tests with the same name, or an unknown one, get a number, so that no result replaces another.
-  if (known.length !== 1) untold += 1;
-  const fullName = known.length === 1 ? known[0]!.join(' > ') : `${own ?? file} #${untold}`;
+  if (known.length !== 1) unreported += 1;
+  const fullName = known.length === 1 ? known[0]!.join(' > ') : `${own ?? file} #${unreported}`;
   return { test: { file, name: own ?? '' }, fullName };
 }
 

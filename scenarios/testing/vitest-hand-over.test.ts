@@ -44,7 +44,7 @@ const campaign: CampaignTally = {
 
 function handOver(fullName: string, failure: string | null): void {
   const called = { file: 'a.test.ts', name: 'holds' };
-  new HandingOver(folder, called, fullName).tell(campaign, {
+  new HandingOver(folder, called, fullName).report(campaign, {
     failure,
     hash: null,
     page: null,

@@ -49,7 +49,7 @@ export class HandingOver {
   }
 
   /** @throws InputError OUT_NOT_WRITABLE */
-  tell(
+  report(
     campaign: CampaignTally,
     rest: Pick<HandOver, 'failure' | 'hash' | 'page' | 'pageProblem'> | null = null,
   ): void {

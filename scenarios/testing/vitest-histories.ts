@@ -15,7 +15,7 @@ import type { HandedHistory } from '../page/history-pages.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import { historyViolation } from '../page/history-violation.ts';
 import { handOverFolder } from './vitest-hand-over.ts';
-import { testAtWork } from './test-at-work.ts';
+import { currentTest } from './test-at-work.ts';
 import { writeWhole } from '../input/whole-file.ts';
 
 const histories = 'histories';
@@ -32,7 +32,7 @@ export interface FailedHistory {
 /** Errors while writing are only reported: they must not hide the result of the test. */
 export function handOverHistory(failed: FailedHistory): void {
   const folder = handOverFolder();
-  const atWork = testAtWork();
+  const atWork = currentTest();
   if (folder === null || atWork === null) return;
   const { test, fullName } = atWork;
   try {

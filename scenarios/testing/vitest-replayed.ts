@@ -9,7 +9,7 @@ import { testCommand } from '../../reports/words/commands.ts';
 import { embeddedRepro } from '../../reports/page/embedded-repro.ts';
 import type { Finding } from '../../properties/finding.ts';
 import { importedFiles } from '../project/build-identity.ts';
-import { defaultSilenceMs, describeSources, maxWorkers } from '../campaign/campaign.ts';
+import { defaultWatchdogMs, describeSources, maxWorkers } from '../campaign/campaign.ts';
 import { acquireWorker } from '../campaign/worker-thread.ts';
 import { reportName } from '../page/page-names.ts';
 import { withWhatIf } from '../campaign/what-if-runs.ts';
@@ -44,14 +44,14 @@ export async function replayedPages(
 }
 
 async function pageAnew(handOver: HandOver, whatIf: boolean): Promise<string | null> {
-  const told = handOver.campaign.scenarios[0]?.kinds[0]?.told;
-  if (told === undefined) return null;
-  for (const source of sourcesOf(handOver.test.file, told.scenario)) {
+  const violation = handOver.campaign.scenarios[0]?.kinds[0]?.told;
+  if (violation === undefined) return null;
+  for (const source of sourcesOf(handOver.test.file, violation.scenario)) {
     try {
-      const known = await describeSources([source], acquireWorker, defaultSilenceMs);
-      const found = known.find(({ name }) => name === told.scenario);
+      const known = await describeSources([source], acquireWorker, defaultWatchdogMs);
+      const found = known.find(({ name }) => name === violation.scenario);
       if (found === undefined) continue;
-      const page = await pageFrom(found.ref, handOver, told, whatIf);
+      const page = await pageFrom(found.ref, handOver, violation, whatIf);
       if (page !== null) return page;
     } catch {
       // The file does not load outside Vitest, or the run differs there: keep the existing page.
@@ -80,10 +80,10 @@ async function pageFrom(
   { seed, finding: was }: { readonly seed: number; readonly finding: Finding },
   whatIf: boolean,
 ): Promise<string | null> {
-  const silenceMs = defaultSilenceMs;
+  const watchdogMs = defaultWatchdogMs;
   const { property } = was;
   const request = { property, whatIf, finding: null, failingSeeds: null, command: testCommand(test, seed) };
-  const replayed = await replayRun({ ref, seed, repro: null, silenceMs, page: request }, acquireWorker);
+  const replayed = await replayRun({ ref, seed, repro: null, watchdogMs, page: request }, acquireWorker);
   const { result, drawn, ended, page } = replayed;
   const finding = result.findings.find(
     (one) => one.property === property && one.message === was.message && one.seq === was.seq,
@@ -91,7 +91,7 @@ async function pageFrom(
   if (finding === undefined || drawn === null || page === undefined || result.hash !== hash) return null;
   const repro = makeRepro(ref, { ...result, findings: [finding] }, drawn.plan, drawn.seedEpoch, ended);
   const workers = Math.min(maxWorkers, availableParallelism());
-  const answered = await withWhatIf(page, replayed, { ref, workers, silenceMs }, acquireWorker);
+  const answered = await withWhatIf(page, replayed, { ref, workers, watchdogMs }, acquireWorker);
   const leftOut = `only the first ${whatIfsMax} failing tests get one, unless the reporter's option whatIf is false.`;
   return runPageText(whatIf ? answered : { ...answered, whatIfLeftOut: leftOut }, {
     repro: embeddedRepro(repro),

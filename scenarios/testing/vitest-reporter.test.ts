@@ -154,11 +154,11 @@ describe('with another reporter', () => {
   });
 
   test('the other reporter prints the failure with its seed, story and command', () => {
-    const told = `${ran.out}${ran.err}`;
-    expect(told.match(/Property failed after 1 seed: seen in own\/violates/g)).toHaveLength(1);
-    expect(told).toMatch(/\{ seed: 1, first: 1, hash: "[0-9a-f]{12}" \}/);
-    expect(told).toMatch(/\n\s+story +1 {2}\d+\.\d{3} s {2}n\d /);
-    expect(told).toContain(`Whole run:   STORMGLASS_SEED=1 npx vitest run fail.test.mjs -t`);
+    const text = `${ran.out}${ran.err}`;
+    expect(text.match(/Property failed after 1 seed: seen in own\/violates/g)).toHaveLength(1);
+    expect(text).toMatch(/\{ seed: 1, first: 1, hash: "[0-9a-f]{12}" \}/);
+    expect(text).toMatch(/\n\s+story +1 {2}\d+\.\d{3} s {2}n\d /);
+    expect(text).toContain(`Whole run:   STORMGLASS_SEED=1 npx vitest run fail.test.mjs -t`);
   });
 
   test('the command works in a shell, and fails with that seed again', () => {
@@ -170,20 +170,20 @@ describe('with another reporter', () => {
   });
 
   test('the page replays to the same run, and has a what-if', async () => {
-    const told = await stormglass('replay', join('both', written('both')[4]!));
-    expect(told.err).toBe('');
-    expect(told.out).toMatch(
+    const reported = await stormglass('replay', join('both', written('both')[4]!));
+    expect(reported.err).toBe('');
+    expect(reported.out).toMatch(
       /^Same run: [\d,]+ events?, hash [0-9a-f]{12} as recorded\. seen violated again/,
     );
-    expect(told.code).toBe(1);
+    expect(reported.code).toBe(1);
     expect(read('both', written('both')[4]!)).toContain('No fault struck before the violation.');
   });
 
   test('stormglass report reads the result', async () => {
-    const told = await stormglass('report', 'both');
-    expect(told.err).toBe('');
-    expect(told.out).toContain('STORMGLASS_SEED=1 npx vitest run fail.test.mjs');
-    expect(told.code).toBe(1);
+    const reported = await stormglass('report', 'both');
+    expect(reported.err).toBe('');
+    expect(reported.out).toContain('STORMGLASS_SEED=1 npx vitest run fail.test.mjs');
+    expect(reported.code).toBe(1);
   });
 });
 
@@ -220,9 +220,9 @@ describe('as the only reporter', () => {
       read('alone', name).includes('Not asked: it needs a scenario');
     const pages = written('alone').filter((name) => name.startsWith('runs/'));
     expect(pages).toHaveLength(2);
-    const told = await stormglass('replay', join('alone', pages.find(isInline)!));
-    expect(told.err).toContain('or was of a scenario that only a test has');
-    expect(told.code).toBe(2);
+    const reported = await stormglass('replay', join('alone', pages.find(isInline)!));
+    expect(reported.err).toContain('or was of a scenario that only a test has');
+    expect(reported.code).toBe(2);
   });
 });
 
@@ -262,10 +262,10 @@ test('after a signal, it reports what was done as interrupted, with the page of 
     cwd: folder,
     env: environment({ TMPDIR: own }),
   });
-  let told = '';
+  let text = '';
   child.stdout.on('data', (chunk: Buffer) => {
-    told += chunk.toString();
-    if (told.includes('BEGUN') && !child.killed) child.kill('SIGINT');
+    text += chunk.toString();
+    if (text.includes('BEGUN') && !child.killed) child.kill('SIGINT');
   });
   const code = await new Promise((resolve) => child.on('exit', (status) => resolve(status)));
   expect(code).toBe(130);

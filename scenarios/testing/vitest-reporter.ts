@@ -85,7 +85,7 @@ export default class StormglassReporter {
     const tally = this.#tallyOf(handOvers, reason === 'interrupted');
     const outlet = new Outlet(undefined, false);
     const alone = (this.#vitest?.reporters?.length ?? 0) <= 1;
-    if (this.#options.failures ?? alone) outlet.say(tellFailures(handOvers));
+    if (this.#options.failures ?? alone) outlet.say(formatFailures(handOvers));
     outlet.say(['', ` Stormglass  ${summaryOf(tally, handOvers)}`]);
     const asked = this.#options.write ?? defaults();
     // After an interruption nobody wants to wait for a hundred more runs.
@@ -128,7 +128,7 @@ export default class StormglassReporter {
       const failed = counted(histories.length, 'recorded history', 'recorded histories');
       new Outlet(undefined, false).say(['', ` Stormglass  ${failed} did not pass`, `Written: ${written}`]);
     } catch (error) {
-      tellNotWritten(error);
+      reportNotWritten(error);
     }
   }
 
@@ -159,7 +159,7 @@ export default class StormglassReporter {
       const code = await report(tally, plan, pages);
       if (code === notWritten) failWith(notWritten);
     } catch (error) {
-      tellNotWritten(error);
+      reportNotWritten(error);
     }
   }
 
@@ -176,7 +176,7 @@ function defaults(): readonly Reporter[] {
 }
 
 /** Reports why files could not be written. @throws any other error */
-function tellNotWritten(error: unknown): void {
+function reportNotWritten(error: unknown): void {
   if (!(error instanceof InputError)) throw error;
   const { code, message } = error.problem;
   const next = ["try: reporters: [['stormglass/vitest-reporter', { out: 'a folder of your own' }]]"];
@@ -190,7 +190,7 @@ function failWith(code: number): void {
   process.exitCode ??= code;
 }
 
-function tellFailures(handOvers: readonly HandOver[]): string[] {
+function formatFailures(handOvers: readonly HandOver[]): string[] {
   const failures = handOvers.flatMap(({ test, failure }) => (failure === null ? [] : [{ test, failure }]));
   const shown = failures
     .slice(0, failuresMax)
@@ -216,7 +216,7 @@ function summaryOf(tally: CampaignTally, handOvers: readonly HandOver[]): string
     [cut, 'not done'],
     [held, 'held'],
   ] as const;
-  const told = parts.filter(([count]) => count > 0).map(([count, word]) => `${exact(count)} ${word}`);
+  const lines = parts.filter(([count]) => count > 0).map(([count, word]) => `${exact(count)} ${word}`);
   const seeds = scenarios.reduce((sum, one) => sum + one.seeds, 0);
-  return `${counted(scenarios.length, 'expectHolds call')}: ${told.join(', ')}; ${counted(seeds, 'seed')}`;
+  return `${counted(scenarios.length, 'expectHolds call')}: ${lines.join(', ')}; ${counted(seeds, 'seed')}`;
 }

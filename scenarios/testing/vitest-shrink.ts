@@ -1,7 +1,7 @@
 /** Shrinks the violation that a test found, in the test's own thread. */
-import type { ToldViolation } from '../../reports/result/tally.ts';
+import type { ExplainedViolation } from '../../reports/result/tally.ts';
 import type { Scenario } from '../author/scenario.ts';
-import { toldShrunk } from '../replay/shrunk-repro.ts';
+import { shrunkViolation } from '../replay/shrunk-repro.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { shrinkRepro, type SmallerRun } from '../shrink/shrink-repro.ts';
 import { watching } from '../shrink/try-run.ts';
@@ -22,10 +22,14 @@ export function shrinkTimeMs(elapsedMs: number): number {
 
 /**
  * Returns the smallest run with the violation that was found in time; null if there is none.
- * @param told the violation as it was found
+ * @param violation the violation as it was found
  */
-export function shrinkInTest(scenario: Scenario, told: ToldViolation, timeMs: number): ToldViolation | null {
-  const { seed, finding } = told;
+export function shrinkInTest(
+  scenario: Scenario,
+  violation: ExplainedViolation,
+  timeMs: number,
+): ExplainedViolation | null {
+  const { seed, finding } = violation;
   const run = { plan: scenario.plan(seed), decisions: [], resolutions: [] };
   const endsAt = performance.now() + timeMs;
   let smaller: SmallerRun | null = null;
@@ -34,18 +38,18 @@ export function shrinkInTest(scenario: Scenario, told: ToldViolation, timeMs: nu
     const answer = shrinkRepro(scenario, run, finding, {
       eventsMax,
       isNew: true,
-      calls: told.calls,
+      calls: violation.calls,
       onSmaller: (one) => (smaller = one),
       onProgress: () => {
         if (performance.now() > endsAt) throw new TimeIsUp();
       },
     });
-    return answer.answer === 'shrunk' ? toldShrunk(told, answer, found, null) : null;
+    return answer.answer === 'shrunk' ? shrunkViolation(violation, answer, found, null) : null;
   } catch (error) {
     if (!(error instanceof TimeIsUp)) throw error;
   }
   const smallest = smaller as SmallerRun | null;
   if (smallest === null) return null;
   const result = runSeed(watching(scenario, finding.property), smallest.run.plan.world.seed, smallest.run);
-  return toldShrunk(told, { smallest, result, isSmallest: false }, found, null);
+  return shrunkViolation(violation, { smallest, result, isSmallest: false }, found, null);
 }

@@ -3,11 +3,11 @@
  * never ends is therefore not stopped here (the command line does that).
  */
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
-import type { CampaignTally, ScenarioTally, ToldViolation } from '../../reports/result/tally.ts';
+import type { CampaignTally, ScenarioTally, ExplainedViolation } from '../../reports/result/tally.ts';
 import { counted, label } from '../../reports/words/figures.ts';
 import { testCommand, type ScenarioTest } from '../../reports/words/commands.ts';
 import { style } from '../../reports/words/style.ts';
-import { tellViolation } from '../../reports/terminal/why.ts';
+import { formatViolation } from '../../reports/terminal/why.ts';
 import { logLines } from '../../reports/words/visible-text.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { buildIdentity } from '../project/build-identity.ts';
@@ -18,7 +18,7 @@ import type { Scenario } from '../author/scenario.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import { runSeed } from '../run/run-seed.ts';
-import { testAtWork } from './test-at-work.ts';
+import { currentTest } from './test-at-work.ts';
 import { HandingOver, handOverFolder } from './vitest-hand-over.ts';
 
 /** Which seeds `expectHolds` runs. */
@@ -38,32 +38,32 @@ export interface ExpectHoldsOptions {
 export async function expectHolds(scenario: Scenario, options: ExpectHoldsOptions): Promise<void> {
   const startedAt = performance.now();
   const { first, seeds } = seedsToRun(options, process.env['STORMGLASS_SEED']);
-  const atWork = testAtWork();
+  const atWork = currentTest();
   const test = atWork?.test ?? null;
   const folder = handOverFolder();
   const handing =
     folder === null || atWork === null ? null : new HandingOver(folder, atWork.test, atWork.fullName);
   const tally = tallyOf(scenario, first, seeds, test);
   const campaign = (): CampaignTally => campaignOf(tally, first, seeds);
-  handing?.tell(campaign());
+  handing?.report(campaign());
   for (let seed = first; seed < first + seeds; seed += 1) {
     const result = await inMacrotask(() => runGuarded(scenario, seed));
     const failed = result.findings.length + result.undecided.length > 0;
     addSeed(tally, result, failed ? scenario.plan(seed).world : { servers: 0 }, null);
     if (failed) {
       const smallest = await smallestRun(scenario, tally, performance.now() - startedAt);
-      const failure = tellFailure(result, first, test, smallest ?? tally.kinds[0]?.told);
+      const failure = formatFailure(result, first, test, smallest ?? tally.kinds[0]?.told);
       if (test !== null && handing !== null) {
         const page = await pageOf(scenario, seed, test);
-        handing.tell(campaign(), { failure, hash: result.hash, ...page });
+        handing.report(campaign(), { failure, hash: result.hash, ...page });
       }
       throw new Error(failure);
     }
     // A runner that was stopped leaves its processes to themselves: seeds that nobody waits for are not run.
     if (process.connected === false) throw new Error('the test runner has gone');
   }
-  const failure = coverageMissed(tally) ? tellCoverage(tally) : null;
-  handing?.tell(campaign(), { failure, hash: null, page: null, pageProblem: null });
+  const failure = coverageMissed(tally) ? formatCoverage(tally) : null;
+  handing?.report(campaign(), { failure, hash: null, page: null, pageProblem: null });
   if (failure !== null) throw new Error(failure);
 }
 
@@ -75,7 +75,7 @@ async function smallestRun(
   scenario: Scenario,
   { kinds }: ScenarioTally,
   elapsedMs: number,
-): Promise<ToldViolation | null> {
+): Promise<ExplainedViolation | null> {
   const [kind] = kinds;
   const { STORMGLASS_SEED: asked, STORMGLASS_SHRINK: shrink } = process.env;
   if (kind === undefined || Boolean(asked) || shrink === '0' || scenario.system.runsPrograms === true)
@@ -178,29 +178,29 @@ function wholeSeed(name: string, value: number): number {
 
 /**
  * The message of a failing seed: what the terminal tells of it, with the command that runs the test again.
- * @param told the run to tell; undefined: a property was left undecided
+ * @param violation the run to tell; undefined: a property was left undecided
  */
-function tellFailure(
+function formatFailure(
   { seed, hash, scenario, undecided }: SeedResult,
   first: number,
   test: ScenarioTest | null,
-  told: ToldViolation | undefined,
+  violation: ExplainedViolation | undefined,
 ): string {
   const [open] = undecided;
   const after = `after ${counted(seed - first + 1, 'seed')}`;
   const run = `{ seed: ${seed}, first: ${first}, hash: "${hash}" }`;
   const command = testCommand(test, seed);
-  if (told === undefined) {
+  if (violation === undefined) {
     const what = `Property undecided ${after}: ${open?.property ?? ''} in ${scenario}`;
     return logLines([what, run, open?.message ?? '', `Replay:  ${command}`].join('\n'));
   }
-  const next = `${label(told.shrunkFrom === undefined ? 'Replay:' : 'Whole run:')}${command}`;
-  const [, ...lines] = tellViolation(told, style(false), () => [next]);
+  const next = `${label(violation.shrunkFrom === undefined ? 'Replay:' : 'Whole run:')}${command}`;
+  const [, ...lines] = formatViolation(violation, style(false), () => [next]);
   return logLines(
-    [`Property failed ${after}: ${told.finding.property} in ${scenario}`, run, ...lines].join('\n'),
+    [`Property failed ${after}: ${violation.finding.property} in ${scenario}`, run, ...lines].join('\n'),
   );
 }
 
-function tellCoverage(tally: ScenarioTally): string {
+function formatCoverage(tally: ScenarioTally): string {
   return `Coverage not met after ${counted(tally.seeds, 'seed')} of ${tally.about.name}: ${missedIn(tally).join(', ')}`;
 }

@@ -2,8 +2,8 @@
 import process from 'node:process';
 
 export function holds(lines: () => readonly string[]): void {
-  const tell = process.getBuiltinModule('holds') as unknown as
+  const notify = process.getBuiltinModule('holds') as unknown as
     ((lines: () => readonly string[]) => void) | undefined;
   // On real Node, nobody looks.
-  tell?.(lines);
+  notify?.(lines);
 }

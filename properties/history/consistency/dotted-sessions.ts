@@ -34,9 +34,9 @@ export function dottedOf(operation: Operation): Dotted | null {
   const answer = operation.value as
     { context?: { clock?: unknown }; done?: unknown; rejected?: unknown; error?: unknown } | null | undefined;
   if (operation.outcome !== 'ok' || typeof op !== 'object' || typeof op?.f !== 'string') return null;
-  const told = answer?.context?.clock;
-  if (!op.f.endsWith('Siblings') || !Array.isArray(told)) return null;
-  const clock = new Map(told as [string, number][]);
+  const reported = answer?.context?.clock;
+  if (!op.f.endsWith('Siblings') || !Array.isArray(reported)) return null;
+  const clock = new Map(reported as [string, number][]);
   const refused =
     op.f === 'getSiblings' ||
     answer?.error !== undefined ||
@@ -49,9 +49,9 @@ export function dottedOf(operation: Operation): Dotted | null {
 }
 
 /** The first answer, in order of completion, that violates the guarantee; `null`: none. */
-export function firstUncounted(guarantee: Guarantee, told: readonly Dotted[]): Uncounted | null {
+export function firstUncounted(guarantee: Guarantee, reported: readonly Dotted[]): Uncounted | null {
   const found: { uncounted: Uncounted; at: number }[] = [];
-  for (const all of groupBy(told, ({ key }) => key).values()) {
+  for (const all of groupBy(reported, ({ key }) => key).values()) {
     all.sort((a, b) => a.operation.completedAt - b.operation.completedAt || a.operation.id - b.operation.id);
     const one =
       guarantee === 'readYourWrites' || guarantee === 'monotonicReads'

@@ -7,13 +7,13 @@ import { stack } from '../linearizability/models/stack.ts';
 import { Draws } from '../linearizability/random-history.test-support.ts';
 import { isOrderable, plainSystem } from './any-order.test-support.ts';
 import { howFar } from './how-far.ts';
-import { plainRegister, told, weakHistory } from './weak-history.test-support.ts';
+import { plainRegister, events, weakHistory } from './weak-history.test-support.ts';
 
 describe('the consistency of a history', () => {
   test('is linearizability if nothing is violated', () => {
     const result = howFar(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         2: r x 1`),
     );
@@ -28,7 +28,7 @@ describe('the consistency of a history', () => {
   test('is sequential with a stale read', () => {
     const result = howFar(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         2: r x null
         2: r x 1`),
@@ -44,7 +44,7 @@ describe('the consistency of a history', () => {
   test("is that of session guarantees if two processes miss each other's writes", () => {
     const result = howFar(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         2: w y 1
         1: r y null
@@ -58,7 +58,7 @@ describe('the consistency of a history', () => {
   test('is below some session guarantees', () => {
     const result = howFar(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         1: r x null`),
     );
@@ -68,7 +68,7 @@ describe('the consistency of a history', () => {
   });
 
   test('says what was not decided, and why session guarantees cannot be judged', () => {
-    const history = told(`
+    const history = events(`
         1: w x 1
         2: w x 1
         3: r x 1
@@ -132,7 +132,7 @@ describe('the consistency of a history', () => {
   });
 
   test('is below a weaker level that is violated, even if a stronger one was not decided', () => {
-    const history = told(`
+    const history = events(`
         1: w x 1
         1: r x null`);
     expect(howFar(plainRegister, history, { maxStates: 1, maxSequentialStates: 1 })).toMatchObject({
@@ -143,7 +143,7 @@ describe('the consistency of a history', () => {
   });
 
   test('uses results that are already known', () => {
-    const history = told('1: r x null');
+    const history = events('1: r x null');
     const linearizable = { verdict: 'undecided', states: 9, message: 'Not decided.' } as const;
     expect(howFar(plainRegister, history, { linearizable })).toMatchObject({
       linearizable,

@@ -152,14 +152,14 @@ function accessesOf(
     candidates: readonly number[],
     operation: Operation,
   ): number {
-    const told = byRank.get(rank);
-    if (told !== undefined) {
-      return nameOf(versions[told]!.value) === nameOf(value) ? told : unwritten(operation, value);
+    const reported = byRank.get(rank);
+    if (reported !== undefined) {
+      return nameOf(versions[reported]!.value) === nameOf(value) ? reported : unwritten(operation, value);
     }
-    const untold = candidates.filter((v) => versions[v]!.rank === undefined);
-    if (untold.length === 0) return unwritten(operation, value);
-    let version = untold[0]!;
-    if (untold.length > 1) {
+    const unreported = candidates.filter((v) => versions[v]!.rank === undefined);
+    if (unreported.length === 0) return unwritten(operation, value);
+    let version = unreported[0]!;
+    if (unreported.length > 1) {
       version = versions.length;
       versions.push({ operation: null, initial: false, object, value, rank });
     } else versions[version]!.rank = rank;

@@ -10,7 +10,7 @@ import type { System } from './any-order.test-support.ts';
 import { isOrderable, plainSystem, queueSystem } from './any-order.test-support.ts';
 import { checkSequential } from './sequential.ts';
 import type { PlainOp, PlainValue } from './weak-history.test-support.ts';
-import { plainRegister, told, weakHistory } from './weak-history.test-support.ts';
+import { plainRegister, events, weakHistory } from './weak-history.test-support.ts';
 import type { SmallQueueOp } from '../linearizability/small-queue.test-support.ts';
 import { smallQueue } from '../linearizability/small-queue.test-support.ts';
 
@@ -188,7 +188,7 @@ describe('sequential consistency', () => {
   test("is violated by Dekker's mutual exclusion if both processes write and neither sees the other", () => {
     const result = checkSequential(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         1: r y null
         2: w y 1
@@ -205,7 +205,7 @@ describe('sequential consistency', () => {
   test('finds an order for a stale read, and for the later ones of the same process', () => {
     const result = checkSequential(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         1: w x 2
         2: r x null
@@ -217,7 +217,7 @@ describe('sequential consistency', () => {
   });
 
   test('is not local: each key has an order, but both together have none', () => {
-    const history = told(`
+    const history = events(`
         1: w x 1
         2: w y 1
         1: r y null
@@ -234,12 +234,12 @@ describe('sequential consistency', () => {
   test('uses a write of unknown result where it is needed, after the earlier operations of its process', () => {
     const unknown = (o: Operation<PlainOp, PlainValue>): Operation<PlainOp, PlainValue> =>
       o.id === 2 ? { ...o, outcome: 'info', completedAt: Infinity, value: undefined } : o;
-    const seen = told(`
+    const seen = events(`
         1: r x null
         1: w x 2
         2: r x 2`).map(unknown);
     expect(checkSequential(plainRegister, seen).verdict).toBe('holds');
-    const tooEarly = told(`
+    const tooEarly = events(`
         1: r x 2
         1: w x 2
         2: r x null`).map(unknown);
@@ -247,7 +247,7 @@ describe('sequential consistency', () => {
   });
 
   test('is violated by a value that no operation wrote', () => {
-    expect(checkSequential(plainRegister, told('1: r x 7'))).toMatchObject({
+    expect(checkSequential(plainRegister, events('1: r x 7'))).toMatchObject({
       verdict: 'violated',
       message: 'No order explains it: #1 shows 7, which no operation wrote.',
     });

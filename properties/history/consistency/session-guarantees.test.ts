@@ -9,7 +9,7 @@ import { guaranteesByDefinition, seenOf } from './by-definition.test-support.ts'
 import type { Guarantee, SessionGuarantees } from './session-guarantees.ts';
 import { checkSessionGuarantees } from './session-guarantees.ts';
 import type { PlainOp, PlainValue } from './weak-history.test-support.ts';
-import { plainRegister, told, weakHistory } from './weak-history.test-support.ts';
+import { plainRegister, events, weakHistory } from './weak-history.test-support.ts';
 
 const four: readonly Guarantee[] = [
   'readYourWrites',
@@ -42,7 +42,7 @@ describe('session guarantees', () => {
   test('read your writes: a client does not see its own write', () => {
     const result = checkSessionGuarantees(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         1: r x null`),
     );
@@ -57,7 +57,7 @@ describe('session guarantees', () => {
   test('monotonic reads: a client goes back to an older state', () => {
     const result = checkSessionGuarantees(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         2: r x 1
         2: r x null`),
@@ -73,7 +73,7 @@ describe('session guarantees', () => {
   test('monotonic reads: two clients see two writes in opposite orders', () => {
     const result = checkSessionGuarantees(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         2: w x 2
         3: r x 1
@@ -88,7 +88,7 @@ describe('session guarantees', () => {
   test("monotonic writes: a client's writes are seen in another order", () => {
     const result = checkSessionGuarantees(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         1: w x 2
         2: r x 2
@@ -105,7 +105,7 @@ describe('session guarantees', () => {
   test('monotonic writes: a later write is seen without an earlier one to another key', () => {
     const result = checkSessionGuarantees(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         1: w y 2
         2: r y 2
@@ -122,7 +122,7 @@ describe('session guarantees', () => {
   test('writes follow reads: an answer is seen without the question', () => {
     const result = checkSessionGuarantees(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         2: r x 1
         2: w y 2
@@ -140,7 +140,7 @@ describe('session guarantees', () => {
   test('writes follow reads: a write takes effect before one that its client had read', () => {
     const result = checkSessionGuarantees(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         2: r x 1
         2: w x 2
@@ -151,7 +151,7 @@ describe('session guarantees', () => {
   });
 
   test('follow what a third client had read over two writes', () => {
-    const history = told(`
+    const history = events(`
         1: w x 1
         2: r x 1
         2: w y 2
@@ -167,7 +167,7 @@ describe('session guarantees', () => {
   test('use the order of two writes that a successful comparison shows', () => {
     const result = checkSessionGuarantees(
       plainRegister,
-      told(`
+      events(`
         1: w x 1
         2: cas x 1 2
         1: w x 3
@@ -200,7 +200,7 @@ describe('session guarantees', () => {
   });
 
   test('accept a stale read by another client', () => {
-    const history = told(`
+    const history = events(`
         1: w x 1
         1: w x 2
         2: r x 1
@@ -211,7 +211,7 @@ describe('session guarantees', () => {
 
   test('ignore a write of unknown result until it is seen', () => {
     const unknown = { outcome: 'info', completedAt: Infinity, value: undefined } as const;
-    const history = told(`
+    const history = events(`
         1: w x 1
         1: r x null
         2: r x 1
@@ -224,7 +224,7 @@ describe('session guarantees', () => {
   });
 
   test('use the recorded sessions, over several processes', () => {
-    const history = told(`
+    const history = events(`
         1: w x 1
         2: r x null`).map((o) => ({ ...o, session: 5 }));
     expect(violation(checkSessionGuarantees(plainRegister, history), 'readYourWrites').message).toContain(
@@ -235,7 +235,7 @@ describe('session guarantees', () => {
 
 describe('when session guarantees do not apply', () => {
   test('the result names the repeated values and their writers', () => {
-    const history = told(`
+    const history = events(`
         1: w x 1
         2: w x 1
         3: r x 1`);
@@ -248,7 +248,7 @@ describe('when session guarantees do not apply', () => {
   });
 
   test('certain violations are still reported', () => {
-    const history = told(`
+    const history = events(`
         1: w x 1
         2: w x 1
         3: r x 1
@@ -259,7 +259,7 @@ describe('when session guarantees do not apply', () => {
   });
 
   test('the result names a value that no operation wrote', () => {
-    const result = checkSessionGuarantees(plainRegister, told('1: r x 7'));
+    const result = checkSessionGuarantees(plainRegister, events('1: r x 7'));
     expect(result.readYourWrites).toMatchObject({ message: '#1 shows 7, which no operation wrote.' });
   });
 
@@ -368,9 +368,9 @@ function versioned(
       return { ...o, op, value };
     }),
     seen: seenOf(history).map((o, i) => {
-      const told = o.wrote !== null && (history[i]!.outcome === 'ok' || shown.has(o.wrote));
+      const isReported = o.wrote !== null && (history[i]!.outcome === 'ok' || shown.has(o.wrote));
       const read = o.wrote === null ? o.read : undefined;
-      return { ...o, read, ...(told && { version: versionOf(o.wrote!) }) };
+      return { ...o, read, ...(isReported && { version: versionOf(o.wrote!) }) };
     }),
   };
 }

@@ -102,8 +102,8 @@ export function checkSessionGuarantees<State, Op, Value>(
 
 function check(model: AnyModel, operations: readonly Operation[]): SessionGuarantees {
   if (model.hindsight?.overwrites !== true) {
-    const told = operations.flatMap((o) => (model.handles?.(o.op) === false ? [] : (dottedOf(o) ?? [])));
-    if (told.length > 0) return checkDotted(told);
+    const reported = operations.flatMap((o) => (model.handles?.(o.op) === false ? [] : (dottedOf(o) ?? [])));
+    if (reported.length > 0) return checkDotted(reported);
     const message = `The model ${model.name} does not say which write an answer shows.`;
     return ofEach(() => ({ verdict: 'not-applicable', operations: [], message }));
   }
@@ -132,11 +132,11 @@ function ofEach(resultOf: (guarantee: Guarantee) => GuaranteeResult): SessionGua
   return Object.fromEntries(names.map((name) => [name, resultOf(name)])) as SessionGuarantees;
 }
 
-function checkDotted(told: readonly Dotted[]): SessionGuarantees {
+function checkDotted(reported: readonly Dotted[]): SessionGuarantees {
   return ofEach((guarantee) => {
-    const uncounted = firstUncounted(guarantee, told);
+    const uncounted = firstUncounted(guarantee, reported);
     return uncounted === null
-      ? { verdict: 'holds', reads: told.length, unjudged: 0 }
+      ? { verdict: 'holds', reads: reported.length, unjudged: 0 }
       : { verdict: 'violated', ...uncounted };
   });
 }
@@ -157,12 +157,12 @@ function judge(history: ReadsFrom, orders: Orders): GuaranteeResult {
 
 /** The cycle with the fewest operations; of several, the one that completed first. */
 function simplest(cycles: readonly (readonly Step<Reason>[])[]): readonly Step<Reason>[] {
-  const told = cycles.map((cycle) => {
+  const reported = cycles.map((cycle) => {
     const operations = operationsOf(cycle);
     return { cycle, size: operations.length, at: Math.max(...operations.map(heardAt)) };
   });
-  told.sort((a, b) => a.size - b.size || a.at - b.at);
-  return told[0]!.cycle;
+  reported.sort((a, b) => a.size - b.size || a.at - b.at);
+  return reported[0]!.cycle;
 }
 
 function operationsOf(cycle: readonly Step<Reason>[]): readonly Operation[] {
@@ -254,6 +254,6 @@ function nameOf(history: ReadsFrom, version: number): string {
   const key = history.objects[object]!;
   if (initial) return key === null ? 'the initial state' : `the initial state of ${key}`;
   const shown = JSON.stringify(value) ?? 'nothing';
-  const told = rank === undefined ? '' : ` (version ${rank})`;
-  return `${key === null ? shown : `${key} = ${shown}`}${told}`;
+  const text = rank === undefined ? '' : ` (version ${rank})`;
+  return `${key === null ? shown : `${key} = ${shown}`}${text}`;
 }

@@ -41,7 +41,7 @@ export const plainRegister: Model<PlainState, PlainOp, PlainValue> = {
 };
 
 /** A history from lines `process: w x 1`, `process: r x 1`, `process: cas x 1 2`, one after another. */
-export function told(text: string): readonly Operation<PlainOp, PlainValue>[] {
+export function events(text: string): readonly Operation<PlainOp, PlainValue>[] {
   return text
     .trim()
     .split('\n')

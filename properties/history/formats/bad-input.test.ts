@@ -161,9 +161,9 @@ describe('bytes that are not text are refused', () => {
     ],
     ['noise', Array.from({ length: 4096 }, (_, i) => (i * 2654435761) >>> 24), '1:1', 'UTF-8|NUL'],
   ])('%s', (_, bytes, at, message) => {
-    const told = refusal(Uint8Array.from(bytes));
-    expect(told).toMatchObject({ code: 'BINARY_HISTORY', at });
-    expect(told.message).toMatch(new RegExp(message));
+    const reported = refusal(Uint8Array.from(bytes));
+    expect(reported).toMatchObject({ code: 'BINARY_HISTORY', at });
+    expect(reported.message).toMatch(new RegExp(message));
   });
 });
 

@@ -146,8 +146,8 @@ export class EdnForms {
     const end = this.#text.indexOf('\n', this.#at);
     const stop = end < 0 ? this.#text.length : end;
     if (this.#from < 0) {
-      const told = this.#text.slice(this.#at, Math.min(stop, this.#at + commentMax));
-      this.#onComment(told.replace(/^;+/, '').trim());
+      const text = this.#text.slice(this.#at, Math.min(stop, this.#at + commentMax));
+      this.#onComment(text.replace(/^;+/, '').trim());
     } else {
       this.#pieces.push(this.#text.slice(this.#from, this.#at), ' ');
     }

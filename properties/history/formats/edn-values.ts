@@ -138,14 +138,14 @@ const keyword = /^[A-Za-z*!?<>=_][\w*!?<>=-]*$/;
 /** Writes plain data as EDN. Objects become maps, with keywords as keys where possible. @throws HistoryError NOT_WRITABLE, see `checkPlain` */
 export function ednOf(value: unknown): string {
   checkPlain(value);
-  return told(value);
+  return format(value);
 }
 
-function told(value: unknown): string {
+function format(value: unknown): string {
   if (value === null) return 'nil';
   if (typeof value !== 'object') return JSON.stringify(value);
-  if (Array.isArray(value)) return `[${value.map(told).join(' ')}]`;
+  if (Array.isArray(value)) return `[${value.map(format).join(' ')}]`;
   const entries = Object.entries(value).filter(([, inner]) => inner !== undefined);
   const keyOf = (name: string): string => (keyword.test(name) ? `:${name}` : JSON.stringify(name));
-  return `{${entries.map(([key, inner]) => `${keyOf(key)} ${told(inner)}`).join(', ')}}`;
+  return `{${entries.map(([key, inner]) => `${keyOf(key)} ${format(inner)}`).join(', ')}}`;
 }

@@ -16,7 +16,7 @@ export interface OrderedEvent {
 /** How to write operations of unknown result. */
 export interface EventOrderOptions {
   /** Whether the format has an event for unknown results. Otherwise the operation stays open, and its process cannot be used again. */
-  readonly tellsInfo: boolean;
+  readonly hasInfo: boolean;
   /** The smallest valid process number. */
   readonly leastProcess: number;
 }
@@ -35,28 +35,28 @@ export function eventsInOrder(
   const unknown = new Map<number, Operation>();
   const events: OrderedEvent[] = [];
   let lastUs = -Infinity;
-  const tell = (type: OrderedEvent['type'], process: number, operation: Operation, us?: number): void => {
+  const report = (type: OrderedEvent['type'], process: number, operation: Operation, us?: number): void => {
     events.push({ type, process, operation, us: timed ? us : undefined });
     lastUs = us ?? lastUs;
   };
   for (const { operation, ends } of instantsOf(operations)) {
     if (ends) {
-      tell(operation.outcome, processes.leave(operation), operation, operation.completedUs);
+      report(operation.outcome, processes.leave(operation), operation, operation.completedUs);
       continue;
     }
     const own = unknown.get(operation.process);
-    if (own !== undefined && options.tellsInfo) {
+    if (own !== undefined && options.hasInfo) {
       unknown.delete(operation.process);
-      tell('info', processes.leave(own), own, operation.invokedUs);
+      report('info', processes.leave(own), own, operation.invokedUs);
     }
     const process = processes.enter(operation);
-    tell('invoke', process, operation, operation.invokedUs);
+    report('invoke', process, operation, operation.invokedUs);
     if (operation.outcome === 'info' && process === operation.process) unknown.set(process, operation);
   }
-  if (options.tellsInfo) {
+  if (options.hasInfo) {
     for (const operation of operations) {
       const process = operation.outcome === 'info' ? processes.of(operation) : undefined;
-      if (process !== undefined) tell('info', process, operation, lastUs);
+      if (process !== undefined) report('info', process, operation, lastUs);
     }
   }
   return events;

@@ -9,7 +9,7 @@ import type { HistoryEvent, SaidEvent } from './history-event.ts';
 import type { HistoryLimits } from './limits.ts';
 import { answerOf, comparedInVain, opOf, withoutColon, type Asked } from './meaning.ts';
 import { ProcessNumbers } from './process-numbers.ts';
-import { bare, shapeToldBy, type ValueShape } from './value-shape.ts';
+import { bare, shapeShownBy, type ValueShape } from './value-shape.ts';
 
 /** The number of events that are held back until one shows how values are wrapped. After that, they count as not wrapped. */
 const undecidedMax = 1_000;
@@ -67,9 +67,9 @@ export class EventPairs {
     if (!this.#holding) return this.#event(said);
     this.#held.push(said);
     this.#heldChars += said.chars;
-    const told = shapeToldBy(said, shape);
+    const reported = shapeShownBy(said, shape);
     const few = this.#held.length < undecidedMax && this.#heldChars < this.#limits.eventChars;
-    return told === undefined && few ? [] : this.#release(told ?? { ...bare, ...shape });
+    return reported === undefined && few ? [] : this.#release(reported ?? { ...bare, ...shape });
   }
 
   /** Releases the events that were held back. */

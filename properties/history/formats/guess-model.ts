@@ -38,14 +38,14 @@ const kinds: readonly Kind[] = [
   {
     model: 'register',
     names: ['get', 'put', 'delete', 'cas'],
-    if: (seen) => tellsVersions(seen, ['get', 'put']) || seen.has('version'),
+    if: (seen) => showsVersions(seen, ['get', 'put']) || seen.has('version'),
   },
-  { model: 'cas-register', names: registers, if: (seen) => !tellsVersions(seen, registers) },
-  { model: 'versioned-register', names: registers, if: (seen) => tellsVersions(seen, registers) },
+  { model: 'cas-register', names: registers, if: (seen) => !showsVersions(seen, registers) },
+  { model: 'versioned-register', names: registers, if: (seen) => showsVersions(seen, registers) },
   {
     model: 'kv',
     names: ['get', 'put', 'append'],
-    if: (seen) => !tellsVersions(seen, ['get', 'put']) && !seen.has('version'),
+    if: (seen) => !showsVersions(seen, ['get', 'put']) && !seen.has('version'),
   },
   {
     model: 'counter',
@@ -83,9 +83,9 @@ export function fittingModels(operations: readonly Operation[]): FittingModels {
   const models = kinds
     .filter((kind) => names.every((name) => kind.names.includes(name)) && (kind.if?.(seen) ?? true))
     .map(({ model }) => model);
-  const tells = models.some((name) => name === 'register' || name === 'versioned-register');
+  const shows = models.some((name) => name === 'register' || name === 'versioned-register');
   // Every object can be read.
-  return { models, isOpen: !tells && names.every((name) => name === 'read' || name === 'get') };
+  return { models, isOpen: !shows && names.every((name) => name === 'read' || name === 'get') };
 }
 
 /** @returns the name of the first model that fits; `null` if none does */
@@ -112,9 +112,9 @@ function seenOf(operations: readonly Operation[]): Seen | null {
     names.add(name);
     for (const field of Object.keys(op as object)) fields.add(field);
     if (outcome !== 'ok' || value === undefined) continue;
-    const told = answers.get(name);
-    if (told === undefined) answers.set(name, [value]);
-    else if (told.length < answersKept) told.push(value);
+    const reported = answers.get(name);
+    if (reported === undefined) answers.set(name, [value]);
+    else if (reported.length < answersKept) reported.push(value);
   }
   return {
     names,
@@ -123,7 +123,7 @@ function seenOf(operations: readonly Operation[]): Seen | null {
   };
 }
 
-function tellsVersions(seen: Seen, names: readonly string[]): boolean {
+function showsVersions(seen: Seen, names: readonly string[]): boolean {
   const hasVersion = (value: unknown): boolean =>
     typeof value === 'object' && value !== null && 'version' in value;
   return names.some((name) => seen.answered(name, hasVersion));

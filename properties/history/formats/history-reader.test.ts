@@ -7,9 +7,9 @@ import { parseHistory } from './parse-history.ts';
 
 /** Operations in short: process, request, interval, outcome, answer. */
 function short(text: string, options?: HistoryReadOptions): readonly unknown[] {
-  return parseHistory(text, options).operations.map(tell);
+  return parseHistory(text, options).operations.map(emit);
 }
-function tell({ process, op, invokedAt, completedAt, outcome, value }: Operation): readonly unknown[] {
+function emit({ process, op, invokedAt, completedAt, outcome, value }: Operation): readonly unknown[] {
   return [process, op, `${invokedAt}–${completedAt}`, outcome, value];
 }
 

@@ -76,8 +76,8 @@ export class JepsenLines {
   #valueOf(rest: string | undefined, { text, line }: TextLine): { value: unknown; hasError: boolean } {
     if (rest === undefined) return { value: undefined, hasError: false };
     const tab = rest.indexOf('\t');
-    const told = tab < 0 ? rest : rest.slice(0, tab);
-    const [value, ...others] = valuesIn(told, line, text.length - rest.length + 1, this.#limits);
+    const output = tab < 0 ? rest : rest.slice(0, tab);
+    const [value, ...others] = valuesIn(output, line, text.length - rest.length + 1, this.#limits);
     return { value, hasError: others.length > 0 || (tab >= 0 && rest.slice(tab).trim() !== '') };
   }
 }

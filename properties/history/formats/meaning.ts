@@ -73,20 +73,21 @@ export function answerOf(asked: Asked, said: SaidEvent): unknown {
   if (said.answer !== undefined) return said.answer.value;
   if (said.value === undefined) return undefined;
   const { f, key, value } = (asked.op ?? {}) as NamedOp;
-  const told =
+  const reported =
     asked.shape.keyed && isPair(said.value) && sameKey(said.value[0], key) ? said.value[1] : said.value;
-  if (asked.shape.versioned && isVersioned(f)) return versionedAnswer(f, told);
-  if (f === 'txn') return stepsOf(told);
-  if (answersPair.has(f)) return isPair(told) && isSamePlain(told[0], value) ? told[1] : told;
+  if (asked.shape.versioned && isVersioned(f)) return versionedAnswer(f, reported);
+  if (f === 'txn') return stepsOf(reported);
+  if (answersPair.has(f)) return isPair(reported) && isSamePlain(reported[0], value) ? reported[1] : reported;
   if (said.isLiteral === true) {
-    if (silent.has(f) && !mayAnswerItself.has(f)) return isSamePlain(told, value) ? null : told;
+    if (silent.has(f) && !mayAnswerItself.has(f)) return isSamePlain(reported, value) ? null : reported;
     return answersDone.has(f) && asked.value !== undefined && isSamePlain(said.value, asked.value)
       ? true
-      : told;
+      : reported;
   }
-  if (silent.has(f)) return isSamePlain(told, value) ? null : told;
-  if (answersDone.has(f)) return typeof told === 'boolean' || typeof told === 'number' ? told : true;
-  return told;
+  if (silent.has(f)) return isSamePlain(reported, value) ? null : reported;
+  if (answersDone.has(f))
+    return typeof reported === 'boolean' || typeof reported === 'number' ? reported : true;
+  return reported;
 }
 
 /**
@@ -108,9 +109,9 @@ function isVersioned(f: string): boolean {
 }
 
 /** The answer of a register that counts its changes: its version, and its value after a read. `nil` means unknown. */
-function versionedAnswer(f: string, told: unknown): unknown {
-  if (!isPair(told)) return told;
-  const [version, value] = told;
+function versionedAnswer(f: string, reported: unknown): unknown {
+  if (!isPair(reported)) return reported;
+  const [version, value] = reported;
   return {
     ...(version !== null && { version }),
     ...(f === 'read' && value !== null && { value }),
@@ -130,8 +131,8 @@ function stepsOf(value: unknown, within?: string | number): unknown {
   });
 }
 
-function sameKey(told: unknown, key: string | number | undefined): boolean {
-  return told === key || JSON.stringify(told) === key;
+function sameKey(reported: unknown, key: string | number | undefined): boolean {
+  return reported === key || JSON.stringify(reported) === key;
 }
 
 /** `:read` → `read`. */

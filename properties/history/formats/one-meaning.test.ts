@@ -141,7 +141,7 @@ function drawn(draws: Draws, name: ModelName): readonly Operation[] {
 }
 
 /** The events of a history in EDN, if `f`, `value` and an error are enough for them. */
-interface Told {
+interface HistoryEvent {
   readonly process: string;
   readonly type: string;
   readonly f: string;
@@ -151,7 +151,7 @@ interface Told {
 const simple =
   /^\{:process (\d+), :type :(\w+), :f :([\w-]+), :value (.*?)(?:, :error (:[\w-]+))?(?:, :time \d+)?, :index \d+\}$/;
 
-function toldIn(edn: string): readonly Told[] | null {
+function eventsIn(edn: string): readonly HistoryEvent[] | null {
   const events = edn.trim().split('\n').slice(1);
   if (events.some((event) => / :(op|answer|also) /.test(event))) return null;
   return events.map((event) => {
@@ -160,15 +160,15 @@ function toldIn(edn: string): readonly Told[] | null {
   });
 }
 
-const textLine = ({ process, type, f, value, error }: Told): string =>
+const textLine = ({ process, type, f, value, error }: HistoryEvent): string =>
   `${process}\t:${type}\t:${f}\t${value}${error === undefined ? '' : `\t${error}`}\n`;
-const jsonLine = ({ process, type, f, value, error }: Told): string => {
+const jsonLine = ({ process, type, f, value, error }: HistoryEvent): string => {
   const said = readEdnValue({ text: value, place: { line: 1, column: 1 } });
   return `${JSON.stringify({ type, process: Number(process), f, value: said, error })}\n`;
 };
 
 /** A history as other tools write it. */
-const converted: { readonly [title: string]: (event: Told) => string } = {
+const converted: { readonly [title: string]: (event: HistoryEvent) => string } = {
   'history.txt': textLine,
   'jepsen.log': (event) => `INFO [jepsen worker 1] jepsen.util: ${textLine(event)}`,
   'JSON from Jepsen': jsonLine,
@@ -190,9 +190,9 @@ function inFormats(
     }
   });
   // Other formats cannot express these.
-  const told = name === 'siblings' ? null : toldIn(writeHistory(operations, 'jepsen-edn'));
-  if (told === null) return written;
-  const texts = Object.entries(converted).map(([title, line]) => [title, told.map(line).join('')] as const);
+  const run = name === 'siblings' ? null : eventsIn(writeHistory(operations, 'jepsen-edn'));
+  if (run === null) return written;
+  const texts = Object.entries(converted).map(([title, line]) => [title, run.map(line).join('')] as const);
   return [...written, ...texts];
 }
 

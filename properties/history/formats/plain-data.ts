@@ -20,12 +20,12 @@ export function checkPlain(value: unknown, depth = 0): void {
       return;
     }
   }
-  const told =
+  const text =
     typeof value === 'object' ? `an object (${Object.prototype.toString.call(value)})` : String(value);
   throw new HistoryError(
     'NOT_WRITABLE',
     null,
-    `${told} cannot be written: values are JSON, at most ${depthMax} deep, with whole numbers within 2^53`,
+    `${text} cannot be written: values are JSON, at most ${depthMax} deep, with whole numbers within 2^53`,
     'turn it into a text first',
   );
 }

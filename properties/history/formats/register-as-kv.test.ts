@@ -10,7 +10,7 @@ const kv = modelNamed('kv');
 const base = { process: 0, outcome: 'ok', place: 7 } as const;
 
 /** Sequential operations from requests and answers. */
-function told(...calls: readonly (readonly [op: object, value: unknown])[]): readonly unknown[] {
+function events(...calls: readonly (readonly [op: object, value: unknown])[]): readonly unknown[] {
   const operations = calls.map(([op, value], id): Operation => {
     return { ...base, id, op, value, invokedAt: 2 * id, completedAt: 2 * id + 1 };
   });
@@ -19,7 +19,7 @@ function told(...calls: readonly (readonly [op: object, value: unknown])[]): rea
 
 test('values become texts, versions are dropped, and an absent key reads as an empty text', () => {
   expect(
-    told(
+    events(
       [
         { f: 'get', key: 'a' },
         { value: null, version: 0 },

@@ -27,7 +27,7 @@ export const given: ReadonlySet<string> = new Set([
  *
  * @param known what is already known about it
  */
-export function shapeToldBy(said: SaidEvent, known: Partial<ValueShape>): ValueShape | undefined {
+export function shapeShownBy(said: SaidEvent, known: Partial<ValueShape>): ValueShape | undefined {
   const { versioned } = known;
   // JSON Lines may have keys in a field of their own, or none. So for them `true` only decides where nothing else does.
   const keyed = said.isLiteral === true && known.keyed === true ? undefined : known.keyed;
@@ -36,14 +36,14 @@ export function shapeToldBy(said: SaidEvent, known: Partial<ValueShape>): ValueS
   if (type !== 'invoke') return undefined;
   if (op !== undefined) return isLiteral === true ? bare : undefined;
   if (value === undefined) return { keyed: keyed ?? false, versioned: false };
-  const isKeyed = keyed ?? (key === undefined ? tellsKeyed(f, value) : false);
+  const isKeyed = keyed ?? (key === undefined ? showsKeyed(f, value) : false);
   if (isKeyed === undefined) return undefined;
   const inner = isKeyed && key === undefined && isPair(value) ? value[1] : value;
-  const isVersioned = versioned ?? tellsVersioned(f, inner);
+  const isVersioned = versioned ?? showsVersioned(f, inner);
   return isVersioned === undefined ? undefined : { keyed: isKeyed, versioned: isVersioned };
 }
 
-function tellsKeyed(f: string, value: unknown): boolean | undefined {
+function showsKeyed(f: string, value: unknown): boolean | undefined {
   if (!isPair(value)) return false;
   const [first, second] = value;
   if (typeof first !== 'string' && typeof first !== 'number') return false;
@@ -53,7 +53,7 @@ function tellsKeyed(f: string, value: unknown): boolean | undefined {
   return second === null || isUnread(second) ? true : undefined;
 }
 
-function tellsVersioned(f: string, value: unknown): boolean | undefined {
+function showsVersioned(f: string, value: unknown): boolean | undefined {
   if (f === 'read') return isUnread(value);
   if (f === 'cas') return isPair(value) && value[0] === null && isPair(value[1]);
   return f === 'write' && isPair(value) && value[0] === null ? undefined : false;

@@ -31,7 +31,7 @@ export function* ednLines(
   );
   yield ednHeader({ model: model ?? null, keyed, initial: initial ?? null });
   let index = 0;
-  for (const event of eventsInOrder(operations, { tellsInfo: true, leastProcess: 0 })) {
+  for (const event of eventsInOrder(operations, { hasInfo: true, leastProcess: 0 })) {
     yield line(event, index, keyed);
     index += 1;
   }
@@ -73,10 +73,10 @@ function written(op: unknown, keyed: boolean): Written {
     typeof f === 'string' && /^[a-z][\w*!?<>=-]*$/i.test(f) && camelCase(kebabCase(f)) === f ? f : null;
   if (name === null) return { f: 'op', value: null, whole: false };
   const plain = f === 'cas' ? [from ?? null, to ?? null] : (value ?? null);
-  const told = keyed ? [key, plain] : plain;
-  const said = { ...anEvent, type: 'invoke', f: name, value: told } as const;
+  const reported = keyed ? [key, plain] : plain;
+  const said = { ...anEvent, type: 'invoke', f: name, value: reported } as const;
   const whole = isSamePlain(opOf(said, { ...bare, keyed }, unreadable), op);
-  return { f: kebabCase(name), value: whole ? told : null, whole };
+  return { f: kebabCase(name), value: whole ? reported : null, whole };
 }
 
 /** The copy of the request or the answer, if it reads back as the answer. Otherwise the answer as `:answer`. */
@@ -84,11 +84,11 @@ function answer({ op, value }: Operation, asked: Written, keyed: boolean): reado
   const wraps = keyed && asked.whole;
   if (value === undefined) return [];
   const wrapped = wraps ? [(op as NamedOp).key, value] : value;
-  for (const told of [asked.value, wrapped]) {
-    const said = { ...anEvent, type: 'ok', f: asked.f, value: told } as const;
+  for (const reported of [asked.value, wrapped]) {
+    const said = { ...anEvent, type: 'ok', f: asked.f, value: reported } as const;
     const shape = { ...bare, keyed: wraps };
     if (isSamePlain(answerOf({ op, value: asked.value, shape }, said), value))
-      return [`:value ${ednOf(told)}`];
+      return [`:value ${ednOf(reported)}`];
   }
   return [`:value ${ednOf(asked.value)}`, `:answer ${ednOf(value)}`];
 }

@@ -15,10 +15,10 @@ export function* porcupineLines(operations: readonly Operation[]): Iterable<stri
   const happened = operations.filter(
     (o) => o.outcome === 'ok' || (o.outcome === 'info' && fields(o).f !== 'get'),
   );
-  for (const { type, process, operation } of eventsInOrder(happened, { tellsInfo: false, leastProcess: 0 })) {
+  for (const { type, process, operation } of eventsInOrder(happened, { hasInfo: false, leastProcess: 0 })) {
     const { f, key, value } = fields(operation);
-    const told = f !== 'get' ? value : type === 'ok' ? operation.value : undefined;
-    const text = told === undefined ? 'nil' : JSON.stringify(told);
+    const reported = f !== 'get' ? value : type === 'ok' ? operation.value : undefined;
+    const text = reported === undefined ? 'nil' : JSON.stringify(reported);
     yield `{:process ${process}, :type :${type}, :f :${f}, :key ${JSON.stringify(key)}, :value ${text}}`;
   }
 }

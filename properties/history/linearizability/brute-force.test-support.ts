@@ -76,9 +76,9 @@ export function concreteRegister(versionMax: number): Relation<ConcreteRegister>
       if (op.f === 'cas' && op.version !== version) {
         unchanged({ done: false, value: state.content?.value ?? null, version });
       }
-      const told = JSON.stringify(value);
+      const text = JSON.stringify(value);
       return outcomes
-        .filter((x) => value === undefined || JSON.stringify(x.answer) === told)
+        .filter((x) => value === undefined || JSON.stringify(x.answer) === text)
         .map((x) => x.next);
     },
   };

@@ -156,17 +156,17 @@ describe('the reason of a violation', () => {
   });
 
   test('names an element of a queue that was taken before, but not the later enqueues', () => {
-    const told = (...ops: readonly [SmallQueueOp, number | null][]): string => {
+    const format = (...ops: readonly [SmallQueueOp, number | null][]): string => {
       const history = ops.map(([op, value], i) => ({ ...at(i, 10 * i, 10 * i + 5, read, value), op }));
       const result = checkLinearizable(smallQueue, history);
       return result.verdict === 'violation' ? result.reason : result.verdict;
     };
     const enqueue = (value: number): [SmallQueueOp, null] => [{ f: 'enqueue', value }, null];
     const dequeue: SmallQueueOp = { f: 'dequeue' };
-    expect(told(enqueue(1), enqueue(2), [dequeue, 1], [dequeue, 1])).toBe(
+    expect(format(enqueue(1), enqueue(2), [dequeue, 1], [dequeue, 1])).toBe(
       '{"f":"dequeue"} → 1; possible was [2]; 1 was written once, by #0, but {"f":"dequeue"} (#2) took it, too',
     );
-    expect(told(enqueue(1), enqueue(2), enqueue(3), [dequeue, 2])).toBe(
+    expect(format(enqueue(1), enqueue(2), enqueue(3), [dequeue, 2])).toBe(
       '{"f":"dequeue"} → 2; possible was [1,2,3]; 2 was written by #1',
     );
   });
@@ -186,7 +186,7 @@ describe('the reason of a violation', () => {
 
   test('names up to three writes that may have been the last one', () => {
     const written = (...ids: readonly number[]) => ids.map((id) => at(id, 10, 20, write(1)));
-    const told = (...ids: readonly number[]): string =>
+    const format = (...ids: readonly number[]): string =>
       reasonOf(
         at(90, 0, 5, write(1)),
         at(91, 6, 8, write(2)),
@@ -195,10 +195,10 @@ describe('the reason of a violation', () => {
         ...[at(93, 30, 40, read, 2), at(94, 50, 60, read, 1)],
       );
     // The first write of 1 was overwritten before the others were invoked.
-    expect(told(3)).toBe('read 1; possible was 2; 1 was written by #3');
-    expect(told(3, 4)).toBe('read 1; possible was 2; 1 was written by #3 or #4');
-    expect(told(3, 4, 5)).toBe('read 1; possible was 2; 1 was written by #3, #4, or #5');
-    expect(told(3, 4, 5, 6)).toBe('read 1; possible was 2; 1 was written by one of 4 operations');
+    expect(format(3)).toBe('read 1; possible was 2; 1 was written by #3');
+    expect(format(3, 4)).toBe('read 1; possible was 2; 1 was written by #3 or #4');
+    expect(format(3, 4, 5)).toBe('read 1; possible was 2; 1 was written by #3, #4, or #5');
+    expect(format(3, 4, 5, 6)).toBe('read 1; possible was 2; 1 was written by one of 4 operations');
   });
 
   test('describes these writes in a sentence: completed ones, and those that never answered', () => {
@@ -235,7 +235,7 @@ describe('the reason of a violation', () => {
   });
 
   test('names every write that can explain a repeated value, in 2,000 wrong histories', () => {
-    const told = { overwritten: 0, written: 0 };
+    const reported = { overwritten: 0, written: 0 };
     let several = 0;
     for (let seed = 1, found = 0; found < 2_000; seed += 1) {
       const draws = new Draws(seed);
@@ -257,19 +257,24 @@ describe('the reason of a violation', () => {
       if (history.filter(isWriter).length === 1) continue;
       const writers = history.filter((o) => isWriter(o) && o.invokedAt <= result.operation.completedAt);
       const isLeft = cause.why === 'overwritten' ? () => false : (o: Operation) => cause.writers.includes(o);
-      if (writers.filter((o) => !isLeft(o)).length > 0) told[cause.why] += 1;
+      if (writers.filter((o) => !isLeft(o)).length > 0) reported[cause.why] += 1;
       if (cause.why === 'written' && cause.writers.length > 1) several += 1;
       // The unnamed writes alone cannot explain the read. The reads that showed the value are left out.
       const others = history.filter((o) => o === result.operation || (o.value !== shown && !isLeft(o)));
       expect(isLinearizableByBruteForce(plainRelation, others), `seed ${seed}`).toBe(false);
     }
-    expect(told.overwritten).toBeGreaterThan(100);
-    expect(told.written).toBeGreaterThan(25);
+    expect(reported.overwritten).toBeGreaterThan(100);
+    expect(reported.written).toBeGreaterThan(25);
     expect(several).toBeGreaterThan(20);
   });
 
   test('names operations that have no valid order by themselves, in 800 wrong histories', () => {
-    const told = { overwritten: 0, 'no longer the first state': 0, 'not yet written': 0, 'never written': 0 };
+    const reported = {
+      overwritten: 0,
+      'no longer the first state': 0,
+      'not yet written': 0,
+      'never written': 0,
+    };
     let byAnswer = 0;
     let found = 0;
     for (let seed = 1; found < 800; seed += 1) {
@@ -279,7 +284,7 @@ describe('the reason of a violation', () => {
       found += 1;
       const cause = causeOf(plain as AnyModel, history, [], result.operation);
       if (cause === null || cause.why === 'written' || cause.why === 'taken') continue;
-      told[cause.why] += 1;
+      reported[cause.why] += 1;
       const named: Operation[] = [result.operation];
       if ('by' in cause) named.push(cause.by);
       if (cause.why === 'not yet written') named.push(cause.writer);
@@ -292,10 +297,10 @@ describe('the reason of a violation', () => {
       const some = history.filter((o) => named.includes(o));
       expect(isLinearizableByBruteForce(plainRelation, some), `seed ${seed}`).toBe(false);
     }
-    expect(told.overwritten).toBeGreaterThan(80);
+    expect(reported.overwritten).toBeGreaterThan(80);
     expect(byAnswer).toBeGreaterThan(8);
-    expect(told['no longer the first state']).toBeGreaterThan(50);
-    expect(told['not yet written']).toBeGreaterThan(20);
-    expect(told['never written']).toBeGreaterThan(20);
+    expect(reported['no longer the first state']).toBeGreaterThan(50);
+    expect(reported['not yet written']).toBeGreaterThan(20);
+    expect(reported['never written']).toBeGreaterThan(20);
   });
 });

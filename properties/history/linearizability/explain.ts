@@ -51,7 +51,7 @@ export function explain(
   ].filter((state) => !possible.includes(state));
   const cause = causeOf(model, operations, refused, failed);
   const origins = originsOf(cause);
-  const told = describeOperation(model, failed.op, failed.value);
+  const text = describeOperation(model, failed.op, failed.value);
   const where = key === null ? 'The history' : `The history of ${forPeople(String(key))}`;
   const matter = new Set(reduced.operations.map((o) => o.id));
   const surrounding = operations
@@ -68,11 +68,12 @@ export function explain(
   const times = timesFor(
     [...listed, ...origins].flatMap((o) => [o.invokedUs, o.completedUs].filter((us) => us !== undefined)),
   );
-  const when = failed.completedUs === undefined ? '' : ` at ${times.told(failed.completedUs)} ${times.unit}`;
+  const when =
+    failed.completedUs === undefined ? '' : ` at ${times.format(failed.completedUs)} ${times.unit}`;
   const message =
-    `${where} is not linearizable: ${told} by process ${failed.process}${when} fits no order. ` +
+    `${where} is not linearizable: ${text} by process ${failed.process}${when} fits no order. ` +
     `${reduced.isAll ? 'In every valid order of the others' : 'In every order of the others that was tried'}, it found ${either(possible, 'or')}${supposing(supposed, 'or')}.${causeSentence(model, cause, failed, times)}`;
-  const reason = `${told}; possible ${possible.length > 1 ? 'were' : 'was'} ${either(possible, 'and')}${supposing(supposed, 'and')}${causeClause(model, cause, failed)}`;
+  const reason = `${text}; possible ${possible.length > 1 ? 'were' : 'was'} ${either(possible, 'and')}${supposing(supposed, 'and')}${causeClause(model, cause, failed)}`;
   const width = Math.max(...listed.map((o) => interval(o, times).length));
   const details = listed.map((o) =>
     line(model, o, o.id === failed.id ? '✗' : matter.has(o.id) ? '•' : ' ', width, times),
@@ -157,7 +158,7 @@ function causeSentence(model: AnyModel, cause: Cause | null, failed: Operation, 
 
 /** The time of an invocation, if known: ` at 0.020 s`. */
 function startOf({ invokedUs }: Operation, times: Times): string {
-  return invokedUs === undefined ? '' : ` at ${times.told(invokedUs)} ${times.unit}`;
+  return invokedUs === undefined ? '' : ` at ${times.format(invokedUs)} ${times.unit}`;
 }
 
 /** The processes that wrote a value, or may have. Long lists are counted. */
@@ -230,19 +231,19 @@ export function heardAt(o: Operation): number {
 }
 
 function line(model: AnyModel, o: Operation, mark: string, width: number, times: Times): string {
-  const told = describeOperation(model, o.op, o.value);
+  const text = describeOperation(model, o.op, o.value);
   const result = o.outcome === 'ok' ? '' : ' → unknown';
-  return `${mark} ${interval(o, times).padEnd(width)}  process ${o.process}  ${told}${result}`;
+  return `${mark} ${interval(o, times).padEnd(width)}  process ${o.process}  ${text}${result}`;
 }
 
 /** The time from invocation to completion, as text. */
-export function interval(o: Operation, { told, unit }: Times): string {
+export function interval(o: Operation, { format, unit }: Times): string {
   if ('invokedUs' in o) {
     const { invokedUs, completedUs } = o as RecordedOperation;
-    const from = told(invokedUs);
+    const from = format(invokedUs);
     return completedUs === Infinity || o.outcome !== 'ok'
       ? `from ${from} ${unit}`
-      : `${from}–${told(completedUs)} ${unit}`;
+      : `${from}–${format(completedUs)} ${unit}`;
   }
   return o.completedAt === Infinity ? `from ${o.invokedAt}` : `${o.invokedAt}–${o.completedAt}`;
 }

@@ -86,7 +86,7 @@ export class Frontier {
   #progressAt = progressEvery;
 
   /**
-   * @param tellsUse whether to record which operations of unknown result made others possible (`spreadUse`)
+   * @param tracksUse whether to record which operations of unknown result made others possible (`spreadUse`)
    * @param from the first state; default: the model's initial state
    */
   constructor(
@@ -94,7 +94,7 @@ export class Frontier {
     bounds: Bounds,
     use: Techniques,
     onProgress?: () => void,
-    tellsUse = false,
+    tracksUse = false,
     from?: unknown,
   ) {
     this.#model = model;
@@ -103,7 +103,7 @@ export class Frontier {
     this.#use = use;
     this.#onProgress = onProgress;
     this.#all = new Configurations(model, from);
-    this.#unknown = new UnknownActions(use.symmetry, tellsUse);
+    this.#unknown = new UnknownActions(use.symmetry, tracksUse);
     this.#kinds = new Kinds(this.#all, this.#unknown, bounds.beam);
     this.#states = this.#all.states;
     this.#open = this.#all.open;

@@ -113,9 +113,9 @@ function draw(seed: number, wrongPercent: number, operations: number, keys = 1):
     }
     if (late.length > 0 && draws.chance(30)) takeEffect(late.shift()!);
   }
-  const told = history.filter((o) => o.outcome === 'ok' && (o.op as Op).f !== 'write');
-  if (told.length > 0 && draws.chance(wrongPercent)) {
-    const victim = told[draws.below(told.length)]!;
+  const events = history.filter((o) => o.outcome === 'ok' && (o.op as Op).f !== 'write');
+  if (events.length > 0 && draws.chance(wrongPercent)) {
+    const victim = events[draws.below(events.length)]!;
     victim.value = typeof victim.value === 'boolean' ? !victim.value : value();
   }
   return history;
@@ -219,9 +219,9 @@ function drawText(seed: number): Operation[] {
       Object.assign(history[one.of]!, { outcome: 'ok', completedAt: ++clock, value: one.answer });
     }
   }
-  const told = history.filter((o) => o.outcome === 'ok' && (o.op as TextOp).f === 'get');
-  if (told.length > 0 && draws.chance(85))
-    told[draws.below(told.length)]!.value = ['', 'a', 'b', 'ab'][draws.below(4)];
+  const events = history.filter((o) => o.outcome === 'ok' && (o.op as TextOp).f === 'get');
+  if (events.length > 0 && draws.chance(85))
+    events[draws.below(events.length)]!.value = ['', 'a', 'b', 'ab'][draws.below(4)];
   return history;
 }
 

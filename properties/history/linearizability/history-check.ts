@@ -380,10 +380,10 @@ export class HistoryCheck<State, Op, Value> {
   #message(): string {
     if (this.#violation !== null) {
       const { key, operation, possible, isFirst } = this.#violation;
-      const told = describeOperation(this.#model, operation.op, operation.value);
+      const text = describeOperation(this.#model, operation.op, operation.value);
       const where = key === null ? '' : ` on ${forPeople(String(key))}`;
       const first = isFirst ? '' : ' (an earlier operation on the same key may already fit no order)';
-      return `Operation ${operation.id}${where} fits no order: ${told}; possible there: ${possible.join(', ') || 'nothing'}${first}.`;
+      return `Operation ${operation.id}${where} fits no order: ${text}; possible there: ${possible.join(', ') || 'nothing'}${first}.`;
     }
     if (this.#undecided === null) return '';
     const { key, isSpent } = this.#undecided;

@@ -47,7 +47,7 @@ function judge(
   ]);
   for (const { tell } of events.sort((a, b) => a.us - b.us)) tell();
   watchers.end(at(9_000_000));
-  const told = watchers.findings.map(({ rule, about, message, evidence, details, wrongAnswer }) => ({
+  const reported = watchers.findings.map(({ rule, about, message, evidence, details, wrongAnswer }) => ({
     rule,
     about,
     message,
@@ -56,7 +56,7 @@ function judge(
     wrongAnswer,
   }));
   const { judgedOperations: judged, shownOperations: shown } = watchers;
-  return { told, open: watchers.undecided.map(({ message }) => message), judged, shown };
+  return { told: reported, open: watchers.undecided.map(({ message }) => message), judged, shown };
 }
 
 const put = { f: 'put', key: 'k7', value: 41 };

@@ -122,10 +122,10 @@ function violationOf(model: AnyModel, result: NotLinearizable): Violation {
   const { message, details, key, operation, possible } = result;
   const id = invokedAs(operation);
   const asked = describeOperation(model, operation.op, undefined);
-  const told = describeOperation(model, operation.op, operation.value);
+  const text = describeOperation(model, operation.op, operation.value);
   const token = lastToken(result);
   const expected = either(possible, 'or');
-  const observed = told.startsWith(`${asked} → `) ? told.slice(asked.length + 3) : told;
+  const observed = text.startsWith(`${asked} → `) ? text.slice(asked.length + 3) : text;
   return {
     rule: 'no-order',
     message,

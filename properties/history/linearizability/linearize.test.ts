@@ -23,23 +23,23 @@ function draw(seed: number, wrongPercent: number): readonly Operation[] {
 }
 
 /** The request, and its answer if it takes effect. */
-interface Told {
+interface Request {
   readonly op: { readonly version?: number };
   readonly value: { readonly version?: number } | undefined;
 }
 
 /** Judges by brute force. An operation of unknown result with a value takes effect with that value, or never. */
 function isRight(history: readonly Operation[]): boolean {
-  const told = history.map((o) => ({ ...o, op: { op: o.op, value: o.value } as Told }));
-  const versions = told.map(({ op: { op, value } }) => Math.max(op.version ?? 0, value?.version ?? 0));
+  const events = history.map((o) => ({ ...o, op: { op: o.op, value: o.value } as Request }));
+  const versions = events.map(({ op: { op, value } }) => Math.max(op.version ?? 0, value?.version ?? 0));
   const unknown = history.filter((o) => o.outcome === 'info').length;
   // More versions than any explanation needs.
   const { init, next } = concreteRegister(Math.max(0, ...versions) + unknown + 1);
   const relation: Relation<ConcreteRegister> = {
     init,
-    next: (state, o) => next(state, (o as Told).op, (o as Told).value),
+    next: (state, o) => next(state, (o as Request).op, (o as Request).value),
   };
-  return isLinearizableByBruteForce(relation, told);
+  return isLinearizableByBruteForce(relation, events);
 }
 
 /** Whether the model and real time allow the operations in this order. An operation of unknown result may have its later answer as value. */
@@ -104,12 +104,12 @@ describe('the linearizable prefix before a violation', () => {
       if (result.verdict !== 'violation') continue;
       found += 1;
       const { operation: failed, prefix } = result;
-      const told = prefix!.operations;
-      expect(explains(model, told), `seed ${seed}`).toBe(true);
+      const events = prefix!.operations;
+      expect(explains(model, events), `seed ${seed}`).toBe(true);
       const returned = history.filter((o) => o.completedAt < failed.completedAt);
-      expect(returned.every((o) => told.includes(o))).toBe(true);
-      expect(told.every((o) => history.includes(o) && o.invokedAt < failed.completedAt)).toBe(true);
-      prefixed += told.length;
+      expect(returned.every((o) => events.includes(o))).toBe(true);
+      expect(events.every((o) => history.includes(o) && o.invokedAt < failed.completedAt)).toBe(true);
+      prefixed += events.length;
       // Open operations may take effect with their result, or never.
       const before = history.flatMap((o): Operation[] => {
         if (o.invokedAt > failed.completedAt) return [];

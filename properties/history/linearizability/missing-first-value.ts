@@ -10,7 +10,7 @@ import { search } from './search.ts';
 const triesMax = 4;
 
 /** The greatest number of states to visit when finding those in which the wrong answer was tried. */
-const statesPerTellingMax = 200_000;
+const statesPerExplanationMax = 200_000;
 
 /**
  * The initial value that makes the whole history linearizable; `undefined`: none is known.
@@ -27,11 +27,11 @@ export function missingFirstValue(
   const { firstValue } = model;
   if (firstValue === undefined) return undefined;
   const without = { aim: false, hiding: false, hindsight: false };
-  const told = search(model, component, Math.min(maxStates, statesPerTellingMax), without);
-  if (told.verdict !== 'violation') return undefined;
-  const { op, value: answer } = component[told.failed]!;
+  const reported = search(model, component, Math.min(maxStates, statesPerExplanationMax), without);
+  if (reported.verdict !== 'violation') return undefined;
+  const { op, value: answer } = component[reported.failed]!;
   const suggested = new Map<string, unknown>();
-  for (const found of told.possible) {
+  for (const found of reported.possible) {
     const value = firstValue.suggestedBy(op, answer, found);
     if (value !== undefined && firstValue.stateOf(value) !== null) suggested.set(textOf(value), value);
   }

@@ -166,9 +166,9 @@ export function identityOf(model: AnyModel, state: unknown): string | number {
  */
 export function nameOfLike(what: unknown, value: unknown): string {
   if (Array.isArray(what) && what.length === 2 && value !== undefined) {
-    const [f, told] = what as readonly unknown[];
+    const [f, reported] = what as readonly unknown[];
     // The most frequent case, without JSON. No JSON text starts with `~`.
-    if (typeof f === 'string' && typeof told === 'string') return `~${f.length} ${f}${told}`;
+    if (typeof f === 'string' && typeof reported === 'string') return `~${f.length} ${f}${reported}`;
   }
   const text = JSON.stringify(what) ?? 'undefined';
   return value === undefined ? `? ${text}` : text;

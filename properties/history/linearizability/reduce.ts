@@ -35,7 +35,7 @@ const statesTotalMax = 3_000_000;
 /** The greatest number of states for each search for the point of failure. */
 const statesPerPointMax = 400_000;
 /** The greatest number of states for finding those in which the failed operation was tried. */
-const statesPerTellingMax = 200_000;
+const statesPerExplanationMax = 200_000;
 /** The number of last writes that are kept first. A search with many optional writes takes long. */
 const fewWrites = 8;
 
@@ -82,7 +82,14 @@ export function reduce(
   const triedIn = (candidate: readonly Operation[]): Pick<Reduced, 'possible' | 'supposed'> | null => {
     const last = candidate.findIndex((o) => o.id === point.id);
     const without = { aim: false, hiding: false, hindsight: false };
-    const result = search(model, candidate, Math.min(budget, statesPerTellingMax), without, onProgress, last);
+    const result = search(
+      model,
+      candidate,
+      Math.min(budget, statesPerExplanationMax),
+      without,
+      onProgress,
+      last,
+    );
     if (result.verdict === 'ok' && hasReachesToProve(model)) refuseContradiction(model, failed);
     return result.verdict === 'violation' && candidate[result.failed]!.id === failed.id ? result : null;
   };

@@ -13,13 +13,13 @@ const model = register as AnyModel;
 
 /** More versions than any explanation of the history needs. */
 function versionMaxOf(history: readonly Operation[]): number {
-  const told = history.map((o) =>
+  const events = history.map((o) =>
     Math.max(
       (o.value as { version?: number } | undefined)?.version ?? 0,
       (o.op as { version?: number }).version ?? 0,
     ),
   );
-  return Math.max(0, ...told) + history.filter((o) => o.outcome === 'info').length + 1;
+  return Math.max(0, ...events) + history.filter((o) => o.outcome === 'info').length + 1;
 }
 
 function isRight(history: readonly Operation[]): boolean {

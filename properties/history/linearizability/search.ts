@@ -111,6 +111,6 @@ export function search(
   if (first.isExact || states >= maxStates) return first.result;
   const { result } = follow({ maxStates: maxStates - states, beam: Infinity, maxVisited: visitedMax });
   // A refutation in the first pass stays valid, even if the second pass does not find its beginning.
-  const told = result.verdict === 'undecided' ? first.result : result;
-  return { ...told, states: states + result.states };
+  const reported = result.verdict === 'undecided' ? first.result : result;
+  return { ...reported, states: states + result.states };
 }

@@ -8,9 +8,9 @@ test.each([
   ['of what never ended nothing', [1_000, Infinity], ['0.001 s', '0.001 s']],
   ['of one instant alone', [7], ['0.000 s', '0.000 s']],
 ])('instants: %s', (_, instants, [first, last]) => {
-  const { told, unit } = timesFor(instants);
+  const { format, unit } = timesFor(instants);
   const finite = instants.filter((us) => us !== Infinity);
-  expect([`${told(finite[0]!)} ${unit}`, `${told(finite.at(-1)!)} ${unit}`]).toEqual([first, last]);
+  expect([`${format(finite[0]!)} ${unit}`, `${format(finite.at(-1)!)} ${unit}`]).toEqual([first, last]);
 });
 
 test('durations have a suitable unit, and no digits from rounding errors', () => {

@@ -3,7 +3,7 @@
 /** Formats a time in microseconds, without its unit; and the unit. */
 export interface Times {
   readonly unit: 's' | 'ms';
-  told(us: number): string;
+  format(us: number): string;
 }
 
 /**
@@ -14,9 +14,9 @@ export function timesFor(instants: readonly number[]): Times {
   const finite = instants.filter((us) => Number.isFinite(us)).sort((a, b) => a - b);
   const isFine = finite.some((us, i) => i > 0 && us > finite[i - 1]! && us - finite[i - 1]! < 1_000);
   const isEarly = (finite.at(-1) ?? 0) < 1_000_000;
-  if (isFine && isEarly) return { unit: 'ms', told: (us) => (us / 1_000).toFixed(3) };
+  if (isFine && isEarly) return { unit: 'ms', format: (us) => (us / 1_000).toFixed(3) };
   const digits = isFine ? 6 : 3;
-  return { unit: 's', told: (us) => (us / 1_000_000).toFixed(digits) };
+  return { unit: 's', format: (us) => (us / 1_000_000).toFixed(digits) };
 }
 
 /** A duration: `40 µs`, `5.5 ms`, `12 s`. */

@@ -10,14 +10,14 @@ export class UnknownActions {
   readonly all: Action[] = [];
   #byName = new Map<string | number, Action>();
   readonly #useSymmetry: boolean;
-  readonly #tellsUse: boolean;
+  readonly #tracksUse: boolean;
   /** Pairs of numbers: the second action made the first one possible. */
   #leans: RecordTable | null = null;
 
-  /** @param tellsUse whether `spreadUse` will be called */
-  constructor(useSymmetry: boolean, tellsUse: boolean) {
+  /** @param tracksUse whether `spreadUse` will be called */
+  constructor(useSymmetry: boolean, tracksUse: boolean) {
     this.#useSymmetry = useSymmetry;
-    this.#tellsUse = tellsUse;
+    this.#tracksUse = tracksUse;
   }
 
   /**
@@ -37,7 +37,7 @@ export class UnknownActions {
 
   /** The action `enabler` made `enabled` possible. */
   lean(enabled: number, enabler: number): void {
-    if (!this.#tellsUse) return;
+    if (!this.#tracksUse) return;
     pair[0] = enabled;
     pair[1] = enabler;
     (this.#leans ??= new RecordTable(2)).add(pair, 0);

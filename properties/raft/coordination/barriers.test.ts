@@ -10,7 +10,7 @@ import { cascadeOrder } from './cascade-order.ts';
 const timeoutUs = 2_000_000;
 
 /** Makes the observations of a replica that applies entries about barriers. */
-class Told extends ObservedRun {
+class Script extends ObservedRun {
   index = 0;
 
   entry(...seen: { kind: string; [field: string]: unknown }[]): this {
@@ -79,42 +79,42 @@ const answered = (creation: number, generation: number, outcome: string): { kind
     kind: string;
   };
 
-const run = (property: Property): Told => new Told([property]);
+const run = (property: Property): Script => new Script([property]);
 
 test('the barrier properties accept a trip, a timeout, a reset and a child barrier', () => {
-  const told = new Told([...barrierProperties])
+  const script = new Script([...barrierProperties])
     .created('b')
     .created('c', { parent: 'b' })
     .joined(1, 'x', 'y')
     .joined(2, 'z');
-  told
+  script
     .arrived(2, 'z', 1)
     .arrived(1, 'x', 1)
     .arrived(1, 'y', 1, tripped(1, 1), answered(1, 1, 'tripped'), tripped(2, 1));
-  told
+  script
     .arrived(1, 'x', 2)
     .wait(timeoutUs)
     .entry(broken(1, 2), answered(1, 2, 'broken'), broken(2, 2, 'parent'));
   const moved = (creation: number): { kind: string } =>
     ({ kind: 'barrierMoved', barrier: 'b', creation, generation: 3, broken: false }) as { kind: string };
-  told.entry(moved(1), moved(2)).arrived(1, 'y', 3).arrived(1, 'x', 3, tripped(1, 3));
-  expect(told.end().findings).toEqual([]);
+  script.entry(moved(1), moved(2)).arrived(1, 'y', 3).arrived(1, 'x', 3, tripped(1, 3));
+  expect(script.end().findings).toEqual([]);
 });
 
 describe('barrier-not-early', () => {
   test('reports a trip before enough participants have arrived', () => {
-    const told = run(barrierNotEarly).created('b').joined(1, 'x', 'y').arrived(1, 'x', 1, tripped(1, 1));
-    expect(told.only()).toEqual({
+    const script = run(barrierNotEarly).created('b').joined(1, 'x', 'y').arrived(1, 'x', 1, tripped(1, 1));
+    expect(script.only()).toEqual({
       rule: 'too-few-arrivals',
       message: 'n0 tripped generation 1 of barrier b when 1 of 2 had arrived for it, and it takes 2.',
       about: { barrier: 'b', generation: 1, entry: 4 },
       proof: ['barrierTripped 4'],
     });
-    expect(told.findings[0]?.observed?.reason).toBe('Entry 4 tripped it when x had arrived for it.');
+    expect(script.findings[0]?.observed?.reason).toBe('Entry 4 tripped it when x had arrived for it.');
   });
 
   test('does not count arrivals for another generation, repeated ones, or those of strangers', () => {
-    const two = (): Told => run(barrierNotEarly).created('b').joined(1, 'x', 'y').arrived(1, 'x', 1);
+    const two = (): Script => run(barrierNotEarly).created('b').joined(1, 'x', 'y').arrived(1, 'x', 1);
     expect(two().arrived(1, 'y', 7, tripped(1, 1)).only().message).toContain('1 of 2 had arrived');
     expect(two().arrived(1, 'x', 1, tripped(1, 1)).only().message).toContain('1 of 2 had arrived');
     const stranger = run(barrierNotEarly).created('b').joined(1, 'x').arrived(1, 'y', 1, tripped(1, 1));
@@ -122,8 +122,8 @@ describe('barrier-not-early', () => {
   });
 
   test('reports a trip with fewer participants than the minimum', () => {
-    const told = run(barrierNotEarly).created('b', { minParticipants: 2 }).joined(1, 'x');
-    expect(told.arrived(1, 'x', 1, tripped(1, 1)).only()).toMatchObject({
+    const script = run(barrierNotEarly).created('b', { minParticipants: 2 }).joined(1, 'x');
+    expect(script.arrived(1, 'x', 1, tripped(1, 1)).only()).toMatchObject({
       rule: 'too-few-participants',
       message: 'n0 tripped generation 1 of barrier b with 1 of at least 2 participants.',
       proof: ['barrierTripped 3'],
@@ -131,8 +131,8 @@ describe('barrier-not-early', () => {
   });
 
   test('reports a trip of a generation that is not the current one', () => {
-    const told = run(barrierNotEarly).created('b').joined(1, 'x').arrived(1, 'x', 1, tripped(1, 2));
-    expect(told.only()).toMatchObject({
+    const script = run(barrierNotEarly).created('b').joined(1, 'x').arrived(1, 'x', 1, tripped(1, 2));
+    expect(script.only()).toMatchObject({
       rule: 'not-current',
       about: { barrier: 'b', generation: 2, entry: 3 },
       proof: ['barrierTripped 3'],
@@ -170,17 +170,17 @@ describe('barrier-not-late', () => {
   });
 
   test('reports a generation that does not trip after the missing participants have left', () => {
-    const told = run(barrierNotLate).created('b').joined(1, 'x', 'y').arrived(1, 'x', 1);
-    expect(told.findings).toEqual([]);
+    const script = run(barrierNotLate).created('b').joined(1, 'x', 'y').arrived(1, 'x', 1);
+    expect(script.findings).toEqual([]);
     const left = { kind: 'barrierLeft', barrier: 'b', creation: 1, participant: 'y' };
-    expect(told.entry(left).only().message).toContain('1 of 1 arrivals');
+    expect(script.entry(left).only().message).toContain('1 of 1 arrivals');
   });
 });
 
 describe('barrier-one-outcome', () => {
   test('reports a generation that both trips and breaks', () => {
-    const told = run(barrierOneOutcome).created('b').entry(tripped(1, 1)).entry(broken(1, 1));
-    expect(told.only()).toEqual({
+    const script = run(barrierOneOutcome).created('b').entry(tripped(1, 1)).entry(broken(1, 1));
+    expect(script.only()).toEqual({
       rule: 'ended-twice',
       message: 'n0 broke generation 1 of barrier b at index 3, but it had been tripped at index 2.',
       about: { barrier: 'b', generation: 1, entry: 3 },
@@ -189,10 +189,10 @@ describe('barrier-one-outcome', () => {
   });
 
   test('reports an answer that differs from how the generation ended', () => {
-    const told = run(barrierOneOutcome)
+    const script = run(barrierOneOutcome)
       .created('b')
       .entry(tripped(1, 1), answered(1, 1, 'broken'));
-    expect(told.only()).toEqual({
+    expect(script.only()).toEqual({
       rule: 'wrong-answer',
       message: 'n0 told session 9 at index 2 that generation 1 of barrier b was broken, but it was tripped.',
       about: { barrier: 'b', generation: 1, session: 9, request: 1, entry: 2 },
@@ -201,13 +201,13 @@ describe('barrier-one-outcome', () => {
   });
 
   test('tells a barrier from a later one with the same name', () => {
-    const told = run(barrierOneOutcome).created('b').entry(tripped(1, 1)).created('b').entry(broken(3, 1));
-    expect(told.findings).toEqual([]);
+    const script = run(barrierOneOutcome).created('b').entry(tripped(1, 1)).created('b').entry(broken(3, 1));
+    expect(script.findings).toEqual([]);
   });
 });
 
 test('cascade-order reports a child that trips before its parent, or after its parent broke', () => {
-  const family = (): Told => run(cascadeOrder).created('b').created('c', { parent: 'b' });
+  const family = (): Script => run(cascadeOrder).created('b').created('c', { parent: 'b' });
   expect(family().entry(tripped(2, 1)).only()).toEqual({
     rule: 'before-parent',
     message: 'n0 tripped generation 1 of barrier c at index 3, but that of its parent b had not tripped.',

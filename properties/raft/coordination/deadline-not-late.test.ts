@@ -6,7 +6,7 @@ const client = 3;
 const second = 1_000_000;
 
 /** n0 leads term 1. It appends and applies each entry. */
-class Told extends ObservedRun {
+class Script extends ObservedRun {
   index = 0;
 
   constructor() {
@@ -48,7 +48,7 @@ class Told extends ObservedRun {
 describe('deadline-not-late', () => {
   test('reports a session that outlives its time', () => {
     expect(
-      new Told()
+      new Script()
         .opened()
         .wait(11 * second)
         .entry()
@@ -64,15 +64,15 @@ describe('deadline-not-late', () => {
 
   test('counts a session from its last request or keepAlive', () => {
     const renewed = { kind: 'sessionRenewed', session: 1 };
-    const told = new Told()
+    const run = new Script()
       .opened()
       .wait(9 * second)
       .entry([], 1)
       .wait(9 * second)
       .entry([renewed]);
-    expect(told.wait(9 * second).entry().findings).toEqual([]);
+    expect(run.wait(9 * second).entry().findings).toEqual([]);
     expect(
-      told
+      run
         .wait(2 * second)
         .entry()
         .only().proof,
@@ -81,7 +81,7 @@ describe('deadline-not-late', () => {
 
   test('reports a wait that takes longer than its client asked for', () => {
     expect(
-      new Told()
+      new Script()
         .queued(2 * second)
         .wait(3 * second)
         .entry()
@@ -97,7 +97,7 @@ describe('deadline-not-late', () => {
 
   test('reports a generation of a barrier that goes on after its timeout', () => {
     expect(
-      new Told()
+      new Script()
         .arrived()
         .wait(2 * second)
         .entry()
@@ -112,36 +112,40 @@ describe('deadline-not-late', () => {
   });
 
   test.each([
-    ['a session that expired', new Told().opened(), { kind: 'sessionEnded', session: 1, reason: 'expired' }],
+    [
+      'a session that expired',
+      new Script().opened(),
+      { kind: 'sessionEnded', session: 1, reason: 'expired' },
+    ],
     [
       'a wait that timed out',
-      new Told().queued(second),
+      new Script().queued(second),
       { kind: 'lockWaitEnded', lock: 'red', session: 1, number: 3, reason: 'timeout' },
     ],
     [
       'a generation that broke',
-      new Told().arrived(),
+      new Script().arrived(),
       { kind: 'barrierBroken', barrier: 'b', creation: 1, generation: 1, reason: 'timeout' },
     ],
     [
       'a generation that lost its only arrival',
-      new Told().arrived(),
+      new Script().arrived(),
       { kind: 'barrierLeft', barrier: 'b', creation: 1, participant: 'p' },
     ],
-  ])('accepts %s', (_, told, end) => {
-    told.wait(second).entry([end]);
+  ])('accepts %s', (_, run, end) => {
+    run.wait(second).entry([end]);
     // Session 1 still runs where it is not what ended.
-    expect(told.wait(8 * second).entry().findings).toEqual([]);
+    expect(run.wait(8 * second).entry().findings).toEqual([]);
   });
 
   test('gives a leader that has restarted from a snapshot the whole time again', () => {
-    const told = new Told().opened().wait(9 * second);
-    told.restart(0, { term: 1, votedFor: 0, base: 1, baseTerm: 1, terms: [] });
-    told.see(0, { kind: 'snapshotRestored', index: 1, term: 1, digest: 7, from: 'disk', file: '' });
-    told.elect(0, 1, 1, 1, [0, 1]).commit(0, 2, 1, true);
-    expect(told.wait(9 * second).entry().findings).toEqual([]);
+    const run = new Script().opened().wait(9 * second);
+    run.restart(0, { term: 1, votedFor: 0, base: 1, baseTerm: 1, terms: [] });
+    run.see(0, { kind: 'snapshotRestored', index: 1, term: 1, digest: 7, from: 'disk', file: '' });
+    run.elect(0, 1, 1, 1, [0, 1]).commit(0, 2, 1, true);
+    expect(run.wait(9 * second).entry().findings).toEqual([]);
     expect(
-      told
+      run
         .wait(2 * second)
         .entry()
         .only().rule,

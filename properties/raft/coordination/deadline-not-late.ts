@@ -11,7 +11,7 @@ import type { DeadlineKind, LateDeadline } from './late-deadlines.ts';
 import { SessionClients } from './session-clients.ts';
 
 /** How to tell that a deadline is late. */
-interface Told {
+interface Wording {
   readonly about: About;
   /** What went on, as a clause: `session 7 of c1 was still open`. */
   readonly still: string;
@@ -23,9 +23,12 @@ interface Told {
   readonly began: string;
 }
 
-type Tell<K extends DeadlineKind> = (start: LateDeadline<K>['start']['o'], clients: SessionClients) => Told;
+type Format<K extends DeadlineKind> = (
+  start: LateDeadline<K>['start']['o'],
+  clients: SessionClients,
+) => Wording;
 
-const session: Tell<'session'> = ({ kind, session, index }, clients) => ({
+const session: Format<'session'> = ({ kind, session, index }, clients) => ({
   about: { session },
   still: `${clients.sessionOf(session)} was still open`,
   time: 'time to live',
@@ -33,7 +36,7 @@ const session: Tell<'session'> = ({ kind, session, index }, clients) => ({
   began: `${kind === 'sessionOpened' ? 'opened' : 'renewed'} ${clients.sessionOf(session)} at index ${index}`,
 });
 
-const wait: Tell<'wait'> = ({ session, number, lock, index }, clients) => ({
+const wait: Format<'wait'> = ({ session, number, lock, index }, clients) => ({
   about: { lock, session, request: number },
   still: `${clients.requestOf({ session, number })} still waited for lock ${lock}`,
   time: 'wait',
@@ -41,7 +44,7 @@ const wait: Tell<'wait'> = ({ session, number, lock, index }, clients) => ({
   began: `put ${clients.requestOf({ session, number })} in line for lock ${lock} at index ${index}`,
 });
 
-const barrier: Tell<'barrier'> = ({ barrier, generation, index }) => ({
+const barrier: Format<'barrier'> = ({ barrier, generation, index }) => ({
   about: { barrier, generation },
   still: `generation ${generation} of barrier ${barrier} still ran`,
   time: 'timeout',
@@ -61,10 +64,10 @@ export const deadlineNotLate: Property = {
     const nameOf = namesOf(context);
     const clients = SessionClients.of(context);
     const deadlines = LateDeadlines.of(context);
-    const report = <K extends DeadlineKind>(kind: K, tell: Tell<K>): void =>
+    const report = <K extends DeadlineKind>(kind: K, print: Format<K>): void =>
       deadlines.report(kind, (late: LateDeadline<K>) => {
         const { start, lengthUs, entry, leader, at } = late;
-        const { about, still, time, ends, began } = tell(start.o, clients);
+        const { about, still, time, ends, began } = print(start.o, clients);
         const length = seconds(lengthUs);
         const tooLate = seconds(at - start.at - lengthUs);
         const set: Evidence = evidence(start.o, start, began);

@@ -24,9 +24,9 @@ test('exactly-once reports a request that failed for its client and was executed
 });
 
 test('exactly-once reports a repetition that a replica executes again', () => {
-  const told = run().apply(0, 5, 1, { number: 2 }).apply(0, 9, 1, { number: 2, repeated: true });
-  expect(told.findings).toEqual([]);
-  expect(told.apply(1, 9, 1, { number: 2 }).only()).toEqual({
+  const script = run().apply(0, 5, 1, { number: 2 }).apply(0, 9, 1, { number: 2, repeated: true });
+  expect(script.findings).toEqual([]);
+  expect(script.apply(1, 9, 1, { number: 2 }).only()).toEqual({
     rule: 'executed-twice',
     message: 'Request 2 of session 1 was executed twice: at index 5, and again at index 9.',
     about: { session: 1, request: 2, entry: 9 },
@@ -35,15 +35,15 @@ test('exactly-once reports a repetition that a replica executes again', () => {
 });
 
 test('exactly-once accepts the same index at other replicas and after a restart', () => {
-  const told = run().apply(0, 5, 1, { number: 2 }).apply(1, 5, 1, { number: 2 });
-  expect(told.apply(0, 5, 1, { number: 2 }).findings).toEqual([]);
+  const script = run().apply(0, 5, 1, { number: 2 }).apply(1, 5, 1, { number: 2 });
+  expect(script.apply(0, 5, 1, { number: 2 }).findings).toEqual([]);
 });
 
 test('exactly-once reports an answer that names another index than the execution', () => {
-  const told = run().apply(0, 5, 1, { number: 2 });
+  const script = run().apply(0, 5, 1, { number: 2 });
   const done = { ...answered, outcome: 'ok' };
-  expect(told.see(client, { ...done, place: 5 }).findings).toEqual([]);
-  expect(told.see(client, { ...done, place: 9 }).only()).toEqual({
+  expect(script.see(client, { ...done, place: 5 }).findings).toEqual([]);
+  expect(script.see(client, { ...done, place: 9 }).only()).toEqual({
     rule: 'answered-with-wrong-index',
     message: 'Request 2 of c0 was answered as if done at index 9, but it was executed at index 5.',
     about: { session: 1, request: 2, operation: 1, entry: 5 },
@@ -61,8 +61,8 @@ const lostAtWork = () =>
 const inNextSession = { ...answered, id: 3, outcome: 'ok', place: 9, session: 8, number: 1 };
 
 test('exactly-once reports a client that takes a request along to its next session', () => {
-  const told = lostAtWork().apply(0, 9, 1, { session: 8, number: 1 });
-  expect(told.see(client, inNextSession).only()).toEqual({
+  const script = lostAtWork().apply(0, 9, 1, { session: 8, number: 1 });
+  expect(script.see(client, inNextSession).only()).toEqual({
     rule: 'moved-to-next-session',
     message:
       'c0 went on in session 8 and never told how request 3 of session 1 had ended, which entry 6 had executed. An operation that moves to the next session may take effect twice.',
@@ -72,8 +72,8 @@ test('exactly-once reports a client that takes a request along to its next sessi
 });
 
 test('exactly-once accepts a client that ends its requests before it goes on in the next session', () => {
-  const told = lostAtWork().see(client, { ...answered, id: 2, outcome: 'info', place: 0, number: 3 });
-  expect(told.see(client, inNextSession).findings).toEqual([]);
+  const script = lostAtWork().see(client, { ...answered, id: 2, outcome: 'info', place: 0, number: 3 });
+  expect(script.see(client, inNextSession).findings).toEqual([]);
 });
 
 test('exactly-once expects nothing of a client that has restarted, or of another client on its host', () => {

@@ -23,7 +23,7 @@ class Executions {
   private places = int32Table();
   private nodes = int32Table();
   /** 1: the client has told how the request ended. */
-  private told = int32Table();
+  private reported = int32Table();
   /** Virtual microseconds. */
   private readonly ats: number[] = [];
   private readonly session: number;
@@ -47,14 +47,14 @@ class Executions {
     this.ats[number] = at;
   }
 
-  tell(number: number): void {
-    if (number >= this.told.length) this.told = int32With(this.told, number);
-    this.told[number] = 1;
+  report(number: number): void {
+    if (number >= this.reported.length) this.reported = int32With(this.reported, number);
+    this.reported[number] = 1;
   }
 
   /** The first request that was executed although its client never told how it ended; 0: there is none. */
-  get untold(): number {
-    const untold = this.places.findIndex((place, number) => place > 0 && this.told[number] !== 1);
+  get unreported(): number {
+    const untold = this.places.findIndex((place, number) => place > 0 && this.reported[number] !== 1);
     return Math.max(0, untold);
   }
 
@@ -109,7 +109,7 @@ export const exactlyOnce: Property = {
       const { session } = before;
       // A session that was opened before the end of the other one belongs to another client on this host.
       if (o.session < (ended.get(session) ?? Infinity)) return;
-      const request = of(session).untold;
+      const request = of(session).unreported;
       if (request > 0) leftUnderWay(o, e, session, request);
     };
 
@@ -219,7 +219,7 @@ export const exactlyOnce: Property = {
           if (o.session === 0 || o.number === 0) return;
           if (current[e.node]?.session !== o.session) movedOn(o, e);
           const executions = of(o.session);
-          executions.tell(o.number);
+          executions.report(o.number);
           if (o.outcome === 'info') return;
           const place = executions.placeOf(o.number);
           if (o.outcome === 'fail') {

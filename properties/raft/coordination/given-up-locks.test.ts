@@ -10,7 +10,7 @@ const acquire = { f: 'acquire', lock: 'red', holder: 'h', waitUs: 5_000_000 };
 const granted = { token: 8, count: 1, ttlUs: 2_000_000, queued: true };
 
 /** Client c0 has session 1, and asks for lock red. */
-class Told extends ObservedRun {
+class Script extends ObservedRun {
   invoked(id: number, op: object): this {
     return this.see(client, { kind: 'invoked', process: id, id, op });
   }
@@ -55,8 +55,8 @@ class Told extends ObservedRun {
 
 describe('no-late-grant', () => {
   /** Request 1 waits since entry 4, and its client cancels it. */
-  const cancelling = (): Told =>
-    new Told([noLateGrant]).invoked(1, acquire).queued(4, 1).invoked(2, { f: 'cancelOf', id: 1 });
+  const cancelling = (): Script =>
+    new Script([noLateGrant]).invoked(1, acquire).queued(4, 1).invoked(2, { f: 'cancelOf', id: 1 });
 
   test('accepts a cancel that ends the wait, and one that comes after the grant', () => {
     const cancelled = cancelling().left(6, 1, 'cancelled').completed(2, 2, { cancelled: true }, 6);
@@ -71,8 +71,8 @@ describe('no-late-grant', () => {
   });
 
   test('reports a grant after a cancel, also if the client never hears of the grant', () => {
-    const told = cancelling().completed(2, 2, { cancelled: true }, 6).completed(1, 1, { cancelled: true }, 6);
-    expect(told.granted(8, 1).only()).toEqual({
+    const run = cancelling().completed(2, 2, { cancelled: true }, 6).completed(1, 1, { cancelled: true }, 6);
+    expect(run.granted(8, 1).only()).toEqual({
       rule: 'granted-after-answer',
       message: 'Lock red was granted to request 1 of c0 at index 8, but that request had been cancelled.',
       about: { lock: 'red', token: 8, session: 1, request: 1, entry: 8 },
@@ -81,14 +81,14 @@ describe('no-late-grant', () => {
   });
 
   test('reports a grant that the client hears of after its cancel', () => {
-    const told = cancelling().completed(2, 2, { cancelled: true }, 6).granted(8, 1);
-    expect(told.findings).toEqual([]);
-    expect(told.completed(1, 1, granted, 8).only()).toMatchObject({ rule: 'granted-after-answer' });
+    const run = cancelling().completed(2, 2, { cancelled: true }, 6).granted(8, 1);
+    expect(run.findings).toEqual([]);
+    expect(run.completed(1, 1, granted, 8).only()).toMatchObject({ rule: 'granted-after-answer' });
   });
 
   test('reports a cancel that leaves its request in the queue', () => {
-    const told = cancelling().completed(2, 2, { cancelled: false }, 6).granted(8, 1);
-    expect(told.completed(1, 1, granted, 8).only()).toEqual({
+    const run = cancelling().completed(2, 2, { cancelled: false }, 6).granted(8, 1);
+    expect(run.completed(1, 1, granted, 8).only()).toEqual({
       rule: 'cancel-ignored',
       message:
         'The cancel of request 1 of c0 at index 6 changed nothing, although that request waited for lock red since index 4.',
@@ -98,21 +98,21 @@ describe('no-late-grant', () => {
   });
 
   test('knows a cancel by the number of its request, too', () => {
-    const told = new Told([noLateGrant]).queued(4, 1).invoked(2, { f: 'cancel', number: 1 });
-    expect(told.completed(2, 2, { cancelled: false }, 6).only().rule).toBe('cancel-ignored');
+    const run = new Script([noLateGrant]).queued(4, 1).invoked(2, { f: 'cancel', number: 1 });
+    expect(run.completed(2, 2, { cancelled: false }, 6).only().rule).toBe('cancel-ignored');
   });
 
   test('reports a grant to a request that had timed out', () => {
-    const told = new Told([noLateGrant]).invoked(1, acquire).queued(4, 1);
-    told.completed(1, 1, { timeout: true }, 6).granted(8, 1);
-    expect(told.only().message).toBe(
+    const run = new Script([noLateGrant]).invoked(1, acquire).queued(4, 1);
+    run.completed(1, 1, { timeout: true }, 6).granted(8, 1);
+    expect(run.only().message).toBe(
       'Lock red was granted to request 1 of c0 at index 8, but that request had been answered {"timeout":true}.',
     );
   });
 
   test('accepts a grant to a request whose result is unknown', () => {
-    const told = new Told([noLateGrant]).invoked(1, acquire).queued(4, 1).completed(1, 1, null, 0, 'info');
-    expect(told.granted(8, 1).findings).toEqual([]);
+    const run = new Script([noLateGrant]).invoked(1, acquire).queued(4, 1).completed(1, 1, null, 0, 'info');
+    expect(run.granted(8, 1).findings).toEqual([]);
   });
 });
 
@@ -121,16 +121,16 @@ describe('no-lock-after-abort', () => {
   const release = { f: 'release', lock: 'red', holder: 'h', token: 8 };
   const started = { kind: 'workStarted', lock: 'red', token: 8 };
   /** The client stops waiting, and is granted the lock all the same. */
-  const late = (): Told =>
-    new Told([noLockAfterAbort]).invoked(1, acquire).see(client, aborted).completed(1, 1, granted, 8);
+  const late = (): Script =>
+    new Script([noLockAfterAbort]).invoked(1, acquire).see(client, aborted).completed(1, 1, granted, 8);
 
   test('accepts a client that gives the lock back, also if the release comes too late', () => {
     expect(late().invoked(2, release).freed(9, 8, 'expired').findings).toEqual([]);
   });
 
   test('accepts a client that aborts its work, and loses the lock before it has stopped', () => {
-    const told = new Told([noLockAfterAbort]).invoked(1, acquire).completed(1, 1, granted, 8);
-    expect(told.see(client, started).see(client, aborted).freed(9, 8, 'expired').findings).toEqual([]);
+    const run = new Script([noLockAfterAbort]).invoked(1, acquire).completed(1, 1, granted, 8);
+    expect(run.see(client, started).see(client, aborted).freed(9, 8, 'expired').findings).toEqual([]);
   });
 
   test('reports a lock that is kept until its lease ends', () => {

@@ -16,7 +16,7 @@ export interface Asked {
   readonly from: number;
   readonly to: number;
   /** As a clause, without the bounds: `its value has 12 bytes`. */
-  readonly told: string;
+  readonly clause: string;
 }
 
 /** Judges a limit by the requests alone. */
@@ -45,13 +45,13 @@ export class AskedLimit implements Limit {
     if (asked === null || isAllowed(asked) === (decision.code === null)) return;
     const bounds = boundsOf(asked);
     if (decision.code !== null) {
-      refusedBelowLimit(this.context, decision, `${asked.told}, and ${bounds} are allowed`, {});
+      refusedBelowLimit(this.context, decision, `${asked.clause}, and ${bounds} are allowed`, {});
       return;
     }
     const { place, about, proof } = decision;
     this.context.fail({
       rule: 'beyond-limit',
-      message: `A request was carried out at index ${place} although ${asked.told}, and ${bounds} are allowed.`,
+      message: `A request was carried out at index ${place} although ${asked.clause}, and ${bounds} are allowed.`,
       about: { entry: place, ...about },
       expected: side('refused', `Only ${bounds} are allowed.`),
       observed: side('carried out', `Entry ${place} carried it out.`, place),
@@ -79,13 +79,13 @@ export function longest(op: Fields, fields: readonly string[], what: string, to:
     // A UTF-16 unit takes at most three bytes, so only long texts need counting.
     amount = Math.max(amount, text.length * 3 <= to ? text.length : encoder.encode(text).length);
   }
-  return amount < 0 ? null : { amount, from: 0, to, told: `its ${what} has ${amount} bytes` };
+  return amount < 0 ? null : { amount, from: 0, to, clause: `its ${what} has ${amount} bytes` };
 }
 
 /** A time that an operation of this kind asks for; null if it names none. */
 export function time(op: Fields, f: string, field: string, from: number, to: number): Asked | null {
   const amount = op[field];
   return op['f'] === f && typeof amount === 'number'
-    ? { amount, from, to, told: `its ${field} is ${amount}` }
+    ? { amount, from, to, clause: `its ${field} is ${amount}` }
     : null;
 }

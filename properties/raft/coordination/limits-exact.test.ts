@@ -5,7 +5,7 @@ import { limitsExact } from './limits-exact.ts';
 const queueMax = 64;
 
 /** Makes the observations of n0, which applies entries, and of a client. */
-class Told extends ObservedRun {
+class Script extends ObservedRun {
   index = 0;
 
   constructor() {
@@ -71,25 +71,25 @@ class Told extends ObservedRun {
 }
 
 test('limits-exact accepts a refusal at the limit, even if the answer arrives after places became free', () => {
-  const told = new Told().granted('red').queued(queueMax);
-  const refusedAt = told.index + 1;
-  told.index = refusedAt;
-  told.freed('red').granted('red', 2);
-  told.heard(refusedAt, { error: 'QUEUE_FULL', lock: 'red', limit: queueMax });
-  expect(told.violated).toEqual([]);
+  const run = new Script().granted('red').queued(queueMax);
+  const refusedAt = run.index + 1;
+  run.index = refusedAt;
+  run.freed('red').granted('red', 2);
+  run.heard(refusedAt, { error: 'QUEUE_FULL', lock: 'red', limit: queueMax });
+  expect(run.violated).toEqual([]);
 });
 
 test.each([
-  ['QUEUE_FULL', { lock: 'red' }, '2 waiters of lock red, and 64', new Told().granted('red').queued(2)],
-  ['TOO_MANY_LOCKS', {}, '1 locks held, and 256', new Told().granted('red').granted('blue').freed('red')],
-  ['REENTRY_LIMIT', { lock: 'red' }, '1 holdings of one owner of lock red', new Told().granted('red')],
-  ['SIBLINGS_FULL', { key: 'k' }, '3 siblings of key k, and 16', new Told().wrote(3, 2)],
-  ['KEY_ACTORS_FULL', { key: 'k' }, '2 actors of key k, and 64', new Told().wrote(3, 2)],
-  ['TOO_MANY_PARTICIPANTS', { barrier: 'b' }, '0 participants of barrier b', new Told()],
-  ['TOO_MANY_BARRIERS', {}, '0 barriers, and 64', new Told()],
-])('limits-exact reports %s below the limit', (error, values, words, told) => {
-  const entry = told.index + 1;
-  expect(told.heard(entry, { error, ...values }).only()).toMatchObject({
+  ['QUEUE_FULL', { lock: 'red' }, '2 waiters of lock red, and 64', new Script().granted('red').queued(2)],
+  ['TOO_MANY_LOCKS', {}, '1 locks held, and 256', new Script().granted('red').granted('blue').freed('red')],
+  ['REENTRY_LIMIT', { lock: 'red' }, '1 holdings of one owner of lock red', new Script().granted('red')],
+  ['SIBLINGS_FULL', { key: 'k' }, '3 siblings of key k, and 16', new Script().wrote(3, 2)],
+  ['KEY_ACTORS_FULL', { key: 'k' }, '2 actors of key k, and 64', new Script().wrote(3, 2)],
+  ['TOO_MANY_PARTICIPANTS', { barrier: 'b' }, '0 participants of barrier b', new Script()],
+  ['TOO_MANY_BARRIERS', {}, '0 barriers, and 64', new Script()],
+])('limits-exact reports %s below the limit', (error, values, words, run) => {
+  const entry = run.index + 1;
+  expect(run.heard(entry, { error, ...values }).only()).toMatchObject({
     rule: 'refused-below-limit',
     message: expect.stringContaining(`refused with ${error}, but there were ${words}`) as string,
     about: { ...values, entry, operation: 1 },
@@ -100,7 +100,7 @@ test.each([
 test('limits-exact reports one more than the limit, even if nothing is refused', () => {
   const entry = queueMax + 2;
   expect(
-    new Told()
+    new Script()
       .granted('red')
       .queued(queueMax + 1)
       .only(),
@@ -143,21 +143,24 @@ const asked = [
 ] as const;
 
 test.each(asked)('limits-exact judges %s by the request', (_, allowed, beyond, error) => {
-  const told = (op: object, value: object) => new Told().opened().asked(1, op).heard(2, value);
-  expect(told(allowed, {}).violated).toEqual([]);
-  expect(told(beyond, { error }).violated).toEqual([]);
-  expect(told(allowed, { error }).only()).toMatchObject({
+  const reported = (op: object, value: object) => new Script().opened().asked(1, op).heard(2, value);
+  expect(reported(allowed, {}).violated).toEqual([]);
+  expect(reported(beyond, { error }).violated).toEqual([]);
+  expect(reported(allowed, { error }).only()).toMatchObject({
     rule: 'refused-below-limit',
     proof: ['completed'],
   });
-  expect(told(beyond, {}).only()).toMatchObject({ rule: 'beyond-limit', about: { entry: 2, operation: 1 } });
+  expect(reported(beyond, {}).only()).toMatchObject({
+    rule: 'beyond-limit',
+    about: { entry: 2, operation: 1 },
+  });
   // Nobody looked at it.
-  expect(told(beyond, { cancelled: true }).violated).toEqual([]);
+  expect(reported(beyond, { cancelled: true }).violated).toEqual([]);
 });
 
 test('limits-exact tells what the request asked for', () => {
   expect(
-    new Told()
+    new Script()
       .opened()
       .asked(1, { ...acquire, ttlUs: 2_000_000 })
       .heard(2, outOfRange)
@@ -170,14 +173,14 @@ test('limits-exact tells what the request asked for', () => {
 const refusal = (error: string, ttlUs = 30_000_000): [string, object] => ['sessionRefused', { error, ttlUs }];
 
 test('limits-exact judges how long sessions live', () => {
-  const refused = (ttlUs: number) => new Told().entry(...refusal('SESSION_TTL_OUT_OF_RANGE', ttlUs));
+  const refused = (ttlUs: number) => new Script().entry(...refusal('SESSION_TTL_OUT_OF_RANGE', ttlUs));
   expect(refused(9_999_999).violated).toEqual([]);
   expect(refused(10_000_000).only()).toMatchObject({
     rule: 'refused-below-limit',
     proof: ['sessionRefused 1'],
   });
-  expect(new Told().opened(10_000_000).violated).toEqual([]);
-  expect(new Told().opened(9_999_999).only()).toMatchObject({
+  expect(new Script().opened(10_000_000).violated).toEqual([]);
+  expect(new Script().opened(9_999_999).only()).toMatchObject({
     rule: 'beyond-limit',
     proof: ['sessionOpened 1'],
   });
@@ -185,7 +188,7 @@ test('limits-exact judges how long sessions live', () => {
 
 test('limits-exact reports a session that was refused below the limit', () => {
   const tooMany = refusal('TOO_MANY_SESSIONS');
-  const full = new Told();
+  const full = new Script();
   for (let i = 0; i < 1_024; i += 1) full.opened();
   expect(full.entry(...tooMany).violated).toEqual([]);
   full.entry('sessionEnded', { session: 9, reason: 'expired' });
@@ -195,13 +198,13 @@ test('limits-exact reports a session that was refused below the limit', () => {
 });
 
 /** c0 has `inFlight` requests in flight when it invokes the next one. Before them, 5 have ended. */
-function inWindow(inFlight: number, op: object): Told {
-  const told = new Told().opened();
+function inWindow(inFlight: number, op: object): Script {
+  const run = new Script().opened();
   for (let number = 1; number <= 5 + inFlight; number += 1) {
-    told.asked(number, put);
-    if (number <= 5) told.heard(number + 1, {}, { id: number, number });
+    run.asked(number, put);
+    if (number <= 5) run.heard(number + 1, {}, { id: number, number });
   }
-  return told.asked(1_000, op);
+  return run.asked(1_000, op);
 }
 const windowFull = { error: 'SESSION_WINDOW_FULL' };
 
@@ -226,13 +229,13 @@ test('limits-exact reports a request that was executed beyond the window of its 
 });
 
 test('limits-exact counts keys in the order of the log', () => {
-  const written = (keys: number): Told => {
-    const told = new Told();
-    for (let i = 1; i <= keys; i += 1) told.asked(i, { ...put, key: `k${i}` }).heard(2 * i, {}, { id: i });
-    return told;
+  const written = (keys: number): Script => {
+    const run = new Script();
+    for (let i = 1; i <= keys; i += 1) run.asked(i, { ...put, key: `k${i}` }).heard(2 * i, {}, { id: i });
+    return run;
   };
-  const more = (told: Told, value: object, place = 30_000) =>
-    told.asked(0, put).heard(place, value, { id: 0 }).end();
+  const more = (run: Script, value: object, place = 30_000) =>
+    run.asked(0, put).heard(place, value, { id: 0 }).end();
   const refused = { error: 'TOO_MANY_KEYS' };
   expect(more(written(10_000), refused).violated).toEqual([]);
   expect(more(written(9_999), refused).only().rule).toBe('refused-below-limit');
@@ -250,9 +253,9 @@ test('limits-exact counts keys in the order of the log', () => {
 
 test('limits-exact reports a forgotten outcome that must be remembered', () => {
   const arrived = (generation: number) => {
-    const told = new Told().entry('barrierCreated', { barrier: 'b', creation: 1, generation: 3 });
-    told.asked(1, { f: 'arrive', barrier: 'b', creation: 1, participant: 'p', generation });
-    return told.heard(90, { error: 'GENERATION_FORGOTTEN', barrier: 'b', generation, current: 20 });
+    const run = new Script().entry('barrierCreated', { barrier: 'b', creation: 1, generation: 3 });
+    run.asked(1, { f: 'arrive', barrier: 'b', creation: 1, participant: 'p', generation });
+    return run.heard(90, { error: 'GENERATION_FORGOTTEN', barrier: 'b', generation, current: 20 });
   };
   expect(arrived(4).violated).toEqual([]);
   expect(arrived(5).only().rule).toBe('refused-below-limit');

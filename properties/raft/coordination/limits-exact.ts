@@ -50,7 +50,7 @@ function limitsOf(context: WatchContext, { ttlOfSession, firstGeneration }: Know
       if (generation < (firstGeneration.get(op['creation']) ?? Infinity)) return null;
       const ago = current - generation;
       // If the current one is broken, its outcome is the last of the 16.
-      return { amount: ago, from: 1, to: 15, told: `its generation was ${ago} before the current one` };
+      return { amount: ago, from: 1, to: 15, clause: `its generation was ${ago} before the current one` };
     }),
     siblings: counted('SIBLINGS_FULL', 16, 'siblings', 'key'),
     keyActors: counted('KEY_ACTORS_FULL', 64, 'actors', 'key'),
@@ -75,7 +75,7 @@ const lifetime = (ttlUs: number): Asked => ({
   amount: ttlUs,
   from: 10 * second,
   to: 600 * second,
-  told: `its ttlUs is ${ttlUs}`,
+  clause: `its ttlUs is ${ttlUs}`,
 });
 
 /** An operation that has not ended. */

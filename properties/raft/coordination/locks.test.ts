@@ -15,7 +15,7 @@ const ttlUs = 2_000_000;
 const heard = { kind: 'completed', process: 1, id: 1, outcome: 'ok', value: null, place: 0, number: 1 };
 
 /** Makes the observations of a replica that applies entries about one lock. */
-class Told extends ObservedRun {
+class Script extends ObservedRun {
   index = 0;
 
   opened(node = 0): this {
@@ -83,14 +83,14 @@ class Told extends ObservedRun {
   }
 }
 
-const run = (property: Property): Told => new Told([property]);
+const run = (property: Property): Script => new Script([property]);
 
 test('the lock properties accept turns, a queue, an expiry and a session that ends', () => {
-  const told = new Told([...lockProperties]).leads(0).opened().opened().granted(1);
-  told.fence(3, 3, true).queued(2, 7).freed(1, 3);
+  const script = new Script([...lockProperties]).leads(0).opened().opened().granted(1);
+  script.fence(3, 3, true).queued(2, 7).freed(1, 3);
   // The entry that frees the lock also grants it from the queue, under a new token.
-  expect(told.violated).toEqual(['fifo-grants']);
-  const right = new Told([...lockProperties]).leads(0).opened().opened().granted(1).queued(2, 7);
+  expect(script.violated).toEqual(['fifo-grants']);
+  const right = new Script([...lockProperties]).leads(0).opened().opened().granted(1).queued(2, 7);
   const freed = { kind: 'lockFreed', lock: 'red', session: 1, token: 3, version: 3, reason: 'released' };
   const granted = {
     kind: 'lockGranted',
@@ -109,12 +109,12 @@ test('the lock properties accept turns, a queue, an expiry and a session that en
 
 describe('lock-exclusion', () => {
   test('reports a grant while another client holds the lock, and names both', () => {
-    const told = run(lockExclusion).opened().opened();
-    told
+    const script = run(lockExclusion).opened().opened();
+    script
       .see(3, { ...heard, session: 1 })
       .granted(1)
       .granted(2);
-    expect(told.only()).toEqual({
+    expect(script.only()).toEqual({
       rule: 'two-holders',
       message: 'Lock red was granted to session 2 at index 4, while c0 held it with token 3.',
       about: { lock: 'red', token: 4, session: 2, entry: 4 },
@@ -141,8 +141,8 @@ describe('lock-exclusion', () => {
   });
 
   test('reports a release of a holding that has ended', () => {
-    const told = run(lockExclusion).opened().opened().granted(1).freed(1, 3).granted(2).freed(1, 3);
-    expect(told.only()).toEqual({
+    const script = run(lockExclusion).opened().opened().granted(1).freed(1, 3).granted(2).freed(1, 3);
+    expect(script.only()).toEqual({
       rule: 'holding-is-gone',
       message:
         'Lock red was released by session 1 with token 3 at index 6, but session 2 held it with token 5.',
@@ -152,15 +152,15 @@ describe('lock-exclusion', () => {
   });
 
   test('accepts the same entries at another replica later', () => {
-    const told = run(lockExclusion).opened().granted(1);
-    told.index = 0;
-    expect(told.opened(1).granted(1, {}, 1).findings).toEqual([]);
+    const script = run(lockExclusion).opened().granted(1);
+    script.index = 0;
+    expect(script.opened(1).granted(1, {}, 1).findings).toEqual([]);
   });
 });
 
 test('fencing-monotonic reports a token that is not greater than the one before', () => {
-  const told = run(fencingMonotonic).granted(1, { token: 9 }).granted(2, { token: 9 });
-  expect(told.only()).toMatchObject({
+  const script = run(fencingMonotonic).granted(1, { token: 9 }).granted(2, { token: 9 });
+  expect(script.only()).toMatchObject({
     rule: 'token-did-not-rise',
     about: { lock: 'red', token: 9, session: 2, entry: 2 },
     proof: ['lockGranted 1', 'lockGranted 2'],
@@ -169,16 +169,16 @@ test('fencing-monotonic reports a token that is not greater than the one before'
 
 describe('no-stale-write', () => {
   test('reports a write that is applied under an old token', () => {
-    const told = run(noStaleWrite).granted(1).freed(1, 1).granted(2);
-    told.see(3, { ...heard, session: 1 }).fence(1, 3, true);
-    expect(told.only()).toEqual({
+    const script = run(noStaleWrite).granted(1).freed(1, 1).granted(2);
+    script.see(3, { ...heard, session: 1 }).fence(1, 3, true);
+    expect(script.only()).toEqual({
       rule: 'stale-write-applied',
       message:
         'n0 applied a write under c0’s token 1, 0.004 s after lock red had passed to session 2 with token 3.',
       about: { lock: 'red', token: 1, session: 1, entry: 4 },
       proof: ['lockGranted 3', 'fenceChecked 4'],
     });
-    expect(told.findings[0]).toMatchObject({
+    expect(script.findings[0]).toMatchObject({
       expected: {
         answer: 'STALE_TOKEN',
         entry: 3,
@@ -206,10 +206,10 @@ describe('no-stale-write', () => {
 
   test('reports a delete that is carried out although its token is old, if no replica has checked it', () => {
     const guard = { lock: 'red', token: 1 };
-    const asked = (op: object, place: number, value: object): Told => {
-      const told = run(noStaleWrite).granted(1).entry(0).freed(1, 1).granted(2);
-      told.see(3, { kind: 'invoked', process: 1, id: 1, op: { key: 'k', guard, ...op } });
-      return told.see(3, { ...heard, session: 1, place, value });
+    const asked = (op: object, place: number, value: object): Script => {
+      const script = run(noStaleWrite).granted(1).entry(0).freed(1, 1).granted(2);
+      script.see(3, { kind: 'invoked', process: 1, id: 1, op: { key: 'k', guard, ...op } });
+      return script.see(3, { ...heard, session: 1, place, value });
     };
     expect(asked({ f: 'delete' }, 5, { existed: true }).only()).toEqual({
       rule: 'stale-write-answered',
@@ -226,12 +226,12 @@ describe('no-stale-write', () => {
   });
 
   test('reports an outside resource that accepts a smaller token after a greater one', () => {
-    const told = run(noStaleWrite);
-    told
+    const script = run(noStaleWrite);
+    script
       .see(4, { kind: 'resourceWrote', lock: 'red', token: 8 })
       .see(4, { kind: 'resourceWrote', lock: 'red', token: 8 });
-    expect(told.findings).toEqual([]);
-    expect(told.see(4, { kind: 'resourceWrote', lock: 'red', token: 7 }).only()).toMatchObject({
+    expect(script.findings).toEqual([]);
+    expect(script.see(4, { kind: 'resourceWrote', lock: 'red', token: 7 }).only()).toMatchObject({
       rule: 'resource-accepted-old-token',
       about: { lock: 'red', token: 7 },
       proof: ['resourceWrote', 'resourceWrote'],
@@ -241,8 +241,8 @@ describe('no-stale-write', () => {
 
 describe('fifo-grants', () => {
   test('reports a grant to the second request in the queue', () => {
-    const told = run(fifoGrants).granted(1).queued(2, 1).queued(3, 1);
-    told.entry(
+    const script = run(fifoGrants).granted(1).queued(2, 1).queued(3, 1);
+    script.entry(
       0,
       { kind: 'lockFreed', lock: 'red', session: 1, token: 1, version: 1, reason: 'released' },
       {
@@ -256,7 +256,7 @@ describe('fifo-grants', () => {
         queuedAt: 3,
       },
     );
-    expect(told.only()).toEqual({
+    expect(script.only()).toEqual({
       rule: 'out-of-order',
       message:
         'Lock red was granted to request 1 of session 3 at index 4, before request 1 of session 2, which had waited since index 2.',
@@ -300,9 +300,9 @@ describe('fifo-grants', () => {
 
 test('work-under-lease reports work that starts after the lock was lost', () => {
   const started = { kind: 'workStarted', lock: 'red', token: 1 };
-  const told = run(workUnderLease).granted(1).see(3, started);
-  expect(told.findings).toEqual([]);
-  expect(told.freed(1, 1, 'expired').see(3, started).only()).toEqual({
+  const script = run(workUnderLease).granted(1).see(3, started);
+  expect(script.findings).toEqual([]);
+  expect(script.freed(1, 1, 'expired').see(3, started).only()).toEqual({
     rule: 'work-after-holding',
     message:
       'c0 started work under lock red with token 1, but that holding had ended 0.002 s before: it expired.',
@@ -313,7 +313,7 @@ test('work-under-lease reports work that starts after the lock was lost', () => 
 
 describe('leases', () => {
   test('lease-not-early reports an expiry before the end of the lease', () => {
-    const halfway = (): Told =>
+    const halfway = (): Script =>
       run(leaseNotEarly)
         .opened()
         .granted(1)
@@ -329,25 +329,25 @@ describe('leases', () => {
   });
 
   test('lease-not-early counts a renewed lease from the renewal', () => {
-    const told = run(leaseNotEarly)
+    const script = run(leaseNotEarly)
       .opened()
       .granted(1)
       .wait(ttlUs - 10_000);
-    told
+    script
       .entry(0, { kind: 'lockRenewed', lock: 'red', session: 1, token: 2, ttlUs })
       .wait(20_000)
       .freed(1, 2, 'expired');
-    expect(told.only().proof).toEqual(['lockRenewed 3', 'lockFreed 4']);
+    expect(script.only().proof).toEqual(['lockRenewed 3', 'lockFreed 4']);
   });
 
   test('lease-not-late reports a leader that does not end an expired lease', () => {
-    const told = run(leaseNotLate)
+    const script = run(leaseNotLate)
       .leads(0)
       .opened()
       .granted(1)
       .wait(ttlUs + 200_000)
       .entry(0);
-    expect(told.only()).toEqual({
+    expect(script.only()).toEqual({
       rule: 'not-ended',
       message:
         'n0 appended entry 3 while lock red was still held with token 2, 0.202 s after its lease of 2.000 s was over. As leader it had to propose the end of that lease first.',
@@ -357,13 +357,13 @@ describe('leases', () => {
   });
 
   test('lease-not-late gives each new leader the whole length of the lease, also after a restart', () => {
-    const told = run(leaseNotLate)
+    const script = run(leaseNotLate)
       .leads(0)
       .opened()
       .granted(1)
       .wait(ttlUs / 2);
-    told.restart(0, { term: 1, votedFor: 0, terms: [1, 1] });
-    told.see(0, {
+    script.restart(0, { term: 1, votedFor: 0, terms: [1, 1] });
+    script.see(0, {
       kind: 'lockGranted',
       index: 2,
       lock: 'red',
@@ -374,30 +374,30 @@ describe('leases', () => {
       ttlUs,
       queuedAt: 0,
     });
-    told
+    script
       .leads(0)
       .wait(ttlUs - 100_000)
       .entry(0);
-    expect(told.findings).toEqual([]);
-    expect(told.wait(300_000).entry(0).only().rule).toBe('not-ended');
+    expect(script.findings).toEqual([]);
+    expect(script.wait(300_000).entry(0).only().rule).toBe('not-ended');
   });
 
   // Found by seed 400225 of lock-storm: the replica's own snapshot lacks the grant, and the leader's has it.
   test('lease-not-late counts a lease from the snapshot that contains it', () => {
-    const told = run(leaseNotLate).opened().granted(1);
-    told.restart(1, { term: 1, votedFor: 0, terms: [] });
-    told.see(1, { kind: 'snapshotRestored', index: 1, term: 1, digest: 7, from: 'disk', file: '' });
-    told
+    const script = run(leaseNotLate).opened().granted(1);
+    script.restart(1, { term: 1, votedFor: 0, terms: [] });
+    script.see(1, { kind: 'snapshotRestored', index: 1, term: 1, digest: 7, from: 'disk', file: '' });
+    script
       .wait(ttlUs / 2)
       .see(1, { kind: 'snapshotRestored', index: 2, term: 1, digest: 7, from: 'leader', file: '' });
-    told.leads(1).wait(ttlUs - 200_000);
+    script.leads(1).wait(ttlUs - 200_000);
     const appended = { kind: 'entryAppended', term: 1, sum: 0, entry: 'command', leading: true };
-    told.see(1, { ...appended, index: 3 }).apply(1, 3, 1);
-    expect(told.findings).toEqual([]);
-    told
+    script.see(1, { ...appended, index: 3 }).apply(1, 3, 1);
+    expect(script.findings).toEqual([]);
+    script
       .wait(500_000)
       .see(1, { ...appended, index: 4 })
       .apply(1, 4, 1);
-    expect(told.only().rule).toBe('not-ended');
+    expect(script.only().rule).toBe('not-ended');
   });
 });

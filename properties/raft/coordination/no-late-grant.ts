@@ -61,7 +61,7 @@ export const noLateGrant: Property = {
     /** The answer that said *no*. */
     const denied = new Map<string, SeenKind<'completed'>>();
 
-    const told = (answer: SeenKind<'completed'>, text: string): Evidence => ({
+    const reported = (answer: SeenKind<'completed'>, text: string): Evidence => ({
       ...evidence(answer.o, answer, text),
       operation: answer.o.id,
     });
@@ -77,7 +77,7 @@ export const noLateGrant: Property = {
         about: { lock, token, session, request: number, entry: index },
         expected: side('no grant', `The client was told that ${request} ${why}.`),
         observed: side('granted', `Entry ${index} granted ${lock} to ${request}.`, index),
-        evidence: [told(answer, `was told that ${request} ${why}`), grantEvidence(grant, clients)],
+        evidence: [reported(answer, `was told that ${request} ${why}`), grantEvidence(grant, clients)],
       });
     };
 
@@ -93,7 +93,7 @@ export const noLateGrant: Property = {
         observed: side('not cancelled', `Entry ${place} left ${request} in the queue.`, place),
         evidence: [
           evidence(queued.o, queued, `queued ${request} for lock ${lock} at index ${index}`),
-          told(cancel, `was told that ${request} was too late to be cancelled`),
+          reported(cancel, `was told that ${request} was too late to be cancelled`),
         ],
       });
     };

@@ -7,8 +7,8 @@ const client = 3;
 /** An acquire with a wait of 2 s, and its answer. */
 function waited(us: number, value: object): ObservedRun {
   const op = { f: 'acquire', lock: 'red', holder: 'h', waitUs: 2_000_000 };
-  const told = new ObservedRun([waitNotEarly]).see(client, { kind: 'invoked', process: 1, id: 7, op });
-  return told.wait(us).see(client, {
+  const run = new ObservedRun([waitNotEarly]).see(client, { kind: 'invoked', process: 1, id: 7, op });
+  return run.wait(us).see(client, {
     kind: 'completed',
     process: 1,
     id: 7,

@@ -1,5 +1,5 @@
 /** Buttons that copy the text of the element that they name. */
-import { copied, tell } from './copy.ts';
+import { copied, report } from './copy.ts';
 
 /** @param first selects the button that the key `y` presses */
 export function mountCopyButtons(first: string): void {
@@ -18,5 +18,5 @@ async function copyOf(button: HTMLButtonElement): Promise<void> {
   if (source === null) return;
   const done = await copied(source.textContent);
   if (!done) getSelection()?.selectAllChildren(source);
-  tell(button, document.getElementById('said'), done);
+  report(button, document.getElementById('said'), done);
 }

@@ -19,11 +19,11 @@ export function mountCopy(root: HTMLElement, { page }: ViewStore): void {
 async function copyAndSay(text: string, button: HTMLButtonElement): Promise<void> {
   const done = await copied(text);
   if (!done) showRefused(text, button);
-  tell(button, button.parentElement?.querySelector<HTMLElement>('.said') ?? null, done);
+  report(button, button.parentElement?.querySelector<HTMLElement>('.said') ?? null, done);
 }
 
 /** Says on a button and to who does not see it what became of a copy. */
-export function tell(button: HTMLElement, said: HTMLElement | null, done: boolean): void {
+export function report(button: HTMLElement, said: HTMLElement | null, done: boolean): void {
   const label = button.querySelector('span');
   if (said !== null) said.textContent = done ? 'Copied.' : 'The browser refused; the text is selected.';
   const before = label?.textContent ?? '';

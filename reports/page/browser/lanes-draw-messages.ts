@@ -228,8 +228,9 @@ function drawLost(pen: Pen, scene: Scene, arrow: Arrow): void {
   if (!dense) pen.ring(x1, y1, 5.5, palette.bg, palette.ink, 1.3);
   pen.cross(x1, y1, 2.6, palette.ink, 1.3);
   // Only at a wall, or where it is looked at, is there room to say what it was; the others say so when they are pointed at.
-  const told = arrow.walled || scene.view.hovered === `m:${place}` || scene.view.selected === `m:${place}`;
-  if (!told) {
+  const isReported =
+    arrow.walled || scene.view.hovered === `m:${place}` || scene.view.selected === `m:${place}`;
+  if (!isReported) {
     ctx.globalAlpha = 1;
     return;
   }

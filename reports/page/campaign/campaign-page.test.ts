@@ -12,14 +12,14 @@ import { inFamilies } from './property-families.ts';
 
 const trouble = { scenario: 'held', seed: 2, message: 'event 7 differs', file: null, trace: null };
 
-function told(tally: CampaignTally): readonly string[] {
+function format(tally: CampaignTally): readonly string[] {
   const { state, sentence } = campaignPageOf(tally).verdict;
   return [state, sentence];
 }
 
 describe('the verdict', () => {
   test('counts each property once as violated, held or undecided', () => {
-    expect(told(pictureCampaign())).toEqual([
+    expect(format(pictureCampaign())).toEqual([
       'violated',
       '3 of 26 properties were violated, in 20 of 12,000 runs; 22 held, 1 is undecided',
     ]);
@@ -67,7 +67,7 @@ describe('the verdict', () => {
       'Stormglass could not finish 2 runs',
     ],
   ])('%s', (_, tally, state, sentence) => {
-    expect(told(tally)).toEqual([state, sentence]);
+    expect(format(tally)).toEqual([state, sentence]);
   });
 
   test('says if clients never got an answer', () => {
@@ -198,10 +198,10 @@ describe('the matrix', () => {
 
 describe('violations', () => {
   const finding = (rule: string) => ({ ...lostEntry, rule, message: `${rule} on n0.` });
-  const violated = (name: string, ...told: readonly (readonly [seed: number, rule: string])[]) =>
+  const violated = (name: string, ...events: readonly (readonly [seed: number, rule: string])[]) =>
     scenario(
       { name },
-      told.map(([seed, rule]) => outcome(seed, [finding(rule)])),
+      events.map(([seed, rule]) => outcome(seed, [finding(rule)])),
     );
 
   test('are listed once by property and rule for all scenarios, with the lowest seed', () => {

@@ -16,7 +16,7 @@ const labels: { readonly [V in Verdict]: string } = {
   interrupted: 'Interrupted',
 };
 
-const maxIdleTold = 3;
+const idleListedMax = 3;
 
 export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): CampaignVerdict {
   const state = verdictOf(tally);
@@ -105,7 +105,7 @@ function idleNotes(scenarios: readonly ScenarioTally[]): readonly string[] {
   return scenarios
     .map((one) => ({ name: one.about.name, why: idleIn(one) }))
     .filter(({ why }) => why !== null)
-    .slice(0, maxIdleTold)
+    .slice(0, idleListedMax)
     .map(({ name, why }) => `Of ${name.slice(0, 80)}: ${why}.`);
 }
 

@@ -211,10 +211,10 @@ function toTally({
     Array.from({ length: runs }, (_, i) => ({ seed: from + i * 7, finding: { property, message } })),
   );
   for (const { seed, finding } of findings) {
-    const told: Finding = { at: 4_182_000, seq: 3_911, nodes: [0], evidence: [], ...finding };
+    const reported: Finding = { at: 4_182_000, seq: 3_911, nodes: [0], evidence: [], ...finding };
     addSeed(
       tally,
-      { ...outcome(seed, [told]), elapsedMs: 40, faults: {}, reach: {}, measures: emptyMeasures() },
+      { ...outcome(seed, [reported]), elapsedMs: 40, faults: {}, reach: {}, measures: emptyMeasures() },
       { servers: 3 },
       null,
     );

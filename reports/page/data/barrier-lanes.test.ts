@@ -6,8 +6,8 @@ import { barrierLanes } from './barrier-lanes.ts';
 import type { BarrierLane } from '../run-page.ts';
 
 /** The lane for these observations of the machine, a millisecond apart. */
-function laneOf(...told: readonly Record<string, unknown>[]): BarrierLane {
-  const transitions = told.map((fields, i) => {
+function laneOf(...events: readonly Record<string, unknown>[]): BarrierLane {
+  const transitions = events.map((fields, i) => {
     const observation = { barrier: 'b', generation: 1, ...fields } as unknown as Observation;
     return { step: i, atUs: 1_000 * (i + 1), group: 0, index: i + 1, observation };
   });

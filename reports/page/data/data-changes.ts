@@ -14,16 +14,16 @@ const changesMax = 40;
 /**
  * The last changes, in the order of the run.
  * @param all tasks of the run, because others may have written the values before
- * @param told the tasks whose changes are returned
+ * @param reported the tasks whose changes are returned
  */
 export function changesOf(
   record: RunRecord,
   all: readonly Task[],
-  told: ReadonlySet<Task>,
+  reported: ReadonlySet<Task>,
 ): ServiceWork['changes'] {
   const rows = new Rows();
   return all
-    .flatMap((task) => done(task).map((request) => ({ request, isTold: told.has(task) })))
+    .flatMap((task) => done(task).map((request) => ({ request, isTold: reported.has(task) })))
     .sort((a, b) => a.request.order - b.request.order)
     .flatMap(({ request, isTold }) => {
       const changes = request.protocol === 'postgres' ? rows.changedBy(request) : request.used;

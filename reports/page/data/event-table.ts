@@ -1,6 +1,6 @@
 /** The events and messages of a page, as columns, of those steps of the record that are drawn. */
 import type { Observation } from '../../../core/observe.ts';
-import { shortValue, tellObservation } from '../../words/observation-words.ts';
+import { shortValue, formatObservation } from '../../words/observation-words.ts';
 import { observationsOf } from '../../../properties/run/run-record.ts';
 import { stepText } from '../../words/step-words.ts';
 import { cut } from '../../words/visible-text.ts';
@@ -15,13 +15,13 @@ import type { EventTable, MessageTable } from '../run-page.ts';
 const textsMax = 3_000;
 /** Characters of a text at most: a trace may have a message of a megabyte. */
 const textMax = 1_000;
-const toldMax = 3;
+const listedMax = 3;
 /** Observations that every entry and fsync makes. They are shown only if a step has no others. */
 const dull =
   /^(fsync|folderSynced|recordsWritten|journaled|committed|applied|entryAppended|answeredLate|sessionRenewed)/;
 
-/** The events. @param told places in the table that need words */
-export function eventTable(sources: PageSources, drawn: Drawn, told: readonly number[]): EventTable {
+/** The events. @param reported places in the table that need words */
+export function eventTable(sources: PageSources, drawn: Drawn, reported: readonly number[]): EventTable {
   const { record, past } = sources;
   const { steps } = record;
   const kinds = new Places();
@@ -45,7 +45,7 @@ export function eventTable(sources: PageSources, drawn: Drawn, told: readonly nu
     message: drawn.steps.map((step) => messagePlace.get(steps.message[step]!) ?? -1),
     previous,
     past: drawn.steps.map((step) => (past[step] === 1 ? 1 : 0)),
-    texts: textsOf(sources, drawn, told),
+    texts: textsOf(sources, drawn, reported),
   };
 }
 
@@ -72,25 +72,29 @@ function observedWords(observation: Observation, record: PageSources['record']):
   const { kind, outcome, value } = observation as Record<string, unknown>;
   return kind === 'completed' && outcome === 'ok'
     ? `was answered: ${answerWords(value)}`
-    : tellObservation(observation, record);
+    : formatObservation(observation, record);
 }
 
 /** An event in words: the host's observation, or else the message or timer that it received. */
 function wordsOf({ record }: PageSources, step: number): string {
   const observed = observationsOf(record, step);
-  const telling = observed.filter(({ observation }) => !dull.test(observation.kind));
+  const relevant = observed.filter(({ observation }) => !dull.test(observation.kind));
   const received = stepText(record, step);
-  const words = telling.slice(0, toldMax).map(({ observation }) => observedWords(observation, record));
-  if (telling.length > toldMax) words.push(`and ${telling.length - toldMax} more`);
+  const words = relevant.slice(0, listedMax).map(({ observation }) => observedWords(observation, record));
+  if (relevant.length > listedMax) words.push(`and ${relevant.length - listedMax} more`);
   return cut(words.length === 0 ? received : words.join('; '), textMax);
 }
 
-function textsOf(sources: PageSources, drawn: Drawn, told: readonly number[]): { [event: number]: string } {
+function textsOf(
+  sources: PageSources,
+  drawn: Drawn,
+  reported: readonly number[],
+): { [event: number]: string } {
   const texts: { [event: number]: string } = Object.create(null) as { [event: number]: string };
   const conflict = sources.conflict.at(-1);
   const centre = conflict === undefined ? drawn.steps.length - 1 : drawn.placeOf[conflict.step]!;
   const from = Math.max(0, centre - Math.floor(textsMax * 0.8));
   const around = drawn.steps.slice(from, from + textsMax).map((_, i) => from + i);
-  for (const event of [...told, ...around]) texts[event] ??= wordsOf(sources, drawn.steps[event]!);
+  for (const event of [...reported, ...around]) texts[event] ??= wordsOf(sources, drawn.steps[event]!);
   return texts;
 }

@@ -106,17 +106,17 @@ function labelsOf(record: RunRecord, rows: readonly Row[], sources: EntrySources
   }
   if (sources.violating.index > 0) wanted.add(`${sources.violating.group}:${sources.violating.index}`);
   const kinds = entryKinds(record);
-  const told = new Map<string, string>();
+  const reported = new Map<string, string>();
   for (const { group, index, observation } of sources.transitions) {
     const key = `${group}:${index}`;
     const word = transitionWord(observation.kind, textOf(observation, 'reason'));
     // A lock that is freed may be granted in the same entry: that is what it led to.
-    if (word !== null) told.set(key, told.get(key) ?? word);
+    if (word !== null) reported.set(key, reported.get(key) ?? word);
   }
   const labels = Object.create(null) as { [key: string]: string };
   for (const key of wanted) {
     const [group, index] = key.split(':').map(Number) as [number, number];
-    const label = told.get(key) ?? operationWord(sources.askers, group, index) ?? kinds.get(key);
+    const label = reported.get(key) ?? operationWord(sources.askers, group, index) ?? kinds.get(key);
     if (label !== undefined) labels[key] = label;
   }
   return labels;

@@ -5,8 +5,8 @@ import { answerWords, operationTable } from './operation-table.ts';
 import { askedOperations } from '../../../properties/run/operations.ts';
 
 test('an answer is shown as it was given: null is not "ok"', () => {
-  const told = [null, undefined, 7, '', 'x', { error: 'STALE_TOKEN' }, { version: 4 }, { value: null }];
-  expect(told.map(answerWords)).toEqual(['null', 'nothing', '7', '', 'x', 'STALE_TOKEN', 'ok', 'null']);
+  const events = [null, undefined, 7, '', 'x', { error: 'STALE_TOKEN' }, { version: 4 }, { value: null }];
+  expect(events.map(answerWords)).toEqual(['null', 'nothing', '7', '', 'x', 'STALE_TOKEN', 'ok', 'null']);
 });
 
 test('an operation of a custom process without an answer has none in the table', () => {

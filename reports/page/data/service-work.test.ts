@@ -16,7 +16,7 @@ function payments(): NonNullable<ReturnType<typeof serviceWork>> {
   run.ask('shop', 'redis', 'SET paid:2 <b>', { cause, answer: 'OK', used: { 'paid:2': [null, '<b>'] } });
   const paid = run.record().steps.seq.at(-3)!;
   run.answer('client', 'shop', cause, '200 OK');
-  const told = {
+  const reported = {
     number: 1,
     seq: paid,
     at: 0,
@@ -24,7 +24,7 @@ function payments(): NonNullable<ReturnType<typeof serviceWork>> {
     text: '',
     rule: 'object',
   } as const;
-  return serviceWork(run.record(), [told])!;
+  return serviceWork(run.record(), [reported])!;
 }
 
 test('the calls of the story are trees of requests', () => {
@@ -51,7 +51,7 @@ test('a request of another call is not told, though the same event took it', () 
   // One event took both.
   const [first, second] = taken.slice(-2).map(({ step }) => step);
   const seq = record.steps.seq.map((one, step) => (step === second ? record.steps.seq[first!]! : one));
-  const told = {
+  const reported = {
     number: 1,
     seq: seq[first!]!,
     at: 0,
@@ -59,7 +59,7 @@ test('a request of another call is not told, though the same event took it', () 
     text: 'answered shop: GET b → 1',
     rule: 'object',
   } as const;
-  const { calls } = serviceWork({ ...record, steps: { ...record.steps, seq } }, [told])!;
+  const { calls } = serviceWork({ ...record, steps: { ...record.steps, seq } }, [reported])!;
   expect(calls.map(({ title }) => title)).toEqual(['client: b']);
 });
 
@@ -76,7 +76,7 @@ test('rows have the values that statements name and return', () => {
   ask('UPDATE members SET points = points - 5, at = now() WHERE id = $1', 'UPDATE 1');
   ask('INSERT INTO bookings (member) VALUES ($1)', 'INSERT 0 1');
   ask('UPDATE members SET points = 0 WHERE id = 9', 'UPDATE 0');
-  const told = {
+  const reported = {
     number: 1,
     seq: run.record().steps.seq.at(-3)!,
     at: 0,
@@ -84,7 +84,7 @@ test('rows have the values that statements name and return', () => {
     text: '',
     rule: 'object',
   } as const;
-  const { changes } = serviceWork(run.record(), [told])!;
+  const { changes } = serviceWork(run.record(), [reported])!;
   expect(changes.map(({ key, before, after }) => [key, before, after])).toEqual([
     ['members id 1', 'points 50', 'points 60'],
     ['members id 1', 'points 60, at ?', 'points 55, at ?'],

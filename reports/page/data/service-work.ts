@@ -23,8 +23,8 @@ const textMax = 2_000;
 export function serviceWork(record: RunRecord, story: Story): ServiceWork | null {
   if (record.ofPrograms !== true) return null;
   const all = tasksOf(record);
-  const told = toldRequests(record, all, story);
-  const tasks = all.filter(({ requests }) => requests.some(({ id }) => told.has(id)));
+  const reported = toldRequests(record, all, story);
+  const tasks = all.filter(({ requests }) => requests.some(({ id }) => reported.has(id)));
   const roots = new Map<string, Task[]>();
   for (const task of tasks) {
     const root = task.call === null ? task.id : `call ${task.call}`;
@@ -33,7 +33,7 @@ export function serviceWork(record: RunRecord, story: Story): ServiceWork | null
     else same.push(task);
   }
   if (roots.size === 0) return null;
-  const calls = [...roots.values()].slice(-callsMax).map((own) => callOf(record, own, told));
+  const calls = [...roots.values()].slice(-callsMax).map((own) => callOf(record, own, reported));
   const hosts = new Set(
     tasks.flatMap(({ host, requests }) => [
       host,
@@ -43,7 +43,11 @@ export function serviceWork(record: RunRecord, story: Story): ServiceWork | null
   return { calls, changes: changesOf(record, all, new Set(tasks)), lines: linesOf(record, calls, hosts) };
 }
 
-function callOf(record: RunRecord, tasks: readonly Task[], told: ReadonlyMap<string, number>): ServiceCall {
+function callOf(
+  record: RunRecord,
+  tasks: readonly Task[],
+  reported: ReadonlyMap<string, number>,
+): ServiceCall {
   const [first] = tasks;
   const all = new Map(
     tasks
@@ -57,7 +61,7 @@ function callOf(record: RunRecord, tasks: readonly Task[], told: ReadonlyMap<str
   const rows: ServiceRequest[] = [];
   for (const one of inTreeOrder([...all.values()])) {
     if (setsUp.test(one.text)) continue;
-    const row = rowOf(record, one, depthOf(one), told);
+    const row = rowOf(record, one, depthOf(one), reported);
     const last = rows.at(-1);
     // A loop that waits for a lock says the same again and again.
     if (
@@ -109,7 +113,7 @@ function rowOf(
   record: RunRecord,
   request: Request,
   depth: number,
-  told: ReadonlyMap<string, number>,
+  reported: ReadonlyMap<string, number>,
 ): ServiceRequest {
   const { steps } = record;
   const { sent, taken, answered, heard, place, server } = request;
@@ -122,7 +126,7 @@ function rowOf(
     fromUs: steps.at[sent < 0 ? taken : sent]!,
     toUs: steps.at[heard < 0 ? answered : heard] ?? null,
     wasHeard: heard >= 0,
-    step: told.get(request.id) ?? null,
+    step: reported.get(request.id) ?? null,
     times: 1,
   };
 }

@@ -58,11 +58,11 @@ export function historiesHtml(histories: readonly ListedHistory[], assets: PageA
 /** `2 of 40 histories are not linearizable` */
 function headingOf(histories: readonly ListedHistory[]): string {
   const all = counted(histories.length, 'history', 'histories');
-  const told = verdicts.flatMap(([verdict, words]) => {
+  const lines = verdicts.flatMap(([verdict, words]) => {
     const count = histories.filter((one) => one.verdict === verdict).length;
     return count === 0 ? [] : [`${exact(count)} ${words}`];
   });
-  return `${all}: ${told.join(', ')}`;
+  return `${all}: ${lines.join(', ')}`;
 }
 
 function rowHtml({ name, verdict, message, size, href }: ListedHistory): Html {

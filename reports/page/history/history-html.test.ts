@@ -16,11 +16,11 @@ const textOf = (page: string): string =>
 
 /** A write, and a read that does not see it. `text` replaces every text of the history. */
 function staleRead(text: string | null = null): HistoryPage {
-  const operation = (id: number, told: string, place: number): ShownOperation => ({
+  const operation = (id: number, output: string, place: number): ShownOperation => ({
     id,
     process: id,
     host: -1,
-    text: text ?? told,
+    text: text ?? output,
     state: text ?? '3',
     place,
     fromUs: 2 * id,

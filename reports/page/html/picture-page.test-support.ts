@@ -6,7 +6,7 @@ import type { ConflictPair, RunPage, Timeline } from '../run-page.ts';
 /** Servers are n0 to n4, clients c0 to c3: the picture numbers clients from 1. */
 const servers = 5;
 
-const told: readonly (readonly [seconds: number, host: number | null, text: string])[] = [
+const events: readonly (readonly [seconds: number, host: number | null, text: string])[] = [
   [3.219, 6, 'takes lock L: n0, leader of term 3, granted token 41 for 10 s'],
   [3.668, 6, 'wrote ledger = "a" under token 41: ok'],
   [3.702, 6, 'is paused between checking its lease (9.402 s left) and its next write'],
@@ -28,13 +28,13 @@ const messageFrom = new Map([
 ]);
 
 function story(): Story {
-  return told.map(([at, node, text], i) => ({
+  return events.map(([at, node, text], i) => ({
     number: i + 1,
     seq: 1000 + Math.round(at * 860),
     at: Math.round(at * 1e6),
     node,
     text,
-    rule: i === told.length - 1 ? 'conflict' : 'near',
+    rule: i === events.length - 1 ? 'conflict' : 'near',
   }));
 }
 

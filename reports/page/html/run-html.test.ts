@@ -20,7 +20,7 @@ function bareText(file: string): string {
 
 test('HTML without scripts has verdict, expected and observed, command and story, in this order', () => {
   const text = bareText(fileOf(picturePage()));
-  const told = [
+  const lines = [
     'Violated no-stale-write',
     'n3 applied c1&#39;s write under token ◆41 1.902 s',
     'Expected STALE_TOKEN',
@@ -30,7 +30,7 @@ test('HTML without scripts has verdict, expected and observed, command and story
     'c1 takes lock L',
     'n3 applied it as entry 48',
   ];
-  const places = told.map((one) => text.indexOf(one));
+  const places = lines.map((one) => text.indexOf(one));
   expect(places.every((place, i) => place > (places[i - 1] ?? -1))).toBe(true);
 });
 

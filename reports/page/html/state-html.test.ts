@@ -16,7 +16,7 @@ function rowsOf(state: PageState, step = 10): readonly string[] {
 }
 
 /** The titles of the entries in a row that match a pattern. */
-function told(row: string, pattern: RegExp): readonly string[] {
+function format(row: string, pattern: RegExp): readonly string[] {
   return [...row.matchAll(/title="(entry [^"]*)"/g)]
     .map(([, title]) => title!)
     .filter((one) => pattern.test(one));
@@ -26,10 +26,10 @@ test('after step 10, only the leader has changed: commit 47 → 48, with the new
   const rows = rowsOf(stateAtStep10(8));
   expect(rows.map((row) => row.includes('class="changed"'))).toEqual([false, false, false, true, false]);
   expect(rows[3]).toMatch(/<span class="was">47<\/span>[\s\S]*<b>48<\/b>/);
-  expect(told(rows[3]!, /verdict/)).toEqual([
+  expect(format(rows[3]!, /verdict/)).toEqual([
     'entry 48 of term 4 on n3; committed there; new in this step; the verdict is about it',
   ]);
-  expect(rows.flatMap((row) => told(row, /not committed there yet/))).toEqual([
+  expect(rows.flatMap((row) => format(row, /not committed there yet/))).toEqual([
     'entry 47 of term 4 on n1; not committed there yet',
     'entry 48 of term 4 on n2; not committed there yet',
     'entry 48 of term 4 on n4; not committed there yet',
@@ -40,7 +40,7 @@ test('after step 6, the old side of the partition has another entry 44, which co
   const text = stateHtml(page, stateAtStep6(5), 6).text;
   expect(text).toContain('≠ conflicts with a later term');
   const rows = rowsOf(stateAtStep6(5), 6);
-  expect(rows.map((row) => told(row, /conflicts/).length)).toEqual([1, 1, 0, 0, 0]);
+  expect(rows.map((row) => format(row, /conflicts/).length)).toEqual([1, 1, 0, 0, 0]);
   expect(rows[0]).toMatch(/role-leader[\s\S]*T3/);
   expect(rows[3]).toMatch(/role-leader[\s\S]*T4/);
   // Without a conflict, there is no text about one.
@@ -56,7 +56,7 @@ test('an entry in question is outlined where the verdict says that it went wrong
       log: node.log.map((cell) => (cell?.index === 48 ? { ...cell, violating: true } : cell)),
     })),
   };
-  expect(rowsOf(everywhere).map((row) => told(row, /verdict/).length)).toEqual([0, 0, 0, 1, 0]);
+  expect(rowsOf(everywhere).map((row) => format(row, /verdict/).length)).toEqual([0, 0, 0, 1, 0]);
   // A verdict without a node is about all nodes.
   const { text } = stateHtml({ ...page, pair: null }, everywhere, 10);
   expect(text.match(/entry term-1 [a-z ]*violating/g)).toHaveLength(3);

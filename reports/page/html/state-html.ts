@@ -112,9 +112,9 @@ function roleHtml({ up, role }: NodeState): Html {
   const name = role.now === null ? 'no role' : roleNames[role.now];
   const was = 'before' in role && role.before !== null && role.before !== undefined;
   const title = was ? `was ${roleNames[role.before]} before this step` : '';
-  const told = was ? html`<b title="${title}">${name}</b>` : html`${name}`;
+  const reported = was ? html`<b title="${title}">${name}</b>` : html`${name}`;
   return html`${mark(role.now ?? 'none')}
-  ${told}${up === 'paused' ? html` <span class="is-paused">paused</span>` : null}`;
+  ${reported}${up === 'paused' ? html` <span class="is-paused">paused</span>` : null}`;
 }
 
 /** A role as a mark that reads in grey: filled leads, hatched stands, open follows, a cross is down. */
@@ -142,12 +142,12 @@ function cellHtml(cell: LogCell, node: string, blamed: boolean): Html {
     ] as const
   ).filter(([is]) => is);
   const classes = [`entry term-${term % 3}`, state, ...signs.map(([, name]) => name)].join(' ');
-  const told = [
+  const text = [
     `entry ${index} of term ${term} on ${node}`,
     state === 'committed' ? 'committed there' : 'not committed there yet',
     ...signs.map(([, , words]) => words),
   ].join('; ');
-  return html`<span class="${classes}" title="${told}"
-    >${conflicts ? html`<i>≠</i>` : null}${term}<span class="unseen"> ${told}</span></span
+  return html`<span class="${classes}" title="${text}"
+    >${conflicts ? html`<i>≠</i>` : null}${term}<span class="unseen"> ${text}</span></span
   >`;
 }

@@ -120,7 +120,7 @@ function instantsOf(page: RunPage, { instants, runs }: Reseeded): readonly Insta
   const lastHeld = instants.findLastIndex(({ violated }) => violated < runs);
   return instants.map((one, i) => {
     const { seq } = one;
-    const step = page.story.find((told) => told.seq === seq)?.number ?? 0;
+    const step = page.story.find((story) => story.seq === seq)?.number ?? 0;
     // Far from the violation a page has not every event: the cursor goes to the last one before it.
     const before = Math.max(0, upperBound(seqs, seq) - 1);
     const moment = { event: step > 0 ? eventOfStep(page, step) : before, step, selected: null };
@@ -141,12 +141,12 @@ function headingOf({ inevitableStep, runs }: Reseeded, instants: readonly Instan
 function sentenceOf(instants: readonly Instant[], { runs, endsFaults }: Reseeded): string {
   const broken = (one: Instant): string => `${exact(one.violated)} of ${exact(runs)}`;
   const from = instants.findIndex(({ inevitable }) => inevitable);
-  const told = from < 0 ? instants.at(-1)! : instants[from]!;
+  const reported = from < 0 ? instants.at(-1)! : instants[from]!;
   const before = from < 0 ? undefined : instants[from - 1];
   const which = from < 0 ? ', the last instant tried' : from === 0 ? ', the first instant tried' : '';
   const rest = before === undefined ? '' : `; from the instant before, ${broken(before)}${openOf(before)}`;
   const half = endsFaults ? ', and in every second run without faults' : '';
-  return `With other random choices from ${instant(told.atUs)} on${which}${half}, ${broken(told)} runs break${openOf(told)}${rest}.`;
+  return `With other random choices from ${instant(reported.atUs)} on${which}${half}, ${broken(reported)} runs break${openOf(reported)}${rest}.`;
 }
 
 /** Runs that neither broke nor held. */

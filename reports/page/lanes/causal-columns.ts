@@ -51,9 +51,9 @@ export function shownSlice(
   const after = Math.min(slice.length, upperBound(slice, conflict) + afterConflictMax);
   const end = Math.max(after, shownMax);
   const begin = end - shownMax;
-  const told = new Set(storyEvents);
-  const before = slice.slice(0, begin).filter((event) => told.has(event));
-  const behind = slice.slice(end).filter((event) => told.has(event));
+  const reported = new Set(storyEvents);
+  const before = slice.slice(0, begin).filter((event) => reported.has(event));
+  const behind = slice.slice(end).filter((event) => reported.has(event));
   return {
     shown: [...before, ...slice.slice(begin, end), ...behind],
     earlier: begin - before.length,

@@ -5,7 +5,7 @@ import { cutMarks, cutWords } from './cut-links.ts';
 const both = (pairs: readonly (readonly [number, number])[]) =>
   pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]);
 const about = { servers: 5, hosts: 8 };
-const told = (cut: readonly (readonly [number, number])[]) =>
+const format = (cut: readonly (readonly [number, number])[]) =>
   cutMarks({ cut }, 5).map((mark) => `n${mark.host} ${cutWords(mark, about)}`);
 
 test('a mark says what is cut even without room for names', () => {
@@ -16,11 +16,11 @@ test('a mark says what is cut even without room for names', () => {
 
 describe('cut links', () => {
   test('of a node that receives nothing are shown at that node, not at all others', () => {
-    expect(told([0, 2, 3, 4, 5, 6].map((to) => [1, to] as const))).toEqual([
+    expect(format([0, 2, 3, 4, 5, 6].map((to) => [1, to] as const))).toEqual([
       'n1 not heard by n0, n2, n3, n4 and 2 more',
     ]);
-    expect(told([0, 2, 3, 4, 5, 6, 7].map((to) => [1, to] as const))).toEqual(['n1 heard by no host']);
-    expect(told([0, 2].map((from) => [from, 1] as const))).toEqual(['n1 does not hear n0, n2']);
+    expect(format([0, 2, 3, 4, 5, 6, 7].map((to) => [1, to] as const))).toEqual(['n1 heard by no host']);
+    expect(format([0, 2].map((from) => [from, 1] as const))).toEqual(['n1 does not hear n0, n2']);
   });
 
   test('of a bridge are shown on one side, and those of a ring of majorities at as few nodes as possible', () => {
@@ -30,7 +30,7 @@ describe('cut links', () => {
       [1, 3],
       [1, 4],
     ]);
-    expect(told(bridge)).toEqual(['n0 cut off from n3, n4', 'n1 cut off from n3, n4']);
+    expect(format(bridge)).toEqual(['n0 cut off from n3, n4', 'n1 cut off from n3, n4']);
     const ring = both([
       [0, 2],
       [0, 3],
@@ -38,7 +38,7 @@ describe('cut links', () => {
       [1, 4],
       [2, 4],
     ]);
-    expect(told(ring)).toEqual(['n0 cut off from n2, n3', 'n1 cut off from n3, n4', 'n2 cut off from n4']);
+    expect(format(ring)).toEqual(['n0 cut off from n2, n3', 'n1 cut off from n3, n4', 'n2 cut off from n4']);
   });
 
   test('are each shown at one end; those between clients are not shown', () => {

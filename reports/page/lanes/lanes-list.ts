@@ -36,10 +36,10 @@ export function lanesList(
 
 /** The cursor's new position in a line: the step of the story, or else the event. */
 export function cursorWords(page: RunPage, index: EventIndex, event: number, step: number): string {
-  const told = page.story[step - 1];
-  if (told === undefined) return eventWords(page, index, event);
-  const who = told.node === null ? '' : `${hostName(told.node, page.about)} `;
-  return `Step ${step} of ${page.story.length}: ${oneLine(`${who}${told.text}`, textMax)}, ${instant(told.at)}`;
+  const story = page.story[step - 1];
+  if (story === undefined) return eventWords(page, index, event);
+  const who = story.node === null ? '' : `${hostName(story.node, page.about)} `;
+  return `Step ${step} of ${page.story.length}: ${oneLine(`${who}${story.text}`, textMax)}, ${instant(story.at)}`;
 }
 
 function laneName(lane: Lane): string {

@@ -199,7 +199,7 @@ describe('the list', () => {
 
   test('follows the cursor to the time of a fault, which is not an event', () => {
     expect(listOf(page, { event: -1, us: 4000 })).toContain('Lanes at 0.004 s event: none');
-    const told = {
+    const reported = {
       number: 1,
       seq: 1,
       at: 4000,
@@ -207,7 +207,7 @@ describe('the list', () => {
       text: 'partition of n0 began',
       rule: 'fault',
     } as const;
-    const words = cursorWords({ ...page, story: [told] }, index, 1, 1);
+    const words = cursorWords({ ...page, story: [reported] }, index, 1, 1);
     expect(words).toBe('Step 1 of 1: partition of n0 began, 0.004 s');
     expect(cursorWords(page, index, 1, 0)).toContain('n0: deliver append from c0');
   });

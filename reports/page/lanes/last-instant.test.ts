@@ -26,7 +26,7 @@ function pageOf(...steps: readonly (readonly Observation[])[]): RunPage {
   for (const observed of steps) run.step(0, { observed });
   const record = run.record();
   const { seed, servers, hosts, events, untilUs } = record;
-  const told = { version: '', commit: '', node: '', failingSeeds: null, command: '', vitestTest: '' };
+  const reported = { version: '', commit: '', node: '', failingSeeds: null, command: '', vitestTest: '' };
   return runPageOf({
     record,
     finding: null,
@@ -34,7 +34,7 @@ function pageOf(...steps: readonly (readonly Observation[])[]): RunPage {
     rule: null,
     linearizability: null,
     whatIf: null,
-    about: { scenario: 'by-hand', seed, hash: null, servers, hosts, events, untilUs, ...told },
+    about: { scenario: 'by-hand', seed, hash: null, servers, hosts, events, untilUs, ...reported },
   });
 }
 const atEnd = (page: RunPage) => stateAt(page, page.timeline.events.seq.length - 1).nodes[0];

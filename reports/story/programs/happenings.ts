@@ -3,7 +3,7 @@ import type { Observation } from '../../../core/observe.ts';
 import { instant } from '../../words/figures.ts';
 import { hostSpans, type HostSpan } from '../../../properties/run/host-states.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { oneLine, tellObservation } from '../../words/observation-words.ts';
+import { oneLine, formatObservation } from '../../words/observation-words.ts';
 import { behindEnd, type RunRecord } from '../../../properties/run/run-record.ts';
 import { messageText } from '../../words/step-words.ts';
 
@@ -69,7 +69,7 @@ function toldOf(
   calls: Map<unknown, string>,
 ): Omit<Happening, 'step'> | null {
   const { kind, id, outcome, level, text: line, code } = observation as { readonly [field: string]: unknown };
-  const text = tellObservation(observation, record);
+  const text = formatObservation(observation, record);
   switch (kind) {
     case 'printed':
       return { kind: 'log', words: oneLine(String(line)), text, isBad: level !== 'log' };

@@ -1,7 +1,7 @@
 /** Explains why there was no leader: the last candidate that lost, the server that refused its vote, and the entry that the candidate lacked. */
 import { numberOf } from '../../../properties/run/fields.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { tellObservation } from '../../words/observation-words.ts';
+import { formatObservation } from '../../words/observation-words.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { logStatesOf, termAt, type LogStates } from '../../../properties/run/log-states.ts';
 import type { Candidate } from '../rules.ts';
@@ -40,12 +40,12 @@ export function refusedCandidacy(record: RunRecord, until: number): Candidate[] 
       const voter = steps.host[asked]!;
       const theirs = logEnd(logs, voter, group, asked);
       if (theirs.term < ours.term || (theirs.term === ours.term && theirs.index <= ours.index)) continue;
-      const told = lastOf(record, 'transferStarted', voter, step, 'target', candidate);
+      const reported = lastOf(record, 'transferStarted', voter, step, 'target', candidate);
       const missing = lastOf(record, 'entryAppended', voter, asked, 'index', ours.index + 1);
       const ends = `its own log ends at entry ${theirs.index}, ${name}'s at ${ours.index}`;
       return [
-        ...(told === null ? [] : [{ ...told, rule: 'election' as const, weight: 82 }]),
-        { rule: 'election', weight: 79, step, text: tellObservation(observation, record) },
+        ...(reported === null ? [] : [{ ...reported, rule: 'election' as const, weight: 82 }]),
+        { rule: 'election', weight: 79, step, text: formatObservation(observation, record) },
         { rule: 'election', weight: 80, step: asked, text: `refused ${name} its vote: ${ends}` },
         ...(missing === null
           ? []
@@ -88,5 +88,7 @@ function lastOf(
       observation.kind === kind &&
       numberOf(observation, field) === value,
   );
-  return found === undefined ? null : { step: found.step, text: tellObservation(found.observation, record) };
+  return found === undefined
+    ? null
+    : { step: found.step, text: formatObservation(found.observation, record) };
 }

@@ -6,7 +6,7 @@ import { basename, resolve } from 'node:path';
 import { HistoryError } from '../../../properties/history/formats/history-error.ts';
 import { writeHistory } from '../../../properties/history/formats/write-history.ts';
 import { counted } from '../../../reports/words/figures.ts';
-import { tellHistoriesJunit, type ReportedHistory } from '../../../reports/ci/history-junit.ts';
+import { formatHistoriesJunit, type ReportedHistory } from '../../../reports/ci/history-junit.ts';
 import { historiesHtml } from '../../../reports/page/history/histories-html.ts';
 import { historyHtml } from '../../../reports/page/history/history-html.ts';
 import { style } from '../../../reports/words/style.ts';
@@ -15,7 +15,7 @@ import { reportName } from '../../page/page-names.ts';
 import { pageAssets } from '../../page/write-page.ts';
 import { writeWhole } from '../../input/whole-file.ts';
 import { documentOf } from './check-document.ts';
-import { checkAgain, factsOf, tellHistory, verdictOfFile } from './check-words.ts';
+import { checkAgain, factsOf, formatHistory, verdictOfFile } from './check-words.ts';
 import type { FileOutcome, WrittenFiles } from './check-words.ts';
 import { shownName, standardInput } from './history-input.ts';
 import type { JudgedHistory } from './judge-operations.ts';
@@ -43,13 +43,13 @@ export function writeReports(
   const each = outcomes.map((outcome, i) =>
     'problem' in outcome ? null : writeFiles(folder, names[i]!, outcome, isOne),
   );
-  const told = outcomes.map((outcome, i) => reported(outcome, each[i]!));
-  const junit = writeWhole(folder, 'junit.xml', tellHistoriesJunit(told, wallMs));
+  const shown = outcomes.map((outcome, i) => reported(outcome, each[i]!));
+  const junit = writeWhole(folder, 'junit.xml', formatHistoriesJunit(shown, wallMs));
   const [only] = each;
   if (isOne)
     return { each: [only == null ? null : { ...only, files: [...only.files, junit] }], all: [junit] };
   const listed = outcomes.map((outcome, i) => ({
-    ...told[i]!,
+    ...shown[i]!,
     size: 'problem' in outcome ? '' : `${counted(outcome.counts.total, 'operation')} (${outcome.model})`,
     href: each[i]?.page == null ? null : encodeURIComponent(basename(each[i].page)),
   }));
@@ -122,7 +122,7 @@ function reported(outcome: FileOutcome, written: WrittenFiles | null): ReportedH
   }
   const { result } = outcome;
   const message = result.verdict === 'ok' ? '' : result.message;
-  return { name, verdict, message, body: tellHistory(outcome, written, plain) };
+  return { name, verdict, message, body: formatHistory(outcome, written, plain) };
 }
 
 /**

@@ -26,7 +26,7 @@ export function verdictOfFile(outcome: FileOutcome): HistoryVerdict {
 }
 
 /** One history in full. @param written files that `--out` wrote */
-export function tellHistory(judged: JudgedHistory, written: WrittenFiles | null, style: Style): string[] {
+export function formatHistory(judged: JudgedHistory, written: WrittenFiles | null, style: Style): string[] {
   const { file, result, model, counts, cut } = judged;
   const upTo = cut === null ? '' : ' so far';
   const size = `${counted(counts.total, 'operation')}${upTo} (${model})`;
@@ -129,26 +129,26 @@ function askedWith({ modelFrom, model, modelFile, initial }: JudgedHistory): str
 
 function whatNext(judged: JudgedHistory, written: WrittenFiles | null): string[] {
   const { file, result, streamed } = judged;
-  const told = written === null ? [] : tellWritten(written.files);
-  if (result.verdict === 'undecided') return [...told, ...labelled('  Look further: ', checkAgain(judged))];
-  if (result.verdict === 'ok') return told;
+  const lines = written === null ? [] : formatWritten(written.files);
+  if (result.verdict === 'undecided') return [...lines, ...labelled('  Look further: ', checkAgain(judged))];
+  if (result.verdict === 'ok') return lines;
   // Standard input was not kept, so the user has to save it to learn more.
   if (streamed !== null && file === standardInput) {
     return [
-      ...told,
+      ...lines,
       ...labelled('  Why:          ', `save it, then npx stormglass check FILE${askedWith(judged)}`),
     ];
   }
   if (written?.history != null) {
     const alone = `npx stormglass check ${written.history}${askedWith(judged)}`;
-    return [...told, ...labelled('  By itself:    ', alone)];
+    return [...lines, ...labelled('  By itself:    ', alone)];
   }
   const fed = file === standardInput ? ' < HISTORY' : '';
   const again = `npx stormglass check ${file}${askedWith(judged)} --out DIR${fed}`;
-  return [...told, ...labelled('  What matters, as a history by itself: ', again)];
+  return [...lines, ...labelled('  What matters, as a history by itself: ', again)];
 }
 
-export function tellWritten(files: readonly string[]): string[] {
+export function formatWritten(files: readonly string[]): string[] {
   return [`  Written:      ${files.join(', ')}`];
 }
 
@@ -158,7 +158,7 @@ function labelled(label: string, command: string): string[] {
 }
 
 /** Several histories, one line each. */
-export function tellTable(outcomes: readonly FileOutcome[], style: Style): string[] {
+export function formatTable(outcomes: readonly FileOutcome[], style: Style): string[] {
   // If all files are in one folder, the folder is printed once.
   const folders = new Set(outcomes.map(({ file }) => dirname(file)));
   const [folder = '.'] = folders;
@@ -177,7 +177,7 @@ export function tellTable(outcomes: readonly FileOutcome[], style: Style): strin
 }
 
 /** Totals over several histories, and the command that explains the first violation. */
-export function tellSummary(outcomes: readonly FileOutcome[], ms: number): string[] {
+export function formatSummary(outcomes: readonly FileOutcome[], ms: number): string[] {
   const of = (verdict: HistoryVerdict): number =>
     outcomes.filter((one) => verdictOfFile(one) === verdict).length;
   const parts = [

@@ -168,9 +168,9 @@ export class GrowingHistory {
   /** Chooses the model once there is enough to tell. */
   #decide(isEnd: boolean): void {
     const { named } = this.#options;
-    const told = this.#reader.model;
+    const text = this.#reader.model;
     if (named !== null) this.#model = named.model;
-    else if (told !== null) [this.#model, this.#modelFrom] = [builtInModel(told), 'file'];
+    else if (text !== null) [this.#model, this.#modelFrom] = [builtInModel(text), 'file'];
     else if (isEnd || this.#tally.total > this.#bounds.guessFrom) {
       const fitting = fittingModels(this.#kept?.operations ?? []);
       const guess = onlyModel(fitting);
@@ -242,7 +242,7 @@ export function resultOf(model: AnyModel, streamed: HistoryVerdict): CheckResult
   if (verdict === 'ok') return { verdict, operations, searched: keys, states };
   if (verdict === 'undecided' || violation === null) return { verdict: 'undecided', states, message };
   const { operation, key, possible } = violation;
-  const told = describeOperation(model, operation.op, operation.value);
+  const text = describeOperation(model, operation.op, operation.value);
   const among = possible.length === 0 ? '' : `; among what was possible: ${possible.join(', ')}`;
   return {
     verdict,
@@ -254,6 +254,6 @@ export function resultOf(model: AnyModel, streamed: HistoryVerdict): CheckResult
     prefix: null,
     history: [operation],
     details: [],
-    reason: `${told} by process ${operation.process} fits no order${among}`,
+    reason: `${text} by process ${operation.process} fits no order${among}`,
   };
 }

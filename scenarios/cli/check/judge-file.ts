@@ -96,12 +96,12 @@ function read(file: string, options: JudgeOptions, keepMax: number): ParsedHisto
 
 /** Whether the model can judge operations as they arrive. If operations carry log places, judging the whole history is faster. */
 function comesInOrder(
-  told: string | null,
+  text: string | null,
   operations: readonly Operation[],
   { named }: JudgeOptions,
 ): boolean {
   if (operations.some((o) => o.place > 0)) return false;
-  const name = told ?? onlyModel(fittingModels(operations));
+  const name = text ?? onlyModel(fittingModels(operations));
   const known = modelNames.find((one) => one === name);
   const model = named?.model ?? (known === undefined ? null : modelNamed(known));
   return model !== null && model.needsWhole !== true;

@@ -16,7 +16,7 @@ import { historyViolation } from '../../page/history-violation.ts';
 import { whichModel, withFirstValue } from './choose-model.ts';
 import { shownName } from './history-input.ts';
 import { builtInModel, type LoadedModel } from './load-model.ts';
-import { unjudgedSentence, unlessSentence } from '../unless.ts';
+import { unjudgedSentence, hintSentence } from '../unless.ts';
 
 export interface JudgeOptions extends Pick<HistoryReadOptions, 'format' | 'keyed' | 'ignoreTimes'> {
   /** `null`: use the model that the history names, or guess. */
@@ -85,11 +85,11 @@ export function judgeOperations(
   times: Spent,
 ): JudgedHistory {
   if (options.named !== null) return judgeBy(options.named, 'option', file, history, options, times);
-  const isTold = history.modelFrom === 'file';
-  const name = isTold ? history.model : onlyModel(history.fitting);
+  const isReported = history.modelFrom === 'file';
+  const name = isReported ? history.model : onlyModel(history.fitting);
   if (name === null) return judgeInDoubt(file, history, options, times);
   const named = { model: builtInModel(name), file: null };
-  return judgeBy(named, isTold ? 'file' : 'guess', file, history, options, times);
+  return judgeBy(named, isReported ? 'file' : 'guess', file, history, options, times);
 }
 
 /** Judges a history by each model that fits. If all agree, it does not matter which one is right. */
@@ -148,7 +148,7 @@ function judgeBy(
       fallen = howFar(model, history.operations, { linearizable: result, onProgress });
     }
     if (result.verdict === 'violation' && initial === null && modelFile === null) {
-      result = { ...result, message: result.message + unlessSentence(model, history, result, limits) };
+      result = { ...result, message: result.message + hintSentence(model, history, result, limits) };
     }
     if (result.verdict === 'violation' && counts.notJudged > 0) {
       const unknown = history.operations.filter(
@@ -279,11 +279,11 @@ export function refused(error: unknown, file: string, modelFile: string | null):
     ]);
   }
   if (modelFile === null) return error;
-  const told = message ?? String(error);
+  const text = message ?? String(error);
   return new InputError(
     'MODEL_THREW',
-    `${modelFile} threw an error while judging ${shownName(file)}: ${told}`,
+    `${modelFile} threw an error while judging ${shownName(file)}: ${text}`,
     ['try: fix the model; --debug prints the stack trace'],
-    stack ?? told,
+    stack ?? text,
   );
 }

@@ -21,8 +21,8 @@ const registers = by(modelNamed('cas-register'));
 
 /** Operations one after another: `w x 1`, `r x 1`; what is read is what was answered. */
 function lines(...operations: readonly string[]): string[] {
-  return operations.flatMap((told) => {
-    const [f, key, number] = told.split(' ');
+  return operations.flatMap((text) => {
+    const [f, key, number] = text.split(' ');
     const value = Number(number);
     const asked = f === 'w' ? { f: 'write', key, value } : { f: 'read', key };
     return [
@@ -86,11 +86,11 @@ describe('a history that comes in', () => {
   test('is judged up to where it is interrupted, in the middle of a line too', async () => {
     const stop = new AbortController();
     setTimeout(() => stop.abort(), 50);
-    const told = [
+    const output = [
       ...lines('w x 1', 'r x 1'),
       '{"type":"invoke","process":0,"f":"write","key":"x","value":2}',
     ];
-    const judged = await streamed(told, registers, { ends: false, stop: stop.signal });
+    const judged = await streamed(output, registers, { ends: false, stop: stop.signal });
     expect(judged).toMatchObject({
       cut: 'interrupted',
       result: { verdict: 'ok' },
@@ -170,7 +170,7 @@ describe('a file of more operations than are kept', () => {
   });
 
   test('is linearizable if it is when read to its end', () => {
-    const file = written('right.jsonl', lines(...long.filter((told) => told !== 'r x 1')));
+    const file = written('right.jsonl', lines(...long.filter((text) => text !== 'r x 1')));
     expect(judgeFile(file, guessed, 3)).toMatchObject({
       cut: null,
       streamed: { decided: 6 },

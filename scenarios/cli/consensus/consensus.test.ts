@@ -8,7 +8,7 @@ import { Narrator } from './narrator.ts';
 import type { Line } from './narrator.ts';
 import { demonstration } from './script.ts';
 
-function told(seed: number, change: (play: Scenario) => Scenario = (play) => play) {
+function reported(seed: number, change: (play: Scenario) => Scenario = (play) => play) {
   const lines: Line[] = [];
   const narrator = new Narrator((_, line) => lines.push(line));
   const observed = new Set<Observation>();
@@ -44,7 +44,7 @@ const lineKinds = [
 
 describe('the demonstration', () => {
   test('has every chapter, and violates nothing', () => {
-    const { chapters, result } = told(1);
+    const { chapters, result } = reported(1);
     expect(result.findings).toEqual([]);
     expect(chapters.map(({ title }) => title)).toEqual([
       'A leader is elected',
@@ -59,7 +59,7 @@ describe('the demonstration', () => {
   });
 
   test.each([1, 7, 42])('of seed %i has only terms, indexes and tokens that were observed', (seed) => {
-    const { lines, observed } = told(seed);
+    const { lines, observed } = reported(seed);
     for (const { of, text } of lines) {
       expect(observed.has(of), text).toBe(true);
       const numbers = JSON.stringify(of).match(/\d+/g) ?? [];
@@ -71,7 +71,7 @@ describe('the demonstration', () => {
   });
 
   test('shows that a write with a stale token is refused', () => {
-    const { lines } = told(1);
+    const { lines } = reported(1);
     const refused = lines.find(({ of }) => of.kind === 'fenceChecked' && !of.passed)!;
     const { token, current } = refused.of as { token: number; current: number };
     expect(token).toBeLessThan(current);
@@ -85,7 +85,7 @@ describe('the demonstration', () => {
   });
 
   test('with the bug no-fence shows the stale write, and the violation', () => {
-    const { lines, result } = told(1, (play) =>
+    const { lines, result } = reported(1, (play) =>
       plant(
         play,
         bugs.find(({ id }) => id === 'no-fence')!,
@@ -97,7 +97,7 @@ describe('the demonstration', () => {
 
   test('depends only on the seed', () => {
     const texts = (seed: number): string[] =>
-      told(seed).lines.map(({ atUs, host, text }) => `${atUs} ${host} ${text}`);
+      reported(seed).lines.map(({ atUs, host, text }) => `${atUs} ${host} ${text}`);
     expect(texts(3)).toEqual(texts(3));
     expect(texts(3)).not.toEqual(texts(4));
   });

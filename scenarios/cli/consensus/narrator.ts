@@ -41,14 +41,14 @@ const run = { servers: 3 };
 const changing: readonly string[] = ['leaderElected', 'steppedDown', 'crashed', 'stopped', 'started'];
 
 /** What to say of an observation, if anything. */
-type Told = string | readonly [text: string, mood: Line['mood']] | false | undefined;
-type Telling = {
-  readonly [K in KnownObservation['kind']]?: (observation: ObservationOf<K>, envelope: Envelope) => Told;
+type Remark = string | readonly [text: string, mood: Line['mood']] | false | undefined;
+type Narration = {
+  readonly [K in KnownObservation['kind']]?: (observation: ObservationOf<K>, envelope: Envelope) => Remark;
 };
 
 export class Narrator {
   readonly chapters: Chapter[] = [];
-  readonly #told: (chapter: Chapter | null, line: Line) => void;
+  readonly #print: (chapter: Chapter | null, line: Line) => void;
   readonly #hosts = new HostStates();
   readonly #leaders = new Leaders();
   /** Finds the client of a session. */
@@ -59,9 +59,9 @@ export class Narrator {
   #followed = 0;
   #heard = false;
 
-  /** @param told called for each line, with its chapter if the line is the first of one */
-  constructor(told: (chapter: Chapter | null, line: Line) => void) {
-    this.#told = told;
+  /** @param reported called for each line, with its chapter if the line is the first of one */
+  constructor(reported: (chapter: Chapter | null, line: Line) => void) {
+    this.#print = reported;
   }
 
   /** Observes the run as a reach. */
@@ -70,17 +70,17 @@ export class Narrator {
     const on = {
       ...this.#handlers({ ...this.#raft(), ...this.#clients() }, () => true),
       // Replicas repeat what another one has reported.
-      ...this.#handlers({ ...this.#lockTelling(), ...barriers, ...conflicts }, (o, e) =>
+      ...this.#handlers({ ...this.#lockNarration(), ...barriers, ...conflicts }, (o, e) =>
         order.isFirst((o as unknown as { index: number }).index, e.seq),
       ),
     };
     return { name: 'told', sentence: 'The story was told.', watch: () => ({ on }) };
   }
 
-  #handlers(telling: Telling, isNew: (o: KnownObservation, e: Envelope) => boolean) {
-    const handlers = Object.entries(telling) as [string, (o: KnownObservation, e: Envelope) => Told][];
+  #handlers(narration: Narration, isNew: (o: KnownObservation, e: Envelope) => boolean) {
+    const handlers = Object.entries(narration) as [string, (o: KnownObservation, e: Envelope) => Remark][];
     return Object.fromEntries(
-      handlers.map(([kind, tell]) => [
+      handlers.map(([kind, report]) => [
         kind,
         (o: KnownObservation, e: Envelope): void => {
           if (!isNew(o, e)) return;
@@ -88,8 +88,13 @@ export class Narrator {
             this.#hosts.observe(o, e);
             this.#leaders.observe(o, e);
           }
-          const told = tell(o, e);
-          if (told) this.#tell(o, e, ...(typeof told === 'string' ? ([told, 'plain'] as const) : told));
+          const reported = report(o, e);
+          if (reported)
+            this.#narrate(
+              o,
+              e,
+              ...(typeof reported === 'string' ? ([reported, 'plain'] as const) : reported),
+            );
         },
       ]),
     );
@@ -100,7 +105,7 @@ export class Narrator {
     return names.filter((name) => cues[name] * 1_000 <= atUs).at(-1)!;
   }
 
-  #tell(of: KnownObservation, e: Envelope, text: string, mood: Line['mood']): void {
+  #narrate(of: KnownObservation, e: Envelope, text: string, mood: Line['mood']): void {
     const title = titles[this.#cue(e.at)];
     if (title === undefined) return;
     let chapter = this.chapters.at(-1);
@@ -109,7 +114,7 @@ export class Narrator {
     const lanes = Array.from({ length: run.servers }, (_, host) => this.#laneOf(host));
     const line: Line = { atUs: e.at, host: hostName(e.node, run), text, mood, lanes, of };
     chapter.lines.push(line);
-    this.#told(begins ? chapter : null, line);
+    this.#print(begins ? chapter : null, line);
   }
 
   #laneOf(host: number): Line['lanes'][number] {
@@ -122,7 +127,7 @@ export class Narrator {
     return host === undefined ? `session ${session}` : hostName(host, run);
   }
 
-  #raft(): Telling {
+  #raft(): Narration {
     const early = (e: Envelope): boolean => ['election', 'failover'].includes(this.#cue(e.at));
     return {
       campaigned: ({ pre, term }, e) =>
@@ -146,8 +151,8 @@ export class Narrator {
         !this.#heard && [`commits up to ${o.index}: a majority has it on disk`, 'good'],
       snapshotTaken: (o, e) => {
         this.#snapshots += 1;
-        const isTold = this.#cue(e.at) === 'snapshot' && this.#snapshots <= 6;
-        return isTold && `takes a snapshot at ${o.index}, and removes the log before it`;
+        const isNarrated = this.#cue(e.at) === 'snapshot' && this.#snapshots <= 6;
+        return isNarrated && `takes a snapshot at ${o.index}, and removes the log before it`;
       },
       snapshotRestored: ({ from, index }) =>
         from === 'leader'
@@ -160,7 +165,7 @@ export class Narrator {
     };
   }
 
-  #clients(): Telling {
+  #clients(): Narration {
     return {
       invoked: (o) => void this.#asked.set(o.id, o.op),
       completed: (o, e) => {
@@ -190,7 +195,7 @@ export class Narrator {
     };
   }
 
-  #lockTelling(): Telling {
+  #lockNarration(): Narration {
     return {
       lockGranted: (o) => [
         `grants ${o.lock} to ${this.#clientOf(o.session)}: token ${o.token}, for ${o.ttlUs / 1e6} s`,
@@ -216,13 +221,13 @@ const whyFreed = {
   'session-ended': 'the session of its holder ended',
 };
 
-const barriers: Telling = {
+const barriers: Narration = {
   barrierArrived: (o) => `${o.participant} arrives at ${o.barrier}, generation ${o.generation}`,
   barrierTripped: (o) => [`${o.barrier} trips: ${o.arrived} of ${o.participants} are there`, 'good'],
   barrierBroken: (o) => [`${o.barrier} breaks, generation ${o.generation}: ${o.reason}`, 'bad'],
 };
 
-const conflicts: Telling = {
+const conflicts: Narration = {
   siblingsWritten({ key, strategy, value, merged, kept, removed, actor, counter }) {
     const alone = removed.length > 0 ? 'replaces what was concurrent' : 'writes';
     const single = kept.length > 1 ? `keeps ${kept.length} values side by side` : alone;

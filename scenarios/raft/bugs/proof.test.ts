@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { configurationOrder } from '../../../properties/index.ts';
 import { storySentence } from '../../../reports/story/step.ts';
-import { tellViolation } from '../../../reports/terminal/why.ts';
+import { formatViolation } from '../../../reports/terminal/why.ts';
 import { style } from '../../../reports/words/style.ts';
 import { barrierSafety, lockSafety, siblingSafety } from '../catalogue/standards.ts';
 import { expectNamed, plantedPage } from '../../page/planted-page.test-support.ts';
@@ -68,8 +68,8 @@ function expectOneOperation({ page, record, finding }: PlantedPage): void {
   const { process } = answered.observation as { process: number };
 
   const { scenario, seed, servers } = record;
-  const told = { scenario, seed, servers, finding, inForce: [], lastEvents: [], repro: null, file: null };
-  const terminal = tellViolation(told, style(false)).join(' ');
+  const reported = { scenario, seed, servers, finding, inForce: [], lastEvents: [], repro: null, file: null };
+  const terminal = formatViolation(reported, style(false)).join(' ');
   expect(terminal.replaceAll(/\s+/g, ' ')).toContain(`${observed} by process ${process} `);
 
   expect(page.story.at(-1)).toMatchObject({ seq: record.steps.seq[answered.step], rule: 'conflict' });

@@ -37,7 +37,7 @@ try {
     replace: values.replace,
     slips: values.slips,
   });
-  tell(report, performance.now() - startedMs);
+  print(report, performance.now() - startedMs);
   const { findings, undecided, endedByThemselves, stuck, slips } = report;
   const failures = findings.length + undecided.length + endedByThemselves + slips.missed.length;
   process.exitCode = failures > 0 || stuck ? 1 : 0;
@@ -45,7 +45,7 @@ try {
   rmSync(folder, { recursive: true, force: true });
 }
 
-function tell(report: KillReport, wallMs: number): void {
+function print(report: KillReport, wallMs: number): void {
   const { ok, fail, info } = report.operations;
   const { foldersPutBack, peersMistyped, hangUps, missed } = report.slips;
   const slips = `slips: ${foldersPutBack} folders put back, ${peersMistyped} times wrong peers, ${hangUps} times clients hung up; ${missed.length} missed`;

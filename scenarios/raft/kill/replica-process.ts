@@ -33,14 +33,14 @@ const running = await startReplica({
   onObservation: (observation, envelope) => record.add(observation, envelope),
   onEvent: () => {
     record.flush();
-    tellLeader();
+    printLeader();
   },
 });
-let told = '';
-function tellLeader(): void {
-  const now = running.leader < 0 ? told : `term ${running.term}: replica ${running.leader} leads`;
-  if (now !== told) process.stdout.write(`${now}\n`);
-  told = now;
+let text = '';
+function printLeader(): void {
+  const now = running.leader < 0 ? text : `term ${running.term}: replica ${running.leader} leads`;
+  if (now !== text) process.stdout.write(`${now}\n`);
+  text = now;
 }
 const { code, message } = await running.stopped;
 process.stderr.write(`stopped: ${code}: ${message}\n`);

@@ -133,13 +133,13 @@ export const builtInReaches: readonly Reach[] = [
     (o) => !o.leading,
   ),
   reach('leadership-transferred', 'A leadership transfer succeeded.', (hit) => {
-    const told = new Map<number, number>();
+    const reported = new Map<number, number>();
     return {
       campaigned(o, e) {
-        if (o.byTransfer) told.set(e.node, o.term);
+        if (o.byTransfer) reported.set(e.node, o.term);
       },
       leaderElected(o, e) {
-        if (told.get(e.node) === o.term) hit();
+        if (reported.get(e.node) === o.term) hit();
       },
     };
   }),

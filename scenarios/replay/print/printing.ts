@@ -62,7 +62,7 @@ export class Printing {
         if (this.#loaded.has(path)) this.#place(path, scriptId);
       },
       (id, frameId) => {
-        for (const placed of this.#placed.get(id) ?? []) this.#tell(placed, frameId);
+        for (const placed of this.#placed.get(id) ?? []) this.#emit(placed, frameId);
       },
     );
   }
@@ -113,7 +113,7 @@ export class Printing {
     return undefined;
   }
 
-  #tell({ point, compiled }: Placed, frameId: string): void {
+  #emit({ point, compiled }: Placed, frameId: string): void {
     this.#ran.add(point);
     const { file, line, expression } = point;
     const asWritten = this.#debugger.evaluate(frameId, listOf(expression));

@@ -13,7 +13,7 @@ const leases = new Map<string, Lease>();
 
 /** @returns whether a majority knows the lease */
 async function share(name: string, lease: Lease | null): Promise<boolean> {
-  const tell = async (host: string): Promise<boolean> => {
+  const report = async (host: string): Promise<boolean> => {
     const body = JSON.stringify({ name, lease });
     const answer = await fetch(`http://${host}:7000/know`, {
       method: 'POST',
@@ -22,8 +22,8 @@ async function share(name: string, lease: Lease | null): Promise<boolean> {
     });
     return answer.ok;
   };
-  const told = await Promise.allSettled(others.map(tell));
-  return told.some((one) => one.status === 'fulfilled' && one.value);
+  const reported = await Promise.allSettled(others.map(report));
+  return reported.some((one) => one.status === 'fulfilled' && one.value);
 }
 
 async function take(name: string, lease: Lease): Promise<boolean> {

@@ -19,8 +19,8 @@ test('the story names the line of the timer that ends a renewed lease too early'
   });
   const { findings, story } = await inMacrotask(() => runSeed(leases, 1));
   expect(findings[0]).toMatchObject({ property: 'linearizable-leased-lock' });
-  const told = story!.map((step) => storySentence(step, leases.plan(1).world));
-  expect(told).toContainEqual(
+  const lines = story!.map((step) => storySentence(step, leases.plan(1).world));
+  expect(lines).toContainEqual(
     expect.stringMatching(/^keeper-1 ran the timer that it had set in .*leases\/keeper\.ts:34$/),
   );
 });

@@ -28,7 +28,7 @@ const comparable = (answer: string): string =>
     .replaceAll(/(offset|_offset|histlen|lag|ago|total_bytes|backlog_\w+)([:=])-?\d+/g, '$1$2n')
     .replace(/^\$\d+/, '$');
 
-async function told(group: Group, steps: readonly string[]): Promise<readonly string[]> {
+async function reported(group: Group, steps: readonly string[]): Promise<readonly string[]> {
   const answers: string[] = [];
   for (const text of steps) {
     const { of, ask, until } = step(text);
@@ -153,7 +153,7 @@ describe('a master with a replica', () => {
     const [ours, real] = await Promise.all(
       kinds.map(async (kind) => {
         const group = groups.get(kind)!;
-        const answers = await told(group, named(group));
+        const answers = await reported(group, named(group));
         return answers.map((text) => group.named(text));
       }),
     );

@@ -125,10 +125,10 @@ test.skipIf(missing !== null)(
       expect(await group.ask('first', 'MGET', 'own', 'common')).toBe('*2\r\n$-1\r\n$1\r\n1\r\n');
       // Either replica may be chosen, and each Sentinel may lead.
       const other = master === 'replica1' ? 'replica2' : 'replica1';
-      const told = (): readonly string[] => all.flatMap(({ heard }) => heard);
-      while (!told().some((text) => text.endsWith('role is slave'))) await sleep(50);
+      const format = (): readonly string[] => all.flatMap(({ heard }) => heard);
+      while (!format().some((text) => text.endsWith('role is slave'))) await sleep(50);
       // Whether Sentinels seem to be down for a moment depends on the load of the machine.
-      const events = told().filter((text) => !/^[+-]sdown sentinel/.test(text));
+      const events = format().filter((text) => !/^[+-]sdown sentinel/.test(text));
       const general = events.map((text) =>
         text
           .replaceAll(`@${master}`, '@new')

@@ -3,15 +3,15 @@ import { readFileSync } from 'node:fs';
 import { isError } from '../../../core/text/realms.ts';
 import { CannotRun } from '../../cannot-run.ts';
 import { withCauses } from './advice.ts';
-import { machineAtWork } from '../program/current.ts';
+import { currentGuest } from '../program/current.ts';
 import { realSite } from '../engine/call-sites.ts';
 import { missingOf } from '../load/resolve.ts';
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
 import { placesIn, programStack, realStack } from '../errors/stack.ts';
 import { seenBy } from '../versions/seen.ts';
 import { missingName } from './missing-names.ts';
-import { noteTrouble, troubleIn } from '../errors/troubles.ts';
+import { noteSimulatorError, simulatorErrorIn } from '../errors/troubles.ts';
 import { aboutUndefined, undefinedUses } from './undefined-uses.ts';
 
 /** What V8 says about a mistake in code. Our code throws none of these on purpose. */
@@ -23,15 +23,15 @@ const ofAddon = /native (addon|binding|build|module)|bindings file|\blinux(musl)
 /** `Error.prepareStackTrace` during an event. A program that catches an error mostly reads its stack, to log it. */
 export const examinedStack: typeof programStack = (error, frames) => {
   const stack = programStack(error, frames) as string;
-  const machine = machineAtWork();
-  if (machine === null || !(error instanceof TypeError || error instanceof ReferenceError)) return stack;
+  const guest = currentGuest();
+  if (guest === null || !(error instanceof TypeError || error instanceof ReferenceError)) return stack;
   const { message } = error;
   const thrower = frames.map(realSite).find((frame) => frame.getFileName() != null);
   let cause: CannotRun | null = null;
   if (ofEngine.test(message) && isOwnCode(thrower?.getFileName() ?? ''))
-    cause = bugIn(machine, error, `${thrower!.getFileName()}:${thrower!.getLineNumber()}`);
-  else if (aboutUndefined.test(message)) cause = missingIn(machine, message, stack);
-  if (cause !== null) noteTrouble(error.message, cause);
+    cause = bugIn(guest, error, `${thrower!.getFileName()}:${thrower!.getLineNumber()}`);
+  else if (aboutUndefined.test(message)) cause = missingIn(guest, message, stack);
+  if (cause !== null) noteSimulatorError(error.message, cause);
   return stack;
 };
 
@@ -40,44 +40,45 @@ export const examinedStack: typeof programStack = (error, frames) => {
  * @param error one that has ended the program, or a call of a client
  * @returns null if the program is to blame
  */
-export function causeInSimulator(machine: Machine, error: unknown): CannotRun | null {
+export function causeInSimulator(guest: Guest, error: unknown): CannotRun | null {
   for (const one of withCauses(error)) {
     // Reading the stack examines the error.
     const stack = isError(one) ? String(one.stack) : '';
     const text = isError(one) ? one.message : typeof one === 'string' ? one : '';
-    const cause = troubleIn(text) ?? (one instanceof SyntaxError ? missingIn(machine, text, stack) : null);
+    const cause =
+      simulatorErrorIn(text) ?? (one instanceof SyntaxError ? missingIn(guest, text, stack) : null);
     if (cause !== null) return cause;
     if (ofAddon.test(text) && placesIn(stack)[0]?.includes('/node_modules/') === true)
       return placed(
-        machine,
+        guest,
         new CannotRun('UNSUPPORTED', 'A native addon cannot be simulated', 'Use a package without one.'),
         stack,
       );
   }
-  return isOwnCode(machine.program.entry) && isError(error) ? crashOfServer(machine, error) : null;
+  return isOwnCode(guest.program.entry) && isError(error) ? crashOfServer(guest, error) : null;
 }
 
 /** For a program that has called `process.exit`: it may have printed only the message of an error. */
-export function causeInOutput(machine: Machine, lastLines: readonly string[]): CannotRun | null {
+export function causeInOutput(guest: Guest, lastLines: readonly string[]): CannotRun | null {
   const line = lastLines.findLast((one) => aboutUndefined.test(one));
-  return line === undefined ? null : missingIn(machine, line, '');
+  return line === undefined ? null : missingIn(guest, line, '');
 }
 
 /** Says which program it happened in. @param cause with a message that has no full stop */
-function placed({ program }: Machine, cause: CannotRun, stack: string): CannotRun {
+function placed({ program }: Guest, cause: CannotRun, stack: string): CannotRun {
   const places = placesIn(stack);
   const frame = places.find((one) => !one.includes('/node_modules/')) ?? places[0];
   const place = frame === undefined ? '' : ` (${realStack(frame).replace(/^at (.* \((.*)\)$)?/, '$2')})`;
   return new CannotRun(cause.code, `${program.name}${place}: ${cause.message}.`, cause.next);
 }
 
-function missingIn(machine: Machine, message: string, stack: string): CannotRun | null {
+function missingIn(guest: Guest, message: string, stack: string): CannotRun | null {
   const isFound = (holder: string, name: string): boolean =>
-    name in ((holder === 'globalThis' ? machine.globals['globalThis'] : machine.builtin(holder)) as object);
+    name in ((holder === 'globalThis' ? guest.globals['globalThis'] : guest.builtin(holder)) as object);
   const [, file, line] = /\((.+):(\d+)\)$/.exec(realStack(placesIn(stack)[0] ?? '')) ?? [];
   const uses = undefinedUses(message, file === undefined ? '' : sourceOf(file), Number(line ?? 0));
-  const cause = missingName(uses, seenBy(machine), isFound);
-  return cause && placed(machine, cause, stack);
+  const cause = missingName(uses, seenBy(guest), isFound);
+  return cause && placed(guest, cause, stack);
 }
 
 function sourceOf(file: string): string {
@@ -90,18 +91,18 @@ function sourceOf(file: string): string {
 }
 
 /** A stub runs the user's answers, whose mistakes stay violations. */
-function crashOfServer(machine: Machine, error: NodeJS.ErrnoException): CannotRun | null {
+function crashOfServer(guest: Guest, error: NodeJS.ErrnoException): CannotRun | null {
   if (error.code === 'BAD_STUB')
     return new CannotRun(
       'BAD_STUB',
-      `${machine.program.name}: ${realStack(error.message)}.`,
+      `${guest.program.name}: ${realStack(error.message)}.`,
       "Write export default { 'POST /charges': ({ body }) => ({ ok: true }) }.",
     );
   const isUsers = placesIn(error.stack).length > 0 || missingOf(error) !== undefined;
-  return isUsers ? null : bugIn(machine, error, 'the built-in server');
+  return isUsers ? null : bugIn(guest, error, 'the built-in server');
 }
 
-function bugIn({ program }: Machine, error: Error, place: string): CannotRun {
+function bugIn({ program }: Guest, error: Error, place: string): CannotRun {
   return internalError(`Stormglass failed in ${program.name}, in ${place}: ${String(error)}`);
 }
 

@@ -2,7 +2,7 @@
  * What Node's bindings have, and the simulated ones lack. A new version of Node may call it. Then the run ends without a verdict: the call neither
  * reaches the real machine, nor looks like an error of the program.
  */
-import { machineAtWork } from '../program/current.ts';
+import { currentGuest } from '../program/current.ts';
 import { unsupportedNode } from '../versions/supported.ts';
 import { internals } from './internals.ts';
 import type { Binding } from './internals.ts';
@@ -35,7 +35,7 @@ const methods = new Map<string, PropertyDescriptorMap>();
 /** Ends the current run, even if a program catches the error. */
 export function refuseNode(reason: string): never {
   const error = unsupportedNode(reason);
-  machineAtWork()?.cannotRun(error);
+  currentGuest()?.cannotRun(error);
   throw error;
 }
 

@@ -1,6 +1,6 @@
 /** Call sites for programs that set `Error.prepareStackTrace`, as `depd` and `callsites` do. They name the paths that programs see. */
 import { isAbsolute } from 'node:path';
-import { machineAtWork } from '../program/current.ts';
+import { currentGuest } from '../program/current.ts';
 import { slashed } from '../checkout/real-paths.ts';
 import { internals } from './internals.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
@@ -56,7 +56,7 @@ export function realSite(site: Site): Site {
 }
 
 /** Call it once, between events. */
-export function shareCallSites(): void {
+export function interceptCallSites(): void {
   const { require, internalBinding } = internals();
   const { prepareStackTraceCallback: format, overrideStackTrace: ofNode } = require('internal/errors') as {
     readonly prepareStackTraceCallback: Format;
@@ -65,7 +65,7 @@ export function shareCallSites(): void {
   };
   const setFormat = internalBinding('errors')['setPrepareStackTraceCallback'] as (format: Format) => void;
   setFormat((global, error, sites) => {
-    const project = machineAtWork()?.common.project;
+    const project = currentGuest()?.machine.project;
     if (project === undefined || sites.length === 0 || ofNode.has(error)) return format(global, error, sites);
     if (!('getFileName' in CallSite.prototype)) CallSite.learnFrom(sites[0]!);
     const own = sites.map((site) => new CallSite(site, project) as unknown as Site);

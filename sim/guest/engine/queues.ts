@@ -8,9 +8,9 @@ import process from 'node:process';
 import { promiseHooks } from 'node:v8';
 import { keepingContexts } from './async-contexts.ts';
 import { drain, drainInstead, drainsDone, isDrainReplaced } from './drain.ts';
-import { turnedOff, turnedOn } from '../program/leaks.ts';
+import { untrackResource, trackResource } from '../program/leaks.ts';
 import { internals } from './internals.ts';
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 
 interface Tick {
   readonly callback: (...args: unknown[]) => void;
@@ -48,11 +48,11 @@ export function unnoted<T>(work: () => T): T {
 }
 
 /** Notes all promises until the program ends. That slows them down, so only processes with threads do it. */
-export function watchPromises(machine: Machine): void {
+export function watchPromises(guest: Guest): void {
   const left = { close: promiseHooks.createHook({ init: notePromise, settled: notePromise }) as () => void };
-  turnedOn(machine, left);
-  machine.atEnd(() => {
-    turnedOff(machine, left);
+  trackResource(guest, left);
+  guest.atEnd(() => {
+    untrackResource(guest, left);
     left.close();
   });
   // Earlier ones of this callback are unknown.

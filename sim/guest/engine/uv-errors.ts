@@ -1,8 +1,8 @@
 /** Gives libuv's errors the numbers of Linux: in the binding `uv` of programs, and in the modules that they share with the thread. */
-import { machineAtWork } from '../program/current.ts';
+import { currentGuest } from '../program/current.ts';
 import { internals } from './internals.ts';
 import type { Binding } from './internals.ts';
-import { share } from '../program/intercept.ts';
+import { intercept } from '../program/intercept.ts';
 import type { Call } from '../program/intercept.ts';
 import { uvErrors } from '../linux/numbers.ts';
 
@@ -30,16 +30,16 @@ export function uvBinding(): Binding {
 }
 
 /** Node's classes of errors and `util.getSystemErrorName` look numbers up in the binding of the thread. Call it once, between events. */
-export function shareErrorNumbers(): void {
+export function interceptErrorNumbers(): void {
   const real = internals().internalBinding('uv');
   const own = uvBinding();
   const ofThread = (real['getErrorMap'] as () => ErrorMap)();
   // Code is read from the real disk during events, too, and Node then asks what a real number means.
   const ofPrograms = new Map([...ofThread, ...errorsOfLinux(ofThread)]);
   Object.defineProperty(real, 'errmap', {
-    get: () => (machineAtWork() === null ? ofThread : ofPrograms),
+    get: () => (currentGuest() === null ? ofThread : ofPrograms),
     configurable: true,
   });
   for (const name of ['getErrorMap', 'getErrorMessage'])
-    if (name in real) share(real, name, () => own[name] as Call);
+    if (name in real) intercept(real, name, () => own[name] as Call);
 }

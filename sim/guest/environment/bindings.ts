@@ -1,7 +1,7 @@
 /** The simulated operating system, as Node's library asks for it. A binding is made when a module first needs it, because each boot of a program has its own. */
 import { uvBinding } from '../engine/uv-errors.ts';
 import { lookupHints, osConstants } from '../linux/numbers.ts';
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 import { makeProcessWrap, makeSpawnSync } from '../node/child-process/binding.ts';
 import { makeCryptoJobs } from '../node/crypto/jobs.ts';
 import { makeUdp } from '../node/dgram/datagrams.ts';
@@ -28,15 +28,15 @@ import { makeTlsWrap } from '../node/tls/tls.ts';
  * @param require the program's instance of Node's modules
  * @returns the `internalBinding` of one program. It refuses what is neither simulated nor harmless (`refusals.ts`)
  */
-export function makeBindings(machine: Machine, require: (id: string) => unknown): (name: string) => Binding {
+export function makeBindings(guest: Guest, require: (id: string) => unknown): (name: string) => Binding {
   const { internalBinding: real } = internals();
   const stream_wrap = { streamBaseState: new Int32Array(8) };
-  const around = surroundingsOf(machine, stream_wrap.streamBaseState);
+  const around = surroundingsOf(guest, stream_wrap.streamBaseState);
   let files: FileBindings | undefined;
-  const filesOf = (): FileBindings => (files ??= makeFileBindings(machine, around, real('fs')));
+  const filesOf = (): FileBindings => (files ??= makeFileBindings(guest, around, real('fs')));
   const simulated: { readonly [name: string]: () => Binding } = {
-    timers: () => makeTimerBinding(machine, () => require('internal/timers') as InnerTimers),
-    performance: () => makePerformance(machine, real('performance')),
+    timers: () => makeTimerBinding(guest, () => require('internal/timers') as InnerTimers),
+    performance: () => makePerformance(guest, real('performance')),
     stream_wrap: () => stream_wrap,
     cares_wrap: () => ({ ...makeNameQueries(around), ...lookupHints }),
     udp_wrap: () => makeUdp(around, real('udp_wrap')),
@@ -52,7 +52,7 @@ export function makeBindings(machine: Machine, require: (id: string) => unknown)
     spawn_sync: () => makeSpawnSync(around, (fd) => filesOf().share(fd)),
     js_stream: () => makeJsStream(around),
     tls_wrap: () => makeTlsWrap(around),
-    crypto: () => ({ ...makeSecureContext(real('crypto')), ...makeCryptoJobs(machine, real('crypto')) }),
+    crypto: () => ({ ...makeSecureContext(real('crypto')), ...makeCryptoJobs(guest, real('crypto')) }),
     fs: () => filesOf().fs,
     fs_dir: () => filesOf().fs_dir,
     fs_event_wrap: () => filesOf().fs_event_wrap,
@@ -62,7 +62,7 @@ export function makeBindings(machine: Machine, require: (id: string) => unknown)
       fs: Object.freeze({ __proto__: null, ...constants }),
     }),
     uv: uvBinding,
-    http_parser: () => makeHttpParser(machine, real('http_parser')),
+    http_parser: () => makeHttpParser(guest, real('http_parser')),
     http2: () => makeHttp2(around, real('http2')),
     stream_pipe: () => makeStreamPipe(around),
   };

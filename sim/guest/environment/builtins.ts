@@ -2,7 +2,7 @@
 import { createRequire, isBuiltin } from 'node:module';
 import { nodeError, unsupported } from '../errors/errors.ts';
 import { makeUrl } from '../linux/file-urls.ts';
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 import { isOwn } from '../engine/own-modules.ts';
 import { admit, admitShared, copyOf } from '../names/exports.ts';
 import { refusedModules, streamClasses } from '../names/modules.ts';
@@ -20,7 +20,7 @@ import { makeTerminal } from '../node/tty/tty.ts';
 import { makeUtil } from '../node/util/util.ts';
 import { makeV8 } from '../node/v8/v8.ts';
 
-type Make = (machine: Machine) => object;
+type Make = (guest: Guest) => object;
 type Require = (id: string) => object;
 
 const real = createRequire(import.meta.url) as Require;
@@ -36,15 +36,14 @@ const ofThread = new Set([
 const same: { readonly [module: string]: Make } = {
   process: ({ globals }) => globals['process'] as object,
   console: ({ globals }) => globals['console'] as object,
-  sys: (machine) => machine.builtin('util') as object,
+  sys: (guest) => guest.builtin('util') as object,
 };
 
 const simulated: { readonly [module: string]: Make } = {
   async_hooks: makeAsyncHooks,
-  cluster: (machine) =>
-    libraryOf(machine)(`internal/cluster/${isClusterWorker(machine) ? 'child' : 'primary'}`),
-  constants: (machine) =>
-    Object.freeze(admit('constants', copyOf(libraryOf(machine)('constants')), seenBy(machine))),
+  cluster: (guest) => libraryOf(guest)(`internal/cluster/${isClusterWorker(guest) ? 'child' : 'primary'}`),
+  constants: (guest) =>
+    Object.freeze(admit('constants', copyOf(libraryOf(guest)('constants')), seenBy(guest))),
   crypto: makeCrypto,
   diagnostics_channel: makeDiagnosticsChannel,
   http2: makeHttp2Module,
@@ -60,16 +59,16 @@ const simulated: { readonly [module: string]: Make } = {
 };
 
 /** @param name without `node:` */
-export function makeBuiltin(machine: Machine, name: string): unknown {
-  const seen = seenBy(machine);
+export function makeBuiltin(guest: Guest, name: string): unknown {
+  const seen = seenBy(guest);
   if (!isJudgedModule(name) || name in refusedModules) throw unknownModule(name);
   if (name in streamClasses) return (real('stream') as Record<string, unknown>)[streamClasses[name]!];
-  if (name in same) return same[name]!(machine);
-  if (name in simulated) return admit(name, simulated[name]!(machine), seen);
+  if (name in same) return same[name]!(guest);
+  if (name in simulated) return admit(name, simulated[name]!(guest), seen);
   if (ofThread.has(name)) return admitShared(name, real(name), seen);
   if (!isOwn(name)) return admit(name, {}, seen);
   // The library admits its public modules when it loads them. It needs all names of its private ones itself.
-  const exports = libraryOf(machine)(name);
+  const exports = libraryOf(guest)(name);
   return name.startsWith('_') ? admitShared(name, exports, seen) : exports;
 }
 
@@ -84,6 +83,6 @@ function unknownModule(name: string): Error {
   );
 }
 
-function libraryOf(machine: Machine): Require {
-  return machine.builtin('library') as Require;
+function libraryOf(guest: Guest): Require {
+  return guest.builtin('library') as Require;
 }

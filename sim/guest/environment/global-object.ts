@@ -3,7 +3,7 @@
  * (`global.config = …`, then `config.port`). The engine looks these up in the thread's real global object, so a getter there
  * forwards to the current program. The same getter hides the thread's globals that the program must not find.
  */
-import { machineAtWork } from '../program/current.ts';
+import { currentGuest } from '../program/current.ts';
 import { isVisible, verdictOf } from '../names/verdicts.ts';
 import { seenBy, unnamedNode } from '../versions/seen.ts';
 import type { SeenNode } from '../versions/seen.ts';
@@ -87,17 +87,17 @@ function forward(name: string): void {
   const real = Object.defineProperty({}, name, before ?? { configurable: true }) as Holder;
   const own: PropertyDescriptor = {
     get() {
-      const machine = machineAtWork();
-      const global = machine?.globals?.['globalThis'] as Holder | undefined;
+      const guest = currentGuest();
+      const global = guest?.globals?.['globalThis'] as Holder | undefined;
       if (global !== undefined && Object.hasOwn(global, name)) return global[name];
-      if (machine !== null && !isInherited(name, seenBy(machine))) return undefined;
+      if (guest !== null && !isInherited(name, seenBy(guest))) return undefined;
       const value: unknown = Reflect.get(real, name, globalThis);
       // Some getters of Node replace the property when they are first read.
       if (before?.get !== undefined) Object.defineProperty(globalThis, name, own);
       return value;
     },
     set(value: unknown) {
-      const global = machineAtWork()?.globals['globalThis'] as object | undefined;
+      const global = currentGuest()?.globals['globalThis'] as object | undefined;
       Object.defineProperty(global ?? real, name, {
         value,
         writable: true,

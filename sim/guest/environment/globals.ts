@@ -2,27 +2,27 @@
 import type timers from 'node:timers';
 import { performanceClasses, performanceOf } from '../node/performance/performance.ts';
 import { makeConsole } from '../node/console/console.ts';
-import { KeptReference, NoFinalization, WebAssembly } from '../node/language/language.ts';
+import { StrongRef, NoFinalization, WebAssembly } from '../node/language/language.ts';
 import { makeGlobalObject } from './global-object.ts';
 import { navigatorGlobals } from '../node/navigator/navigator.ts';
 import { makeProcess } from '../node/process/process.ts';
-import type { Globals, Machine } from '../program/guest.ts';
+import type { Globals, Guest } from '../program/guest.ts';
 import { webSocketClasses } from '../node/websocket/classes.ts';
 import { makeAtomics } from '../node/threads/atomics.ts';
 import { channelsOf } from '../node/threads/channels.ts';
 import { notePromise } from '../engine/queues.ts';
 import { seenBy } from '../versions/seen.ts';
 
-export function makeGlobals(machine: Machine): Globals {
-  const seen = seenBy(machine);
+export function makeGlobals(guest: Guest): Globals {
+  const seen = seenBy(guest);
   const own: Record<string, unknown> = {
-    ...timersOf(machine),
-    process: makeProcess(machine),
-    console: makeConsole(machine),
-    performance: performanceOf(machine),
+    ...timersOf(guest),
+    process: makeProcess(guest),
+    console: makeConsole(guest),
+    performance: performanceOf(guest),
     Performance: class Performance {},
-    ...performanceClasses(machine),
-    Math: makeMath(machine),
+    ...performanceClasses(guest),
+    Math: makeMath(guest),
     Buffer,
     Date,
     Function,
@@ -31,29 +31,29 @@ export function makeGlobals(machine: Machine): Globals {
       queueMicrotask(callback);
     },
     WebAssembly,
-    Atomics: makeAtomics(machine),
-    WeakRef: KeptReference,
+    Atomics: makeAtomics(guest),
+    WeakRef: StrongRef,
     FinalizationRegistry: NoFinalization,
-    ...channelsOf(machine).classes,
-    WebSocket: seen.major >= 22 ? webSocketClasses(machine).WebSocket : undefined,
+    ...channelsOf(guest).classes,
+    WebSocket: seen.major >= 22 ? webSocketClasses(guest).WebSocket : undefined,
     ...navigatorGlobals(seen),
-    crypto: (machine.builtin('crypto') as { webcrypto: unknown }).webcrypto,
+    crypto: (guest.builtin('crypto') as { webcrypto: unknown }).webcrypto,
     fetch: function fetch(input: unknown, ...init: unknown[]): unknown {
-      return (machine.builtin('fetch') as (...args: unknown[]) => unknown)(input, ...init);
+      return (guest.builtin('fetch') as (...args: unknown[]) => unknown)(input, ...init);
     },
-    abortAfter: (ms: number) => abortAfter(machine, ms),
+    abortAfter: (ms: number) => abortAfter(guest, ms),
   };
   const global = makeGlobalObject(own, seen);
   return Object.assign(own, { globalThis: global, global });
 }
 
-function timersOf(machine: Machine): object {
+function timersOf(guest: Guest): object {
   const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate } =
-    machine.builtin('timers') as typeof timers;
+    guest.builtin('timers') as typeof timers;
   return { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate };
 }
 
-function makeMath({ ports: { random } }: Machine): object {
+function makeMath({ ports: { random } }: Guest): object {
   const own = Object.create(Object.prototype, Object.getOwnPropertyDescriptors(Math)) as {
     random: () => number;
   };
@@ -61,7 +61,7 @@ function makeMath({ ports: { random } }: Machine): object {
   return own;
 }
 
-function abortAfter(machine: Machine, ms: number): AbortSignal {
+function abortAfter(guest: Guest, ms: number): AbortSignal {
   const controller = new AbortController();
   const abort = (): void => {
     // Most of these signals have no listener left. A stack trace would cost more than the request.
@@ -71,6 +71,6 @@ function abortAfter(machine: Machine, ms: number): AbortSignal {
     Error.stackTraceLimit = stackTraceLimit;
     controller.abort(reason);
   };
-  machine.timer(Math.max(1, Math.trunc(ms)) * 1000, machine.bound(abort));
+  guest.timer(Math.max(1, Math.trunc(ms)) * 1000, guest.bound(abort));
   return controller.signal;
 }

@@ -1,8 +1,8 @@
 /** Parts of a program's environment that are made on first use, as Node's modules are. A program cannot import them. */
 import { CannotRun } from '../../cannot-run.ts';
-import { noteTrouble } from '../errors/troubles.ts';
+import { noteSimulatorError } from '../errors/troubles.ts';
 import { makeOwnLibrary } from './own-library.ts';
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 import { makePostgresHost } from '../../servers/postgres/host.ts';
 import type { NoteRefusal } from '../../servers/refused.ts';
 import { makeChannels } from '../node/threads/channels.ts';
@@ -11,7 +11,7 @@ import { makeFetch } from '../node/fetch/fetch.ts';
 import { makeObjectUrls } from '../node/url/object-urls.ts';
 import { makeUserTiming } from '../node/performance/user-timing.ts';
 
-const inner: { readonly [name: string]: (machine: Machine) => unknown } = {
+const inner: { readonly [name: string]: (guest: Guest) => unknown } = {
   library: makeOwnLibrary,
   fetch: makeFetch,
   channels: makeChannels,
@@ -23,8 +23,11 @@ const inner: { readonly [name: string]: (machine: Machine) => unknown } = {
   refusals:
     ({ program }): NoteRefusal =>
     (answer, instead) =>
-      noteTrouble(answer, new CannotRun('UNSUPPORTED', `${program.name} answered: ${answer}.`, instead)),
-  holds: (machine) => (lines: () => readonly string[]) => machine.holds(lines),
+      noteSimulatorError(
+        answer,
+        new CannotRun('UNSUPPORTED', `${program.name} answered: ${answer}.`, instead),
+      ),
+  holds: (guest) => (lines: () => readonly string[]) => guest.holds(lines),
 };
 
 export function isInner(name: string): boolean {
@@ -32,10 +35,10 @@ export function isInner(name: string): boolean {
 }
 
 /** @returns a function that finds them for one boot */
-export function innerModulesOf(machine: Machine): (name: string) => unknown {
+export function innerModulesOf(guest: Guest): (name: string) => unknown {
   const made = new Map<string, unknown>();
   return (name) => {
-    if (!made.has(name)) made.set(name, inner[name]!(machine));
+    if (!made.has(name)) made.set(name, inner[name]!(guest));
     return made.get(name);
   };
 }

@@ -7,13 +7,13 @@
 import type * as Fs from 'node:fs';
 import { Script } from 'node:vm';
 import { processOnLinux, urlOnLinux, utilOnLinux } from '../engine/linux-branches.ts';
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 import { withoutFetch } from '../node/fetch/channels.ts';
 import { admitLoaded } from '../names/exports.ts';
 import { isClusterWorker } from '../program/process-table.ts';
 import { seenBy } from '../versions/seen.ts';
 import { makeBindings } from './bindings.ts';
-import { evenedOut } from '../engine/patches/apply.ts';
+import { patchedSource } from '../engine/patches/apply.ts';
 import { getOptionValue } from '../engine/options.ts';
 import { lazyProperties, makeBlobOf, processFor } from '../node/fs/library.ts';
 import { internals } from '../engine/internals.ts';
@@ -40,7 +40,7 @@ function bodyOf(id: string): Body {
   let body = compiled.get(id);
   if (body === undefined) {
     const parameters = 'exports, require, module, process, internalBinding, primordials';
-    const text = `(function (${parameters}) {${evenedOut(id)}\n})`;
+    const text = `(function (${parameters}) {${patchedSource(id)}\n})`;
     body = new Script(text, { filename: `node:${id}` }).runInThisContext() as Body;
     compiled.set(id, body);
   }
@@ -48,13 +48,13 @@ function bodyOf(id: string): Body {
 }
 
 /** @returns the `require` of the instance */
-export function makeOwnLibrary(machine: Machine): Require {
+export function makeOwnLibrary(guest: Guest): Require {
   const { require: shared, primordials } = internals();
   const ownPrimordials = Object.create(primordials, {
-    Date: { value: dateOf(machine) },
-    DateNow: { value: () => machine.wallMs() },
+    Date: { value: dateOf(guest) },
+    DateNow: { value: () => guest.wallMs() },
   }) as Primordials;
-  const bind = makeBindings(machine, (id) => require(id));
+  const bind = makeBindings(guest, (id) => require(id));
   const replaced: { readonly [id: string]: () => unknown } = {
     // A program has no file descriptors of the thread. `Connected.open` knows those that it got from its parent.
     'internal/util': () =>
@@ -68,7 +68,7 @@ export function makeOwnLibrary(machine: Machine): Require {
       ...(shared('internal/options') as object),
       getOptionValue,
       getAllowUnauthorized: () =>
-        (machine.globals['process'] as NodeJS.Process).env['NODE_TLS_REJECT_UNAUTHORIZED'] === '0',
+        (guest.globals['process'] as NodeJS.Process).env['NODE_TLS_REJECT_UNAUTHORIZED'] === '0',
     }),
     'internal/url': urlOnLinux,
     'internal/blob': () => ({
@@ -76,15 +76,14 @@ export function makeOwnLibrary(machine: Machine): Require {
       createBlobFromFilePath: makeBlobOf(() => require('fs') as typeof Fs),
     }),
     // `net` and `dgram` ask for it. The whole module would slow down the start of every server.
-    cluster: () =>
-      isClusterWorker(machine) ? machine.builtin('cluster') : { isPrimary: true, isWorker: false },
-    diagnostics_channel: () => withoutFetch(machine.builtin('diagnostics_channel') as object),
+    cluster: () => (isClusterWorker(guest) ? guest.builtin('cluster') : { isPrimary: true, isWorker: false }),
+    diagnostics_channel: () => withoutFetch(guest.builtin('diagnostics_channel') as object),
   };
   const loaded = new Map<string, { exports: object }>();
   let files: object | undefined;
   const processIn = (id: string): unknown => {
-    if (isForFiles(id)) return (files ??= processFor(machine));
-    return isForProcesses(id) ? machine.globals['process'] : processOnLinux;
+    if (isForFiles(id)) return (files ??= processFor(guest));
+    return isForProcesses(id) ? guest.globals['process'] : processOnLinux;
   };
   const require: Require = (id) => {
     const known = loaded.get(id);
@@ -101,19 +100,19 @@ export function makeOwnLibrary(machine: Machine): Require {
     if (id === 'timers') numberTimers(require('internal/timers') as InnerTimers);
     // Node does so when it starts.
     if (id === 'internal/dns/utils') (module.exports as { initializeDns(): void }).initializeDns();
-    putRewritten(machine, id, module.exports);
-    admitLoaded(id, module.exports, seenBy(machine));
-    traceModule(machine, id, module.exports);
+    putRewritten(guest, id, module.exports);
+    admitLoaded(id, module.exports, seenBy(guest));
+    traceModule(guest, id, module.exports);
     return module.exports;
   };
   return require;
 }
 
 /** Node's modules use the `Date` of before any program ran. */
-function dateOf(machine: Machine): DateConstructor {
+function dateOf(guest: Guest): DateConstructor {
   return class extends Date {
     constructor(...args: unknown[]) {
-      super(...((args.length === 0 ? [machine.wallMs()] : args) as [number]));
+      super(...((args.length === 0 ? [guest.wallMs()] : args) as [number]));
     }
   } as DateConstructor;
 }

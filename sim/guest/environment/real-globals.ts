@@ -10,29 +10,29 @@ import dgram from 'node:dgram';
 import net from 'node:net';
 import process from 'node:process';
 import util from 'node:util';
-import { machineAtWork } from '../program/current.ts';
-import { shareCallSites } from '../engine/call-sites.ts';
+import { currentGuest } from '../program/current.ts';
+import { interceptCallSites } from '../engine/call-sites.ts';
 import { internalError } from '../blame/causes.ts';
 import { parseJson } from '../node/language/language.ts';
 import { internals } from '../engine/internals.ts';
-import { shareErrorNumbers } from '../engine/uv-errors.ts';
+import { interceptErrorNumbers } from '../engine/uv-errors.ts';
 import { simulateLocale } from '../node/intl/locale.ts';
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 import { hideMembers } from '../names/hide.ts';
-import { shareKeyExport } from '../node/crypto/encrypted-key.ts';
+import { interceptKeyExport } from '../node/crypto/encrypted-key.ts';
 import { deprecateIn } from '../node/util/deprecate.ts';
-import { shareForms } from '../node/fetch/form-data.ts';
-import { shareNotANumber } from '../node/buffer/not-a-number.ts';
+import { interceptForms } from '../node/fetch/form-data.ts';
+import { interceptNotANumber } from '../node/buffer/not-a-number.ts';
 import { classNames } from '../node/performance/user-timing.ts';
 import type { ObjectUrls } from '../node/url/object-urls.ts';
-import { shareHistograms } from '../node/performance/perf-hooks.ts';
-import { shareTextBuffers } from '../node/buffer/text-buffers.ts';
-import { shareZlib } from '../node/zlib/zlib.ts';
-import { shareClock } from '../node/time/real-clock.ts';
+import { interceptHistograms } from '../node/performance/perf-hooks.ts';
+import { interceptTextBuffers } from '../node/buffer/text-buffers.ts';
+import { interceptZlib } from '../node/zlib/zlib.ts';
+import { interceptClock } from '../node/time/real-clock.ts';
 import { watchShared } from '../monkey-patches/monkey-patches.ts';
 import { watchDefinitions } from '../monkey-patches/definitions.ts';
 import { sharedObjects } from './shared-objects.ts';
-import { share } from '../program/intercept.ts';
+import { intercept } from '../program/intercept.ts';
 import type { Call, Holder } from '../program/intercept.ts';
 
 /** The kinds of errors that no code of a program catches. */
@@ -48,49 +48,49 @@ const belongings = [
 let installed = false;
 
 /** @param promise the one that was rejected, for `unhandledRejection` */
-type HearUncaught = (machine: Machine, kind: Uncaught, error: unknown, promise: unknown) => void;
+type HearUncaught = (guest: Guest, kind: Uncaught, error: unknown, promise: unknown) => void;
 
 /** @param uncaught called with errors that no code of a program catches */
-export function watchRealGlobals(uncaught: HearUncaught): void {
+export function interceptRealGlobals(uncaught: HearUncaught): void {
   if (installed) return;
   installed = true;
   // Node loads its matcher of globs on first use, and that draws random numbers. They must not be those of a program.
   internals().require('internal/deps/minimatch/index');
-  shareClock();
+  interceptClock();
   simulateLocale();
   const global = globalThis as unknown as Holder;
   for (const name of [
     ...['setTimeout', 'setInterval', 'setImmediate'],
     ...['clearTimeout', 'clearInterval', 'clearImmediate', 'fetch'],
   ]) {
-    share(global, name, ({ globals }) => globals[name] as Call);
+    intercept(global, name, ({ globals }) => globals[name] as Call);
   }
   // Node replaces these when they are first read.
   for (const name of classNames) void global[name];
   for (const name of belongings) lend(global, name);
-  shareZlib();
-  shareHistograms();
-  share(Math as unknown as Holder, 'random', ({ globals }) => (globals['Math'] as Math).random);
-  shareForms();
-  shareObjectUrls();
-  share(util as unknown as Holder, 'deprecate', ({ globals }) => deprecateIn(globals) as Call);
-  share(JSON as unknown as Holder, 'parse', () => parseJson as Call);
-  share(AbortSignal as unknown as Holder, 'timeout', ({ globals }) => globals['abortAfter'] as Call);
+  interceptZlib();
+  interceptHistograms();
+  intercept(Math as unknown as Holder, 'random', ({ globals }) => (globals['Math'] as Math).random);
+  interceptForms();
+  interceptObjectUrls();
+  intercept(util as unknown as Holder, 'deprecate', ({ globals }) => deprecateIn(globals) as Call);
+  intercept(JSON as unknown as Holder, 'parse', () => parseJson as Call);
+  intercept(AbortSignal as unknown as Holder, 'timeout', ({ globals }) => globals['abortAfter'] as Call);
   // Node reads a blob in pieces, each in a turn of the real event loop.
-  share(Blob.prototype as unknown as Holder, 'stream', () => streamOfBlob as Call);
+  intercept(Blob.prototype as unknown as Holder, 'stream', () => streamOfBlob as Call);
   if ('textStream' in Blob.prototype)
-    share(Blob.prototype as unknown as Holder, 'textStream', () => textStreamOfBlob as Call);
+    intercept(Blob.prototype as unknown as Holder, 'textStream', () => textStreamOfBlob as Call);
   // The working directory for node:path.
-  share(process as unknown as Holder, 'cwd', ({ globals }) => (globals['process'] as NodeJS.Process).cwd);
+  intercept(process as unknown as Holder, 'cwd', ({ globals }) => (globals['process'] as NodeJS.Process).cwd);
   lendProcess();
-  shareErrorNumbers();
-  shareCallSites();
+  interceptErrorNumbers();
+  interceptCallSites();
   // Real memory contains old data.
-  share(Buffer as unknown as Holder, 'allocUnsafe', () => Buffer.alloc as Call);
-  share(Buffer as unknown as Holder, 'allocUnsafeSlow', () => Buffer.alloc as Call);
-  shareTextBuffers();
-  shareNotANumber();
-  shareKeyExport();
+  intercept(Buffer as unknown as Holder, 'allocUnsafe', () => Buffer.alloc as Call);
+  intercept(Buffer as unknown as Holder, 'allocUnsafeSlow', () => Buffer.alloc as Call);
+  interceptTextBuffers();
+  interceptNotANumber();
+  interceptKeyExport();
   refuse(net.Socket.prototype, 'connect', 'a real socket');
   refuse(net.Server.prototype, 'listen', 'a real server');
   refuse(dgram.Socket.prototype, 'bind', 'a real UDP socket');
@@ -103,12 +103,12 @@ export function watchRealGlobals(uncaught: HearUncaught): void {
   watchShared(shared);
 }
 
-function shareObjectUrls(): void {
-  const urls = (machine: Machine): ObjectUrls => machine.builtin('object URLs') as ObjectUrls;
+function interceptObjectUrls(): void {
+  const urls = (guest: Guest): ObjectUrls => guest.builtin('object URLs') as ObjectUrls;
   const holder = URL as unknown as Holder;
-  share(holder, 'createObjectURL', (machine) => urls(machine).create as Call);
-  share(holder, 'revokeObjectURL', (machine) => urls(machine).revoke as Call);
-  share(realBuffer as unknown as Holder, 'resolveObjectURL', (machine) => urls(machine).resolve as Call);
+  intercept(holder, 'createObjectURL', (guest) => urls(guest).create as Call);
+  intercept(holder, 'revokeObjectURL', (guest) => urls(guest).revoke as Call);
+  intercept(realBuffer as unknown as Holder, 'resolveObjectURL', (guest) => urls(guest).resolve as Call);
 }
 
 function streamOfBlob(this: Blob): ReadableStream {
@@ -129,15 +129,15 @@ function textStreamOfBlob(this: Blob): ReadableStream {
 function lend(
   global: Holder,
   name: string,
-  own: (machine: Machine) => unknown = ({ globals }) => globals[name],
+  own: (guest: Guest) => unknown = ({ globals }) => globals[name],
 ): void {
   const before = Object.getOwnPropertyDescriptor(global, name);
   if (before === undefined || before.configurable !== true) return;
   let real: unknown = before.get === undefined ? before.value : undefined;
   Object.defineProperty(global, name, {
     get() {
-      const machine = machineAtWork();
-      if (machine !== null) return own(machine);
+      const guest = currentGuest();
+      if (guest !== null) return own(guest);
       return before.get === undefined ? real : (Reflect.apply(before.get, global, []) as unknown);
     },
     set(value: unknown) {
@@ -155,19 +155,19 @@ function lendProcess(): void {
   const environment = {};
   lend(holder, 'env', () => environment);
   for (const name of ['argv', 'stdout', 'stderr'] as const)
-    lend(holder, name, (machine) => (machine.globals['process'] as NodeJS.Process)[name]);
+    lend(holder, name, (guest) => (guest.globals['process'] as NodeJS.Process)[name]);
 }
 
 function refuse(prototype: object, name: string, what: string): void {
   const holder = prototype as Holder;
   const real = holder[name] as Call;
   holder[name] = function (this: unknown, ...args: unknown[]): unknown {
-    const machine = machineAtWork();
-    if (machine === null) return Reflect.apply(real, this, args);
+    const guest = currentGuest();
+    if (guest === null) return Reflect.apply(real, this, args);
     const error = internalError(
-      `${machine.program.name} found a way around the simulated modules, and tried to use ${what}`,
+      `${guest.program.name} found a way around the simulated modules, and tried to use ${what}`,
     );
-    machine.cannotRun(error);
+    guest.cannotRun(error);
     throw error;
   };
 }
@@ -177,12 +177,12 @@ function hearUncaught(uncaught: HearUncaught): void {
   const events = process as unknown as { emit: (name: string, ...rest: unknown[]) => boolean };
   const { emit } = events;
   events.emit = function (name, ...rest) {
-    const machine = machineAtWork();
-    if (machine === null) return Reflect.apply(emit, this, [name, ...rest]) as boolean;
+    const guest = currentGuest();
+    if (guest === null) return Reflect.apply(emit, this, [name, ...rest]) as boolean;
     if (name === 'unhandledRejection' || name === 'uncaughtException')
-      uncaught(machine, name, rest[0], rest[1]);
-    else if (name === 'warning') warn(machine, rest[0] as Error);
-    else if (name === 'rejectionHandled') processOf(machine).emit(name, ...rest);
+      uncaught(guest, name, rest[0], rest[1]);
+    else if (name === 'warning') warn(guest, rest[0] as Error);
+    else if (name === 'rejectionHandled') processOf(guest).emit(name, ...rest);
     else return Reflect.apply(emit, this, [name, ...rest]) as boolean;
     return true;
   };
@@ -191,12 +191,12 @@ function hearUncaught(uncaught: HearUncaught): void {
 /** Node warns of its own functions once in a process, and each version of others. */
 const ofNode = /^DEP\d/;
 
-function warn(machine: Machine, warning: Error & { readonly code?: string }): void {
+function warn(guest: Guest, warning: Error & { readonly code?: string }): void {
   if (warning.name === 'ExperimentalWarning' || ofNode.test(warning.code ?? '')) return;
-  machine.print('warn', `${warning.name}: ${warning.message}`);
-  processOf(machine).emit('warning', warning);
+  guest.print('warn', `${warning.name}: ${warning.message}`);
+  processOf(guest).emit('warning', warning);
 }
 
-function processOf({ globals }: Machine): NodeJS.EventEmitter {
+function processOf({ globals }: Guest): NodeJS.EventEmitter {
   return globals['process'] as NodeJS.EventEmitter;
 }

@@ -1,27 +1,27 @@
 /** Exports of Node 22 that are written anew here, because Node's own reach the real machine or differ between its versions. */
 import type * as Fs from 'node:fs';
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 import { webSocketClasses } from '../node/websocket/classes.ts';
 import { seenBy } from '../versions/seen.ts';
 import { makeGlobs } from '../node/fs/glob.ts';
 import type { Globs } from '../node/fs/glob.ts';
 
 /** Puts them into a module that the program's library has just loaded. */
-export function putRewritten(machine: Machine, id: string, exports: object): void {
-  if (seenBy(machine).major < 22) return;
-  if (id === 'http') put(exports, { ...webSocketClasses(machine), MessageEvent });
+export function putRewritten(guest: Guest, id: string, exports: object): void {
+  if (seenBy(guest).major < 22) return;
+  if (id === 'http') put(exports, { ...webSocketClasses(guest), MessageEvent });
   else if (id === 'internal/fs/promises')
-    put((exports as { exports: object }).exports, { glob: globsOf(machine).promised });
+    put((exports as { exports: object }).exports, { glob: globsOf(guest).promised });
   else if (id === 'fs') {
-    const { glob, globSync } = globsOf(machine);
+    const { glob, globSync } = globsOf(guest);
     put(exports, { glob, globSync });
   }
 }
 
-function globsOf(machine: Machine): Globs {
+function globsOf(guest: Guest): Globs {
   return makeGlobs({
-    fs: () => machine.builtin('fs') as typeof Fs,
-    cwd: () => (machine.globals['process'] as NodeJS.Process).cwd(),
+    fs: () => guest.builtin('fs') as typeof Fs,
+    cwd: () => (guest.globals['process'] as NodeJS.Process).cwd(),
   });
 }
 

@@ -5,7 +5,7 @@ import { WebAssembly } from '../node/language/language.ts';
 import { osConstants } from '../linux/numbers.ts';
 import { verdictOf } from '../names/verdicts.ts';
 import { nameIn } from '../monkey-patches/monkey-patches.ts';
-import type { Shared } from '../monkey-patches/monkey-patches.ts';
+import type { SharedObject } from '../monkey-patches/monkey-patches.ts';
 
 const real = createRequire(import.meta.url);
 
@@ -27,8 +27,8 @@ const own = ['globalThis', 'global', 'process', 'console', 'performance', 'crypt
 /** A function without more than these properties is no class. */
 const ofFunctions = ['length', 'name', 'prototype', 'arguments', 'caller'];
 
-export function sharedObjects(): readonly Shared[] {
-  const found: Shared[] = [];
+export function sharedObjects(): readonly SharedObject[] {
+  const found: SharedObject[] = [];
   const seen = new Set<unknown>();
   const visit = (name: string, object: unknown): void => {
     if ((typeof object !== 'object' && typeof object !== 'function') || object === null) return;

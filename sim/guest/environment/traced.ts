@@ -1,6 +1,6 @@
 /** In recorded runs, `http` tells which request leads to which, and timers tell when they run. */
 import type { IncomingMessage, Server } from 'node:http';
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 import { callerInProgram, inOwnFolder } from '../errors/stack.ts';
 import { isTraced, sends, serve, workAlone } from '../trace/tracing.ts';
 import { sourceOf } from '../engine/own-modules.ts';
@@ -16,11 +16,11 @@ type Timer = new (
 ) => object;
 
 /** Changes a module of the library right after it was loaded. */
-export function traceModule(machine: Machine, id: string, exports: object): void {
-  if (!isTraced(machine)) return;
-  if (id === 'internal/timers') noteTimers(machine, exports as { Timeout: Timer });
+export function traceModule(guest: Guest, id: string, exports: object): void {
+  if (!isTraced(guest)) return;
+  if (id === 'internal/timers') noteTimers(guest, exports as { Timeout: Timer });
   if (id === sourceOf('_http_server'))
-    traceRequests(machine, (exports as { Server: { prototype: Server } }).Server.prototype);
+    traceRequests(guest, (exports as { Server: { prototype: Server } }).Server.prototype);
   if (id === sourceOf('_http_client')) {
     const module = exports as { ClientRequest: Class };
     const { ClientRequest } = module;
@@ -28,7 +28,7 @@ export function traceModule(machine: Machine, id: string, exports: object): void
       construct(_, args, target) {
         // Objects that a proxy constructs are slow.
         const own = target === traced ? ClientRequest : target;
-        return sends(machine, () => Reflect.construct(ClientRequest, args, own) as object);
+        return sends(guest, () => Reflect.construct(ClientRequest, args, own) as object);
       },
     });
     module.ClientRequest = traced;
@@ -36,25 +36,25 @@ export function traceModule(machine: Machine, id: string, exports: object): void
 }
 
 /** What follows from a request belongs to it. */
-function traceRequests(machine: Machine, server: Server): void {
+function traceRequests(guest: Guest, server: Server): void {
   const value = function (this: Server, event: string, ...args: unknown[]): boolean {
     // The program may have replaced it meanwhile, for all emitters.
     const { emit } = Object.getPrototypeOf(server) as Server;
     const go = (): boolean => Reflect.apply(emit, this, [event, ...args]) as boolean;
-    return event === 'request' ? serve(machine, (args[0] as IncomingMessage).socket, go) : go();
+    return event === 'request' ? serve(guest, (args[0] as IncomingMessage).socket, go) : go();
   };
   Object.defineProperty(server, 'emit', { value, writable: true, configurable: true });
 }
 
 /** A timer's callback does work of its own. If the run is told, a note says where the program had set it. */
-function noteTimers(machine: Machine, exports: { Timeout: Timer }): void {
-  const { note, isTold } = machine.ports;
+function noteTimers(guest: Guest, exports: { Timeout: Timer }): void {
+  const { note, isTold } = guest.ports;
   const noted = (callback: Callback, repeats: boolean): Callback => {
     // Finding the place costs more than the timer.
     const place = isTold === true ? callerInProgram() : null;
     return function (this: unknown, ...args) {
-      if (place !== null) note!({ kind: 'timerRan', place: inOwnFolder(machine, place), repeats });
-      workAlone(machine, () => Reflect.apply(callback, this, args));
+      if (place !== null) note!({ kind: 'timerRan', place: inOwnFolder(guest, place), repeats });
+      workAlone(guest, () => Reflect.apply(callback, this, args));
     };
   };
   const { Timeout: Plain } = exports;

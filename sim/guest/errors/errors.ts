@@ -1,7 +1,7 @@
 /** Errors of programs that are caused by the simulation. Each says what to do instead. */
 import { CannotRun } from '../../cannot-run.ts';
-import { machineAtWork } from '../program/current.ts';
-import { noteTrouble } from './troubles.ts';
+import { currentGuest } from '../program/current.ts';
+import { noteSimulatorError } from './troubles.ts';
 import { internals } from '../engine/internals.ts';
 import { realStack, shownCaller } from './stack.ts';
 
@@ -24,8 +24,11 @@ export function unsupported(what: string, instead: string): GuestError {
   const caller = shownCaller();
   const place = caller === null ? '' : ` The call is at ${caller}.`;
   const error = new GuestError('GUEST_UNSUPPORTED', `${what} cannot be simulated. ${instead}${place}`);
-  const who = `${machineAtWork()?.program.name}${caller === null ? '' : ` (${realStack(caller)})`}`;
-  noteTrouble(error.message, new CannotRun('UNSUPPORTED', `${who}: ${what} cannot be simulated.`, instead));
+  const who = `${currentGuest()?.program.name}${caller === null ? '' : ` (${realStack(caller)})`}`;
+  noteSimulatorError(
+    error.message,
+    new CannotRun('UNSUPPORTED', `${who}: ${what} cannot be simulated.`, instead),
+  );
   return error;
 }
 

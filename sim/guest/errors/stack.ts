@@ -4,11 +4,11 @@
  */
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
-import { machineAtWork, workAs } from '../program/current.ts';
+import { currentGuest, runAs } from '../program/current.ts';
 import { realSite } from '../engine/call-sites.ts';
 import { realFolder, restIn, slashed } from '../checkout/real-paths.ts';
 import { internals } from '../engine/internals.ts';
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
 import { projectIn } from '../checkout/project.ts';
 import type { Project } from '../checkout/project.ts';
@@ -44,7 +44,7 @@ function framesOfProgram(sites: readonly NodeJS.CallSite[]): Frame[] {
   const frames = sites.map(realSite);
   // The kernel enters a program through `workAs`, so the frames after it are the world's. A stack of ten frames may not reach that far.
   const enteredAt = frames.findIndex(
-    (frame) => frame.getFunctionName() === workAs.name && isOwnCode(frame.getFileName() ?? ''),
+    (frame) => frame.getFunctionName() === runAs.name && isOwnCode(frame.getFileName() ?? ''),
   );
   return frames.slice(0, enteredAt < 0 ? frames.length : enteredAt).flatMap((frame) => {
     const file = slashed(frame.getFileName() ?? '');
@@ -62,7 +62,7 @@ export function callSites(count: number): readonly object[] {
       .map(({ file, line, name }) => ({
         functionName: name ?? '',
         scriptId: '0',
-        scriptName: projectAtWork().mounts.shown(file),
+        scriptName: currentProject().mounts.shown(file),
         lineNumber: line,
         column: 1,
         columnNumber: 1,
@@ -74,13 +74,13 @@ export function callSites(count: number): readonly object[] {
   }
 }
 
-function projectAtWork(): Project {
-  return machineAtWork()?.common.project ?? projectIn(realFolder());
+function currentProject(): Project {
+  return currentGuest()?.machine.project ?? projectIn(realFolder());
 }
 
 /** The path of a file in a stack. */
 function shown(file: string): string {
-  const { real, mounts } = projectAtWork();
+  const { real, mounts } = currentProject();
   const at = file.lastIndexOf('/node_modules/');
   // The package manager decides which folder a package is in.
   const rest = restIn(file, real) ?? (at < 0 ? null : file.slice(at));
@@ -91,7 +91,7 @@ function shown(file: string): string {
 
 /** The same stack or message with the real paths of the program's files, for reports. */
 export function realStack(stack: string): string {
-  const mounts = machineAtWork()?.common.project.mounts;
+  const mounts = currentGuest()?.machine.project.mounts;
   return stack.replace(
     /(?<=^|[\s('"])\/(?:app|workspace|links|node_modules|outside)\/(?:[^:()'"\n]+(?=[:)'"]|$)|\S+)/gm,
     (path) => realPaths.get(path) ?? mounts?.places(path).find((real) => existsSync(real)) ?? path,
@@ -99,8 +99,8 @@ export function realStack(stack: string): string {
 }
 
 /** A real position without the folder of the project: `src/shop.ts:3`. */
-export function inOwnFolder({ common }: Machine, place: string): string {
-  return restIn(place, common.project.real)?.slice(1) ?? place;
+export function inOwnFolder({ machine }: Guest, place: string): string {
+  return restIn(place, machine.project.real)?.slice(1) ?? place;
 }
 
 /** The frames of such a stack: `at read (/home/me/shop.ts:3)`. */
@@ -131,7 +131,7 @@ export function shownCaller(): string | null {
     return frame === undefined ? null : `${shown(frame.file)}:${frame.line}`;
   };
   try {
-    return machineAtWork() === null ? null : withStackOf(FRAMES, () => new Error().stack as string | null);
+    return currentGuest() === null ? null : withStackOf(FRAMES, () => new Error().stack as string | null);
   } finally {
     Error.prepareStackTrace = prepareStackTrace!;
   }

@@ -5,45 +5,45 @@
  * Probes are the exception. While it starts, a package may try a native addon or a command, and silently do without it.
  */
 import type { CannotRun } from '../../cannot-run.ts';
-import { machineAtWork } from '../program/current.ts';
-import type { Machine } from '../program/guest.ts';
+import { currentGuest } from '../program/current.ts';
+import type { Guest } from '../program/guest.ts';
 
 /** How long the start of a program lasts, unless it listens earlier. */
 const STARTS_IN_MS = 1_000;
 
 /** By the text of the error, because programs wrap errors, and send their texts to others. */
-const troubles = new Map<string, CannotRun>();
+const errors = new Map<string, CannotRun>();
 /** The first one that was no probe. */
 let serious: CannotRun | null = null;
 
 /** @param text the message of the error that the program gets */
-export function noteTrouble(text: string, cause: CannotRun): void {
-  const machine = machineAtWork();
-  if (machine === null) return;
-  if (!troubles.has(text)) troubles.set(text, cause);
-  if (!isStarting(machine)) serious ??= cause;
+export function noteSimulatorError(text: string, cause: CannotRun): void {
+  const guest = currentGuest();
+  if (guest === null) return;
+  if (!errors.has(text)) errors.set(text, cause);
+  if (!isStarting(guest)) serious ??= cause;
 }
 
 /** The trouble that an error or a printed line quotes. */
-export function troubleIn(text: string): CannotRun | null {
-  for (const [known, cause] of troubles) if (text.includes(known)) return cause;
+export function simulatorErrorIn(text: string): CannotRun | null {
+  for (const [known, cause] of errors) if (text.includes(known)) return cause;
   return null;
 }
 
 /** A program that prints the error does not take it for a probe. */
 export function notePrinted(text: string): void {
-  serious ??= troubleIn(text);
+  serious ??= simulatorErrorIn(text);
 }
 
 /** Forgets all troubles. @returns the first one that may have changed the outcome of the run */
-export function takeTrouble(): CannotRun | null {
+export function takeSimulatorError(): CannotRun | null {
   const first = serious;
-  troubles.clear();
+  errors.clear();
   serious = null;
   return first;
 }
 
-function isStarting(machine: Machine): boolean {
-  const serves = machine.program.isCalled === true || machine.network.ownPorts.length > 0;
-  return machine.isLoading || (!serves && machine.loopMs() < STARTS_IN_MS);
+function isStarting(guest: Guest): boolean {
+  const serves = guest.program.isCalled === true || guest.network.ownPorts.length > 0;
+  return guest.isLoading || (!serves && guest.loopMs() < STARTS_IN_MS);
 }

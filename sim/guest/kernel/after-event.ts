@@ -3,7 +3,7 @@
  * So listeners wait until the event is over, and their promises run to their end before the next one.
  */
 import { drain } from '../engine/drain.ts';
-import { none, putInForce } from '../monkey-patches/monkey-patches.ts';
+import { noPatches, switchTo } from '../monkey-patches/monkey-patches.ts';
 
 let waiting: (() => void)[] = [];
 
@@ -14,7 +14,7 @@ export function afterEvent(work: () => void): void {
 
 /** Call it between events, and after a run. */
 export function runWaiting(): void {
-  if (waiting.length > 0) putInForce(none);
+  if (waiting.length > 0) switchTo(noPatches);
   while (waiting.length > 0) {
     const now = waiting;
     waiting = [];

@@ -15,22 +15,22 @@ import type { Endpoints } from '../../streams/endpoints.ts';
 import { addressOf } from '../network/addresses.ts';
 import { noHost } from '../blame/advice.ts';
 import { runWaiting } from './after-event.ts';
-import type { Common } from '../program/machine.ts';
+import type { Machine } from '../program/machine.ts';
 import { checkDrain } from '../engine/drain.ts';
 import type { ProgramFailure } from '../blame/failure.ts';
 import { signalFirst } from '../node/process/signals.ts';
-import { endLeftOn, endLeftOnBy } from '../program/leaks.ts';
+import { closeLeaksOfHost, closeLeaksOf } from '../program/leaks.ts';
 import { internals } from '../engine/internals.ts';
-import { MachineStack } from '../network/machine-network.ts';
+import { MachineNetwork } from '../network/machine-network.ts';
 import type { Program, ProgramEnd } from '../program/guest.ts';
 import { Descriptors, nullDevice } from '../program/descriptors.ts';
 import { ProcessTable } from '../program/process-table.ts';
 import { inProject, mainOf, projectOf } from '../checkout/project.ts';
-import { watchRealGlobals } from '../environment/real-globals.ts';
+import { interceptRealGlobals } from '../environment/real-globals.ts';
 import { RunningProgram } from './running-program.ts';
 import type { ProgramHost } from './running-program.ts';
 import { placesIn } from '../errors/stack.ts';
-import { causeAtWork, workOn } from '../trace/tracing.ts';
+import { currentCause, workOn } from '../trace/tracing.ts';
 
 /** The only timer key that the kernel uses. */
 const TIMER = 0;
@@ -59,13 +59,13 @@ export interface MachineState {
 
 export class Kernel implements Process, ProgramHost {
   readonly ports: Ports;
-  readonly stack: MachineStack;
+  readonly stack: MachineNetwork;
   readonly network: Endpoints;
   /** Names that programs looked up, and that no host has. */
-  readonly strangers = new Set<string>();
+  readonly unknownHosts = new Set<string>();
   /** The program of the service. */
   readonly first: RunningProgram;
-  common: Common;
+  machine: Machine;
   /** The processes and threads that it has started, and that have not ended. */
   #others: readonly RunningProgram[] = [];
   /** Their last callback may still be running. */
@@ -84,16 +84,16 @@ export class Kernel implements Process, ProgramHost {
 
   constructor(ports: Ports, program: Program) {
     this.ports = ports;
-    this.stack = MachineStack.of(ports, TIMER);
+    this.stack = MachineNetwork.of(ports, TIMER);
     this.network = this.stack.endpoints;
     this.#main = mainOf(program);
     const own = inProject(program, projectOf(this.#main));
     this.first = new RunningProgram(this, own, (end) => this.#firstEnded(end));
-    this.common = this.#newCommon();
+    this.machine = this.#newMachine();
     // It loads modules of Node, which is not possible during an event.
     internals();
-    watchRealGlobals((machine, kind, error, promise) =>
-      (machine as RunningProgram).uncaught(error, kind, promise),
+    interceptRealGlobals((guest, kind, error, promise) =>
+      (guest as RunningProgram).uncaught(error, kind, promise),
     );
   }
 
@@ -117,9 +117,9 @@ export class Kernel implements Process, ProgramHost {
   }
 
   synced(token: number, error: DiskError | null): void {
-    const tell = this.#fsyncs.get(token);
+    const notify = this.#fsyncs.get(token);
     this.#fsyncs.delete(token);
-    tell?.(error);
+    notify?.(error);
     this.#endEvent();
   }
 
@@ -129,7 +129,7 @@ export class Kernel implements Process, ProgramHost {
   }
 
   killChild(random: Random): boolean {
-    const { children } = this.common.processes;
+    const { children } = this.machine.processes;
     if (children.length === 0) return false;
     const child = children[random.below(children.length)]!;
     this.ports.emit({ kind: 'childKilled', pid: child.pid, command: child.title });
@@ -153,7 +153,7 @@ export class Kernel implements Process, ProgramHost {
     const missed = isStarting ? [] : this.network.missed;
     const ending = this.#ending;
     const hosts = [...this.first.program.names.keys()];
-    const strangers = [...this.strangers].map((name) => noHost(name, hosts));
+    const strangers = [...this.unknownHosts].map((name) => noHost(name, hosts));
     const { holding: holds, exitCode } = this.first;
     return {
       // Only read if people want to see it, because databases have to look it up.
@@ -195,7 +195,7 @@ export class Kernel implements Process, ProgramHost {
       ended(end);
     });
     this.#others = [...this.#others, other];
-    const cause = causeAtWork(this.first);
+    const cause = currentCause(this.first);
     const boot = (): void => (cause === undefined ? other.boot() : workOn(other, cause, () => other.boot()));
     // Not at once: the promises of two programs cannot be told apart.
     this.stack.alarm(afterUs, () => this.#others.includes(other) && boot());
@@ -207,14 +207,14 @@ export class Kernel implements Process, ProgramHost {
   }
 
   #boot(): void {
-    endLeftOn(this.first);
+    closeLeaksOfHost(this.first);
     this.#ending = null;
     this.stack.hasSent = false;
     this.network.forgetMissed();
     this.first.boot();
   }
 
-  #newCommon(): Common {
+  #newMachine(): Machine {
     const { first, ports } = this;
     const stops = this.#stops;
     const pid = PIDS + ports.boot;
@@ -257,7 +257,7 @@ export class Kernel implements Process, ProgramHost {
     for (const program of [this.first, ...this.#others]) program.forget();
     this.#others = [];
     this.#stops += 1;
-    this.common = this.#newCommon();
+    this.machine = this.#newMachine();
     this.stack.closeAll();
   }
 
@@ -265,7 +265,7 @@ export class Kernel implements Process, ProgramHost {
   #cleanUp(): void {
     for (const other of this.#justEnded.splice(0)) {
       other.network.closeAll();
-      endLeftOnBy(other);
+      closeLeaksOf(other);
     }
   }
 

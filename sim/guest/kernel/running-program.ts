@@ -8,10 +8,10 @@ import { CannotRun } from '../../cannot-run.ts';
 import type { Alarm } from '../../streams/connection.ts';
 import { hostOfAddress, isLocal } from '../network/addresses.ts';
 import type { Ending } from '../blame/advice.ts';
-import { workAs } from '../program/current.ts';
+import { runAs } from '../program/current.ts';
 import { causeInOutput, causeInSimulator, examinedStack } from '../blame/causes.ts';
 import { notePrinted } from '../errors/troubles.ts';
-import type { Common } from '../program/machine.ts';
+import type { Machine } from '../program/machine.ts';
 import { keepingContexts } from '../engine/async-contexts.ts';
 import { drain } from '../engine/drain.ts';
 import { unhandledRejection } from '../errors/errors.ts';
@@ -21,12 +21,12 @@ import { failureOf } from '../blame/failure.ts';
 import type { ProgramFailure } from '../blame/failure.ts';
 import { claimUndeclared } from '../environment/global-object.ts';
 import { makeGlobals } from '../environment/globals.ts';
-import { captureOf, tellExit } from '../node/process/process.ts';
+import { captureOf, emitExit } from '../node/process/process.ts';
 import { Modules } from '../load/modules.ts';
 import type { Module } from '../load/modules.ts';
 import { filesOf } from '../load/program-files.ts';
-import type { Hear, MachineStack } from '../network/machine-network.ts';
-import type { Globals, Machine, Program, ProgramEnd, Started } from '../program/guest.ts';
+import type { ReceiveDatagram, MachineNetwork } from '../network/machine-network.ts';
+import type { Globals, Guest, Program, ProgramEnd, Started } from '../program/guest.ts';
 import { makeBuiltin } from '../environment/builtins.ts';
 import { innerModulesOf, isInner } from '../environment/inner-modules.ts';
 import { completeModuleClass } from '../node/module/module.ts';
@@ -34,9 +34,9 @@ import { OwnSockets } from '../network/own-sockets.ts';
 import { redirects } from '../node/child-process/stdio.ts';
 import { ProgramClock } from './program-clock.ts';
 import type { Uncaught } from '../environment/real-globals.ts';
-import { Remaining } from '../program/active-resources.ts';
-import { afterLoading, beforeLoading, none, ranUnseen } from '../monkey-patches/monkey-patches.ts';
-import type { Changes } from '../monkey-patches/monkey-patches.ts';
+import { ActiveResources } from '../program/active-resources.ts';
+import { afterLoading, beforeLoading, noPatches, ranUnseen } from '../monkey-patches/monkey-patches.ts';
+import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
 import { isTraced, printsFor } from '../trace/tracing.ts';
 import { seenBy } from '../versions/seen.ts';
 
@@ -53,9 +53,9 @@ const FRAMES = 10;
 /** The machine, as its programs see it. */
 export interface ProgramHost {
   readonly ports: Ports;
-  readonly stack: MachineStack;
-  readonly strangers: Set<string>;
-  readonly common: Common;
+  readonly stack: MachineNetwork;
+  readonly unknownHosts: Set<string>;
+  readonly machine: Machine;
   fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void;
   add(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started;
   /** Ends the run after this event. */
@@ -75,8 +75,8 @@ export class RunningProgram implements Started {
   globals!: Globals;
   /** The program's first module. */
   main: Module | null = null;
-  changes: Changes = none;
-  remaining = new Remaining();
+  monkeyPatches: MonkeyPatches = noPatches;
+  activeResources = new ActiveResources();
   /** Null until the program ends. */
   exitCode: number | null = null;
   /** Lists the keys, rows or requests of a built-in server. */
@@ -92,7 +92,7 @@ export class RunningProgram implements Started {
   #hasBooted = false;
   /** Whether the first module still awaits something at its top level. */
   #isAwaiting = false;
-  #bind: Machine['bound'] | null = null;
+  #bind: Guest['bound'] | null = null;
   /** Programs may change it. */
   #stackTraceLimit = FRAMES;
   /** An error ends the program, which may still clean up. */
@@ -160,7 +160,7 @@ export class RunningProgram implements Started {
 
   pause(): void {
     // The next program would take what this one has changed for its own.
-    if (this.isLoading) this.changes = afterLoading();
+    if (this.isLoading) this.monkeyPatches = afterLoading();
   }
   get readyAtUs(): number {
     if (!this.#hasBooted) return 0;
@@ -189,8 +189,8 @@ export class RunningProgram implements Started {
 
   /* Called by the program's environment. */
 
-  get common(): Common {
-    return this.#host.common;
+  get machine(): Machine {
+    return this.#host.machine;
   }
   nowUs(): number {
     return this.#clock.nowUs();
@@ -222,7 +222,7 @@ export class RunningProgram implements Started {
   work(us: number, callback: () => void): Alarm {
     const own = {};
     const loop = this.#loop;
-    const end = this.remaining.begin();
+    const end = this.activeResources.begin();
     const cancel = (): void => {
       end();
       this.#works.delete(work);
@@ -240,7 +240,7 @@ export class RunningProgram implements Started {
   }
   fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void {
     const loop = this.#loop;
-    const end = this.remaining.begin();
+    const end = this.activeResources.begin();
     this.#fsyncs += 1;
     this.#host.fsync(start, (error) => {
       this.#fsyncs -= 1;
@@ -261,13 +261,13 @@ export class RunningProgram implements Started {
     const host = hostOfAddress(plain);
     if (host !== null) return [host];
     const hosts = this.program.names.get(plain) ?? [];
-    if (hosts.length === 0) this.#host.strangers.add(name);
+    if (hosts.length === 0) this.#host.unknownHosts.add(name);
     return hosts;
   }
   bound<F extends (...args: never[]) => unknown>(callback: F): F {
     return this.#bind === null ? callback : this.#bind(callback);
   }
-  useContexts(bind: Machine['bound']): void {
+  useContexts(bind: Guest['bound']): void {
     this.#bind = bind;
   }
   holds(lines: () => readonly string[]): void {
@@ -276,7 +276,7 @@ export class RunningProgram implements Started {
   send(to: number, message: unknown): void {
     this.#host.stack.send(to, message);
   }
-  hear(port: number, receive: Hear | null): void {
+  hear(port: number, receive: ReceiveDatagram | null): void {
     this.network.hear(port, receive);
   }
   print(level: 'log' | 'warn' | 'error', text: string): void {
@@ -334,7 +334,7 @@ export class RunningProgram implements Started {
     const failure = this.#failureOf(error, kind);
     this.#isFailing = true;
     try {
-      if (code !== LISTENER_FAILED) tellExit(this.globals['process'] as object, code);
+      if (code !== LISTENER_FAILED) emitExit(this.globals['process'] as object, code);
     } catch {
       // Node ends here, whatever a listener throws.
     }
@@ -365,13 +365,13 @@ export class RunningProgram implements Started {
     this.exitCode = null;
     this.#hasBooted = true;
     this.network = new OwnSockets(this.#host.stack);
-    this.remaining = new Remaining();
-    this.changes = none;
+    this.activeResources = new ActiveResources();
+    this.monkeyPatches = noPatches;
     this.#lastLines = [];
     this.#stackTraceLimit = FRAMES;
     this.#clock.begin();
     this.#modules = new Modules(
-      filesOf(this.common.project),
+      filesOf(this.machine.project),
       (name) => makeBuiltin(this, name),
       () => this.#loads(),
     );
@@ -392,7 +392,7 @@ export class RunningProgram implements Started {
       this.program.prepare?.(this);
       const { entry, first } = this.program;
       if (first === undefined)
-        this.#modules.run(this.common.project.mounts.shown(entry), this.globals, ran, failed);
+        this.#modules.run(this.machine.project.mounts.shown(entry), this.globals, ran, failed);
       else this.#modules.runFirst(first, this.globals, ran, failed);
     });
     claimUndeclared(this.globals['globalThis'] as object, names);
@@ -407,10 +407,10 @@ export class RunningProgram implements Started {
     Error.stackTraceLimit = this.#stackTraceLimit;
     this.#clock.beginEvent();
     try {
-      workAs(this, () => {
+      runAs(this, () => {
         keepingContexts(callback, (error) => this.uncaught(error, 'uncaughtException'));
         drain();
-        if (this.isLoading) this.changes = afterLoading();
+        if (this.isLoading) this.monkeyPatches = afterLoading();
         else ranUnseen();
         this.isLoading = false;
       });
@@ -435,7 +435,7 @@ export class RunningProgram implements Started {
   /** Whether a running program has nothing left to do. */
   get #isDone(): boolean {
     const isRunning = this.exitCode === null && this.program.isCalled !== true;
-    return isRunning && !this.#loop.hasWork && !this.remaining.isAny;
+    return isRunning && !this.#loop.hasWork && !this.activeResources.isAny;
   }
   /** Ends the program, unless a listener of `beforeExit` begins something. */
   #finish(): void {
@@ -443,7 +443,7 @@ export class RunningProgram implements Started {
     this.run(() => process.emit('beforeExit', Number(process.exitCode ?? 0)));
     if (!this.#isDone) return;
     this.run(() => {
-      tellExit(process);
+      emitExit(process);
       const code = Number(process.exitCode ?? (this.#isAwaiting ? UNSETTLED : 0));
       if (this.#isAwaiting && code === UNSETTLED)
         this.print('warn', 'Nothing can settle what it awaits at its top level.');
@@ -460,7 +460,7 @@ export class RunningProgram implements Started {
     const hearsRejection = kind === 'unhandledRejection' && process.listenerCount(kind) > 0;
     try {
       if (hearsRejection) process.emit(kind, error, promise);
-      else if (!tellUncaught(process, error, kind)) this.fail(error, kind);
+      else if (!emitUncaught(process, error, kind)) this.fail(error, kind);
     } catch (thrown) {
       // A listener has thrown, or called `process.exit`. That must not reach the kernel, or Node's own handler.
       if (hearsRejection || thrown instanceof CannotRun) this.uncaught(thrown, 'uncaughtException');
@@ -471,7 +471,7 @@ export class RunningProgram implements Started {
 }
 
 /** @returns whether the program has handled the error */
-function tellUncaught(process: NodeJS.EventEmitter, error: unknown, kind: Uncaught): boolean {
+function emitUncaught(process: NodeJS.EventEmitter, error: unknown, kind: Uncaught): boolean {
   const given = kind === 'unhandledRejection' && !isError(error) ? unhandledRejection(error) : error;
   process.emit('uncaughtExceptionMonitor', given, kind);
   const capture = captureOf(process);

@@ -18,7 +18,7 @@ export function aliasedPaths(parent: string, specifier: string): readonly string
 }
 
 /** Says where an alias of the nearest `tsconfig.json` leads; null: none covers this import. */
-export function tellAlias(parent: string, specifier: string): string | null {
+export function formatAlias(parent: string, specifier: string): string | null {
   const aliases = aliasesFor(parent, specifier);
   const [first] = aliases?.match(specifier) ?? [];
   if (aliases === null || first === undefined) return null;

@@ -6,7 +6,7 @@ import { extname, sep } from 'node:path';
 import { Script } from 'node:vm';
 import { readSource } from '../checkout/line-ends.ts';
 import { globalNames } from './global-parameters.ts';
-import { showLife } from '../program/heartbeat.ts';
+import { heartbeat } from '../program/heartbeat.ts';
 import { transformed } from './transform-cache.ts';
 import { packageOf } from './resolve.ts';
 import { syntaxNames } from './transform.ts';
@@ -40,7 +40,7 @@ export function codeOf(file: string): Code {
   let code = codes.get(file);
   if (code === undefined) {
     codes.set(file, (code = compile(file)));
-    showLife();
+    heartbeat();
   }
   return code;
 }

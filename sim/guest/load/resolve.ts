@@ -8,7 +8,7 @@ import { exports as exported, imports as imported } from 'resolve.exports';
 import { realPath, slashed } from '../checkout/real-paths.ts';
 import { isSpelled, takeAsSpelled } from '../checkout/spelling.ts';
 import { isBuiltin } from '../names/is-builtin.ts';
-import { aliasedPaths, tellAlias } from './aliases.ts';
+import { aliasedPaths, formatAlias } from './aliases.ts';
 
 /** How a file is imported. Some packages have different files for each. */
 export type Asks = 'require' | 'import';
@@ -72,7 +72,7 @@ export function notFound(
       ? notExported(`${shown(realPath(root!))}/package.json`, rest)
       : `Cannot find module '${specifier}'\nRequire stack:\n- ${shown(parent)}`;
   const error = new Error(text);
-  whatIsMissing.set(error, { package: root === null ? name : null, alias: tellAlias(parent, specifier) });
+  whatIsMissing.set(error, { package: root === null ? name : null, alias: formatAlias(parent, specifier) });
   return Object.assign(error, { code, requireStack: [shown(parent)] });
 }
 

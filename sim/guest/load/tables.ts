@@ -7,7 +7,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import { isChanged } from '../monkey-patches/monkey-patches.ts';
+import { isPatched } from '../monkey-patches/monkey-patches.ts';
 import { packageOf } from './resolve.ts';
 
 /** The functions of each package. To add one, make sure that they keep no state and use no globals of a program. */
@@ -37,7 +37,7 @@ export function sharedFunctions(
   let shared = tables.get(target);
   if (shared === undefined) {
     // The current program may have replaced `Array.prototype.forEach`.
-    if (isChanged() || packageOf(target)?.manifest.name !== specifier) return null;
+    if (isPatched() || packageOf(target)?.manifest.name !== specifier) return null;
     tables.set(target, (shared = functionsIn(evaluate, names)));
   }
   return shared;

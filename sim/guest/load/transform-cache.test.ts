@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { keptIn } from './transform-cache.ts';
+import { cacheIn } from './transform-cache.ts';
 import { hashOfTransformer } from './transformer-hash.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kept-'));
@@ -25,25 +25,25 @@ test('the first write removes old entries, but not the prepared data of PostgreS
     writeFileSync(path, '');
     utimesSync(path, 0, 0);
   }
-  keptIn(folder, '/app/first.ts', 'export const a: number = 1;', true);
+  cacheIn(folder, '/app/first.ts', 'export const a: number = 1;', true);
   expect(old.map((path) => existsSync(path))).toEqual([true, false]);
   for (const name of readdirSync(folder)) rmSync(join(folder, name));
 });
 
 test('a transformed file is cached until its source changes', () => {
-  const first = keptIn(folder, '/app/a.ts', 'export const a: number = 1;', true);
+  const first = cacheIn(folder, '/app/a.ts', 'export const a: number = 1;', true);
   const [entry, ...others] = readdirSync(folder);
   expect(others).toEqual([]);
   // The changed entry shows that the cache is used.
   const path = join(folder, entry!);
   writeFileSync(path, readFileSync(path, 'utf8').replace('a = 1', 'a = 2'));
-  expect(keptIn(folder, '/app/a.ts', 'export const a: number = 1;', true).code).toContain('a = 2');
-  expect(keptIn(folder, '/app/a.ts', 'export const a: number = 3;', true).code).toContain('a = 3');
-  expect(keptIn(folder, '/app/a.ts', 'export const a: number = 1;', true)).toEqual(first);
+  expect(cacheIn(folder, '/app/a.ts', 'export const a: number = 1;', true).code).toContain('a = 2');
+  expect(cacheIn(folder, '/app/a.ts', 'export const a: number = 3;', true).code).toContain('a = 3');
+  expect(cacheIn(folder, '/app/a.ts', 'export const a: number = 1;', true)).toEqual(first);
 });
 
 test('a damaged cache entry is ignored, as is a folder that is not writable', () => {
-  const make = (at: string) => keptIn(at, '/app/b.ts', 'export const b: number = 1;', true);
+  const make = (at: string) => cacheIn(at, '/app/b.ts', 'export const b: number = 1;', true);
   const made = make(folder);
   for (const entry of readdirSync(folder)) writeFileSync(join(folder, entry), 'half of');
   expect(make(folder)).toEqual(made);

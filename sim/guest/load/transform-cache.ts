@@ -27,7 +27,7 @@ interface Known extends Omit<Transformed, 'code'> {
 }
 
 /** Entries expire after 30 days. */
-const KEPT_MS = 30 * 24 * 3_600_000;
+const CACHED_MS = 30 * 24 * 3_600_000;
 
 /** Folders whose old entries are gone. */
 const tidy = new Set<string>();
@@ -37,10 +37,10 @@ let folder: string | null | undefined;
 /** @throws SyntaxError as `transform` does */
 export function transformed(file: string, source: string, isModule: boolean): Transformed {
   folder ??= cacheFolder(realFolder());
-  return folder === null ? transform(file, source, isModule) : keptIn(folder, file, source, isModule);
+  return folder === null ? transform(file, source, isModule) : cacheIn(folder, file, source, isModule);
 }
 
-export function keptIn(folder: string, file: string, source: string, isModule: boolean): Transformed {
+export function cacheIn(folder: string, file: string, source: string, isModule: boolean): Transformed {
   const entry = join(folder, digest(file));
   const isTypeScript = /\.[mc]?tsx?$/.test(file);
   const kind = `${isModule} ${isTypeScript && assignsFields(file)}`;
@@ -70,7 +70,7 @@ function write(entry: string, text: string): void {
     mkdirSync(dirname(entry), { recursive: true });
     writeFileSync(draft, text);
     renameSync(draft, entry);
-    if (!tidy.has(dirname(entry))) removeOld(dirname(entry), statSync(entry).mtimeMs - KEPT_MS);
+    if (!tidy.has(dirname(entry))) removeOld(dirname(entry), statSync(entry).mtimeMs - CACHED_MS);
     tidy.add(dirname(entry));
   } catch {
     // It will be written again next time.

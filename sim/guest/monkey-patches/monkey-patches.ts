@@ -12,14 +12,14 @@ type Key = string | symbol;
 type Holder = Record<Key, unknown>;
 
 /** An object that all programs of a thread share. */
-export interface Shared {
+export interface SharedObject {
   /** `Array.prototype` */
   readonly name: string;
   readonly object: object;
 }
 
 /** How an object was before programs ran. */
-interface Place extends Shared {
+interface Snapshot extends SharedObject {
   readonly properties: ReadonlyMap<Key, PropertyDescriptor>;
   readonly size: number;
   /** To find changes fast: how many properties are like those of an assignment, and those that have a value or a getter. */
@@ -31,17 +31,17 @@ interface Place extends Shared {
 }
 
 /** A property that a program has added, replaced or removed. */
-export interface Change {
-  readonly place: Shared;
+export interface MonkeyPatch {
+  readonly place: SharedObject;
   readonly key: Key;
   /** For the others; undefined: they have none. Another program may have changed it late. */
   before: PropertyDescriptor | undefined;
   /** For the program. It may change again while the program runs. */
   own: PropertyDescriptor | undefined;
 }
-export type Changes = readonly Change[];
+export type MonkeyPatches = readonly MonkeyPatch[];
 
-export const none: Changes = [];
+export const noPatches: MonkeyPatches = [];
 
 /** They cannot be replaced by an assignment. */
 const ofFunctions: readonly Key[] = ['length', 'name', 'prototype'];
@@ -50,18 +50,18 @@ const ofKernel: readonly Key[] = ['prepareStackTrace', 'stackTraceLimit'];
 
 /** Old code may replace them without a declaration: `Promise = require('bluebird')`. */
 let classNames: readonly string[] = [];
-let places: Place[] = [];
+let snapshots: Snapshot[] = [];
 /** Objects in which a program has defined a property, which may have replaced a getter. */
 const defined = new Set<object>();
 /** The changes that are in force. */
-let inForce: Changes = none;
+let applied: MonkeyPatches = noPatches;
 /** Changes that programs made after they had loaded their modules. */
-let late: Changes = none;
+let late: MonkeyPatches = noPatches;
 /** Whether programs have run since anybody looked for changes. */
 let isUnseen = false;
 
 /** Call it once, when the thread is ready for its first program. */
-export function watchShared(objects: readonly Shared[]): void {
+export function watchShared(objects: readonly SharedObject[]): void {
   classNames = Object.getOwnPropertyNames(globalThis).filter((name) => {
     const { value } = Object.getOwnPropertyDescriptor(globalThis, name)!;
     return typeof value === 'function' && /^[A-Z]/.test(name);
@@ -70,7 +70,7 @@ export function watchShared(objects: readonly Shared[]): void {
     { name: 'globalThis', object: globalThis },
     { name: 'settings', object: settings },
   ];
-  places = [...objects, ...more].map(remembered);
+  snapshots = [...objects, ...more].map(snapshotOf);
 }
 
 /** A program has defined a property of a shared object. */
@@ -81,23 +81,23 @@ export function wasDefined(object: object): void {
 /** A run begins. Code outside of programs may have changed classes since the last one, and goes on with them. */
 export function beginRun(): void {
   settleSettings();
-  places = places.map((place) => {
+  snapshots = snapshots.map((place) => {
     // Only definitions by programs are noted.
     const isSame = Reflect.ownKeys(place.object).length === place.size && !hasChanged(place);
-    return isSame ? place : remembered(place);
+    return isSame ? place : snapshotOf(place);
   });
 }
 
 /** A run has ended. */
 export function endRun(): void {
-  undoLate();
+  undoLatePatches();
   unsettleSettings();
 }
 
 /** Puts the changes of a program in force, instead of those of another. */
-export function putInForce(changes: Changes): void {
-  if (changes === inForce) return;
-  for (const change of inForce) {
+export function switchTo(changes: MonkeyPatches): void {
+  if (changes === applied) return;
+  for (const change of applied) {
     change.own = stateOf(change.place, change.key);
     write(change, change.before);
   }
@@ -105,7 +105,7 @@ export function putInForce(changes: Changes): void {
     change.before = stateOf(change.place, change.key);
     write(change, change.own);
   }
-  inForce = changes;
+  applied = changes;
 }
 
 /** A program has run, and loaded no module. */
@@ -117,35 +117,35 @@ export function ranUnseen(): void {
 export function beforeLoading(): void {
   if (!isUnseen) return;
   isUnseen = false;
-  late = [...late, ...found().filter((one) => !isIn(inForce, one) && !isIn(late, one))];
+  late = [...late, ...found().filter((one) => !isIn(applied, one) && !isIn(late, one))];
 }
 
 /** The changes of the current program, which has loaded modules. */
-export function afterLoading(): Changes {
+export function afterLoading(): MonkeyPatches {
   const changes = found().filter((one) => !isIn(late, one));
-  inForce = changes.length === 0 ? none : changes;
-  return inForce;
+  applied = changes.length === 0 ? noPatches : changes;
+  return applied;
 }
 
 /** Undoes what is left of the programs of a world. @returns the names of classes and settings by which one may have disturbed others */
-export function undoLate(): readonly string[] {
-  putInForce(none);
+export function undoLatePatches(): readonly string[] {
+  switchTo(noPatches);
   beforeLoading();
   const names = late
     .filter(({ key }) => key !== ofWarnings)
     .map(({ place, key }) => (place.object === settings ? String(key) : nameIn(place.name, key)));
   for (const change of late) write(change, change.before);
-  late = none;
+  late = noPatches;
   defined.clear();
   return names;
 }
 
 /** Whether a class or a setting is not as it was before programs ran. */
-export function isChanged(): boolean {
-  return places.some(hasChanged);
+export function isPatched(): boolean {
+  return snapshots.some(hasChanged);
 }
 
-function remembered({ name, object }: Shared): Place {
+function snapshotOf({ name, object }: SharedObject): Snapshot {
   const properties = new Map(keysOf(object).map((key) => [key, stateOf({ object }, key)!]));
   const keys = [...properties.keys()].filter(
     (key) => mayGetAnotherValue(properties.get(key)!) && !ofFunctions.includes(key),
@@ -168,8 +168,8 @@ function mayGetAnotherValue(property: PropertyDescriptor): boolean {
 }
 
 /** All that is not as it was. */
-function found(): Change[] {
-  return places.filter(hasChanged).flatMap((place) =>
+function found(): MonkeyPatch[] {
+  return snapshots.filter(hasChanged).flatMap((place) =>
     [...new Set([...place.properties.keys(), ...keysOf(place.object)])].flatMap((key) => {
       const before = place.properties.get(key);
       const own = stateOf(place, key);
@@ -182,7 +182,7 @@ function found(): Change[] {
  * Mostly nothing has changed, so this must be fast. A definition is noted (`definitions.ts`), and an assignment makes a property that
  * `Object.keys` lists, if it is no symbol. To list all properties would take thrice as long.
  */
-function hasChanged({ object, names, symbols, keys, values, getters }: Place): boolean {
+function hasChanged({ object, names, symbols, keys, values, getters }: Snapshot): boolean {
   if (defined.has(object)) return true;
   for (let i = 0; i < keys.length; i += 1)
     if (!Object.is((object as Holder)[keys[i]!], values[i])) return true;
@@ -205,19 +205,19 @@ function keysOf(object: object): readonly Key[] {
 }
 
 /** A setting has a value, although functions read and write it. */
-function stateOf({ object }: Pick<Shared, 'object'>, key: Key): PropertyDescriptor | undefined {
+function stateOf({ object }: Pick<SharedObject, 'object'>, key: Key): PropertyDescriptor | undefined {
   return object === settings
     ? { value: settings[key as string] }
     : Object.getOwnPropertyDescriptor(object, key);
 }
 
-function write({ place: { object }, key }: Change, state: PropertyDescriptor | undefined): void {
+function write({ place: { object }, key }: MonkeyPatch, state: PropertyDescriptor | undefined): void {
   if (object === settings) settings[key as string] = state!.value;
   else if (state === undefined) Reflect.deleteProperty(object, key);
   else Reflect.defineProperty(object, key, state);
 }
 
-function isIn(changes: Changes, { place, key }: Change): boolean {
+function isIn(changes: MonkeyPatches, { place, key }: MonkeyPatch): boolean {
   return changes.some((one) => one.place.object === place.object && one.key === key);
 }
 

@@ -1,9 +1,9 @@
 /** Hides the members of shared objects that nobody has judged. A new version of Node may add one that reads the real clock. */
 import { createRequire } from 'node:module';
 import { createHistogram } from 'node:perf_hooks';
-import { machineAtWork } from '../program/current.ts';
+import { currentGuest } from '../program/current.ts';
 import { unsupported } from '../errors/errors.ts';
-import { share } from '../program/intercept.ts';
+import { intercept } from '../program/intercept.ts';
 import type { Holder } from '../program/intercept.ts';
 import { allowedMembers, refusedMembers } from './members.ts';
 import { verdictOf, wordsIn } from './verdicts.ts';
@@ -38,7 +38,7 @@ export function hideMembers(): void {
     for (const name of membersOf(object)) if (!isJudged(name)) hide(object, name);
   for (const [path, object, names] of entriesOf(refusedMembers))
     for (const name of names.filter((one) => one in object))
-      share(object as Holder, name, () => () => {
+      intercept(object as Holder, name, () => () => {
         throw unsupported(`${path}.${name}`, 'Leave it out in simulated runs.');
       });
 }
@@ -96,7 +96,7 @@ function hide(holder: object, name: string): void {
   if (before.configurable !== true) return;
   const store = Object.defineProperty({}, name, before);
   const isHidden = (accessor: (value: unknown) => unknown): boolean =>
-    machineAtWork() !== null && !isCalledByNode(accessor);
+    currentGuest() !== null && !isCalledByNode(accessor);
   function get(this: unknown): unknown {
     return isHidden(get) ? undefined : Reflect.get(store, name, this);
   }

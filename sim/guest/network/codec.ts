@@ -3,7 +3,7 @@ import type { Codec } from '../../../core/ports.ts';
 import { mixed } from '../../digest.ts';
 import { digestOfBytes, digestOfSegment, isSegment } from '../../streams/segment.ts';
 import type { Datagram } from '../program/guest.ts';
-import { spoken } from '../wire/format.ts';
+import { formatBytes } from '../wire/format.ts';
 
 export const machineCodec: Codec = {
   digest(message) {
@@ -16,13 +16,13 @@ export const machineCodec: Codec = {
       const { from, to, data, isRefusal } = message as Datagram;
       return isRefusal === true
         ? `no program receives datagrams on :${from}`
-        : `datagram to :${to} ${spoken(data, true)}`;
+        : `datagram to :${to} ${formatBytes(data, true)}`;
     }
     const { type, from, to, data, fin } = message;
     if (type === 'probe') return `asks :${to} for room`;
     if (type !== 'data') return `${type} :${type === 'connect' ? to : from}`;
     if (data === null) return fin ? `:${from} closes` : `ack :${to}`;
-    return `${spoken(data, message.isFromClient)}${fin ? ' and closes' : ''}`;
+    return `${formatBytes(data, message.isFromClient)}${fin ? ' and closes' : ''}`;
   },
   label(message) {
     if (!isSegment(message)) return (message as Datagram).isRefusal === true ? 'refusal' : 'datagram';

@@ -8,21 +8,21 @@ const LOOPBACK_US = 20;
 const nothing = new Uint8Array();
 
 /** Receives the datagrams of a port. */
-export type Hear = (from: number, datagram: Datagram) => void;
+export type ReceiveDatagram = (from: number, datagram: Datagram) => void;
 
-export class MachineStack extends NetworkStack {
+export class MachineNetwork extends NetworkStack {
   /** Whether it has sent anything since the program started. */
   hasSent = false;
-  readonly #datagrams = new Map<number, Hear>();
+  readonly #datagrams = new Map<number, ReceiveDatagram>();
 
   /** The stack that the last process of this machine has left, or a new one. */
-  static of(ports: Ports, timer: number): MachineStack {
+  static of(ports: Ports, timer: number): MachineNetwork {
     const { left } = ports;
-    return left instanceof MachineStack ? left.continueWith(ports) : new MachineStack(ports, timer);
+    return left instanceof MachineNetwork ? left.continueWith(ports) : new MachineNetwork(ports, timer);
   }
 
   /** @param receive null: the port is free again */
-  hear(port: number, receive: Hear | null): void {
+  hear(port: number, receive: ReceiveDatagram | null): void {
     if (receive === null) this.#datagrams.delete(port);
     else this.#datagrams.set(port, receive);
   }

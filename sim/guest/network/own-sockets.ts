@@ -1,16 +1,16 @@
 /** The ports and connections of one program, among those of its machine. They close when it ends. */
 import type { Connection, ConnectionEvents } from '../../streams/connection.ts';
 import type { Accept } from '../../streams/endpoints.ts';
-import type { Hear, MachineStack } from './machine-network.ts';
+import type { ReceiveDatagram, MachineNetwork } from './machine-network.ts';
 
 export class OwnSockets {
-  readonly #stack: MachineStack;
+  readonly #stack: MachineNetwork;
   readonly #listeners = new Set<number>();
   readonly #datagramPorts = new Set<number>();
   readonly #connections = new WeakSet<Connection>();
   readonly #releases = new Set<() => void>();
 
-  constructor(stack: MachineStack) {
+  constructor(stack: MachineNetwork) {
     this.#stack = stack;
   }
 
@@ -65,7 +65,7 @@ export class OwnSockets {
     return this.#stack.hears(port) && !this.#datagramPorts.has(port);
   }
   /** Receives datagrams (UDP) on a port; null: stops that. */
-  hear(port: number, receive: Hear | null): void {
+  hear(port: number, receive: ReceiveDatagram | null): void {
     if (receive === null) this.#datagramPorts.delete(port);
     else this.#datagramPorts.add(port);
     this.#stack.hear(port, receive);

@@ -4,7 +4,7 @@
  */
 
 /** A server, a socket, a file that is watched, or all timers. */
-export interface InUse {
+export interface ActiveHandle {
   /** As `process.getActiveResourcesInfo()` calls it. */
   readonly resource: string;
   /** Whether it is in use, and the program waits for it. */
@@ -17,8 +17,8 @@ export interface InUse {
   readonly user?: object;
 }
 
-export class Remaining {
-  readonly handles = new Set<InUse>();
+export class ActiveResources {
+  readonly handles = new Set<ActiveHandle>();
   readonly #requests = new Set<object>();
 
   /** A request to the machine is under way. @returns ends it */
@@ -31,7 +31,7 @@ export class Remaining {
   get requests(): readonly object[] {
     return [...this.#requests];
   }
-  get referenced(): readonly InUse[] {
+  get referenced(): readonly ActiveHandle[] {
     return [...this.handles].filter((one) => one.hasRef());
   }
 

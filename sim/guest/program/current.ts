@@ -1,28 +1,28 @@
 /** The machine whose event is being handled. Functions that all programs of a thread share need it. */
 import { leaveContexts } from '../engine/async-contexts.ts';
-import type { Machine } from './guest.ts';
-import { putInForce, ranUnseen } from '../monkey-patches/monkey-patches.ts';
+import type { Guest } from './guest.ts';
+import { switchTo, ranUnseen } from '../monkey-patches/monkey-patches.ts';
 
-let current: Machine | null = null;
+let current: Guest | null = null;
 
 /** Null between events. */
-export function machineAtWork(): Machine | null {
+export function currentGuest(): Guest | null {
   return current;
 }
 
 /** An event was stopped from outside. @returns the machine that was handling it */
-export function leaveWork(): Machine | null {
-  const machine = current;
+export function abandonEvent(): Guest | null {
+  const guest = current;
   leaveContexts();
   ranUnseen();
   become(null);
-  return machine;
+  return guest;
 }
 
 /** Runs `work` as this machine. */
-export function workAs(machine: Machine, work: () => void): void {
+export function runAs(guest: Guest, work: () => void): void {
   const before = current;
-  become(machine);
+  become(guest);
   try {
     work();
   } finally {
@@ -44,7 +44,7 @@ export function outside<A extends unknown[]>(call: (...args: A) => void): (...ar
 }
 
 /** What a program has changed stays until another one runs, because a change makes compiled code slow for a while. */
-function become(machine: Machine | null): void {
-  if (machine !== null) putInForce(machine.changes);
-  current = machine;
+function become(guest: Guest | null): void {
+  if (guest !== null) switchTo(guest.monkeyPatches);
+  current = guest;
 }

@@ -2,16 +2,16 @@
 import type { DiskError, Ports } from '../../../core/ports.ts';
 import type { CannotRun } from '../../cannot-run.ts';
 import type { Alarm } from '../../streams/connection.ts';
-import type { Common } from './machine.ts';
+import type { Machine } from './machine.ts';
 import type { ProgramFailure } from '../blame/failure.ts';
 import type { OwnSockets } from '../network/own-sockets.ts';
 import type { CommandStub } from '../node/child-process/stubbed.ts';
 import type { OsProcess } from './process-table.ts';
-import type { Remaining } from './active-resources.ts';
-import type { Changes } from '../monkey-patches/monkey-patches.ts';
+import type { ActiveResources } from './active-resources.ts';
+import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
 import type { SeenNode } from '../versions/seen.ts';
 import type { Segment } from '../../streams/segment.ts';
-import type { Hear } from '../network/machine-network.ts';
+import type { ReceiveDatagram } from '../network/machine-network.ts';
 
 /** A program and its environment. */
 export interface Program {
@@ -33,7 +33,7 @@ export interface Program {
   /** Others call its functions, so it does not end when it has nothing left to do. */
   readonly isCalled?: boolean;
   /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */
-  readonly prepare?: (machine: Machine) => void;
+  readonly prepare?: (guest: Guest) => void;
   /** The module to run in place of `entry`. */
   readonly first?: FirstModule;
   /** Gets an uncaught error, which is then not printed. It runs as the program. */
@@ -57,7 +57,7 @@ export interface ProgramEnd {
 }
 
 /** A process or a thread, as the program that started it sees it. Call its code only through `io`. */
-export interface Started extends Machine {
+export interface Started extends Guest {
   /** Ends it at once: nothing of it runs any more, and its sockets close. */
   end(end: ProgramEnd): void;
 
@@ -73,15 +73,15 @@ export interface Started extends Machine {
   turnAhead(atUs: number, mayGoOn: () => boolean): void;
 }
 
-export interface Machine {
+export interface Guest {
   readonly program: Program;
   readonly ports: Ports;
   readonly network: OwnSockets;
-  readonly common: Common;
+  readonly machine: Machine;
   readonly globals: Globals;
   /** What its program has changed in classes of JavaScript and Node. */
-  readonly changes: Changes;
-  readonly remaining: Remaining;
+  readonly monkeyPatches: MonkeyPatches;
+  readonly activeResources: ActiveResources;
   /** Local monotonic time, and the time since the program started. */
   nowUs(): number;
   uptimeUs(): number;
@@ -106,11 +106,11 @@ export interface Machine {
   hostsOf(name: string): readonly number[];
   /** Binds a callback to the current asynchronous context, if the program uses such contexts. */
   bound<F extends (...args: never[]) => unknown>(callback: F): F;
-  useContexts(bind: Machine['bound']): void;
+  useContexts(bind: Guest['bound']): void;
   /** Sends a message to another machine. It is lost if no host has the address. */
   send(to: number, message: Segment | Datagram): void;
   /** Receives datagrams (UDP) on a port; null: stops that. */
-  hear(port: number, receive: Hear | null): void;
+  hear(port: number, receive: ReceiveDatagram | null): void;
   /** A built-in server tells what it holds, for people who look into a run. */
   holds(lines: () => readonly string[]): void;
   print(level: 'log' | 'warn' | 'error', text: string): void;

@@ -2,10 +2,10 @@
 let show = (): void => {};
 
 /** Calls `listener` at each step of such work. */
-export function onLifeSign(listener: () => void): void {
+export function onHeartbeat(listener: () => void): void {
   show = listener;
 }
 
-export function showLife(): void {
+export function heartbeat(): void {
   show();
 }

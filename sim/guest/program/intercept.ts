@@ -1,20 +1,20 @@
 /** Functions that all programs of a thread share, but that act for the program whose event is being handled. */
-import { machineAtWork } from './current.ts';
-import type { Machine } from './guest.ts';
+import { currentGuest } from './current.ts';
+import type { Guest } from './guest.ts';
 
 export type Call = (this: unknown, ...args: unknown[]) => unknown;
 export type Holder = Record<string | symbol, unknown>;
 
 /** During an event, the program's own function replaces it. */
-export function share(
+export function intercept(
   holder: Holder,
   name: string | symbol,
-  own: (machine: Machine, real: Call) => Call,
+  own: (guest: Guest, real: Call) => Call,
 ): void {
   const real = holder[name] as Call;
   const shared: Call = function (...args) {
-    const machine = machineAtWork();
-    return Reflect.apply(machine === null ? real : own(machine, real), this, args);
+    const guest = currentGuest();
+    return Reflect.apply(guest === null ? real : own(guest, real), this, args);
   };
   // Such as the promise version of setTimeout.
   for (const key of Object.getOwnPropertySymbols(real)) {
@@ -29,16 +29,16 @@ type Class = abstract new (...args: never[]) => object;
  * The same class, for a program with other arguments.
  * @param adapt called during events
  */
-export function shareClass(
+export function interceptClass(
   holders: readonly object[],
   name: string,
-  adapt: (machine: Machine, args: readonly unknown[]) => readonly unknown[],
+  adapt: (guest: Guest, args: readonly unknown[]) => readonly unknown[],
 ): void {
   const real = (holders[0] as Holder)[name] as Class;
   const own: Class = new Proxy(real, {
     construct(target, args: unknown[], self) {
-      const machine = machineAtWork();
-      const given = machine === null ? args : adapt(machine, args);
+      const guest = currentGuest();
+      const given = guest === null ? args : adapt(guest, args);
       // For a proxy, V8 makes a hidden class for each object, so all code that reads these objects is slow.
       return Reflect.construct(target, given, self === own ? target : self) as object;
     },

@@ -4,7 +4,7 @@ import type { Watches } from '../node/fs/watches.ts';
 import type { ProcessTable } from './process-table.ts';
 import type { Project } from '../checkout/project.ts';
 
-export interface Common {
+export interface Machine {
   readonly project: Project;
   /** The real path of the service's first file. */
   readonly main: string;

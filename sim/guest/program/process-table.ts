@@ -1,5 +1,5 @@
 /** The processes of a machine, by id. */
-import type { Machine } from './guest.ts';
+import type { Guest } from './guest.ts';
 import type { Descriptors } from './descriptors.ts';
 
 export interface OsProcess {
@@ -12,7 +12,7 @@ export interface OsProcess {
   /** An ended process stays in the table until its parent has heard of it. */
   readonly hasEnded: boolean;
   /** Its main thread, if `cluster.fork` has started it. */
-  readonly clusterWorker?: Machine;
+  readonly clusterWorker?: Guest;
   /** Delivers a signal. It calls code of the process only through `io`. */
   signal(name: string): void;
 }
@@ -52,11 +52,11 @@ export class ProcessTable {
   }
 }
 
-export function isClusterWorker(machine: Machine): boolean {
-  return processOf(machine).clusterWorker === machine;
+export function isClusterWorker(guest: Guest): boolean {
+  return processOf(guest).clusterWorker === guest;
 }
 
 /** The process that a program is, or is a thread of. */
-export function processOf({ common: { processes }, program: { process } }: Machine): OsProcess {
+export function processOf({ machine: { processes }, program: { process } }: Guest): OsProcess {
   return process ?? processes.first;
 }

@@ -6,10 +6,10 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Observation } from '../../../core/ports.ts';
 import type { Connection } from '../../streams/connection.ts';
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 import { inOwnFolder, lineInProgram } from '../errors/stack.ts';
 import type { Result } from '../wire/postgres.ts';
-import { spoken } from '../wire/format.ts';
+import { formatBytes } from '../wire/format.ts';
 
 interface Work {
   /** The request that the current callback works on. */
@@ -17,7 +17,7 @@ interface Work {
   /** The line of the program that sends another request. Some packages write it later. */
   readonly place: string | null;
 }
-const atWork = new AsyncLocalStorage<Work>();
+const current = new AsyncLocalStorage<Work>();
 
 /** From this byte on, a connection carries data of this request. With HTTP/2, from this stream on. */
 interface Mark {
@@ -64,64 +64,64 @@ const trails = new WeakMap<object, Trail>();
 /** What the connecting ends have written, by connection. */
 const written = new Map<string, readonly Mark[]>();
 /** The number of requests that a boot of a host has taken. */
-const counts = new WeakMap<Machine['ports'], number>();
+const counts = new WeakMap<Guest['ports'], number>();
 
 /** Ends the contexts of this thread. Call it only when no world is running. */
 export function endTracing(): void {
   written.clear();
-  atWork.disable();
+  current.disable();
 }
 
-export function isTraced({ ports }: Machine): boolean {
+export function isTraced({ ports }: Guest): boolean {
   return ports.note !== undefined;
 }
 
 /** The request that the program works on; `boot 3.1` if it acts by itself. */
-export function requestAtWork({ ports: { node, boot } }: Machine): string {
-  return atWork.getStore()?.request ?? `boot ${node}.${boot}`;
+export function currentRequest({ ports: { node, boot } }: Guest): string {
+  return current.getStore()?.request ?? `boot ${node}.${boot}`;
 }
 
 /** The request for which the program gives work to another process. Undefined: it acts by itself, or the run is not recorded. */
-export function causeAtWork(machine: Machine): string | undefined {
-  return isTraced(machine) ? atWork.getStore()?.request : undefined;
+export function currentCause(guest: Guest): string | undefined {
+  return isTraced(guest) ? current.getStore()?.request : undefined;
 }
 
 /** In a recorded run, `work` and all that follows from it belong to this request. */
-export function workOn<T>(machine: Machine, request: string, work: () => T): T {
-  return isTraced(machine) ? atWork.run({ request, place: null }, work) : work();
+export function workOn<T>(guest: Guest, request: string, work: () => T): T {
+  return isTraced(guest) ? current.run({ request, place: null }, work) : work();
 }
 
 /** In a recorded run, remembers which line of the program sends what `work` will write. */
-export function sends<T>(machine: Machine, work: () => T): T {
-  if (!isTraced(machine)) return work();
-  return atWork.run({ request: requestAtWork(machine), place: placeAtWork(machine) }, work);
+export function sends<T>(guest: Guest, work: () => T): T {
+  if (!isTraced(guest)) return work();
+  return current.run({ request: currentRequest(guest), place: currentPlace(guest) }, work);
 }
 
-function placeAtWork({ ports: { isTold } }: Machine): string | null {
-  return isTold === true ? (lineInProgram() ?? atWork.getStore()?.place ?? null) : null;
+function currentPlace({ ports: { isTold } }: Guest): string | null {
+  return isTold === true ? (lineInProgram() ?? current.getStore()?.place ?? null) : null;
 }
 
-function placeOf(machine: Machine): string {
-  return inOwnFolder(machine, placeAtWork(machine) ?? '');
+function placeOf(guest: Guest): string {
+  return inOwnFolder(guest, currentPlace(guest) ?? '');
 }
 
 /** In a recorded run, `work` is something that the program does by itself, unless it already belongs to a request. */
-export function workAlone(machine: Machine, work: () => void): void {
-  if (atWork.getStore() !== undefined) work();
-  else atWork.run({ request: `timer ${numberOf(machine)}`, place: null }, work);
+export function workAlone(guest: Guest, work: () => void): void {
+  if (current.getStore() !== undefined) work();
+  else current.run({ request: `timer ${numberOf(guest)}`, place: null }, work);
 }
 
 /** A number for a request, or for something else that a program does. No other one in the run has it. */
-function numberOf(machine: Machine): string {
-  const { node, boot } = machine.ports;
-  const number = (counts.get(machine.ports) ?? 0) + 1;
-  counts.set(machine.ports, number);
+function numberOf(guest: Guest): string {
+  const { node, boot } = guest.ports;
+  const number = (counts.get(guest.ports) ?? 0) + 1;
+  counts.set(guest.ports, number);
   return `${node}.${boot}.${number}`;
 }
 
 /** Begins to follow a new socket. Null if the run is not recorded. */
-export function follow(machine: Machine, socket: object): Trail | null {
-  if (!isTraced(machine)) return null;
+export function follow(guest: Guest, socket: object): Trail | null {
+  if (!isTraced(guest)) return null;
   const followed = socket as Followed;
   const trail: Trail = {
     own: [],
@@ -133,10 +133,10 @@ export function follow(machine: Machine, socket: object): Trail | null {
   };
   trails.set(socket, trail);
   const traced = (...args: unknown[]): boolean => {
-    const request = requestAtWork(machine);
-    trail.own.push({ from: followed.bytesWritten, request, place: placeOf(machine) });
+    const request = currentRequest(guest);
+    trail.own.push({ from: followed.bytesWritten, request, place: placeOf(guest) });
     if (trail.answers !== null) {
-      noteAnswer(machine, trail.answers);
+      noteAnswer(guest, trail.answers);
       trail.answers = null;
     }
     // The program may have replaced it meanwhile, for all sockets.
@@ -156,28 +156,27 @@ export function connected(trail: Trail, { address }: Connection, isAccepted: boo
 }
 
 /** A server has taken an HTTP request from a socket. Runs `work` as a part of it. */
-export function serve<T>(machine: Machine, socket: object, work: () => T): T {
+export function serve<T>(guest: Guest, socket: object, work: () => T): T {
   const trail = trails.get(socket);
   if (trail === undefined) return work();
-  const request = taken(machine, socket, 'http', spoken(trail.data, true, REQUEST_MAX));
+  const request = taken(guest, socket, 'http', formatBytes(trail.data, true, REQUEST_MAX));
   trail.answers = request;
-  return atWork.run({ request, place: null }, work);
+  return current.run({ request, place: null }, work);
 }
 
 /** In a recorded run, the program sends a request on this stream of HTTP/2. */
-export function sendsOnStream(machine: Machine, socket: object, stream: number): void {
+export function sendsOnStream(guest: Guest, socket: object, stream: number): void {
   const from = stream;
-  trails.get(socket)?.own.push({ from, request: requestAtWork(machine), place: placeOf(machine) });
+  trails.get(socket)?.own.push({ from, request: currentRequest(guest), place: placeOf(guest) });
 }
 /** In a recorded run, the program cancels its request on this stream. */
-export function cancelsOnStream(machine: Machine, socket: object, stream: number): void {
+export function cancelsOnStream(guest: Guest, socket: object, stream: number): void {
   const trail = trails.get(socket);
-  if (trail !== undefined)
-    note(machine, { kind: 'requestCancelled', stream: `${trail.connection} ${stream}` });
+  if (trail !== undefined) note(guest, { kind: 'requestCancelled', stream: `${trail.connection} ${stream}` });
 }
 /** A server has taken a request from a stream of HTTP/2. @returns its id; null: the run is not recorded */
 export function takesFromStream(
-  machine: Machine,
+  guest: Guest,
   socket: object,
   stream: number,
   text: () => string,
@@ -185,10 +184,10 @@ export function takesFromStream(
   const trail = trails.get(socket);
   if (trail === undefined) return null;
   const asked = { text: text().slice(0, REQUEST_MAX), values: [], stream: `${trail.connection} ${stream}` };
-  return takenAt(machine, socket, stream, { protocol: 'http', ...asked });
+  return takenAt(guest, socket, stream, { protocol: 'http', ...asked });
 }
-export function noteAnswer(machine: Machine, request: string): void {
-  note(machine, { kind: 'requestAnswered', request });
+export function noteAnswer(guest: Guest, request: string): void {
+  note(guest, { kind: 'requestAnswered', request });
 }
 
 /**
@@ -197,7 +196,7 @@ export function noteAnswer(machine: Machine, request: string): void {
  * @returns its id
  */
 function taken(
-  machine: Machine,
+  guest: Guest,
   socket: object,
   protocol: 'http' | 'redis' | 'postgres',
   text: string,
@@ -205,26 +204,26 @@ function taken(
   left = 1,
 ): string {
   const at = (socket as Followed).bytesRead - left;
-  return takenAt(machine, socket, at, { protocol, text, values });
+  return takenAt(guest, socket, at, { protocol, text, values });
 }
 
 /** @param at the place on the connection, as marks tell it */
-function takenAt(machine: Machine, socket: object, at: number, asked: Asked): string {
+function takenAt(guest: Guest, socket: object, at: number, asked: Asked): string {
   const { peers, peer } = trails.get(socket)!;
-  const request = numberOf(machine);
+  const request = numberOf(guest);
   const { request: cause, place } = peers.findLast(({ from }) => from <= at) ?? {
     request: `boot ${peer}`,
     place: '',
   };
-  note(machine, { kind: 'requestTaken', request, cause, from: peer, place, ...asked });
+  note(guest, { kind: 'requestTaken', request, cause, from: peer, place, ...asked });
   return request;
 }
 
-export function noteUse(machine: Machine, request: string, use: DataUse): void {
-  note(machine, { kind: 'dataUsed', request, ...use });
+export function noteUse(guest: Guest, request: string, use: DataUse): void {
+  note(guest, { kind: 'dataUsed', request, ...use });
 }
 
-function note({ ports }: Machine, observation: Observation): void {
+function note({ ports }: Guest, observation: Observation): void {
   ports.note!(observation);
 }
 
@@ -259,20 +258,20 @@ export interface Tracer {
 }
 
 /** Null if the run is not recorded. */
-export function makeTracer(machine: Machine): Tracer | null {
-  if (!isTraced(machine)) return null;
+export function makeTracer(guest: Guest): Tracer | null {
+  if (!isTraced(guest)) return null;
   return {
-    take: (socket, protocol, text, values, left) => taken(machine, socket, protocol, text, values, left),
-    use: (request, use) => noteUse(machine, request, use),
+    take: (socket, protocol, text, values, left) => taken(guest, socket, protocol, text, values, left),
+    use: (request, use) => noteUse(guest, request, use),
     ran: (request, session, { done, rows }, inTransaction) =>
-      note(machine, { kind: 'statementRan', request, session, done, rows, inTransaction }),
-    expired: (key, value, agoUs) => note(machine, { kind: 'dataExpired', key, value, agoUs }),
-    answer: (request, text) => note(machine, { kind: 'requestAnswered', request, text }),
+      note(guest, { kind: 'statementRan', request, session, done, rows, inTransaction }),
+    expired: (key, value, agoUs) => note(guest, { kind: 'dataExpired', key, value, agoUs }),
+    answer: (request, text) => note(guest, { kind: 'requestAnswered', request, text }),
   };
 }
 
 /** Before a program prints: a recorded run also tells for which request. */
-export function printsFor(machine: Machine): void {
-  const work = atWork.getStore();
-  if (work !== undefined && isTraced(machine)) note(machine, { kind: 'workedOn', request: work.request });
+export function printsFor(guest: Guest): void {
+  const work = current.getStore();
+  if (work !== undefined && isTraced(guest)) note(guest, { kind: 'workedOn', request: work.request });
 }

@@ -1,5 +1,5 @@
 /** The version of Node that programs see. A scenario names it, so that it does not depend on the Node that runs Stormglass. */
-import type { Machine } from '../program/guest.ts';
+import type { Guest } from '../program/guest.ts';
 
 export interface SeenNode {
   /** `22.12.0` */
@@ -65,7 +65,7 @@ export function namedNode(named: string): SeenNode {
   return { version: isUsual ? node : `${major}.${minor ?? 0}.${patch}`, major, isNamed: true };
 }
 
-export function seenBy({ program }: Machine): SeenNode {
+export function seenBy({ program }: Guest): SeenNode {
   return program.node ?? unnamedNode;
 }
 

@@ -1,8 +1,8 @@
 /** Describes the data that programs send over connections, for traces and stories. */
-import { httpWords } from './http.ts';
-import { http2Words } from './http2.ts';
-import { postgresWords } from './postgres.ts';
-import { redisWords } from './redis.ts';
+import { formatHttp } from './http.ts';
+import { formatHttp2 } from './http2.ts';
+import { formatPostgres } from './postgres.ts';
+import { formatRedis } from './redis.ts';
 
 const TEXT_MAX = 160;
 /** The number of bytes to examine. */
@@ -14,11 +14,11 @@ const decoder = new TextDecoder();
  * @param asks whether the client sent it
  * @param max longer texts are cut
  */
-export function spoken(data: Uint8Array, asks: boolean, max = TEXT_MAX): string {
+export function formatBytes(data: Uint8Array, asks: boolean, max = TEXT_MAX): string {
   const start = data.subarray(0, BYTES_MAX);
   const text = decoder.decode(start);
   const words =
-    httpWords(text) ?? redisWords(text, asks) ?? postgresWords(start, asks) ?? http2Words(data) ?? text;
+    formatHttp(text) ?? formatRedis(text, asks) ?? formatPostgres(start, asks) ?? formatHttp2(data) ?? text;
   const clean = words.replace(/[^\x20-\x7e\u00a0-\uffff]+/g, ' ').trim();
   return clean.length > max ? `${clean.slice(0, max - 1)}…` : clean;
 }

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer';
 import { expect, test } from 'vitest';
-import { grpcWords } from './grpc.ts';
+import { formatGrpc } from './grpc.ts';
 
 function message(body: Buffer, isCompressed = false): Buffer {
   const prefix = Buffer.of(Number(isCompressed), 0, 0, 0, body.length);
@@ -22,5 +22,5 @@ test.each([
   ['a part of a message', hex('0801').subarray(0, 6), null],
   ['an ordinary body', Buffer.from('hello, world'), null],
 ])('%s', (_, data, expected) => {
-  expect(grpcWords(data)).toBe(expected);
+  expect(formatGrpc(data)).toBe(expected);
 });

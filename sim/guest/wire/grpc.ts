@@ -12,7 +12,7 @@ const VARINT_BYTES_MAX = 10;
 const DEPTH_MAX = 8;
 
 /** Null: the data is not a row of whole messages. */
-export function grpcWords(data: Buffer): string | null {
+export function formatGrpc(data: Buffer): string | null {
   const messages: string[] = [];
   for (let at = 0; at < data.length;) {
     if (at + PREFIX > data.length || data[at]! > 1) return null;

@@ -2,7 +2,7 @@ const REQUEST = /^([A-Z]{3,10}) (\S+) HTTP\/1\.[01]\r\n/;
 const RESPONSE = /^HTTP\/1\.[01] (\d{3}[^\r]*)\r\n/;
 
 /** The first line of a message and its body; null if it is not HTTP. */
-export function httpWords(text: string): string | null {
+export function formatHttp(text: string): string | null {
   const request = REQUEST.exec(text);
   const head = request === null ? RESPONSE.exec(text)?.[1] : `${request[1]!} ${request[2]!}`;
   if (head === undefined) return null;

@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer';
 import { expect, test } from 'vitest';
 import { DATA, END_STREAM, frameOf, HEADERS, PREFACE, SETTINGS } from './http2-frames.ts';
-import { spoken } from './format.ts';
+import { formatBytes } from './format.ts';
 
 const headers = (id: number, fields: Readonly<Record<string, string>>) =>
   frameOf(HEADERS, 0, id, [
@@ -12,7 +12,7 @@ const headers = (id: number, fields: Readonly<Record<string, string>>) =>
     ),
   ]);
 const data = (id: number, text: string) => frameOf(DATA, END_STREAM, id, [Buffer.from(text)]);
-const words = (...frames: (readonly Uint8Array[])[]) => spoken(Buffer.concat(frames.flat()), true);
+const words = (...frames: (readonly Uint8Array[])[]) => formatBytes(Buffer.concat(frames.flat()), true);
 
 test.each([
   ['the beginning', 'SETTINGS', [[PREFACE], frameOf(SETTINGS, 0, 0)]],

@@ -16,7 +16,7 @@ import {
 } from './http2-frames.ts';
 import type { Frame } from './http2-frames.ts';
 import { headersIn } from './http2-message.ts';
-import { grpcWords } from './grpc.ts';
+import { formatGrpc } from './grpc.ts';
 
 /** Names of frames that belong to no message. */
 const names: { readonly [type: number]: string } = {
@@ -38,7 +38,7 @@ const LENGTH_MAX = 2 ** 17;
  * The first lines of all messages in the data, each with its body; or else the names of the frames. Null: it is not HTTP/2.
  * @param only describes this stream
  */
-export function http2Words(data: Uint8Array, only?: number): string | null {
+export function formatHttp2(data: Uint8Array, only?: number): string | null {
   const reader = new FrameReader();
   reader.add(data);
   if (PREFACE.equals(data.subarray(0, PREFACE.length))) reader.skip(PREFACE.length);
@@ -63,7 +63,7 @@ export function http2Words(data: Uint8Array, only?: number): string | null {
 
 function partWords({ type, payload }: Frame): string {
   if (type === DATA) {
-    const text = grpcWords(payload)?.slice(0, TEXT_MAX) ?? payload.toString('utf8', 0, TEXT_MAX);
+    const text = formatGrpc(payload)?.slice(0, TEXT_MAX) ?? payload.toString('utf8', 0, TEXT_MAX);
     return text.replace(/[^\x20-\x7e\u00a0-\uffff]+/g, ' ').trim();
   }
   const { list } = headersIn(payload.toString('latin1')) ?? { list: [] };

@@ -10,13 +10,13 @@ interface Message {
 }
 
 /** Null if it is something else, or not interesting: a start message, a description of columns. */
-export function postgresWords(data: Uint8Array, asks: boolean): string | null {
+export function formatPostgres(data: Uint8Array, asks: boolean): string | null {
   const messages = messagesIn(data);
   if (messages === null) return null;
   const words = messages.flatMap((message) => (asks ? asked(message) : answered(message)));
   const rows = words.filter((one) => one.startsWith('('));
-  const told = words.filter((one) => !one.startsWith('('));
-  return [...told, ...rows.slice(0, ROWS_MAX), ...(rows.length > ROWS_MAX ? ['…'] : [])].join(' ');
+  const lines = words.filter((one) => !one.startsWith('('));
+  return [...lines, ...rows.slice(0, ROWS_MAX), ...(rows.length > ROWS_MAX ? ['…'] : [])].join(' ');
 }
 
 /** A message is a letter and a length. */
@@ -102,7 +102,7 @@ function columnsIn(body: Uint8Array): string[] {
 }
 
 /** The results of statements: their rows, and `UPDATE 1`. */
-export function answeredWords(data: Uint8Array): string {
+export function formatAnswer(data: Uint8Array): string {
   return (messagesIn(data) ?? []).flatMap(answered).join(' ');
 }
 

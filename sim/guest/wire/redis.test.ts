@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { redisWords } from './redis.ts';
+import { formatRedis } from './redis.ts';
 
 test.each([
   ['$-1\r\n', 'nil'],
@@ -12,10 +12,10 @@ test.each([
   ['~0\r\n', 'nothing'],
   ['-ERR no\r\n', 'error ERR no'],
 ])('an answer of either version of the protocol: %j', (text, words) => {
-  expect(redisWords(text, false)).toBe(words);
+  expect(formatRedis(text, false)).toBe(words);
 });
 
 test('other texts are left to other protocols', () => {
-  expect(redisWords('HTTP/1.1 200 OK\r\n', false)).toBeNull();
-  expect(redisWords('*1\r\n$4\r\nping\r\n', true)).toBe('PING');
+  expect(formatRedis('HTTP/1.1 200 OK\r\n', false)).toBeNull();
+  expect(formatRedis('*1\r\n$4\r\nping\r\n', true)).toBe('PING');
 });

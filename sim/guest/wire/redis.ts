@@ -15,7 +15,7 @@ interface Read {
 }
 
 /** Commands or answers; null if it is neither. */
-export function redisWords(text: string, asks: boolean): string | null {
+export function formatRedis(text: string, asks: boolean): string | null {
   if (!(asks ? /^\*\d+\r\n\$/ : anAnswer).test(text)) return null;
   const values: string[] = [];
   for (let at = 0; at < text.length;) {

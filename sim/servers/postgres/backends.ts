@@ -3,7 +3,7 @@
  * have only shared memory in common. So each one has a copy of all other memory here, which is restored before it runs, like a
  * context switch of an operating system. Transactions, locks and isolation are PostgreSQL's own.
  */
-import { showLife } from '../../guest/program/heartbeat.ts';
+import { heartbeat } from '../../guest/program/heartbeat.ts';
 import { DataFiles } from './files.ts';
 import type { OpenFile } from './files.ts';
 import { PROCESS, noWorld } from './module.ts';
@@ -160,7 +160,7 @@ export class Backends {
       // The next backend reads the log as after a crash, and must find all data.
       module.query('CHECKPOINT');
       backends.push(this.#memory.suspend());
-      showLife();
+      heartbeat();
     }
     const files = DataFiles.here(module.files);
     this.#template = { shared: this.#memory.shared(), files, backends };

@@ -150,15 +150,15 @@ export class Connection {
         if (isGuarded && this.#state === 'E') this.#failTransaction();
         if (answer.waitedMs > 0) await sleep(answer.waitedMs);
         if (answer.isDurable) await this.#shared.commit();
-        if (this.#state === 'I') this.#tellOthers(true);
-        else if (this.#state === 'E') this.#tellOthersLater();
+        if (this.#state === 'I') this.#notifyOthers(true);
+        else if (this.#state === 'E') this.#notifyOthersLater();
         return answer.bytes;
       }
       const outcome = await this.#giveWay(answer.messages, batch, before, startedAtMs);
       if (this.#isGone) return new Uint8Array();
       if (outcome === 'free') continue;
       if (this.#state === 'T') this.#run(protocol.statement(MISTAKE));
-      this.#tellOthersLater();
+      this.#notifyOthersLater();
       const refusal = refusalOf(outcome, protocol.errorField(answer.messages, 'W'));
       return Buffer.concat([refusal, protocol.ready(this.#state)]);
     }
@@ -219,14 +219,14 @@ export class Connection {
   }
 
   /** After a transaction: its locks are free, and others may have notifications. A transaction can notify without writing anything. */
-  #tellOthers(mayHaveNotified: boolean): void {
+  #notifyOthers(mayHaveNotified: boolean): void {
     this.#shared.locks.released(this.#backend);
     if (mayHaveNotified) for (const other of this.#shared.connections) if (other !== this) other.#notice();
   }
 
   /** An error frees the locks although the client has not rolled back yet. It gets its answer first. */
-  #tellOthersLater(): void {
-    setImmediate(() => this.#tellOthers(false));
+  #notifyOthersLater(): void {
+    setImmediate(() => this.#notifyOthers(false));
   }
 
   #notice(): void {
@@ -240,7 +240,7 @@ export class Connection {
     this.#shared.connections.delete(this);
     this.#run(protocol.query('ROLLBACK'));
     this.#run(protocol.query('DISCARD ALL'));
-    this.#tellOthers(false);
+    this.#notifyOthers(false);
     this.#release();
   }
 }

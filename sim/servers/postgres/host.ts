@@ -1,6 +1,6 @@
 /** The part of a simulated PostgreSQL server that belongs to the thread: the database itself, which outlives the program, as files do. */
 import { CannotRun } from '../../cannot-run.ts';
-import type { Machine } from '../../guest/program/guest.ts';
+import type { Guest } from '../../guest/program/guest.ts';
 import { BACKENDS, Backends } from './backends.ts';
 import type { Database } from './backends.ts';
 import { PostgresModule } from './module.ts';
@@ -52,8 +52,8 @@ async function start(schema: Schema): Promise<Backends> {
   }
 }
 
-export function makePostgresHost(machine: Machine): Host {
-  const { random } = machine.ports;
+export function makePostgresHost(guest: Guest): Host {
+  const { random } = guest.ports;
   return {
     async open(schema) {
       let starting = started.get(schema.text);
@@ -68,7 +68,7 @@ export function makePostgresHost(machine: Machine): Host {
         backends: BACKENDS,
         trial: trialHere(),
         inUse: () => [...own.used].sort((a, b) => a - b),
-        run: (backend, message) => postgres.run(own, backend, message, { nowMs: machine.wallMs(), below }),
+        run: (backend, message) => postgres.run(own, backend, message, { nowMs: guest.wallMs(), below }),
       };
     },
   };

@@ -112,6 +112,6 @@ function reasonOf({ error, signal, status, stderr }: SpawnSyncReturns<string>): 
   if (error !== undefined) return error.message;
   if (signal !== null) return `the process that runs initdb was ended by ${signal}`;
   // Node prints the code and the stack around the error.
-  const told = /^\w*Error\b.*/m.exec(stderr)?.[0];
-  return told ?? `the process that runs initdb ended with code ${status}`;
+  const text = /^\w*Error\b.*/m.exec(stderr)?.[0];
+  return text ?? `the process that runs initdb ended with code ${status}`;
 }

@@ -1,7 +1,7 @@
 /** In a recorded run: tells which statements a client sends, and what they return. */
 import process from 'node:process';
 import type { Tracer } from '../../guest/trace/tracing.ts';
-import { answeredWords, resultIn, statementIn } from '../../guest/wire/postgres.ts';
+import { formatAnswer, resultIn, statementIn } from '../../guest/wire/postgres.ts';
 import type { Message } from './protocol.ts';
 
 export interface TracedStatement {
@@ -64,6 +64,6 @@ export class Trace {
 
   answered(batch: readonly Message[], answer: Uint8Array): void {
     const request = this.#requests.get(batch);
-    if (request !== undefined) this.#tracer.answer(request.id, answeredWords(answer));
+    if (request !== undefined) this.#tracer.answer(request.id, formatAnswer(answer));
   }
 }

@@ -1,7 +1,7 @@
 /** In a recorded run: tells which keys a command read and changed. */
 import process from 'node:process';
 import type { Tracer } from '../../guest/trace/tracing.ts';
-import { redisWords } from '../../guest/wire/redis.ts';
+import { formatRedis } from '../../guest/wire/redis.ts';
 import type { Client } from './client.ts';
 import { Hash } from './data/hash.ts';
 import type { Keyspace, KeyTrace, Value } from './keyspace.ts';
@@ -42,7 +42,7 @@ export class Trace implements KeyTrace {
 
   /** @param left the number of bytes that have arrived since the beginning of the command */
   take(client: Client, socket: object, words: readonly string[], left: number): void {
-    client.request = this.#tracer.take(socket, 'redis', redisWords(requestOf(words), true)!, [], left);
+    client.request = this.#tracer.take(socket, 'redis', formatRedis(requestOf(words), true)!, [], left);
   }
 
   /** Call it before a command runs, also within a transaction or a script. */
@@ -96,7 +96,7 @@ export class Trace implements KeyTrace {
 
   answered({ request, protocol }: Client, reply: Reply): void {
     if (request !== null && !(reply instanceof Push))
-      this.#tracer.answer(request, redisWords(encode(reply, protocol), false)!);
+      this.#tracer.answer(request, formatRedis(encode(reply, protocol), false)!);
   }
 }
 

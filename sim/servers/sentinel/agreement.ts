@@ -11,8 +11,8 @@ export function agree(sentinel: Sentinel, master: Master): void {
   master.isAgreedDown = isDown;
   if (isDown) {
     master.agreedDownSinceMs = Date.now();
-    sentinel.tell('+odown', master, ` #quorum ${agreeing}/${master.quorum}`);
-  } else sentinel.tell('-odown', master);
+    sentinel.announce('+odown', master, ` #quorum ${agreeing}/${master.quorum}`);
+  } else sentinel.announce('-odown', master);
 }
 
 /** Asks the others whether the master is down, and for their votes during an election. @param isUrgent whether to ask again already */
@@ -51,7 +51,7 @@ export function vote(
     master.leader = candidate;
     master.leaderEpoch = sentinel.epoch;
     sentinel.save();
-    sentinel.tell('+vote-for-leader', null, `${candidate} ${master.leaderEpoch}`);
+    sentinel.announce('+vote-for-leader', null, `${candidate} ${master.leaderEpoch}`);
     // It leaves the other one time before it tries itself.
     if (candidate !== sentinel.id) master.failoverAtMs = Date.now() + apart();
   }

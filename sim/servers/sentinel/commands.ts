@@ -71,14 +71,14 @@ export function commandsOf(of: () => Sentinel): Commands {
       const found = [...of().masters.values()].filter(({ name }) => matcher(pattern)(name));
       for (const one of found) {
         of().reset(one, false);
-        of().tell('+reset-master', one);
+        of().announce('+reset-master', one);
       }
       return found.length;
     }),
     'sentinel|monitor': command(6, (_, words) => monitor(of(), words)),
     'sentinel|remove': command(3, (_, [, , name]) => {
       const found = master(name);
-      of().tell('-monitor', found);
+      of().announce('-monitor', found);
       of().reset(found, false);
       of().masters.delete(name);
       return saved(of());
@@ -132,7 +132,7 @@ function monitor(sentinel: Sentinel, [, , name, host, port, ...[quorum]]: Words)
   if (sentinel.masters.has(name)) throw new RedisError('ERR Duplicate master name.');
   const master = new Master(name, address, least, 30_000);
   sentinel.masters.set(name, master);
-  sentinel.tell('+monitor', master, ` quorum ${least}`);
+  sentinel.announce('+monitor', master, ` quorum ${least}`);
   return saved(sentinel);
 }
 
@@ -146,7 +146,7 @@ function set(sentinel: Sentinel, master: Master, words: Words): Reply {
     if (!/^auth-pass$/i.test(name) && !/^[1-9]\d*$/.test(value))
       throw new RedisError(`ERR Invalid argument '${value}' for SENTINEL SET '${name}'`);
     change(sentinel, master, name.toLowerCase(), [value]);
-    sentinel.tell('+set', master, ` ${name} ${/^auth-pass$/i.test(name) ? '******' : value}`);
+    sentinel.announce('+set', master, ` ${name} ${/^auth-pass$/i.test(name) ? '******' : value}`);
   }
   return saved(sentinel);
 }

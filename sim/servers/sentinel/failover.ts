@@ -17,13 +17,13 @@ export function start(sentinel: Sentinel, master: Master): void {
   sentinel.epoch += 1;
   master.failoverEpoch = sentinel.epoch;
   master.enter('wait_start');
-  sentinel.tell('+new-epoch', null, String(sentinel.epoch));
-  sentinel.tell('+try-failover', master);
+  sentinel.announce('+new-epoch', null, String(sentinel.epoch));
+  sentinel.announce('+try-failover', master);
   master.failoverAtMs = Date.now() + apart();
 }
 
 function abort(sentinel: Sentinel, master: Master, event: string): void {
-  sentinel.tell(event, master);
+  sentinel.announce(event, master);
   master.enter('none');
   master.isForced = false;
   if (master.promoted !== null) master.promoted.isPromoted = false;
@@ -73,9 +73,9 @@ function elect(sentinel: Sentinel, master: Master): void {
     if (Date.now() - master.failoverAtMs > mostMs) abort(sentinel, master, '-failover-abort-not-elected');
     return;
   }
-  sentinel.tell('+elected-leader', master);
+  sentinel.announce('+elected-leader', master);
   master.enter('select_slave');
-  sentinel.tell('+failover-state-select-slave', master);
+  sentinel.announce('+failover-state-select-slave', master);
 }
 
 function select(sentinel: Sentinel, master: Master): void {
@@ -84,11 +84,11 @@ function select(sentinel: Sentinel, master: Master): void {
     abort(sentinel, master, '-failover-abort-no-good-slave');
     return;
   }
-  sentinel.tell('+selected-slave', replica);
+  sentinel.announce('+selected-slave', replica);
   replica.isPromoted = true;
   master.promoted = replica;
   master.enter('send_slaveof_noone');
-  sentinel.tell('+failover-state-send-slaveof-noone', replica);
+  sentinel.announce('+failover-state-send-slaveof-noone', replica);
 }
 
 function promote(sentinel: Sentinel, master: Master): void {
@@ -97,7 +97,7 @@ function promote(sentinel: Sentinel, master: Master): void {
     if (isLate(master)) abort(sentinel, master, '-failover-abort-slave-timeout');
     return;
   }
-  sentinel.tell('+failover-state-wait-promotion', replica);
+  sentinel.announce('+failover-state-wait-promotion', replica);
   master.enter('wait_promotion');
 }
 
@@ -109,7 +109,7 @@ function turn(sentinel: Sentinel, master: Master): void {
     if (turning >= master.parallelSyncs) break;
     if (replica.isPromoted || replica.change === 'done') continue;
     if (replica.change === 'sent' && Date.now() - replica.changedAtMs > PERIODS.change) {
-      sentinel.tell('-slave-reconf-sent-timeout', replica);
+      sentinel.announce('-slave-reconf-sent-timeout', replica);
       replica.change = 'done';
     }
     if (replica.change !== null || !order(sentinel, replica, '+slave-reconf-sent')) continue;
@@ -122,7 +122,7 @@ function order(sentinel: Sentinel, replica: Replica, event: string): boolean {
   if (replica.link.isDisconnected || !follow(replica, replica.master.promoted!.address)) return false;
   replica.change = 'sent';
   replica.changedAtMs = Date.now();
-  sentinel.tell(event, replica);
+  sentinel.announce(event, replica);
   return true;
 }
 
@@ -132,9 +132,9 @@ function endIfDone(sentinel: Sentinel, master: Master): void {
     ({ isPromoted, change, isDown }) => !isPromoted && change !== 'done' && !isDown,
   );
   const late = isLate(master);
-  if (late) sentinel.tell('+failover-end-for-timeout', master);
+  if (late) sentinel.announce('+failover-end-for-timeout', master);
   if (left.length > 0 && !late) return;
-  sentinel.tell('+failover-end', master);
+  sentinel.announce('+failover-end', master);
   master.enter('update_config');
   if (!late) return;
   for (const replica of master.replicas.values())
@@ -144,6 +144,6 @@ function endIfDone(sentinel: Sentinel, master: Master): void {
 /** Watches the promoted replica as the master from now on. */
 export function end(sentinel: Sentinel, master: Master): void {
   const { address } = master.promoted ?? master;
-  sentinel.tellSwitch(master, address);
+  sentinel.announceSwitch(master, address);
   sentinel.switchTo(master, address);
 }

@@ -31,8 +31,8 @@ export function hear(sentinel: Sentinel, text: string): void {
     master.configEpoch = Number(configEpoch);
     const address = { host: masterHost!, port: Number(masterPort) };
     if (!isSame(address, master.address)) {
-      sentinel.tell('+config-update-from', peer);
-      sentinel.tellSwitch(master, address);
+      sentinel.announce('+config-update-from', peer);
+      sentinel.announceSwitch(master, address);
       sentinel.switchTo(master, address);
     }
   }
@@ -44,7 +44,7 @@ function peerAt(sentinel: Sentinel, master: Master, runId: string, address: Inst
   if (known !== undefined && isSame(known.address, address)) return known;
   const isMoved = known !== undefined;
   if (isMoved) {
-    sentinel.tell(
+    sentinel.announce(
       '+sentinel-address-switch',
       master,
       ` ip ${address.host} port ${address.port} for ${runId}`,
@@ -54,12 +54,12 @@ function peerAt(sentinel: Sentinel, master: Master, runId: string, address: Inst
   // One that started anew, without its file, has another id.
   for (const other of master.peers.values())
     if (isSame(other.address, address)) {
-      sentinel.tell('+sentinel-invalid-addr', other);
+      sentinel.announce('+sentinel-invalid-addr', other);
       other.link.close();
       master.peers.delete(other.runId);
     }
   const peer = sentinel.addPeer(master, runId, address);
-  if (!isMoved) sentinel.tell('+sentinel', peer);
+  if (!isMoved) sentinel.announce('+sentinel', peer);
   sentinel.save();
   return peer;
 }

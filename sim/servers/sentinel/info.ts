@@ -22,7 +22,7 @@ export function readInfo(sentinel: Sentinel, server: DataServer, text: string): 
   server.info = text;
   server.infoAtMs = nowMs;
   const runId = lines.get('run_id') ?? '';
-  if (server.runId !== '' && runId !== '' && runId !== server.runId) sentinel.tell('+reboot', server);
+  if (server.runId !== '' && runId !== '' && runId !== server.runId) sentinel.announce('+reboot', server);
   if (runId !== '') server.runId = runId;
   if (!(server instanceof Replica)) discover(sentinel, server as Master, lines);
   const role: Role = lines.get('role') === 'slave' ? 'slave' : 'master';
@@ -32,7 +32,7 @@ export function readInfo(sentinel: Sentinel, server: DataServer, text: string): 
     server.role = role;
     if (server instanceof Replica && role === 'slave') server.followsSinceMs = nowMs;
     const sign = server.kind === role ? '+' : '-';
-    sentinel.tell(`${sign}role-change`, server, ` new reported role is ${role}`);
+    sentinel.announce(`${sign}role-change`, server, ` new reported role is ${role}`);
   }
   if (sentinel.tiltedAtMs !== null || !(server instanceof Replica)) return;
   if (role === 'master') leads(sentinel, server);
@@ -72,8 +72,8 @@ function leads(sentinel: Sentinel, replica: Replica): void {
     master.configEpoch = master.failoverEpoch;
     master.enter('reconf_slaves');
     sentinel.save();
-    sentinel.tell('+promoted-slave', replica);
-    sentinel.tell('+failover-state-reconf-slaves', master);
+    sentinel.announce('+promoted-slave', replica);
+    sentinel.announce('+failover-state-reconf-slaves', master);
     // All must hear of it at once.
     for (const one of [master, ...master.replicas.values(), ...master.peers.values()]) one.publishedAtMs = 0;
     return;
@@ -82,7 +82,7 @@ function leads(sentinel: Sentinel, replica: Replica): void {
   const waitMs = 4 * PERIODS.publish;
   if (replica.isPromoted || !isSane(master) || !wasUpFor(replica, waitMs)) return;
   if (Date.now() - replica.roleSinceMs <= waitMs) return;
-  if (follow(replica, master.address)) sentinel.tell('+convert-to-slave', replica);
+  if (follow(replica, master.address)) sentinel.announce('+convert-to-slave', replica);
 }
 
 /** A replica of another master gets the right one. */
@@ -91,7 +91,7 @@ function correct(sentinel: Sentinel, replica: Replica): void {
   if (isSame({ host: masterHost!, port: masterPort }, master.address)) return;
   const waitMs = master.failoverTimeoutMs;
   if (!isSane(master) || !wasUpFor(replica, waitMs) || Date.now() - replica.followsSinceMs <= waitMs) return;
-  if (follow(replica, master.address)) sentinel.tell('+fix-slave-config', replica);
+  if (follow(replica, master.address)) sentinel.announce('+fix-slave-config', replica);
 }
 
 /** A replica follows the promoted one as it was told, and then has a copy of its data. */
@@ -100,11 +100,11 @@ function advance(sentinel: Sentinel, replica: Replica): void {
   const own = { host: replica.masterHost!, port: replica.masterPort };
   if (replica.change === 'sent' && promoted !== null && isSame(own, promoted.address)) {
     replica.change = 'inprog';
-    sentinel.tell('+slave-reconf-inprog', replica);
+    sentinel.announce('+slave-reconf-inprog', replica);
   }
   if (replica.change === 'inprog' && replica.isLinkUp) {
     replica.change = 'done';
-    sentinel.tell('+slave-reconf-done', replica);
+    sentinel.announce('+slave-reconf-done', replica);
   }
 }
 

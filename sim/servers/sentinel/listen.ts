@@ -37,7 +37,7 @@ export async function listen(words: readonly string[]): Promise<NetServer> {
   sentinel.save();
   const net = connections.accept(server, () => {
     for (const master of sentinel.masters.values())
-      sentinel.tell('+monitor', master, ` quorum ${master.quorum}`);
+      sentinel.announce('+monitor', master, ` quorum ${master.quorum}`);
     tick(sentinel, () => net.listening);
   });
   return net;

@@ -38,7 +38,7 @@ export class Sentinel {
   }
 
   /** Publishes an event and prints it. @param about the server that the message begins with; null: none */
-  tell(event: string, about: Instance | null, more = ''): void {
+  announce(event: string, about: Instance | null, more = ''): void {
     const message = about === null ? more : nameOf(about) + more;
     // eslint-disable-next-line no-console
     console.log(`${event} ${message}`);
@@ -52,10 +52,10 @@ export class Sentinel {
     this.#tickAtMs = nowMs;
     if (passedMs < 0 || passedMs > TILT_AFTER_MS) {
       this.tiltedAtMs = nowMs;
-      this.tell('+tilt', null, '#tilt mode entered');
+      this.announce('+tilt', null, '#tilt mode entered');
     } else if (this.tiltedAtMs !== null && nowMs - this.tiltedAtMs >= TILT_MS) {
       this.tiltedAtMs = null;
-      this.tell('-tilt', null, '#tilt mode exited');
+      this.announce('-tilt', null, '#tilt mode exited');
     }
     return this.tiltedAtMs !== null;
   }
@@ -65,7 +65,7 @@ export class Sentinel {
     if (epoch <= this.epoch) return;
     this.epoch = epoch;
     this.save();
-    this.tell('+new-epoch', null, String(epoch));
+    this.announce('+new-epoch', null, String(epoch));
   }
 
   /** @returns null if it is known */
@@ -78,7 +78,7 @@ export class Sentinel {
 
   discover(master: Master, address: Address): void {
     const replica = this.addReplica(master, address);
-    if (replica !== null) this.tell('+slave', replica);
+    if (replica !== null) this.announce('+slave', replica);
   }
 
   addPeer(master: Master, runId: string, address: Address): Peer {
@@ -127,9 +127,9 @@ export class Sentinel {
     this.save();
   }
 
-  tellSwitch(master: Master, { host, port }: Address): void {
+  announceSwitch(master: Master, { host, port }: Address): void {
     const old = master.address;
-    this.tell('+switch-master', null, `${master.name} ${old.host} ${old.port} ${host} ${port}`);
+    this.announce('+switch-master', null, `${master.name} ${old.host} ${old.port} ${host} ${port}`);
   }
 }
 

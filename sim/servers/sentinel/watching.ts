@@ -104,7 +104,7 @@ export function judge(sentinel: Sentinel, instance: Instance): void {
   if (isDown === instance.isDown) return;
   instance.isDown = isDown;
   if (isDown) instance.downSinceMs = nowMs;
-  sentinel.tell(isDown ? '+sdown' : '-sdown', instance);
+  sentinel.announce(isDown ? '+sdown' : '-sdown', instance);
 }
 
 /** A connection may be broken although it seems to be open. */

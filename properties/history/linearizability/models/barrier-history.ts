@@ -177,16 +177,16 @@ export function prepareBarriers(
     for (const tree of new Set(treeOf.values())) {
       const strangers = strangersOf.get(tree) ?? [];
       const sessions = new Set(sessionsOf.get(tree));
-      const told = [...ends].filter(
+      const reported = [...ends].filter(
         ([s, { closed, recorded }]) => s > 0 && (closed ?? recorded) !== undefined,
       );
-      if (strangers.length > 0) for (const [session] of told) sessions.add(session);
+      if (strangers.length > 0) for (const [session] of reported) sessions.add(session);
       for (const session of sessions) made.push(endOfSession(tree, session));
-      if (told.length > 0) continue;
+      if (reported.length > 0) continue;
       for (const o of strangers) {
         const { barrier, participant } = o.op as { barrier: string; participant: string };
         const from = positionAt(o.invokedAt, (o.invokedUs ?? -Infinity) + sessionTtlUs);
-        made.push(untold(firstUntoldId - o.id, { ...endIn(tree, 0), barrier, participant }, from));
+        made.push(unreportedEnd(firstUntoldId - o.id, { ...endIn(tree, 0), barrier, participant }, from));
       }
     }
     return made;
@@ -198,8 +198,8 @@ export function prepareBarriers(
    */
   function endOfSession(tree: string, session: number): Operation {
     const { closed, recorded, maybeClosed = false } = ends.get(session) ?? {};
-    const told = closed ?? recorded;
-    const notAfterUs = timed.has(tree) ? (told?.completedUs ?? Infinity) : Infinity;
+    const reported = closed ?? recorded;
+    const notAfterUs = timed.has(tree) ? (reported?.completedUs ?? Infinity) : Infinity;
     const expired = closed === undefined && (recorded === undefined || rawOf(recorded)!.reason === 'expired');
     const op = { ...endIn(tree, session), notAfterUs, expired };
     if (closed !== undefined) return { ...closed, op, value: {} };
@@ -208,9 +208,10 @@ export function prepareBarriers(
     const wasClosed = recorded === undefined ? mayClose : rawOf(recorded)!.reason === 'closed';
     const us = wasClosed ? alive.us : alive.us + sessionTtlUs;
     const from = wasClosed ? alive.at : positionAt(alive.at, us);
-    if (recorded === undefined) return untold(firstUntoldId - session, op, from);
+    if (recorded === undefined) return unreportedEnd(firstUntoldId - session, op, from);
     // The session cannot have ended before this. If it did, the history is not linearizable.
-    if (from > recorded.completedAt) return { ...untold(recorded.id, op, from), place: recorded.place };
+    if (from > recorded.completedAt)
+      return { ...unreportedEnd(recorded.id, op, from), place: recorded.place };
     return { ...recorded, op, invokedAt: from, invokedUs: Math.max(0, us), value: {} };
   }
 
@@ -264,7 +265,7 @@ function endIn(tree: string, session: number): BarrierOp {
 }
 
 /** The end of a session that may have happened after some time, or not at all. */
-function untold(id: number, op: BarrierOp, invokedAt: number): Operation {
+function unreportedEnd(id: number, op: BarrierOp, invokedAt: number): Operation {
   const { session } = op;
   return {
     id,

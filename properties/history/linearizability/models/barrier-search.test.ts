@@ -112,19 +112,19 @@ describe('the search with barriers', () => {
 
   test('reduces 200 wrong histories to a part that is wrong by itself', () => {
     let found = 0;
-    let told = 0;
+    let reported = 0;
     let from = 0;
     for (let seed = 50_001; found < 200; seed += 1) {
       const history = draw(seed, 80, 50);
       const result = checkLinearizable(model, history);
       if (result.verdict !== 'violation') continue;
       found += 1;
-      told += result.history.length;
+      reported += result.history.length;
       from += history.length;
       expect(result.history).toContain(result.operation);
       expect(checkLinearizable(model, result.history).verdict, `seed ${seed}`).toBe('violation');
     }
-    expect(told / from).toBeLessThan(0.9);
+    expect(reported / from).toBeLessThan(0.9);
   });
 
   test('accepts 1,000 histories of correct barriers', () => {

@@ -109,12 +109,12 @@ function endsOf(history: BarrierHistory): readonly { readonly o: Operation; read
     (o) => o.op.f === 'register' && (o.outcome === 'info' || o.value!.error === undefined),
   );
   const isClose = (o: BarrierOperation): boolean => o.op.f === 'close' && o.value?.error === undefined;
-  const told = history.filter(
+  const events = history.filter(
     (o) => o.outcome === 'ok' && o.session! > 0 && (o.op.f === 'sessionEnded' || isClose(o)),
   );
   const strangers = joins.filter((o) => o.session === 0);
   const sessions = new Set(joins.filter((o) => o.session! > 0).map((o) => o.session!));
-  if (strangers.length > 0) for (const o of told) sessions.add(o.session!);
+  if (strangers.length > 0) for (const o of events) sessions.add(o.session!);
   const after = (ttl: number, at: number, us: number): number => {
     const earlier = history.flatMap((o) => [
       ...(o.invokedUs! < us + ttl ? [o.invokedAt] : []),
@@ -123,10 +123,16 @@ function endsOf(history: BarrierHistory): readonly { readonly o: Operation; read
     return Math.max(at, ...earlier.map((x) => x + 0.5));
   };
   const made: { o: Operation; step: Step }[] = [];
-  const untold = { process: -1, completedAt: Infinity, outcome: 'info', value: undefined, place: 0 } as const;
+  const unreportedEnd = {
+    process: -1,
+    completedAt: Infinity,
+    outcome: 'info',
+    value: undefined,
+    place: 0,
+  } as const;
   for (const s of sessions) {
-    const close = told.find((o) => o.session === s && o.op.f === 'close');
-    const end = told.find((o) => o.session === s && o.op.f === 'sessionEnded');
+    const close = events.find((o) => o.session === s && o.op.f === 'close');
+    const end = events.find((o) => o.session === s && o.op.f === 'sessionEnded');
     const applied = history.filter((o) => isApplied(o) && o.session === s);
     const lastAt = Math.max(0, ...applied.map((o) => o.invokedAt));
     const lastUs = Math.max(-Infinity, ...applied.map((o) => o.invokedUs!));
@@ -140,10 +146,10 @@ function endsOf(history: BarrierHistory): readonly { readonly o: Operation; read
     const id = -9_000 - s;
     if (close !== undefined) made.push({ o: close, step });
     else if (end === undefined || from > end.completedAt)
-      made.push({ o: { ...untold, id, op: step, invokedAt: from }, step });
+      made.push({ o: { ...unreportedEnd, id, op: step, invokedAt: from }, step });
     else made.push({ o: { ...end, id, invokedAt: from, value: {} }, step });
   }
-  if (told.length > 0) return made;
+  if (events.length > 0) return made;
   for (const o of strangers) {
     const step: Step = {
       id: 0,
@@ -154,7 +160,7 @@ function endsOf(history: BarrierHistory): readonly { readonly o: Operation; read
       of: `${o.op.barrier} ${o.op.participant}`,
     };
     const invokedAt = after(sessionTtlUs, o.invokedAt, o.invokedUs!);
-    made.push({ o: { ...untold, id: -20_000 - o.id, op: step, invokedAt }, step });
+    made.push({ o: { ...unreportedEnd, id: -20_000 - o.id, op: step, invokedAt }, step });
   }
   return made;
 }

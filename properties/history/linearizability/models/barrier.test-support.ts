@@ -35,7 +35,7 @@ interface Running {
   readonly session: number;
   applied: boolean;
   waits: boolean;
-  told: boolean;
+  notified: boolean;
   answer: Answer | undefined;
   place: number;
   appliedAt: number;
@@ -143,7 +143,7 @@ export function barrierHistory(draws: Draws, shape: BarrierShape): BarrierOperat
       session,
       applied: false,
       waits: false,
-      told: false,
+      notified: false,
       answer: undefined,
       place: 0,
       appliedAt: 0,
@@ -193,7 +193,7 @@ export function barrierHistory(draws: Draws, shape: BarrierShape): BarrierOperat
     const leave = (): void => void (running = running.filter((x) => x !== r));
     if (draws.chance(shape.infoPercent / 2)) {
       if (!r.applied && draws.chance(50)) late.push(r);
-      if (!r.told && draws.chance(40)) operation.session = 0;
+      if (!r.notified && draws.chance(40)) operation.session = 0;
       gone.push(r);
       leave();
     } else if (!r.applied) {
@@ -204,11 +204,11 @@ export function barrierHistory(draws: Draws, shape: BarrierShape): BarrierOperat
       leave();
     } else if (
       operation.op.f === 'arrive' &&
-      !r.told &&
+      !r.notified &&
       (r.waits || r.place !== r.appliedAt) &&
       draws.chance(70)
     ) {
-      r.told = true;
+      r.notified = true;
       const { id, op } = operation;
       operations.push({
         ...operation,
@@ -229,7 +229,8 @@ export function barrierHistory(draws: Draws, shape: BarrierShape): BarrierOperat
       leave();
     }
   }
-  if (shape.places === true) for (const r of gone) if (r.applied && !r.told) r.operation.place = r.appliedAt;
+  if (shape.places === true)
+    for (const r of gone) if (r.applied && !r.notified) r.operation.place = r.appliedAt;
   return operations.sort((a, b) => a.invokedAt - b.invokedAt || a.id - b.id);
 }
 

@@ -411,8 +411,8 @@ function describeTree(tree: BarrierTree): string {
     .map(({ name, generation, broken, members, outcomes }) => {
       const there = members.filter((m) => m.arrived).map((m) => m.name);
       const before = outcomes.at(broken ? -2 : -1);
-      const told = before === undefined ? '' : `, ${before[0]} ${before[1]}`;
-      return `${name} at ${generation}${broken ? ' broken' : ''} (${there.length} of ${members.length} arrived${there.length === 0 ? '' : `: ${there.join(', ')}`}${told})`;
+      const text = before === undefined ? '' : `, ${before[0]} ${before[1]}`;
+      return `${name} at ${generation}${broken ? ' broken' : ''} (${there.length} of ${members.length} arrived${there.length === 0 ? '' : `: ${there.join(', ')}`}${text})`;
     })
     .join(', ');
 }

@@ -51,11 +51,11 @@ describe('a compare-and-set register', () => {
   });
 
   test('describes requests, answers and possible answers in words', () => {
-    const told = [
+    const events = [
       operation(0, 1, 2, { ...write(1), key: 'k7' }, null),
       operation(1, 3, 4, { ...read, key: 'k7' }, 2),
     ];
-    expect(judged(casRegister, told)).toMatchObject({
+    expect(judged(casRegister, events)).toMatchObject({
       message: expect.stringContaining('read k7 → 2 by process 1') as string,
       possible: ['1'],
     });

@@ -158,8 +158,8 @@ function isRight<S, Op>(object: Spelled<S, Op>, history: readonly Operation[]): 
     init: object.init,
     next(state, operation, value) {
       const { op, invokedAt, completedAt } = operation as Operation<Op>;
-      const told = JSON.stringify(value);
-      const says = object.says ?? ((_op: Op, answer: unknown) => JSON.stringify(answer) === told);
+      const text = JSON.stringify(value);
+      const says = object.says ?? ((_op: Op, answer: unknown) => JSON.stringify(answer) === text);
       return object
         .outcomes(state, op, invokedAt, completedAt)
         .filter(({ answer }) => value === undefined || says(op, answer, value))
@@ -196,7 +196,7 @@ export function provesAgainstBruteForce<State, Op, Value>(
   flipPercent = 75,
 ): void {
   const any = model as unknown as AnyModel;
-  const told = (seed: number, verdict: string, history: readonly Operation[], more = ''): string =>
+  const format = (seed: number, verdict: string, history: readonly Operation[], more = ''): string =>
     `seed ${seed}${more}: ${verdict}\n${history.map((o) => JSON.stringify(o)).join('\n')}`;
   const many = Math.max(usual, asked);
 
@@ -212,15 +212,15 @@ export function provesAgainstBruteForce<State, Op, Value>(
           info += history.some((o) => o.outcome === 'info') ? 1 : 0;
           concurrent += concurrency >= 4 ? 1 : 0;
           const verdict = checkLinearizable(any, history, { maxStates: budget });
-          if ((verdict.verdict === 'ok') !== right) expect.fail(told(seed, verdict.verdict, history));
+          if ((verdict.verdict === 'ok') !== right) expect.fail(format(seed, verdict.verdict, history));
           // Doubting one answer, as explanations do, must not change the verdict.
           const parts = componentsOf(any, any.prepare?.(history) ?? history);
           const doubted = searchParts(any, parts, {}, seed);
-          if ((doubted === 'ok') !== right) expect.fail(told(seed, doubted, history, ', one in doubt'));
+          if ((doubted === 'ok') !== right) expect.fail(format(seed, doubted, history, ', one in doubt'));
           for (const without of withoutOne.filter((_, i) => i % 4 === seed % 4)) {
             const result = searchParts(any, parts, without);
             if ((result === 'ok') !== right) {
-              expect.fail(told(seed, result, history, `, without ${JSON.stringify(without)}`));
+              expect.fail(format(seed, result, history, `, without ${JSON.stringify(without)}`));
             }
           }
         }
@@ -244,13 +244,13 @@ export function provesAgainstBruteForce<State, Op, Value>(
         for (let seed = 1; seed <= flips; seed += 1) {
           const { history, right } = judged(object, 1_000_000_000 + seed, 100);
           const result = checkLinearizable(any, history, { maxStates: budget });
-          if ((result.verdict === 'ok') !== right) expect.fail(told(seed, result.verdict, history));
+          if ((result.verdict === 'ok') !== right) expect.fail(format(seed, result.verdict, history));
           if (result.verdict !== 'violation') continue;
           refused += 1;
           if (refused > shownMax) continue;
           expect(result.history, `seed ${seed}`).toContain(result.operation);
           if (isRight(object, result.history)) {
-            expect.fail(told(seed, 'shown by operations that are right', result.history));
+            expect.fail(format(seed, 'shown by operations that are right', result.history));
           }
         }
         await annotate(

@@ -33,7 +33,7 @@ export class Ahead {
 }
 
 /** The greatest number of writes of unknown result for which indistinguishable strings are kept. Each may double their number. */
-const unknownToldMax = 8;
+const unknownWritesMax = 8;
 
 interface Asked {
   readonly f: string;
@@ -69,8 +69,8 @@ export function foreseeTexts(operations: readonly Operation[], doubted: number):
   });
   gets.sort((a, b) => a.invokedAt - b.invokedAt);
   // An explanation of a violation names the current string, as long as there are few possible ones.
-  const tell = doubted >= 0 && unknown <= unknownToldMax;
-  const texts = tell ? null : [...anywhere].sort((a, b) => (a < b ? -1 : 1));
+  const report = doubted >= 0 && unknown <= unknownWritesMax;
+  const texts = report ? null : [...anywhere].sort((a, b) => (a < b ? -1 : 1));
   const puts = new Puts(operations);
   const plain = new Ahead(null, texts);
   let isSeen: ((op: Asked) => boolean) | null = null;

@@ -47,9 +47,9 @@ export const kv: Model<KvState, KvOp, KvValue> = {
       case 'get':
         return value === undefined || (text !== 0 && value === text) ? text : null;
       case 'put':
-        return told(op.value, op.ahead);
+        return reported(op.value, op.ahead);
       case 'append':
-        return told(text === 0 ? 0 : text + op.value, op.ahead);
+        return reported(text === 0 ? 0 : text + op.value, op.ahead);
     }
   },
 
@@ -79,7 +79,7 @@ export const kv: Model<KvState, KvOp, KvValue> = {
 };
 
 /** The state after a write; `null` if it contradicts later gets. */
-function told(text: KvState, ahead: Ahead | undefined): KvState | null {
+function reported(text: KvState, ahead: Ahead | undefined): KvState | null {
   if (ahead === undefined) return text;
   // A prefix of the certain answer is also a prefix of some answer.
   if (ahead.shown !== null) return text !== 0 && ahead.shown.startsWith(text) ? text : null;

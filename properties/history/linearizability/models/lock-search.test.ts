@@ -18,8 +18,8 @@ type History = readonly Operation<Asked, Answer>[];
 const model = lock as unknown as AnyModel;
 
 function isRight(history: History): boolean {
-  const told = history.map((o) => Math.max(o.value?.token ?? 0, o.op.token ?? 0, o.op.guard?.token ?? 0));
-  const tokenMax = Math.max(0, ...told) + history.filter((o) => o.outcome === 'info').length + 1;
+  const events = history.map((o) => Math.max(o.value?.token ?? 0, o.op.token ?? 0, o.op.guard?.token ?? 0));
+  const tokenMax = Math.max(0, ...events) + history.filter((o) => o.outcome === 'info').length + 1;
   return isLinearizableByBruteForce(concreteLock(history, tokenMax), history);
 }
 

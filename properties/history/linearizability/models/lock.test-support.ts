@@ -319,8 +319,8 @@ export function flipped(draws: Draws, history: readonly LockOperation[]): LockOp
 }
 
 function otherAnswer(draws: Draws, { op, value }: LockOperation, history: readonly LockOperation[]): Answer {
-  const told = history.flatMap((o) => (o.value?.token === undefined ? [] : [o.value.token]));
-  const token = (told[draws.below(Math.max(1, told.length))] ?? 1) + draws.below(2);
+  const events = history.flatMap((o) => (o.value?.token === undefined ? [] : [o.value.token]));
+  const token = (events[draws.below(Math.max(1, events.length))] ?? 1) + draws.below(2);
   const { count = 1, ...rest } = value!;
   switch (op.f) {
     case 'acquire':
@@ -454,8 +454,8 @@ function steps(
     if (own !== null && (own.s === k.s || own.s === 0 || k.s === 0)) result({}, { own: null, q });
     if (own === null || own.s !== k.s) result({}, { q });
   } else result(value, null);
-  const told = JSON.stringify(value);
-  return results.filter((r) => value === undefined || JSON.stringify(r.answer) === told).map((r) => r.next);
+  const text = JSON.stringify(value);
+  return results.filter((r) => value === undefined || JSON.stringify(r.answer) === text).map((r) => r.next);
 }
 
 function know(o: LockOperation, history: readonly LockOperation[]): Known {

@@ -109,14 +109,14 @@ describe('a lock', () => {
         [2, acquire, granted(7), 7, to],
       ]).verdict;
     expect([afterNamed(10.9), afterNamed(11)]).toEqual(['violation', 'ok']);
-    const afterTold = (to: number) =>
+    const afterNotice = (to: number) =>
       judge([
         [1, acquire, granted(5), 1, 1.5],
         [1, renew(5), nextOf4, 2, 3],
         [1, renew(5), {}, 4, null],
         [2, acquire, granted(7), 7, to],
       ]).verdict;
-    expect([afterTold(7.9), afterTold(8)]).toEqual(['violation', 'ok']);
+    expect([afterNotice(7.9), afterNotice(8)]).toEqual(['violation', 'ok']);
   });
 
   test('cannot have a token that was already stale, even if the grant was not answered', () => {

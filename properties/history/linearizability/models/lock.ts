@@ -507,14 +507,14 @@ function prepare(operations: readonly Operation[], sessionTtlUs: number): readon
 
   /** The least length of the lease that a renewal starts. */
   function renewedFor(name: string, o: Operation): number {
-    let told = { at: -Infinity, nextTtlUs: leastTtlUs };
+    let reported = { at: -Infinity, nextTtlUs: leastTtlUs };
     for (const one of terms.get(name) ?? []) {
       // A length that the client named stays the same. Otherwise the previous renewal fixed it. Without its answer, it may be the
       // minimum.
       if (one.fixed) return one.nextTtlUs;
-      if (one.at < o.invokedAt && one.at > told.at) told = one;
+      if (one.at < o.invokedAt && one.at > reported.at) reported = one;
     }
-    return told.nextTtlUs;
+    return reported.nextTtlUs;
   }
 
   function prepared(o: Operation): readonly Operation[] {

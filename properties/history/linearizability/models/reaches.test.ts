@@ -32,10 +32,10 @@ const kinds: { readonly [model: string]: fc.Arbitrary<Asked> } = {
   mutex: fc.tuple(fc.record({ f: fc.constantFrom('acquire', 'release') }), done),
 };
 
-const telling = modelNames.map(modelNamed).filter((model) => model.reaches !== undefined);
+const reporting = modelNames.map(modelNamed).filter((model) => model.reaches !== undefined);
 
 test('every model with reaches is in this test', () => {
-  expect(telling.map(({ name }) => name).sort()).toEqual(Object.keys(kinds).sort());
+  expect(reporting.map(({ name }) => name).sort()).toEqual(Object.keys(kinds).sort());
 });
 
 /** How many statements about reached states were checked. */
@@ -76,7 +76,7 @@ function compare(model: AnyModel, state: unknown, [op, answered]: Asked, said: S
 }
 
 describe('reaches agrees with step in every reachable state:', () => {
-  test.each(telling.map((model) => [model.name, model] as const))('%s', (name, model) => {
+  test.each(reporting.map((model) => [model.name, model] as const))('%s', (name, model) => {
     const said: Said = { from: 0, elsewhere: 0, to: 0, blind: 0 };
     fc.assert(
       fc.property(fc.array(kinds[name]!, { minLength: 1, maxLength: 12 }), (asked) => {

@@ -130,11 +130,11 @@ export function foreseeCounts(operations: readonly Operation[], doubted: number)
     if (f !== 'add' || !plain || added.has(text)) return operations;
     added.set(text, value);
   }
-  const isTelling = (o: Operation, position: number): boolean =>
+  const isDecisive = (o: Operation, position: number): boolean =>
     (o.op as Asked).f === 'read' && o.outcome === 'ok' && position !== doubted && Array.isArray(o.value);
   const readSizes = new Map<string, number>();
   operations.forEach((o, position) => {
-    if (!isTelling(o, position)) return;
+    if (!isDecisive(o, position)) return;
     const shown = o.value as readonly unknown[];
     for (const element of shown) {
       const text = textOf(element);

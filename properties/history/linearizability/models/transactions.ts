@@ -40,13 +40,13 @@ export const transactions: Model<TransactionsState, TransactionsOp, Transactions
 
   step(state, { ops, useless }, answer) {
     if (useless === true) return null;
-    const told = answer === undefined ? null : answer;
+    const reported = answer === undefined ? null : answer;
     let after: Map<string | number, unknown> | null = null;
     for (let i = 0; i < ops.length; i += 1) {
       const [f, key, value] = ops[i]!;
       if (f === 'w') (after ??= new Map(state)).set(key, value ?? null);
       else if (answer !== undefined) {
-        const read = Array.isArray(told) ? (told[i] as unknown) : undefined;
+        const read = Array.isArray(reported) ? (reported[i] as unknown) : undefined;
         if (!Array.isArray(read) || !isSameValue(read[2] ?? null, (after ?? state).get(key) ?? null))
           return null;
       }

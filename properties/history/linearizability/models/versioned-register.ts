@@ -126,15 +126,16 @@ function versionIn(answer: unknown): number | undefined {
 }
 
 function isShown({ version, value }: VersionedRegisterState, answer: unknown): boolean {
-  const told = fieldsOf(answer);
-  if (told === null) return false;
-  const isVersion = told.version === undefined || told.version === null || told.version === version;
-  return isVersion && (told.value === undefined || isSameValue(told.value, value));
+  const reported = fieldsOf(answer);
+  if (reported === null) return false;
+  const isVersion =
+    reported.version === undefined || reported.version === null || reported.version === version;
+  return isVersion && (reported.value === undefined || isSameValue(reported.value, value));
 }
 
 function shownAnswer(answer: unknown): string {
-  const told = fieldsOf(answer);
-  if (told === null) return textOf(answer);
-  const value = told.value === undefined ? 'any value' : shownValue(told.value);
-  return `${value}${told.version === undefined || told.version === null ? '' : ` (version ${told.version})`}`;
+  const reported = fieldsOf(answer);
+  if (reported === null) return textOf(answer);
+  const value = reported.value === undefined ? 'any value' : shownValue(reported.value);
+  return `${value}${reported.version === undefined || reported.version === null ? '' : ` (version ${reported.version})`}`;
 }

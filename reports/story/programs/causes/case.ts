@@ -7,7 +7,7 @@ import type { Finding } from '../../../../properties/finding.ts';
 import { wholeText, type Request } from '../../../../properties/run/requests.ts';
 import type { ObservedStep, RunRecord } from '../../../../properties/run/run-record.ts';
 import type { Line, Task } from '../../../../properties/run/tasks.ts';
-import { tellObservation } from '../../../words/observation-words.ts';
+import { formatObservation } from '../../../words/observation-words.ts';
 import { mentions, topicOf, withoutCompared, type Topic } from '../topic.ts';
 import { Usual } from './usual.ts';
 import { answerOf } from './words.ts';
@@ -108,7 +108,7 @@ export class Case {
   }
 
   tell(observation: Observation): string {
-    return tellObservation(observation, this.record);
+    return formatObservation(observation, this.record);
   }
 
   /** Lines that programs printed, as steps. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isInRange, runningVersion } from '../../versions/version.ts';
-import { checkPatches, evenedOut, patches } from './apply.ts';
+import { checkPatches, patchedSource, patches } from './apply.ts';
 import { internals } from '../internals.ts';
 import { sourceOf } from '../own-modules.ts';
 
@@ -37,5 +37,7 @@ test('a patch must match on later versions, and need not match on versions that 
 
 test('the line ends of Node for Windows change nothing', () => {
   for (const id of new Set(patches.map(([module]) => sourceOf(module))))
-    expect(evenedOut(id, { ...sources, [id]: sources[id]!.replace(/\r?\n/g, '\r\n') })).toBe(evenedOut(id));
+    expect(patchedSource(id, { ...sources, [id]: sources[id]!.replace(/\r?\n/g, '\r\n') })).toBe(
+      patchedSource(id),
+    );
 });

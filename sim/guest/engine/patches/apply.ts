@@ -1,10 +1,10 @@
 /** Evens out what differs between versions of Node, because a seed has the same run on all of them. */
 import { withLf } from '../../checkout/line-ends.ts';
-import { processDifferences } from './child-process.ts';
+import { childProcessPatches } from './child-process.ts';
 import { isInRange, runningVersion } from '../../versions/version.ts';
-import { networkDifferences } from './network.ts';
-import { fileDifferences } from './fs.ts';
-import { http2Differences } from './http2.ts';
+import { networkPatches } from './network.ts';
+import { fsPatches } from './fs.ts';
+import { http2Patches } from './http2.ts';
 import { internals } from '../internals.ts';
 import type { Sources } from '../internals.ts';
 import { sourceOf } from '../own-modules.ts';
@@ -13,17 +13,17 @@ import { refuseNode } from '../binding-refusals.ts';
 
 /** @forTests */
 export const patches: readonly Patch[] = [
-  ...fileDifferences,
-  ...processDifferences,
-  ...networkDifferences,
-  ...http2Differences,
+  ...fsPatches,
+  ...childProcessPatches,
+  ...networkPatches,
+  ...http2Patches,
 ];
 
 /**
  * The source of one of Node's modules, with its patches.
  * @throws CannotRun if a patch for this version does not match
  */
-export function evenedOut(id: string, sources = internals().sources, version = runningVersion): string {
+export function patchedSource(id: string, sources = internals().sources, version = runningVersion): string {
   // Node for Windows has other line ends.
   let source = withLf(sources[id] ?? '');
   for (const [module, name, versions, text, replacement, times = 1] of patches) {
@@ -42,5 +42,5 @@ function countOf(text: RegExp, source: string): number {
 /** @throws CannotRun if a patch for this version of Node does not match */
 export function checkPatches(sources: Sources = internals().sources, version = runningVersion): void {
   for (const id of new Set(patches.map(([module]) => sourceOf(module, sources))))
-    evenedOut(id, sources, version);
+    patchedSource(id, sources, version);
 }

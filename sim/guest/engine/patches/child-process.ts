@@ -2,7 +2,7 @@
 import { always, since } from './patch.ts';
 import type { Patch } from './patch.ts';
 
-export const processDifferences: readonly Patch[] = [
+export const childProcessPatches: readonly Patch[] = [
   // Newer versions give the options to the binding one by one.
   [
     'internal/child_process',

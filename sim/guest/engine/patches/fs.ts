@@ -6,7 +6,7 @@ const dates = ['atime', 'mtime', 'ctime', 'birthtime']
   .map((name) => `this.${name} = dateFromMs(this.${name}Ms);`)
   .join(' ');
 
-export const fileDifferences: readonly Patch[] = [
+export const fsPatches: readonly Patch[] = [
   // Newer versions open, read or write, and close a file in one step. Here others may come between, as on older ones.
   [
     'fs',

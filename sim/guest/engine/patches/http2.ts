@@ -2,7 +2,7 @@
 import { since } from './patch.ts';
 import type { Patch } from './patch.ts';
 
-export const http2Differences: readonly Patch[] = [
+export const http2Patches: readonly Patch[] = [
   // The first versions of Node 20.19 end a closed session before its last frames are sent.
   [
     'internal/http2/core',

@@ -2,7 +2,7 @@
 import { since } from './patch.ts';
 import type { Patch } from './patch.ts';
 
-export const networkDifferences: readonly Patch[] = [
+export const networkPatches: readonly Patch[] = [
   // The first versions of Node 20.19 begin the time limit of a connection anew with each part of a request.
   [
     '_http_server',

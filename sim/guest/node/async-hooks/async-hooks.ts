@@ -4,14 +4,14 @@
  */
 import real from 'node:async_hooks';
 import type { AsyncResourceOptions, HookCallbacks } from 'node:async_hooks';
-import { machineAtWork } from '../../program/current.ts';
-import { turnedOff, turnedOn } from '../../program/leaks.ts';
-import type { Machine } from '../../program/guest.ts';
+import { currentGuest } from '../../program/current.ts';
+import { untrackResource, trackResource } from '../../program/leaks.ts';
+import type { Guest } from '../../program/guest.ts';
 
 type Callback = (this: unknown, ...args: unknown[]) => unknown;
 
-export function makeAsyncHooks(machine: Machine): object {
-  machine.useContexts(bound as Machine['bound']);
+export function makeAsyncHooks(guest: Guest): object {
+  guest.useContexts(bound as Guest['bound']);
   const numbers = new Map([[0, 0]]);
   const shown = (id: number): number => {
     let number = numbers.get(id);
@@ -26,7 +26,7 @@ export function makeAsyncHooks(machine: Machine): object {
   class AsyncLocalStorage extends real.AsyncLocalStorage<unknown> {
     constructor(...options: unknown[]) {
       super(...(options as []));
-      turnedOn(machine, { close: () => this.disable() });
+      trackResource(guest, { close: () => this.disable() });
     }
   }
 
@@ -49,13 +49,13 @@ export function makeAsyncHooks(machine: Machine): object {
     typeof call !== 'function'
       ? call
       : function (this: unknown, ...args: unknown[]) {
-          if (machineAtWork() !== machine) return;
+          if (currentGuest() !== guest) return;
           for (const i of ids) args[i] = shown(args[i] as number);
           try {
             Reflect.apply(call, this, args);
           } catch (error) {
             // Node would end the whole process.
-            machine.fail(error);
+            guest.fail(error);
           }
         };
   const createHook = (callbacks: HookCallbacks): object => {
@@ -72,12 +72,12 @@ export function makeAsyncHooks(machine: Machine): object {
     const left = { close: () => void hook.disable() };
     return {
       enable() {
-        turnedOn(machine, left);
+        trackResource(guest, left);
         hook.enable();
         return this;
       },
       disable() {
-        turnedOff(machine, left);
+        untrackResource(guest, left);
         hook.disable();
         return this;
       },

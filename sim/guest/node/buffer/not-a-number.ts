@@ -1,18 +1,18 @@
 /** The bits of a NaN depend on the processor and on the version of V8. Programs that write one into a message or a file always write those of `NaN`. */
-import { machineAtWork } from '../../program/current.ts';
+import { currentGuest } from '../../program/current.ts';
 import type { Call, Holder } from '../../program/intercept.ts';
 
-export function shareNotANumber(): void {
-  for (const name of ['setFloat32', 'setFloat64']) evenOut(DataView.prototype, name, 1);
+export function interceptNotANumber(): void {
+  for (const name of ['setFloat32', 'setFloat64']) normalize(DataView.prototype, name, 1);
   for (const name of ['writeFloatBE', 'writeFloatLE', 'writeDoubleBE', 'writeDoubleLE'])
-    evenOut(Buffer.prototype as object, name, 0);
+    normalize(Buffer.prototype as object, name, 0);
 }
 
 /** @param at the position of the number among the arguments */
-function evenOut(prototype: object, name: string, at: number): void {
+function normalize(prototype: object, name: string, at: number): void {
   const real = (prototype as Holder)[name] as Call;
   const own: Call = function (...args) {
-    if ((args[at] === undefined || Number.isNaN(args[at])) && machineAtWork() !== null) args[at] = NaN;
+    if ((args[at] === undefined || Number.isNaN(args[at])) && currentGuest() !== null) args[at] = NaN;
     return Reflect.apply(real, this, args);
   };
   Object.defineProperties(own, { name: { value: real.name }, length: { value: real.length } });

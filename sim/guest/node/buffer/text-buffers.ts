@@ -2,7 +2,7 @@
  * `Buffer.from(text)`. Node cuts short buffers from one piece of memory, and programs see the rest of it: `buffer.buffer` sent by mistake.
  * Here each program has its own memory, without old data.
  */
-import { machineAtWork } from '../../program/current.ts';
+import { currentGuest } from '../../program/current.ts';
 import type { Globals } from '../../program/guest.ts';
 import { markAsUntransferable } from '../threads/clone.ts';
 
@@ -13,15 +13,15 @@ interface Memory {
 
 const memories = new WeakMap<Globals, Memory>();
 
-export function shareTextBuffers(): void {
+export function interceptTextBuffers(): void {
   // Newer versions of Node have a larger one.
   Buffer.poolSize = 8192;
   const real = Buffer.from.bind(Buffer) as (...args: unknown[]) => Buffer;
   const own = function from(value: unknown, encoding: unknown, length: unknown): Buffer {
-    const machine = typeof value === 'string' ? machineAtWork() : null;
-    return machine === null
+    const guest = typeof value === 'string' ? currentGuest() : null;
+    return guest === null
       ? real(value, encoding, length)
-      : (cut(machine.globals, value as string, encoding as BufferEncoding) ?? real(value, encoding));
+      : (cut(guest.globals, value as string, encoding as BufferEncoding) ?? real(value, encoding));
   };
   Object.defineProperty(Buffer, 'from', { value: own, writable: true, enumerable: true, configurable: true });
 

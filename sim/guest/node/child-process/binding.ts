@@ -4,13 +4,13 @@ import { resolve } from 'node:path/posix';
 import { CannotRun } from '../../../cannot-run.ts';
 import { unsupported } from '../../errors/errors.ts';
 import { stopIfEnded } from '../../program/exit.ts';
-import { checkSignal, hearsSignal, nameOfSignal, tellSignal } from '../process/signals.ts';
+import { checkSignal, hearsSignal, nameOfSignal, emitSignal } from '../process/signals.ts';
 import type { Connected } from '../net/connected.ts';
 import { Handle } from '../handles/handle.ts';
 import type { Surroundings } from '../handles/handle.ts';
 import type { Binding } from '../../engine/internals.ts';
-import type { Machine } from '../../program/guest.ts';
-import type { InUse } from '../../program/active-resources.ts';
+import type { Guest } from '../../program/guest.ts';
+import type { ActiveHandle } from '../../program/active-resources.ts';
 import type { Child } from './child.ts';
 import { commandOf, titleOf } from './command.ts';
 import type { Command } from './command.ts';
@@ -50,16 +50,16 @@ const STANDARD = 3;
 const READ_BYTES = 65_536;
 const isPipe = ({ type }: Stdio): boolean => type === 'pipe' || type === 'overlapped';
 
-function commandFor(machine: Machine, { file, args = [], cwd, envPairs = [] }: Options): Command | null {
-  stopIfEnded(machine);
+function commandFor(guest: Guest, { file, args = [], cwd, envPairs = [] }: Options): Command | null {
+  stopIfEnded(guest);
   const env = Object.fromEntries(envPairs.map((pair) => pair.split(/=([^]*)/, 2) as [string, string]));
-  const own = (machine.globals['process'] as NodeJS.Process).cwd();
-  return commandOf(machine, { file, args: args.slice(1), env, cwd: resolve(own, String(cwd ?? '')) });
+  const own = (guest.globals['process'] as NodeJS.Process).cwd();
+  return commandOf(guest, { file, args: args.slice(1), env, cwd: resolve(own, String(cwd ?? '')) });
 }
 
 /** @returns the target of each descriptor; null: it is closed; undefined: the program has no such descriptor */
 function targetsOf(
-  machine: Machine,
+  guest: Guest,
   stdio: readonly Stdio[],
   shareFile: ShareFile,
 ): readonly (Target | null | undefined)[] {
@@ -74,7 +74,7 @@ function targetsOf(
       handle?.useShared(own);
       return other;
     }
-    const inherited = processOf(machine).descriptors.get(fd);
+    const inherited = processOf(guest).descriptors.get(fd);
     if (inherited === undefined && !files.has(fd)) files.set(fd, shareFile(fd));
     return inherited ?? files.get(fd) ?? undefined;
   });
@@ -82,9 +82,9 @@ function targetsOf(
 
 export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Binding {
   const { machine, code } = around;
-  const { processes } = machine.common;
+  const { processes } = machine.machine;
 
-  class Process extends Handle implements InUse {
+  class Process extends Handle implements ActiveHandle {
     readonly resource = 'ProcessWrap';
     /** Node's library sets it. */
     declare onexit: (code: number, signal: string) => void;
@@ -117,7 +117,7 @@ export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Bin
       this.#child =
         command.kind === 'node' ? new NodeProcess(command, launch) : new StubProcess(command, launch);
       this.pid = this.#child.pid;
-      machine.remaining.handles.add(this);
+      machine.activeResources.handles.add(this);
       return 0;
     }
 
@@ -131,18 +131,18 @@ export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Bin
     #ended(status: number, signal: string): void {
       const reap = (): void => processes.remove(this.pid!);
       if (machine.hasEnded) return reap();
-      if (hearsSignal(machine, 'SIGCHLD')) tellSignal(machine, 'SIGCHLD');
+      if (hearsSignal(machine, 'SIGCHLD')) emitSignal(machine, 'SIGCHLD');
       const stop = machine.network.own(reap);
-      const tell = (): void => {
+      const notify = (): void => {
         stop();
         this.onexit(status, signal);
       };
       // libuv handles the end of a child after the other events of the same round, such as the child's last output.
-      this.soon(() => machine.immediate(machine.bound(tell)));
+      this.soon(() => machine.immediate(machine.bound(notify)));
     }
 
     protected override closes(): void {
-      machine.remaining.handles.delete(this);
+      machine.activeResources.handles.delete(this);
     }
   }
   return { Process };
@@ -176,7 +176,7 @@ export function makeSpawnSync({ machine, code }: Surroundings, shareFile: ShareF
         return null;
       });
       const isLong = output.reduce((sum, bytes) => sum + (bytes?.length ?? 0), 0) > maxBuffer;
-      const pid = machine.common.processes.newPid();
+      const pid = machine.machine.processes.newPid();
       if (!isLate && !isLong) return { status: result.code, signal: null, output, pid };
       const error = code(isLate ? 'ETIMEDOUT' : 'ENOBUFS');
       return { error, status: null, signal: nameOfSignal(killSignal), output, pid };

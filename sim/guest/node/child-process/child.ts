@@ -1,5 +1,5 @@
 /** What both kinds of child processes have in common: programs of Node, and stubs. */
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { titleOf } from './command.ts';
 import type { Command } from './command.ts';
 import type { Descriptors } from '../../program/descriptors.ts';
@@ -7,7 +7,7 @@ import { processOf } from '../../program/process-table.ts';
 import type { OsProcess } from '../../program/process-table.ts';
 
 export interface Launch {
-  readonly parent: Machine;
+  readonly parent: Guest;
   readonly descriptors: Descriptors;
   readonly isDetached: boolean;
   readonly argv0: string;
@@ -27,12 +27,12 @@ export abstract class Child implements OsProcess {
   readonly group: number;
   readonly title: string;
   readonly descriptors: Descriptors;
-  clusterWorker?: Machine;
+  clusterWorker?: Guest;
   hasEnded = false;
   protected readonly launch: Launch;
 
   constructor(command: Command, launch: Launch) {
-    const { processes } = launch.parent.common;
+    const { processes } = launch.parent.machine;
     this.launch = launch;
     this.pid = processes.newPid();
     this.group = launch.isDetached ? this.pid : processOf(launch.parent).group;

@@ -3,7 +3,7 @@ import type * as Fs from 'node:fs';
 import { basename, resolve } from 'node:path/posix';
 import { unsupported } from '../../errors/errors.ts';
 import { filesOf } from '../../load/program-files.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { parseLine } from './shell.ts';
 import type { Variables } from './shell.ts';
 import type { CommandStub } from './stubbed.ts';
@@ -43,24 +43,24 @@ const takesValue =
  * @returns null if there is no such command or folder (`ENOENT`)
  * @throws GuestError for a command that has no stub
  */
-export function commandOf(machine: Machine, line: CommandLine): Command | null {
-  const fs = machine.builtin('fs') as typeof Fs;
+export function commandOf(guest: Guest, line: CommandLine): Command | null {
+  const fs = guest.builtin('fs') as typeof Fs;
   const { file, args, cwd } = line;
   const name = basename(file);
-  const { commands = {} } = machine.program;
+  const { commands = {} } = guest.program;
   if (!fs.existsSync(cwd)) return null;
   if (Object.hasOwn(commands, name)) {
     const stub = commands[name] ?? null;
     if (typeof stub === 'string')
-      return nodeCommand(machine, { ...line, args: [machine.common.project.mounts.shown(stub), ...args] });
+      return nodeCommand(guest, { ...line, args: [guest.machine.project.mounts.shown(stub), ...args] });
     return stub === null ? null : { ...line, kind: 'stub', stub };
   }
-  if (name === 'node') return nodeCommand(machine, line);
-  if (shells.has(name) && args[0] === '-c') return shellCommand(machine, line);
+  if (name === 'node') return nodeCommand(guest, line);
+  if (shells.has(name) && args[0] === '-c') return shellCommand(guest, line);
   const path = resolve(cwd, file);
   if (file.includes('/') && fs.statSync(path, { throwIfNoEntry: false })?.isFile() === true) {
     if (/^#!.*\bnode\b/.test(fs.readFileSync(path, 'latin1')))
-      return nodeCommand(machine, { ...line, args: [path, ...args] });
+      return nodeCommand(guest, { ...line, args: [path, ...args] });
   }
   const key = /^[a-z]\w*$/i.test(name) ? name : `'${name}'`;
   throw unsupported(
@@ -69,15 +69,15 @@ export function commandOf(machine: Machine, line: CommandLine): Command | null {
   );
 }
 
-function shellCommand(machine: Machine, line: CommandLine): Command {
+function shellCommand(guest: Guest, line: CommandLine): Command {
   const { words, env } = parseLine(line.args[1] ?? '', line.env);
   const [file, ...args] = words;
   if (file === undefined) return { ...line, kind: 'stub', stub: () => '' };
   const missing = { stderr: `${line.file}: 1: ${file}: not found\n`, code: NOT_FOUND };
-  return commandOf(machine, { ...line, file, args, env }) ?? { ...line, kind: 'stub', stub: () => missing };
+  return commandOf(guest, { ...line, file, args, env }) ?? { ...line, kind: 'stub', stub: () => missing };
 }
 
-function nodeCommand(machine: Machine, line: CommandLine): Command {
+function nodeCommand(guest: Guest, line: CommandLine): Command {
   const args = [...line.args];
   const execArgv: string[] = [];
   let script: NodeCommand['script'];
@@ -85,7 +85,7 @@ function nodeCommand(machine: Machine, line: CommandLine): Command {
     const option = args.shift()!;
     if (option === '--') break;
     if (option === '-v' || option === '--version') {
-      const { version } = machine.globals['process'] as NodeJS.Process;
+      const { version } = guest.globals['process'] as NodeJS.Process;
       return { ...line, kind: 'stub', stub: () => `${version}\n` };
     }
     const [, flag, inline] = evaluates.exec(option) ?? [];
@@ -104,9 +104,9 @@ function nodeCommand(machine: Machine, line: CommandLine): Command {
   if (file === undefined || file === '-')
     throw unsupported('node without a file', 'Name a file to run, or use node -e.');
   const path = resolve(line.cwd, file);
-  const entry = filesOf(machine.common.project).find(path, path, 'require');
+  const entry = filesOf(guest.machine.project).find(path, path, 'require');
   if (entry !== null) return { ...command, args, entry };
-  if ((machine.builtin('fs') as typeof Fs).existsSync(path))
+  if ((guest.builtin('fs') as typeof Fs).existsSync(path))
     throw unsupported(
       `Running the file ${file}, which a program has written,`,
       'Put the file into the project, or use node -e.',

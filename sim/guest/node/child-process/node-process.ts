@@ -1,8 +1,8 @@
 /** A child process that runs a program of Node. */
 import { builtinModules } from 'node:module';
-import { hearsSignal, tellSignal } from '../process/signals.ts';
+import { hearsSignal, emitSignal } from '../process/signals.ts';
 import { filesOf } from '../../load/program-files.ts';
-import type { Machine, Started } from '../../program/guest.ts';
+import type { Guest, Started } from '../../program/guest.ts';
 import { Child, isHarmless } from './child.ts';
 import type { Launch } from './child.ts';
 import type { NodeCommand } from './command.ts';
@@ -28,7 +28,7 @@ export class NodeProcess extends Child {
     const umask = (parent.globals['process'] as NodeJS.Process).umask();
     this.#started = parent.start(
       {
-        entry: filesOf(parent.common.project).real(entry),
+        entry: filesOf(parent.machine.project).real(entry),
         name,
         names,
         env,
@@ -36,7 +36,7 @@ export class NodeProcess extends Child {
         restartMs: null,
         process: this,
         ...(script !== undefined && { first: { file: entry, text: textOf(script) } }),
-        prepare: (machine) => this.#prepare(machine, command, umask),
+        prepare: (guest) => this.#prepare(guest, command, umask),
       },
       parent.ports.random.between(...START_US),
       ({ code }) => this.ends(code, this.#killedBy),
@@ -45,7 +45,7 @@ export class NodeProcess extends Child {
 
   override signal(name: string): void {
     if (this.hasEnded) return;
-    if (this.#isPrepared && hearsSignal(this.#started, name)) tellSignal(this.#started, name);
+    if (this.#isPrepared && hearsSignal(this.#started, name)) emitSignal(this.#started, name);
     else if (!isHarmless(name)) {
       this.#killedBy = name;
       this.#started.end({ code: 0, failure: null, isInOrder: true });
@@ -53,12 +53,12 @@ export class NodeProcess extends Child {
   }
 
   /** Does what Node does before it runs the first module. */
-  #prepare(machine: Machine, { env, cwd, args, execArgv, script }: NodeCommand, umask: number): void {
+  #prepare(guest: Guest, { env, cwd, args, execArgv, script }: NodeCommand, umask: number): void {
     this.#isPrepared = true;
-    const process = machine.globals['process'] as NodeJS.Process;
+    const process = guest.globals['process'] as NodeJS.Process;
     const { parent, argv0 } = this.launch;
     const ppid = processOf(parent).pid;
-    const getPpid = (): number => (parent.common.processes.get(ppid)?.hasEnded === false ? ppid : 1);
+    const getPpid = (): number => (parent.machine.processes.get(ppid)?.hasEnded === false ? ppid : 1);
     Object.defineProperty(process, 'ppid', { get: getPpid, enumerable: true, configurable: true });
     Object.assign(process, { argv0, execArgv: [...execArgv] });
     if (script !== undefined)
@@ -66,12 +66,12 @@ export class NodeProcess extends Child {
     for (const name of Object.keys(process.env)) if (!(name in env)) delete process.env[name];
     if (cwd !== process.cwd()) process.chdir(cwd);
     process.umask(umask);
-    connectStdio(machine, this.descriptors);
+    connectStdio(guest, this.descriptors);
     if (!('NODE_CHANNEL_FD' in env)) return;
-    openChannel(machine.builtin('library') as Library, process.env);
+    openChannel(guest.builtin('library') as Library, process.env);
     if (!('NODE_UNIQUE_ID' in env)) return;
-    this.clusterWorker = machine;
-    (machine.builtin('cluster') as { _setupWorker(): void })._setupWorker();
+    this.clusterWorker = guest;
+    (guest.builtin('cluster') as { _setupWorker(): void })._setupWorker();
     delete process.env['NODE_UNIQUE_ID'];
   }
 }

@@ -3,7 +3,7 @@ import { Buffer } from 'node:buffer';
 import type * as Fs from 'node:fs';
 import type net from 'node:net';
 import { Writable } from 'node:stream';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { nullDevice, writeNow } from '../../program/descriptors.ts';
 import type { Descriptors, Device } from '../../program/descriptors.ts';
 import { SharedSocket } from '../../network/shared-socket.ts';
@@ -12,19 +12,19 @@ import { processOf } from '../../program/process-table.ts';
 const names = ['stdin', 'stdout', 'stderr'] as const;
 
 /** Streams that lead to the log stay as they are. The others are created on first use, as on Node. */
-export function connectStdio(machine: Machine, descriptors: Descriptors): void {
+export function connectStdio(guest: Guest, descriptors: Descriptors): void {
   for (const [fd, name] of names.entries()) {
     const target = descriptors.get(fd);
     if (target === undefined || target === 'log' || (fd === 0 && target === nullDevice)) continue;
     let stream: object | undefined;
-    const get = (): object => (stream ??= Object.assign(streamOf(machine, fd, target), { fd }));
-    Object.defineProperty(machine.globals['process'], name, { get, enumerable: true, configurable: true });
+    const get = (): object => (stream ??= Object.assign(streamOf(guest, fd, target), { fd }));
+    Object.defineProperty(guest.globals['process'], name, { get, enumerable: true, configurable: true });
   }
 }
 
-function streamOf(machine: Machine, fd: number, target: SharedSocket | Device): object {
-  if (target instanceof SharedSocket) return fd === 0 ? inputOf(machine) : outputOf(machine, fd);
-  if (fd === 0) return (machine.builtin('fs') as typeof Fs).createReadStream('', { fd, autoClose: false });
+function streamOf(guest: Guest, fd: number, target: SharedSocket | Device): object {
+  if (target instanceof SharedSocket) return fd === 0 ? inputOf(guest) : outputOf(guest, fd);
+  if (fd === 0) return (guest.builtin('fs') as typeof Fs).createReadStream('', { fd, autoClose: false });
   return new Writable({
     write(chunk: Uint8Array, _encoding, callback) {
       target.write(chunk);
@@ -39,8 +39,8 @@ interface Reading {
 }
 
 /** As on Node, a paused input does not keep the process running. */
-function inputOf(machine: Machine): net.Socket {
-  const { Socket } = machine.builtin('net') as typeof net;
+function inputOf(guest: Guest): net.Socket {
+  const { Socket } = guest.builtin('net') as typeof net;
   const options = { fd: 0, readable: true, writable: false, manualStart: true };
   const socket = new Socket(options);
   const stop = (): void => {
@@ -49,11 +49,11 @@ function inputOf(machine: Machine): net.Socket {
     handle.reading = state.reading = false;
     handle.readStop();
   };
-  return socket.on('pause', () => (machine.globals['process'] as NodeJS.Process).nextTick(stop));
+  return socket.on('pause', () => (guest.globals['process'] as NodeJS.Process).nextTick(stop));
 }
 
-function outputOf(machine: Machine, fd: number): net.Socket {
-  const { Socket } = machine.builtin('net') as typeof net;
+function outputOf(guest: Guest, fd: number): net.Socket {
+  const { Socket } = guest.builtin('net') as typeof net;
   return Object.assign(new Socket({ fd, readable: false, writable: true }), { _isStdio: true });
 }
 
@@ -61,8 +61,8 @@ function outputOf(machine: Machine, fd: number): net.Socket {
  * Writes a message of Node itself, such as an uncaught error, to the pipe or file of a child.
  * @returns false if the stream leads to the log
  */
-export function redirects(machine: Machine, level: 'log' | 'warn' | 'error', text: string): boolean {
-  const target = processOf(machine).descriptors.get(level === 'log' ? 1 : 2);
+export function redirects(guest: Guest, level: 'log' | 'warn' | 'error', text: string): boolean {
+  const target = processOf(guest).descriptors.get(level === 'log' ? 1 : 2);
   if (typeof target !== 'object') return false;
   writeNow(target, Buffer.from(`${text}\n`));
   return true;

@@ -8,7 +8,7 @@ import type { Launch } from './child.ts';
 import type { StubCommand } from './command.ts';
 import { readNow, writeNow } from '../../program/descriptors.ts';
 import { SharedSocket } from '../../network/shared-socket.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
 /** How a program has started a command. */
 export interface CommandCall {
@@ -102,7 +102,7 @@ export function resultOf(command: StubCommand, input: Buffer | null, random: Ran
 }
 
 /** Adds the output of a command to the log of its host. */
-export function log({ ports }: Machine, fd: number, bytes: Buffer): void {
+export function log({ ports }: Guest, fd: number, bytes: Buffer): void {
   for (const text of bytes.toString().split('\n'))
     if (text !== '') ports.emit({ kind: 'printed', level: fd === 1 ? 'log' : 'error', text });
 }
@@ -129,7 +129,7 @@ export class StubProcess extends Child {
   }
 
   #after(us: number, step: () => void): void {
-    this.launch.parent.common.later(us, () => this.hasEnded || step());
+    this.launch.parent.machine.later(us, () => this.hasEnded || step());
   }
   #wake(): void {
     const step = this.#goOn;

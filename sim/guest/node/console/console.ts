@@ -1,24 +1,24 @@
 /** Node's own `console` on the program's streams, but with the program's clock. */
 import { Console } from 'node:console';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
 interface Out {
   write(text: string): unknown;
 }
 
-export function makeConsole(machine: Machine): object {
+export function makeConsole(guest: Guest): object {
   const process = (): { stdout: Out; stderr: Out; emitWarning(text: string): void } =>
-    machine.globals['process'] as never;
+    guest.globals['process'] as never;
   const stdout: Out = { write: (text) => process().stdout.write(text) };
   const stderr: Out = { write: (text) => process().stderr.write(text) };
   const own = new Console({ stdout: stdout as never, stderr: stderr as never, ignoreErrors: false });
   const startedAtUs = new Map<string, number>();
   /** @returns whether there was such a timer */
-  const tell = (method: string, label: unknown, rest: readonly unknown[] = []): boolean => {
+  const notify = (method: string, label: unknown, rest: readonly unknown[] = []): boolean => {
     const startUs = startedAtUs.get(String(label));
     if (startUs === undefined)
       process().emitWarning(`No such label '${String(label)}' for console.${method}()`);
-    else own.log('%s: %s', String(label), shown(machine.nowUs() - startUs), ...rest);
+    else own.log('%s: %s', String(label), shown(guest.nowUs() - startUs), ...rest);
     return startUs !== undefined;
   };
   return Object.assign(own, {
@@ -26,11 +26,11 @@ export function makeConsole(machine: Machine): object {
     time(label: unknown = 'default') {
       const name = String(label);
       if (startedAtUs.has(name)) process().emitWarning(`Label '${name}' already exists for console.time()`);
-      else startedAtUs.set(name, machine.nowUs());
+      else startedAtUs.set(name, guest.nowUs());
     },
-    timeLog: (label: unknown = 'default', ...rest: unknown[]) => void tell('timeLog', label, rest),
+    timeLog: (label: unknown = 'default', ...rest: unknown[]) => void notify('timeLog', label, rest),
     timeEnd(label: unknown = 'default') {
-      if (tell('timeEnd', label)) startedAtUs.delete(String(label));
+      if (notify('timeEnd', label)) startedAtUs.delete(String(label));
     },
   });
 }

@@ -4,7 +4,7 @@
  */
 import real from 'node:crypto';
 import { promisify } from 'node:util';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { internals } from '../../engine/internals.ts';
 import { checkRange } from './ranges.ts';
 import { classLike, makeExchanges } from './key-exchange.ts';
@@ -23,12 +23,12 @@ const RANDOM_US = 20;
 const SIGN_US = 100;
 const KEYS_US = 50_000;
 
-export function makeCrypto(machine: Machine): object {
-  const { random } = machine.ports;
+export function makeCrypto(guest: Guest): object {
+  const { random } = guest.ports;
   const fill = fillFrom(random);
   /** Callbacks run in the asynchronous context of the call. */
-  const work = (us: number, callback: () => void): void => void machine.work(us, machine.bound(callback));
-  const told = (us: number, callback: Callback, compute: () => unknown): void => {
+  const work = (us: number, callback: () => void): void => void guest.work(us, guest.bound(callback));
+  const reported = (us: number, callback: Callback, compute: () => unknown): void => {
     work(us, () => {
       let value: unknown;
       try {
@@ -47,7 +47,7 @@ export function makeCrypto(machine: Machine): object {
       const callback = typeof args.at(-1) === 'function' ? (args.pop() as Callback) : null;
       const computed = (): unknown => compute(...(args as never[]));
       if (callback === null) return computed();
-      told(us, callback, computed);
+      reported(us, callback, computed);
       return undefined;
     };
   const later =
@@ -62,12 +62,10 @@ export function makeCrypto(machine: Machine): object {
     (...args: unknown[]): unknown => {
       const callback = args.at(-1);
       if (typeof callback !== 'function') return later(us, compute)(...args);
-      const tell: Callback = (error, value) => void (callback as Callback)(error ?? undefined, value);
-      return later(us, compute)(...args.slice(0, -1), tell);
+      const notify: Callback = (error, value) => void (callback as Callback)(error ?? undefined, value);
+      return later(us, compute)(...args.slice(0, -1), notify);
     };
-  const library = machine.builtin('library') as (
-    id: string,
-  ) => Record<string, (...args: unknown[]) => unknown>;
+  const library = guest.builtin('library') as (id: string) => Record<string, (...args: unknown[]) => unknown>;
   /** A function of Node's library. Its module is loaded on first use, because most programs need none of them. */
   const node =
     (name: string, module = 'random') =>

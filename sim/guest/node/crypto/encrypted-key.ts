@@ -3,7 +3,7 @@ import real from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { unsupported } from '../../errors/errors.ts';
 import { OCTETS, SEQUENCE, element, integer } from './der.ts';
-import { share } from '../../program/intercept.ts';
+import { intercept } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
 import { fillFrom } from './numbers.ts';
 import type { Fill } from './numbers.ts';
@@ -78,10 +78,10 @@ function linesOf(data: Buffer): string {
 }
 
 /** Programs share the class of keys. With a password, `privateKey.export` draws random numbers, too. */
-export function shareKeyExport(): void {
+export function interceptKeyExport(): void {
   const { privateKey } = real.generateKeyPairSync('ed25519');
   const prototype = Object.getPrototypeOf(privateKey) as Holder;
-  share(prototype, 'export', ({ ports }, theirs) => {
+  intercept(prototype, 'export', ({ ports }, theirs) => {
     return function (this: unknown, options: unknown) {
       const { cipher } = (options ?? {}) as Partial<Encoding>;
       const text = Reflect.apply(theirs, this, [options]);

@@ -1,5 +1,5 @@
 /** Random numbers and derived keys. Node's library gives such jobs to other threads. Here they are done at once, and reported after a time. */
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { fillFrom } from './numbers.ts';
 import type { Binding } from '../../engine/internals.ts';
 
@@ -13,9 +13,9 @@ type JobClass = new (mode: number, ...args: unknown[]) => Job;
 /** The duration of jobs, in microseconds. */
 const durations = { RandomBytesJob: 20, PBKDF2Job: 20_000, ScryptJob: 50_000, HKDFJob: 100 } as const;
 
-export function makeCryptoJobs(machine: Machine, real: Binding): Binding {
+export function makeCryptoJobs(guest: Guest, real: Binding): Binding {
   const { kCryptoJobSync: SYNC } = real as { readonly kCryptoJobSync: number };
-  const fill = fillFrom(machine.ports.random);
+  const fill = fillFrom(guest.ports.random);
   const simulated = (us: number, make: (...args: unknown[]) => Job): JobClass =>
     class {
       readonly #mode: number;
@@ -27,8 +27,8 @@ export function makeCryptoJobs(machine: Machine, real: Binding): Binding {
       }
       run(): Result | void {
         if (this.#mode === SYNC) return this.#job.run();
-        const tell = machine.bound(() => void this.ondone!(...(this.#job.run() as Result)));
-        machine.work(us, tell);
+        const notify = guest.bound(() => void this.ondone!(...(this.#job.run() as Result)));
+        guest.work(us, notify);
       }
     };
   const nodes = (name: keyof typeof durations): JobClass =>

@@ -1,5 +1,5 @@
 /** The algorithms of `crypto.subtle`, and the forms of their names and data in `node:crypto`. */
-import { machineAtWork } from '../../program/current.ts';
+import { currentGuest } from '../../program/current.ts';
 import { unsupported } from '../../errors/errors.ts';
 import { seenBy } from '../../versions/seen.ts';
 import type real from 'node:crypto';
@@ -39,8 +39,8 @@ export const error = (message: string, name: string): DOMException => new DOMExc
 export function algorithmOf(given: Name): Algorithm {
   const name = typeof given === 'string' ? given : given?.name;
   const found = known.find((one) => one.toLowerCase() === String(name).toLowerCase());
-  const machine = machineAtWork();
-  if (machine !== null && seenBy(machine).major >= 24 && ofNode24.test(String(name)))
+  const guest = currentGuest();
+  if (guest !== null && seenBy(guest).major >= 24 && ofNode24.test(String(name)))
     throw unsupported(`The algorithm ${name} of WebCrypto`, 'Use one that Node 20 has, too.');
   if (found === undefined) throw error('Unrecognized algorithm name', 'NotSupportedError');
   return typeof given === 'string' ? { name: found } : { ...given, name: found };

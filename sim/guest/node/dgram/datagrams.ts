@@ -3,7 +3,7 @@ import { Buffer } from 'node:buffer';
 import { addressOf, hostOfAddress, isLocal } from '../../network/addresses.ts';
 import { unsupported } from '../../errors/errors.ts';
 import type { Datagram } from '../../program/guest.ts';
-import type { InUse } from '../../program/active-resources.ts';
+import type { ActiveHandle } from '../../program/active-resources.ts';
 import { Handle } from '../handles/handle.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
 import type { Binding } from '../../engine/internals.ts';
@@ -27,7 +27,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
   /** The sockets at each port, the newest first. As on Linux, that one hears. */
   const bound = new Map<number, UDP[]>();
 
-  class UDP extends Handle implements InUse {
+  class UDP extends Handle implements ActiveHandle {
     readonly resource = 'UDPWrap';
     declare onmessage: (length: number, handle: UDP, data?: Buffer, from?: object) => void;
     #local: (Endpoint & { readonly family: string }) | null = null;
@@ -130,7 +130,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
     }
     recvStart(): number {
       this.#isReceiving = true;
-      machine.remaining.handles.add(this);
+      machine.activeResources.handles.add(this);
       return this.#mustBeBound();
     }
     recvStop(): number {
@@ -138,7 +138,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       return 0;
     }
     protected override closes(): void {
-      machine.remaining.handles.delete(this);
+      machine.activeResources.handles.delete(this);
       if (this.#local === null) return;
       const { port } = this.#local;
       const others = bound.get(port)!.filter((one) => one !== this);

@@ -3,7 +3,7 @@ import { Buffer } from 'node:buffer';
 import { RECURSION_DESIRED, decode, encode } from 'dns-packet';
 import type { Answer, DecodedPacket, RecordType } from 'dns-packet';
 import type { Alarm } from '../../../streams/connection.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
 export interface Server {
   readonly address: string;
@@ -30,15 +30,15 @@ const errors: { readonly [code: string]: string } = {
 
 /** @returns ends the query */
 export function askServers(
-  machine: Machine,
+  guest: Guest,
   servers: readonly Server[],
   { timeoutMs, tries }: Patience,
   type: Wanted,
   name: string,
-  tell: (found: Found) => void,
+  notify: (found: Found) => void,
 ): () => void {
-  const id = machine.ports.random.below(65_536);
-  const port = machine.network.freePort();
+  const id = guest.ports.random.below(65_536);
+  const port = guest.network.freePort();
   const question = encode({
     type: 'query',
     id,
@@ -49,11 +49,11 @@ export function askServers(
   let sent = 0;
   const stop = (): void => {
     alarm?.cancel();
-    machine.hear(port, null);
+    guest.hear(port, null);
   };
   const end = (found: Found): void => {
     stop();
-    tell(found);
+    notify(found);
   };
   /** @param error of the attempt before */
   const next = (error: string): void => {
@@ -62,11 +62,11 @@ export function askServers(
     const round = Math.floor(sent / servers.length);
     if (round >= tries) return end({ error });
     sent += 1;
-    const [host] = machine.hostsOf(address);
-    if (host !== undefined) machine.send(host, { udp: true, from: port, to, data: new Uint8Array(question) });
-    alarm = machine.work(timeoutMs * 2 ** round * 1000, () => next('ETIMEOUT'));
+    const [host] = guest.hostsOf(address);
+    if (host !== undefined) guest.send(host, { udp: true, from: port, to, data: new Uint8Array(question) });
+    alarm = guest.work(timeoutMs * 2 ** round * 1000, () => next('ETIMEOUT'));
   };
-  machine.hear(port, (_, { data, isRefusal }) => {
+  guest.hear(port, (_, { data, isRefusal }) => {
     if (isRefusal === true) return next('ECONNREFUSED');
     const packet = decoded(data);
     if (packet === null) return end({ error: 'EBADRESP' });

@@ -1,7 +1,7 @@
 /** Name lookups, as Node's library asks the operating system and name servers for them. They know the names that the scenario gives its hosts. */
 import { isIP, isIPv4 } from 'node:net';
 import { addressOf, isLocal } from '../../network/addresses.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { placesIn, withStackOf } from '../../errors/stack.ts';
 import type { Surroundings } from '../handles/handle.ts';
 import type { Binding } from '../../engine/internals.ts';
@@ -18,13 +18,13 @@ const TRIES = 3;
 /** Node's `net` needs half of them, and the program that connects should be in the stack. */
 const FRAMES = 20;
 
-type Tell = (error: unknown, ...more: unknown[]) => void;
+type Complete = (error: unknown, ...more: unknown[]) => void;
 
 /** A lookup or a query of Node's library. */
 interface Query {
   oncomplete(error: number | string | null, ...answer: unknown[]): void;
-  callback?: Tell;
-  reject?: Tell;
+  callback?: Complete;
+  reject?: Complete;
 }
 
 export function makeNameQueries({ machine, code }: Surroundings): Binding {
@@ -65,21 +65,21 @@ export function makeNameQueries({ machine, code }: Surroundings): Binding {
 
     /** @param known answers for the hosts of the scenario; undefined: there is no such record */
     query(request: Query, type: Wanted, name: string, known: () => readonly unknown[] | undefined): number {
-      const tell = machine.bound((found: Found) => {
+      const notify = machine.bound((found: Found) => {
         if (!this.#open.delete(request)) return;
         if ('error' in found) request.oncomplete(found.error);
         else request.oncomplete(null, ...found.answer);
       });
       nameCaller(request);
       if (this.#servers !== null) {
-        const later = (found: Found): void => machine.io(request, () => tell(found));
+        const later = (found: Found): void => machine.io(request, () => notify(found));
         this.#open.set(request, askServers(machine, this.#servers, this.#patience, type, name, later));
         return 0;
       }
       const answer = known();
       const error = machine.hostsOf(name).length > 0 ? 'ENODATA' : 'ENOTFOUND';
       this.#open.set(request, () => {});
-      machine.io(request, () => tell(answer === undefined ? { error } : { answer }));
+      machine.io(request, () => notify(answer === undefined ? { error } : { answer }));
       return 0;
     }
     getHostByAddr(request: Query, address: string): number {
@@ -134,10 +134,10 @@ export function makeNameQueries({ machine, code }: Surroundings): Binding {
 }
 
 /** Tells Node's library the result, in the context of the query. */
-function completes(machine: Machine, request: Query, ...result: Parameters<Query['oncomplete']>): void {
-  machine.io(
+function completes(guest: Guest, request: Query, ...result: Parameters<Query['oncomplete']>): void {
+  guest.io(
     request,
-    machine.bound(() => request.oncomplete(...result)),
+    guest.bound(() => request.oncomplete(...result)),
   );
 }
 
@@ -145,12 +145,12 @@ function completes(machine: Machine, request: Query, ...result: Parameters<Query
 function nameCaller(request: Query): void {
   const places = withStackOf(FRAMES, () => placesIn(new Error().stack));
   for (const name of ['callback', 'reject'] as const) {
-    const tell = request[name];
-    if (tell === undefined) continue;
+    const notify = request[name];
+    if (notify === undefined) continue;
     request[name] = function (this: unknown, error, ...more) {
       if (error instanceof Error)
         error.stack = [String(error), ...places.map((place) => `    ${place}`)].join('\n');
-      Reflect.apply(tell, this, [error, ...more]);
+      Reflect.apply(notify, this, [error, ...more]);
     };
   }
 }
@@ -167,16 +167,16 @@ function nameOfAddress(address: string): string {
 }
 
 /** If a name has several hosts, the first one rotates, as with real name servers. */
-function addressesOf(machine: Machine, name: string): string[] {
+function addressesOf(guest: Guest, name: string): string[] {
   if (isLocal(name)) return ['127.0.0.1'];
-  const hosts = machine.hostsOf(name);
-  const first = hosts.length > 1 ? machine.ports.random.below(hosts.length) : 0;
+  const hosts = guest.hostsOf(name);
+  const first = hosts.length > 1 ? guest.ports.random.below(hosts.length) : 0;
   return [...hosts.slice(first), ...hosts.slice(0, first)].map(addressOf);
 }
 
-function namesOf(machine: Machine, address: string): string[] {
-  const [host] = machine.hostsOf(address);
-  return [...machine.program.names]
+function namesOf(guest: Guest, address: string): string[] {
+  const [host] = guest.hostsOf(address);
+  return [...guest.program.names]
     .filter(([, hosts]) => hosts.length === 1 && hosts[0] === host)
     .map(([name]) => name);
 }

@@ -2,18 +2,18 @@
 import { Buffer } from 'node:buffer';
 import type { Channel } from 'node:diagnostics_channel';
 import type { ClientRequest, IncomingMessage } from 'node:http';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
 type Headers = Record<string, string | number>;
 
 /** A request, as these tools know it. */
-interface Told {
+interface TracedRequest {
   readonly origin: string;
   readonly path: string;
   readonly method: string;
   /** Names, each before its value. */
   readonly headers: string[];
-  addHeader(name: string, value: string): Told;
+  addHeader(name: string, value: string): TracedRequest;
 }
 
 /** Requests of `fetch`. On Node, it does not use `node:http`. */
@@ -39,44 +39,44 @@ export function withoutFetch(module: object): object {
 }
 
 /** @returns call it with the request that is sent */
-export function tellRequest(
-  machine: Machine,
+export function publishRequest(
+  guest: Guest,
   { origin, pathname, search }: URL,
   method: string,
   headers: Headers,
 ): (request: ClientRequest) => void {
-  const { channel } = machine.builtin('diagnostics_channel') as { channel: (name: string) => Channel };
+  const { channel } = guest.builtin('diagnostics_channel') as { channel: (name: string) => Channel };
   // Mostly nobody listens.
-  let told: Told | undefined;
-  const tell = (name: string, about: () => object = () => ({})): void => {
+  let reported: TracedRequest | undefined;
+  const notify = (name: string, about: () => object = () => ({})): void => {
     const to = channel(`undici:${name}`);
-    if (to.hasSubscribers) to.publish({ request: (told ??= describe()), ...about() });
+    if (to.hasSubscribers) to.publish({ request: (reported ??= describe()), ...about() });
   };
-  const describe = (): Told => {
+  const describe = (): TracedRequest => {
     const all = Object.entries(headers).flat().map(String);
-    const addHeader = (name: string, value: string): Told => {
+    const addHeader = (name: string, value: string): TracedRequest => {
       headers[name] = value;
       all.push(name, value);
-      return told!;
+      return reported!;
     };
     return { origin, path: pathname + search, method, headers: all, addHeader };
   };
-  tell('request:create');
+  notify('request:create');
   return (request) => {
     ofFetch.add(request);
     request.on('socket', (socket) => {
-      const sends = (): void => tell('client:sendHeaders', () => ({ socket }));
+      const sends = (): void => notify('client:sendHeaders', () => ({ socket }));
       if (socket.connecting) socket.once('connect', sends);
       else sends();
     });
-    request.on('finish', () => tell('request:bodySent'));
-    request.on('error', (error) => tell('request:error', () => ({ error })));
+    request.on('finish', () => notify('request:bodySent'));
+    request.on('error', (error) => notify('request:error', () => ({ error })));
     request.on('response', (answer: IncomingMessage) => {
-      tell('request:headers', () => {
+      notify('request:headers', () => {
         const { statusCode, statusMessage: statusText, rawHeaders } = answer;
         return { response: { statusCode, statusText, headers: rawHeaders.map((word) => Buffer.from(word)) } };
       });
-      answer.on('end', () => tell('request:trailers', () => ({ trailers: [] })));
+      answer.on('end', () => notify('request:trailers', () => ({ trailers: [] })));
     });
   };
 }

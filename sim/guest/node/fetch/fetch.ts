@@ -4,9 +4,9 @@
  */
 import type * as Http from 'node:http';
 import type { Agent, AgentOptions, ClientRequest, IncomingMessage } from 'node:http';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { sends } from '../../trace/tracing.ts';
-import { tellRequest } from './channels.ts';
+import { publishRequest } from './channels.ts';
 import { inputOf } from './input.ts';
 import { otherSideClosed, responseOf } from './response.ts';
 import type { ObjectUrls } from '../url/object-urls.ts';
@@ -34,14 +34,14 @@ interface Sent {
 
 type Fetch = (input: string | URL | Request, init?: RequestInit) => Promise<Response>;
 
-export function makeFetch(machine: Machine): Fetch {
+export function makeFetch(guest: Guest): Fetch {
   const fetch: Fetch = async (input, init = {}) => {
     const text = textOf(input, init);
     const request = inputOf(input, init, text);
     const signal = init.signal ?? (input instanceof Request ? input.signal : null);
     let url = new URL(request.url);
     if (url.protocol === 'data:') return dataOf(url);
-    if (url.protocol === 'blob:') return blobAt(machine, url, request.method);
+    if (url.protocol === 'blob:') return blobAt(guest, url, request.method);
     if (!/^https?:$/.test(url.protocol)) throw failed(new Error('unknown scheme'));
     const { method, headers } = request;
     if (text !== null && !headers.has('content-type')) headers.set('content-type', TEXT);
@@ -49,12 +49,12 @@ export function makeFetch(machine: Machine): Fetch {
     let sent: Sent = { method, headers, body };
     let isElsewhere = false;
     for (let hops = 0; ; hops += 1) {
-      const answer = await ask(machine, url, sent, signal);
+      const answer = await ask(guest, url, sent, signal);
       const { location } = answer.headers;
       const leads = redirects.has(answer.statusCode ?? 0) && location !== undefined;
       if (!leads || request.redirect === 'manual') {
         const about = { url, redirected: hops > 0, type: isElsewhere ? 'cors' : 'basic' };
-        return responseOf(machine, answer, sent.method, signal, about);
+        return responseOf(guest, answer, sent.method, signal, about);
       }
       answer.resume();
       if (request.redirect === 'error') throw failed(new Error('unexpected redirect'));
@@ -68,7 +68,7 @@ export function makeFetch(machine: Machine): Fetch {
       sent = redirected(answer.statusCode!, sent);
     }
   };
-  return (input, init) => sends(machine, () => fetch(input, init));
+  return (input, init) => sends(guest, () => fetch(input, init));
 }
 
 /** The request after a redirect. */
@@ -99,7 +99,7 @@ async function bodyOf(request: ReturnType<typeof inputOf>, given: unknown): Prom
 }
 
 function ask(
-  machine: Machine,
+  guest: Guest,
   url: URL,
   { method, headers, body }: Sent,
   signal: AbortSignal | null,
@@ -109,14 +109,14 @@ function ask(
       reject(signal.reason);
       return;
     }
-    const http = machine.builtin(url.protocol === 'https:' ? 'https' : 'http') as typeof Http;
+    const http = guest.builtin(url.protocol === 'https:' ? 'https' : 'http') as typeof Http;
     // In Node's order: the program's headers come first.
     const all: Record<string, string | number> = Object.fromEntries(headers);
     for (const [name, value] of defaults) all[name] ??= value;
     Object.assign(all, lengthOf(method, body));
-    const tell = tellRequest(machine, url, method, all);
+    const notify = publishRequest(guest, url, method, all);
     const request = http.request(url, { method, headers: all, agent: agentOf(http) });
-    tell(request);
+    notify(request);
     const abort = (): void => {
       request.destroy(signal!.reason as Error);
       reject(signal!.reason);
@@ -166,8 +166,8 @@ function failed(cause: Error): TypeError {
 }
 
 /** An address of `URL.createObjectURL`. */
-function blobAt(machine: Machine, { href }: URL, method: string): Response {
-  const blob = (machine.builtin('object URLs') as ObjectUrls).resolve(href);
+function blobAt(guest: Guest, { href }: URL, method: string): Response {
+  const blob = (guest.builtin('object URLs') as ObjectUrls).resolve(href);
   if (blob === undefined || method !== 'GET') throw failed(new Error('invalid method'));
   const headers = { 'content-length': String(blob.size), 'content-type': blob.type };
   return new Response(blob, { statusText: 'OK', headers });

@@ -3,14 +3,14 @@
  * decide.
  */
 import type { Random } from '../../../../core/ports.ts';
-import { shareClass } from '../../program/intercept.ts';
+import { interceptClass } from '../../program/intercept.ts';
 
-export function shareForms(): void {
-  shareClass([globalThis], 'Request', ({ ports: { random } }, args) => {
+export function interceptForms(): void {
+  interceptClass([globalThis], 'Request', ({ ports: { random } }, args) => {
     const [input, init] = args as [unknown, RequestInit | undefined];
     return init?.body instanceof FormData ? [input, { ...init, body: blobOf(init.body, random) }] : args;
   });
-  shareClass([globalThis], 'Response', ({ ports: { random } }, args) => {
+  interceptClass([globalThis], 'Response', ({ ports: { random } }, args) => {
     const [body, ...rest] = args;
     return body instanceof FormData ? [blobOf(body, random), ...rest] : args;
   });

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { pipeline } from 'node:stream';
 import type { Duplex, Readable } from 'node:stream';
 import type zlib from 'node:zlib';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
 /** Statuses without a body. */
 const bodiless = new Set([101, 204, 205, 304]);
@@ -15,7 +15,7 @@ interface About {
 }
 
 export function responseOf(
-  machine: Machine,
+  guest: Guest,
   answer: IncomingMessage,
   method: string,
   signal: AbortSignal | null,
@@ -26,7 +26,7 @@ export function responseOf(
   for (let i = 0; i < rawHeaders.length; i += 2) headers.append(rawHeaders[i]!, rawHeaders[i + 1]!);
   const isEmpty = method === 'HEAD' || bodiless.has(statusCode);
   if (isEmpty) answer.resume();
-  const body = isEmpty ? null : streamOf(decoded(machine, answer), signal);
+  const body = isEmpty ? null : streamOf(decoded(guest, answer), signal);
   return described(new Response(body, { status: statusCode, statusText: statusMessage, headers }), about);
 }
 
@@ -39,12 +39,12 @@ function described(response: Response, about: About): Response {
   });
 }
 
-function decoded(machine: Machine, answer: IncomingMessage): Readable {
+function decoded(guest: Guest, answer: IncomingMessage): Readable {
   const { 'content-encoding': encoding = '' } = answer.headers;
   // Most programs never load zlib.
   if (encoding === '') return answer;
   const codings = encoding.toLowerCase().split(/\s*,\s*/);
-  const { createGunzip, createInflate, createBrotliDecompress, constants } = machine.builtin(
+  const { createGunzip, createInflate, createBrotliDecompress, constants } = guest.builtin(
     'zlib',
   ) as typeof zlib;
   const flush = { flush: constants.Z_SYNC_FLUSH, finishFlush: constants.Z_SYNC_FLUSH };

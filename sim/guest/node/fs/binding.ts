@@ -1,6 +1,6 @@
 /** The bindings through which Node's library uses files: `fs`, `fs_dir` and `fs_event_wrap`, on the disk of the machine. */
 import type * as Fs from 'node:fs';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import type { Device } from '../../program/descriptors.ts';
 import { processOf } from '../../program/process-table.ts';
 import type { Binding } from '../../engine/internals.ts';
@@ -47,25 +47,25 @@ export interface FileBindings {
 }
 
 /** @param real Node's own binding `fs`, for its symbols */
-export function makeFileBindings(machine: Machine, streams: Surroundings, real: Binding): FileBindings {
-  const { ports, program } = machine;
+export function makeFileBindings(guest: Guest, streams: Surroundings, real: Binding): FileBindings {
+  const { ports, program } = guest;
   const { newAsyncId } = streams;
-  const process = (): NodeJS.Process => machine.globals['process'] as NodeJS.Process;
-  const watches = new HostWatches(machine);
-  const image = new Image(machine.common.project, machine.common.main, program.name);
+  const process = (): NodeJS.Process => guest.globals['process'] as NodeJS.Process;
+  const watches = new HostWatches(guest);
+  const image = new Image(guest.machine.project, guest.machine.main, program.name);
   const volume = new Volume(ports, image, watches, () => process().umask());
-  const trace = FileTrace.of(machine, volume);
+  const trace = FileTrace.of(guest, volume);
   const files = new OpenFiles(
     volume,
-    (text) => machine.print('log', text.trimEnd()),
+    (text) => guest.print('log', text.trimEnd()),
     trace,
-    processOf(machine).descriptors,
+    processOf(guest).descriptors,
   );
   const at = (path: string): string =>
     path === '' || path.startsWith('/') ? path : `${process().cwd()}/${path}`;
   const surroundings = { volume, files, at, trace };
 
-  const forms = makeForms(machine, real, newAsyncId);
+  const forms = makeForms(guest, real, newAsyncId);
   const content = makeContentCalls(surroundings);
   const names = makeNameCalls(surroundings, ports.random);
   const watching = { volume, at, streams };
@@ -94,7 +94,7 @@ export function makeFileBindings(machine: Machine, streams: Surroundings, real: 
   return {
     fs: Object.assign(
       fs,
-      makeTreeCalls(() => machine.builtin('fs') as typeof Fs),
+      makeTreeCalls(() => guest.builtin('fs') as typeof Fs),
       makeListings((path) => names.internalModuleStat(path) === 1),
     ),
     get fs_dir() {

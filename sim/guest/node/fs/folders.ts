@@ -39,13 +39,13 @@ export function makeFolders(
   }
 
   /** @param path what an error tells; undefined: nothing */
-  const open = (path: Path, told?: string): Steps<DirHandle> => {
+  const open = (path: Path, text?: string): Steps<DirHandle> => {
     const full = at(textOf(path));
     const act = (): DirHandle => {
       if (volume.find(full).found.kind !== 'folder') throw new Problem('ENOTDIR');
       return new DirHandle(full);
     };
-    return call('opendir', act, told);
+    return call('opendir', act, text);
   };
   return {
     opendir: inAllForms(2, (path: Path) => open(path, textOf(path))),

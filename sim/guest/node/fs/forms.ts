@@ -1,5 +1,5 @@
 /** Node's library calls the operating system in three forms: it waits for the result, gives an object with a callback, or gets a promise. */
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import type { Binding } from '../../engine/internals.ts';
 import { runLater, runNow } from './steps.ts';
 import type { Steps } from './steps.ts';
@@ -24,14 +24,14 @@ export interface Forms {
   readonly copying: (copy: Call) => Call;
 }
 
-export function makeForms(machine: Machine, real: Binding, newAsyncId: () => number): Forms {
+export function makeForms(guest: Guest, real: Binding, newAsyncId: () => number): Forms {
   const { kUsePromises } = real;
 
   class FSReqCallback implements FileRequest {
     declare oncomplete: FileRequest['oncomplete'];
     readonly #asyncId = newAsyncId();
     /** Runs the callback in the asynchronous context in which the request was made. */
-    readonly complete = machine.bound((...result: Parameters<FileRequest['oncomplete']>) =>
+    readonly complete = guest.bound((...result: Parameters<FileRequest['oncomplete']>) =>
       this.oncomplete(...result),
     );
     /** Newer versions cancel a request whose signal is aborted, and ignore its result. */
@@ -43,9 +43,7 @@ export function makeForms(machine: Machine, real: Binding, newAsyncId: () => num
 
   const promised: Forms['promised'] = (start) =>
     new Promise((fulfil, reject) =>
-      runLater(machine, start(), (error, value) =>
-        error === null ? fulfil(value!) : reject(error as Error),
-      ),
+      runLater(guest, start(), (error, value) => (error === null ? fulfil(value!) : reject(error as Error))),
     );
 
   let isCopying = false;
@@ -68,7 +66,7 @@ export function makeForms(machine: Machine, real: Binding, newAsyncId: () => num
       const begin = (): Steps<unknown> => start(...(args as never[]));
       if (request === undefined) {
         try {
-          return runNow(machine, begin(), isFree);
+          return runNow(guest, begin(), isFree);
         } catch (error) {
           // As if it came from the operating system: the stack begins in Node's library.
           Error.captureStackTrace(error as Error, call);
@@ -77,7 +75,7 @@ export function makeForms(machine: Machine, real: Binding, newAsyncId: () => num
       }
       if (request === kUsePromises) return promised(begin);
       const { complete } = request as FSReqCallback;
-      runLater(machine, begin(), (error, value) => {
+      runLater(guest, begin(), (error, value) => {
         if (error !== null) complete(error);
         else if (value === undefined) complete(null);
         else complete(null, value);

@@ -1,5 +1,5 @@
 /** Tells the changes that one program makes to the watches of all programs of its machine. */
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import type { Kind } from './notes.ts';
 import { Watches } from './watches.ts';
 import type { Hear } from './watches.ts';
@@ -8,10 +8,10 @@ export class HostWatches {
   readonly #own: Watches;
   readonly #all: Set<Watches>;
 
-  constructor(machine: Machine) {
-    this.#own = new Watches((callback) => machine.io(this, callback));
-    this.#all = machine.common.watches.add(this.#own);
-    machine.network.own(() => this.#all.delete(this.#own));
+  constructor(guest: Guest) {
+    this.#own = new Watches((callback) => guest.io(this, callback));
+    this.#all = guest.machine.watches.add(this.#own);
+    guest.network.own(() => this.#all.delete(this.#own));
   }
 
   /** @returns a function that ends the watch */

@@ -1,16 +1,16 @@
 /** Modules of Node's library for files. Each program has its own. */
 import type * as Fs from 'node:fs';
 import { nodeError } from '../../errors/errors.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
 /** The program's `process`, as these modules see it. Their warnings reach the program: each has its own modules, which warn once. */
-export function processFor(machine: Machine): object {
-  const own = machine.globals['process'] as NodeJS.Process & { noDeprecation?: boolean };
+export function processFor(guest: Guest): object {
+  const own = guest.globals['process'] as NodeJS.Process & { noDeprecation?: boolean };
   const emitWarning = (message: string, name = 'Warning', code?: string): void => {
     if (name === 'DeprecationWarning' && own.noDeprecation === true) return;
     const warning = Object.assign(new Error(message), { name, ...(code !== undefined && { code }) });
     own.nextTick(() => {
-      machine.print('warn', `${name}: ${message}`);
+      guest.print('warn', `${name}: ${message}`);
       own.emit('warning', warning);
     });
   };

@@ -87,10 +87,10 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
   const owner = (): void => {};
 
   /**
-   * @param told the path as the program gave it
+   * @param text the path as the program gave it
    * @returns the first folder that was created; undefined: all existed
    */
-  function makeFolders(path: string, told: string, permissions: number): string | undefined {
+  function makeFolders(path: string, text: string, permissions: number): string | undefined {
     const missing: string[] = [];
     for (let folder = path; ; folder = dirname(folder)) {
       const found = quietly(folder);
@@ -105,7 +105,7 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
       volume.makeFolder(place, permissions);
     }
     if (missing.length === 0) return undefined;
-    return missing.slice(1).reduce((first) => dirname(first), withoutSlash(told));
+    return missing.slice(1).reduce((first) => dirname(first), withoutSlash(text));
   }
 
   /** It takes no time, because versions of Node call it more or less often. @returns 0: a file; 1: a folder; negative: neither */

@@ -5,7 +5,7 @@
  */
 import type { DiskError } from '../../../../core/ports.ts';
 import { stopIfEnded } from '../../program/exit.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import type { Sync } from './open-files.ts';
 import { named, systemCall } from './problems.ts';
 
@@ -36,17 +36,17 @@ export function* fsync(name: string, find: () => Sync): Steps<void> {
  * Runs all steps at once. Their duration blocks the program's event loop.
  * @param isFree whether a system call takes no time
  */
-export function runNow<T>(machine: Machine, steps: Steps<T>, isFree: (name: string) => boolean): T {
-  stopIfEnded(machine);
+export function runNow<T>(guest: Guest, steps: Steps<T>, isFree: (name: string) => boolean): T {
+  stopIfEnded(guest);
   let result = steps.next();
   while (result.done !== true) {
     const step = result.value;
     let value: unknown;
     try {
-      if (step.kind === 'fsync') machine.spend(systemCall(step.name, step.find().now));
+      if (step.kind === 'fsync') guest.spend(systemCall(step.name, step.find().now));
       else {
         value = step.act();
-        if (!isFree(step.name)) machine.spend(BLOCKING_US);
+        if (!isFree(step.name)) guest.spend(BLOCKING_US);
       }
     } catch (error) {
       result = steps.throw(error);
@@ -58,14 +58,10 @@ export function runNow<T>(machine: Machine, steps: Steps<T>, isFree: (name: stri
 }
 
 /** Runs steps one after another, each after its duration. Errors before the first step are thrown. */
-export function runLater<T>(
-  machine: Machine,
-  steps: Steps<T>,
-  ended: (error: unknown, value?: T) => void,
-): void {
+export function runLater<T>(guest: Guest, steps: Steps<T>, ended: (error: unknown, value?: T) => void): void {
   const goOn = (result: IteratorResult<Step, T>): void => {
     if (result.done === true) ended(null, result.value);
-    else perform(machine, result.value, resume);
+    else perform(guest, result.value, resume);
   };
   const resume = (error: unknown, value?: unknown): void => {
     let result: IteratorResult<Step, T>;
@@ -78,18 +74,18 @@ export function runLater<T>(
     goOn(result);
   };
   const first = steps.next();
-  if (first.done === true) machine.work(CALL_US[0], () => goOn(first));
+  if (first.done === true) guest.work(CALL_US[0], () => goOn(first));
   else goOn(first);
 }
 
-function perform(machine: Machine, step: Step, resume: (error: unknown, value?: unknown) => void): void {
-  const { random } = machine.ports;
+function perform(guest: Guest, step: Step, resume: (error: unknown, value?: unknown) => void): void {
+  const { random } = guest.ports;
   const [min, max] = random.below(SLOW_EVERY) === 0 ? SLOW_US : CALL_US;
-  machine.work(random.between(min, max), () => {
+  guest.work(random.between(min, max), () => {
     let value: unknown;
     try {
       if (step.kind === 'fsync') {
-        startSync(machine, step.name, step.find(), resume);
+        startSync(guest, step.name, step.find(), resume);
         return;
       }
       value = step.act();
@@ -101,23 +97,18 @@ function perform(machine: Machine, step: Step, resume: (error: unknown, value?: 
   });
 }
 
-function startSync(
-  machine: Machine,
-  name: string,
-  { start, now }: Sync,
-  resume: (error: unknown) => void,
-): void {
+function startSync(guest: Guest, name: string, { start, now }: Sync, resume: (error: unknown) => void): void {
   if (start === null) {
     resume(null);
     return;
   }
-  if (machine.isAhead) {
+  if (guest.isAhead) {
     // The disk's answer would be an event of the world, which stands still.
-    machine.work(systemCall(name, now), () => resume(null));
+    guest.work(systemCall(name, now), () => resume(null));
     return;
   }
   const own = {};
   const ended = (error: DiskError | null): void =>
-    machine.io(own, () => resume(error === null ? null : named(error.code, name)));
-  machine.fsync(start, ended);
+    guest.io(own, () => resume(error === null ? null : named(error.code, name)));
+  guest.fsync(start, ended);
 }

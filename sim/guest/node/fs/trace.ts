@@ -1,8 +1,8 @@
 /** In a recorded run: tells which files a program reads and changes, and for which request. Only those that it has ever written. */
 import { resolve } from 'node:path/posix';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { isOwnCode } from '../../checkout/own-code.ts';
-import { isTraced, noteUse, requestAtWork } from '../../trace/tracing.ts';
+import { isTraced, noteUse, currentRequest } from '../../trace/tracing.ts';
 import type { DataUse } from '../../trace/tracing.ts';
 import type { Volume } from './volume.ts';
 
@@ -10,22 +10,22 @@ import type { Volume } from './volume.ts';
 const BYTES_MAX = 4_000;
 
 export class FileTrace {
-  readonly #machine: Machine;
+  readonly #machine: Guest;
   readonly #volume: Volume;
 
   /** Null if the run is not recorded, and for the built-in servers. */
-  static of(machine: Machine, volume: Volume): FileTrace | null {
-    return isTraced(machine) && !isOwnCode(machine.program.entry) ? new FileTrace(machine, volume) : null;
+  static of(guest: Guest, volume: Volume): FileTrace | null {
+    return isTraced(guest) && !isOwnCode(guest.program.entry) ? new FileTrace(guest, volume) : null;
   }
 
-  constructor(machine: Machine, volume: Volume) {
-    this.#machine = machine;
+  constructor(guest: Guest, volume: Volume) {
+    this.#machine = guest;
     this.#volume = volume;
   }
 
   /** The request that the program works on. Ask before the first step of an operation: later ones have no context. */
   get request(): string {
-    return requestAtWork(this.#machine);
+    return currentRequest(this.#machine);
   }
 
   /** Null: there is none, or the program has never written it. */

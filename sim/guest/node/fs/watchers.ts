@@ -1,6 +1,6 @@
 /** The binding `fs_event_wrap`, and `StatWatcher` of the binding `fs`: how Node's library watches files. */
 import { basename } from 'node:path/posix';
-import type { InUse } from '../../program/active-resources.ts';
+import type { ActiveHandle } from '../../program/active-resources.ts';
 import type { Alarm } from '../../../streams/connection.ts';
 import { Handle } from '../handles/handle.ts';
 import type { Surroundings } from '../handles/handle.ts';
@@ -18,7 +18,7 @@ export interface Around {
 }
 
 /** Keeps the program running until it is closed. */
-abstract class Watcher extends Handle implements InUse {
+abstract class Watcher extends Handle implements ActiveHandle {
   abstract readonly resource: string;
   #isOpen = false;
 
@@ -30,11 +30,11 @@ abstract class Watcher extends Handle implements InUse {
   }
   protected opened(): void {
     this.#isOpen = true;
-    this.around.machine.remaining.handles.add(this);
+    this.around.machine.activeResources.handles.add(this);
   }
   protected override closes(): void {
     this.#isOpen = false;
-    this.around.machine.remaining.handles.delete(this);
+    this.around.machine.activeResources.handles.delete(this);
   }
 }
 
@@ -46,7 +46,7 @@ export function makeFsEvent(around: Around): new () => object {
     /** Node's library sets it. */
     declare onchange: (status: number, event: string, name: string | Buffer | null) => void;
     #end = (): void => {};
-    readonly #tell = machine.bound((event: string, name: string | Buffer) => this.onchange(0, event, name));
+    readonly #emit = machine.bound((event: string, name: string | Buffer) => this.onchange(0, event, name));
 
     constructor() {
       super(streams);
@@ -57,7 +57,7 @@ export function makeFsEvent(around: Around): new () => object {
       try {
         const found = volume.find(at(text));
         this.#end = volume.watches.add(found.path, (event, name) =>
-          this.#tell(event, inEncoding(name === '' ? basename(text) : name, encoding)),
+          this.#emit(event, inEncoding(name === '' ? basename(text) : name, encoding)),
         );
       } catch (error) {
         if (error instanceof Problem) return code(error.code);
@@ -83,7 +83,7 @@ export function makeStatWatcher(around: Around): new (bigint: boolean) => object
     /** Node's library sets it. */
     declare onchange: (status: number, stats: Float64Array | BigInt64Array) => void;
     readonly #bigint: boolean;
-    readonly #tell = machine.bound((status: number, stats: Float64Array | BigInt64Array) =>
+    readonly #emit = machine.bound((status: number, stats: Float64Array | BigInt64Array) =>
       this.onchange(status, stats),
     );
     #last: Found | null = null;
@@ -127,7 +127,7 @@ export function makeStatWatcher(around: Around): new (bigint: boolean) => object
         status !== 0
           ? status !== lastStatus
           : lastStatus !== null && (lastStatus !== 0 || !isSame(last!, found!));
-      if (isNews) this.#tell(status, this.#both(found, last));
+      if (isNews) this.#emit(status, this.#both(found, last));
     }
     /** The new numbers, then the old ones. A file that is missing has zeros. */
     #both(now: Found | null, before: Found | null): Float64Array | BigInt64Array {

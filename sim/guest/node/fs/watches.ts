@@ -20,7 +20,7 @@ interface Watched {
   readonly hearers: Set<Hear>;
 }
 
-interface Told {
+interface WatchEvent {
   readonly watched: Watched;
   readonly what: What;
   readonly name: string;
@@ -30,7 +30,7 @@ export class Watches {
   #all: Watched[] = [];
   readonly #soon: (callback: () => void) => void;
   /** What was not read yet. */
-  readonly #told: Told[] = [];
+  readonly #unread: WatchEvent[] = [];
 
   /** @param soon schedules a callback of the program */
   constructor(soon: (callback: () => void) => void) {
@@ -89,30 +89,30 @@ export class Watches {
   #gone(path: string): void {
     for (const watched of this.#all) {
       if (watched.path !== path) continue;
-      this.#tell(watched, 'deleted', '');
+      this.#emit(watched, 'deleted', '');
       // The watch itself ends.
-      this.#tell(watched, 'ignored', '');
+      this.#emit(watched, 'ignored', '');
       watched.path = null;
     }
   }
   #itself(path: string, what: What): void {
-    for (const watched of this.#all) if (watched.path === path) this.#tell(watched, what, '');
+    for (const watched of this.#all) if (watched.path === path) this.#emit(watched, what, '');
   }
   #inFolder(path: string, what: What): void {
     if (this.#all.length === 0) return;
     const folder = dirname(path);
-    for (const watched of this.#all) if (watched.path === folder) this.#tell(watched, what, basename(path));
+    for (const watched of this.#all) if (watched.path === folder) this.#emit(watched, what, basename(path));
   }
 
   /** An event that equals the last one, which was not read yet, adds nothing. */
-  #tell(watched: Watched, what: What, name: string): void {
-    const last = this.#told.at(-1);
+  #emit(watched: Watched, what: What, name: string): void {
+    const last = this.#unread.at(-1);
     if (last?.watched === watched && last.what === what && last.name === name) return;
-    this.#told.push({ watched, what, name });
+    this.#unread.push({ watched, what, name });
     this.#soon(() => this.#read());
   }
   #read(): void {
-    const { watched, what, name } = this.#told.shift()!;
+    const { watched, what, name } = this.#unread.shift()!;
     const event = what === 'written' || what === 'changed' ? 'change' : 'rename';
     for (const hear of [...watched.hearers]) if (watched.hearers.has(hear)) hear(event, name);
   }

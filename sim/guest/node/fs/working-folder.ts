@@ -1,20 +1,20 @@
 /** `process.chdir`. */
 import type * as Fs from 'node:fs';
 import { resolve } from 'node:path/posix';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { internals } from '../../engine/internals.ts';
 import { named } from './problems.ts';
 import type { ProblemCode } from './problems.ts';
 
 /** @returns the new working directory */
-export function enterFolder(machine: Machine, from: string, to: string): string {
+export function enterFolder(guest: Guest, from: string, to: string): string {
   const { validateString } = internals().require('internal/validators') as {
     validateString(given: unknown, name: string): void;
   };
   validateString(to, 'directory');
   const folder = resolve(from, to);
   try {
-    const fs = machine.builtin('fs') as typeof Fs;
+    const fs = guest.builtin('fs') as typeof Fs;
     fs.readdirSync(folder);
     return fs.realpathSync.native(folder);
   } catch (error) {

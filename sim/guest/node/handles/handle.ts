@@ -1,6 +1,6 @@
 /** Handles of the operating system, as Node's library sees them: what streams and datagram sockets have in common. */
 import { uvBinding } from '../../engine/uv-errors.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { internals } from '../../engine/internals.ts';
 
 /** A write or another request of Node's library. */
@@ -12,7 +12,7 @@ export interface Request {
 
 /** The machine of the program, and names and numbers of Node's library. */
 export interface Surroundings {
-  readonly machine: Machine;
+  readonly machine: Guest;
   /** The number of an error: `code('ECONNRESET')`. */
   readonly code: (name: string) => number;
   /** The results of reads and writes go through this array, which Node's library reads. */
@@ -88,12 +88,12 @@ export abstract class Handle {
   }
 }
 
-export function surroundingsOf(machine: Machine, state: Int32Array): Surroundings {
+export function surroundingsOf(guest: Guest, state: Int32Array): Surroundings {
   const { require, internalBinding } = internals();
   const { newAsyncId } = require('internal/async_hooks') as Pick<Surroundings, 'newAsyncId'>;
   const uv = uvBinding();
   return {
-    machine,
+    machine: guest,
     newAsyncId,
     owner: internalBinding('symbols')['owner_symbol'] as symbol,
     code: (name) => uv[`UV_${name}`] as number,
@@ -103,15 +103,15 @@ export function surroundingsOf(machine: Machine, state: Int32Array): Surrounding
 }
 
 /** Calls `tell` when Node's library has made a socket for a handle, of which it only sets a property. */
-export function tellOwner<H extends Handle>(
+export function watchOwner<H extends Handle>(
   { prototype }: { readonly prototype: H },
   { owner }: Surroundings,
-  tell: (handle: H, socket: object) => void,
+  notify: (handle: H, socket: object) => void,
 ): void {
   Object.defineProperty(prototype, owner, {
     set(this: H, socket: object | null) {
       Object.defineProperty(this, owner, { value: socket, writable: true });
-      if (socket !== null) tell(this, socket);
+      if (socket !== null) notify(this, socket);
     },
   });
 }

@@ -76,7 +76,7 @@ export abstract class Stream extends Handle {
       // As libuv does. A reset after the end of the stream is only seen by a write.
       else this.isReading = false;
       if (this.#heir !== null) this.#heir(what);
-      else if (!isData) this.tell(what);
+      else if (!isData) this.notifyRead(what);
       else if (this.#reader !== null) this.#reader(what);
       else this.#give(what);
     }
@@ -93,15 +93,15 @@ export abstract class Stream extends Handle {
   #give(data: Uint8Array): void {
     const buffer = this.#buffer;
     // Copied, because programs may write into the buffer, and the network may deliver it twice.
-    if (buffer === null) this.tell(data.length, new Uint8Array(data).buffer);
+    if (buffer === null) this.notifyRead(data.length, new Uint8Array(data).buffer);
     else {
       buffer.set(data);
       // The program may give another buffer for the next data.
-      this.#buffer = this.tell(data.length) ?? buffer;
+      this.#buffer = this.notifyRead(data.length) ?? buffer;
     }
   }
   /** Calls the program. @param result the length of the data, or the number of an error */
-  protected tell(result: number, bytes?: ArrayBuffer): Uint8Array | undefined {
+  protected notifyRead(result: number, bytes?: ArrayBuffer): Uint8Array | undefined {
     const { state, places } = this.around;
     state[places.kArrayBufferOffset] = 0;
     state[places.kReadBytesOrError] = result;

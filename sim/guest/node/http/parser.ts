@@ -4,15 +4,15 @@
  */
 import { HEADERS_MAX } from '../../engine/options.ts';
 import { drain } from '../../engine/drain.ts';
-import { turnedOff, turnedOn } from '../../program/leaks.ts';
-import type { LeftOn } from '../../program/leaks.ts';
-import type { Machine } from '../../program/guest.ts';
+import { untrackResource, trackResource } from '../../program/leaks.ts';
+import type { Resource } from '../../program/leaks.ts';
+import type { Guest } from '../../program/guest.ts';
 import type { Binding } from '../../engine/internals.ts';
 
 type Callback = (...args: unknown[]) => unknown;
 
 /** Its callbacks are properties with these numbers. */
-interface Parser extends LeftOn {
+interface Parser extends Resource {
   [event: number]: unknown;
   initialize(type: number, resource: object, ...more: unknown[]): void;
   remove(): void;
@@ -33,7 +33,7 @@ interface Receiving {
   hasHeaders: boolean;
 }
 
-export function makeHttpParser(machine: Machine, real: Binding): Binding {
+export function makeHttpParser(guest: Guest, real: Binding): Binding {
   const HTTPParser = real['HTTPParser'] as Numbers & (new () => Parser);
   const { kOnMessageBegin, kOnHeadersComplete, kOnBody, kOnMessageComplete } = HTTPParser;
 
@@ -54,8 +54,7 @@ export function makeHttpParser(machine: Machine, real: Binding): Binding {
     }
     /** Requests that take too long, which are no longer listed. A limit of 0: none. */
     expired(headersMs: number, requestMs: number): Parser[] {
-      const isLate = (sinceUs: number, ms: number): boolean =>
-        ms > 0 && machine.nowUs() - sinceUs > ms * 1000;
+      const isLate = (sinceUs: number, ms: number): boolean => ms > 0 && guest.nowUs() - sinceUs > ms * 1000;
       const late = this.#those(
         ({ sinceUs, hasHeaders }) =>
           sinceUs !== null && ((!hasHeaders && isLate(sinceUs, headersMs)) || isLate(sinceUs, requestMs)),
@@ -72,9 +71,9 @@ export function makeHttpParser(machine: Machine, real: Binding): Binding {
     override initialize(type: number, resource: object, ...more: unknown[]): void {
       const [maxHeaderSize, lenient, list] = more;
       super.initialize(type, resource, maxHeaderSize || HEADERS_MAX, lenient);
-      turnedOn(machine, this);
+      trackResource(guest, this);
       this.#list = list instanceof ConnectionsList ? list : null;
-      this.#list?.received.set(this, { sinceUs: machine.nowUs(), hasHeaders: false });
+      this.#list?.received.set(this, { sinceUs: guest.nowUs(), hasHeaders: false });
     }
     override remove(): void {
       this.#list?.received.delete(this);
@@ -82,7 +81,7 @@ export function makeHttpParser(machine: Machine, real: Binding): Binding {
     }
     override close(): void {
       this.remove();
-      turnedOff(machine, this);
+      untrackResource(guest, this);
       super.close();
     }
     /** Node's parser reads from a server's socket by itself. Here, Node's library hands the data over. */
@@ -96,7 +95,7 @@ export function makeHttpParser(machine: Machine, real: Binding): Binding {
     progress(event: number): void {
       const receiving = this.#list?.received.get(this);
       if (receiving === undefined) return;
-      if (event === kOnMessageBegin) receiving.sinceUs = machine.nowUs();
+      if (event === kOnMessageBegin) receiving.sinceUs = guest.nowUs();
       if (event === kOnMessageComplete) receiving.sinceUs = null;
       receiving.hasHeaders = event === kOnHeadersComplete;
     }

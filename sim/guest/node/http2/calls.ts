@@ -4,15 +4,15 @@
  */
 import process from 'node:process';
 import { drain } from '../../engine/drain.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
 export class Calls {
-  readonly #machine: Machine;
+  readonly #machine: Guest;
   #isFromLoop = false;
   #depth = 0;
 
-  constructor(machine: Machine) {
-    this.#machine = machine;
+  constructor(guest: Guest) {
+    this.#machine = guest;
   }
 
   /** The event loop does `work`, which makes calls. */

@@ -1,12 +1,12 @@
 /** Node's module `http2`. Many packages load it and never use it, so its library is evaluated only when a program asks for more than constants. */
 import { createRequire } from 'node:module';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
 type Names = Record<string, unknown>;
 
 const real = createRequire(import.meta.url);
 
-export function makeHttp2Module(machine: Machine): object {
+export function makeHttp2Module(guest: Guest): object {
   const nodes = real('http2') as Names;
   const exports: Names = { constants: nodes['constants'] };
   const define = (name: string, value: unknown): void =>
@@ -19,7 +19,7 @@ export function makeHttp2Module(machine: Machine): object {
   for (const name of Object.keys(nodes)) {
     if (name in exports) continue;
     const get = (): unknown => {
-      const library = machine.builtin('library') as (id: string) => Names;
+      const library = guest.builtin('library') as (id: string) => Names;
       define(name, library('http2')[name]);
       return exports[name];
     };

@@ -1,7 +1,7 @@
 /** A session of HTTP/2, as Node's library sees it: it takes over a socket, and calls the program when something arrives. */
 import { Buffer } from 'node:buffer';
 import { cancelsOnStream, sendsOnStream, takesFromStream, workOn } from '../../trace/tracing.ts';
-import { http2Words } from '../../wire/http2.ts';
+import { formatHttp2 } from '../../wire/http2.ts';
 import { Handle } from '../handles/handle.ts';
 import type { Surroundings } from '../handles/handle.ts';
 import type { Stream } from '../handles/stream.ts';
@@ -32,7 +32,7 @@ const FIELDS = 12;
 /** Something that the other end has to acknowledge. */
 interface Asked {
   readonly sinceUs: number;
-  readonly tell: (isAnswered: boolean, ms: number, payload?: Uint8Array) => void;
+  readonly notify: (isAnswered: boolean, ms: number, payload?: Uint8Array) => void;
 }
 
 export class Http2Session extends Handle {
@@ -126,7 +126,7 @@ export class Http2Session extends Handle {
     const text = (): string => {
       const line = `${valueOf(headers, ':method')} ${valueOf(headers, ':path')}`;
       // With the beginning of the body, if it came along.
-      const words = http2Words(this.transport.received!, id) ?? '';
+      const words = formatHttp2(this.transport.received!, id) ?? '';
       return words.startsWith(line) ? words : line;
     };
     const request = this.connection.isServer ? takesFromStream(machine, this.#socket, id, text) : null;
@@ -160,7 +160,7 @@ export class Http2Session extends Handle {
     const first = asked.shift();
     this.#call(() => {
       if (first === undefined) this.library.failed.call(this, ERR_PROTO);
-      else first.tell(true, this.#msSince(first), payload && copyOf(payload));
+      else first.notify(true, this.#msSince(first), payload && copyOf(payload));
     });
   }
   #msSince({ sinceUs }: Asked): number {
@@ -209,7 +209,7 @@ export class Http2Session extends Handle {
   }
 
   /** @param callback is told that they are accepted. @returns false: too many are not */
-  settings(callback: Asked['tell']): boolean {
+  settings(callback: Asked['notify']): boolean {
     if (!this.#asks(this.#settings, this.connection.limits.settingsMax, callback)) return false;
     const payload = Buffer.from(this.library.packSettings());
     for (const [id, value] of changesIn(payload)) if (isCustom(id)) this.#ownCustom.set(id, value);
@@ -217,16 +217,16 @@ export class Http2Session extends Handle {
     this.transport.schedule();
     return true;
   }
-  ping(payload: ArrayBufferView | undefined, callback: Asked['tell']): boolean {
+  ping(payload: ArrayBufferView | undefined, callback: Asked['notify']): boolean {
     if (!this.#asks(this.#pings, this.connection.limits.pingsMax, callback)) return false;
     const time = new Float64Array([this.around.machine.nowUs()]);
     this.transport.sender.ping(copyOf(payload ?? time));
     this.transport.schedule();
     return true;
   }
-  #asks(asked: Asked[], most: number, tell: Asked['tell']): boolean {
-    if (asked.length < most) return asked.push({ sinceUs: this.around.machine.nowUs(), tell }) > 0;
-    tell(false, 0);
+  #asks(asked: Asked[], most: number, notify: Asked['notify']): boolean {
+    if (asked.length < most) return asked.push({ sinceUs: this.around.machine.nowUs(), notify }) > 0;
+    notify(false, 0);
     return false;
   }
   goaway(code: number, lastId: number, data?: ArrayBufferView): void {
@@ -255,7 +255,7 @@ export class Http2Session extends Handle {
     this.transport.close(code ?? 0, isSocketClosed);
     const pings = this.#pings.splice(0);
     if (pings.length > 0)
-      this.transport.later(() => pings.forEach((ping) => ping.tell(false, this.#msSince(ping))));
+      this.transport.later(() => pings.forEach((ping) => ping.notify(false, this.#msSince(ping))));
   }
   protected override closes(): void {}
 

@@ -84,9 +84,9 @@ export class Http2Stream extends Stream {
   /** @param what data, or the number of an error */
   receive(what: Uint8Array | number): void {
     if (this.#isDestroyed) return;
-    if (typeof what === 'number') return void this.call(() => this.tell(what));
+    if (typeof what === 'number') return void this.call(() => this.notifyRead(what));
     this.bytesRead += what.length;
-    this.call(() => this.tell(what.length, new Uint8Array(what).buffer));
+    this.call(() => this.notifyRead(what.length, new Uint8Array(what).buffer));
     if (this.isReading) this.#transport.receiver.used(this.#id, what.length);
     else this.#unused += what.length;
   }

@@ -3,7 +3,7 @@
  * socket has not taken the last write.
  */
 import { noteAnswer } from '../../trace/tracing.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import type { Request } from '../handles/handle.ts';
 import type { Stream } from '../handles/stream.ts';
 import type { Calls } from './calls.ts';
@@ -14,7 +14,7 @@ import type { Http2Stream } from './stream.ts';
 
 /** The session, which tells the program. */
 interface Owner {
-  readonly machine: Machine;
+  readonly machine: Guest;
   readonly calls: Calls;
   /** Runs a callback in the session's asynchronous context. */
   readonly inContext: (callback: () => void) => void;

@@ -2,7 +2,7 @@
  * Gives programs American English on every machine, because the locale affects what they send. The locale of a thread cannot be
  * changed, so functions that use it get it as an argument.
  */
-import { machineAtWork } from '../../program/current.ts';
+import { currentGuest } from '../../program/current.ts';
 import { temporal } from '../time/temporal.ts';
 import { adaptArguments } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
@@ -43,7 +43,7 @@ function classesOf(holder: object): readonly string[] {
 
 /** It goes last in the list, because the thread's locale also stands in for `[]` and for unknown ones such as `'default'`. */
 function withLanguage(args: readonly unknown[], at: number): readonly unknown[] {
-  if (machineAtWork() === null || args[at] === null) return args;
+  if (currentGuest() === null || args[at] === null) return args;
   const all = [...args];
   all[at] = [...[args[at] ?? []].flat(), LANGUAGE];
   return all;

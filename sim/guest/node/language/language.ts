@@ -4,7 +4,7 @@
  */
 
 /** A `WeakRef` that keeps its target, because the seed does not control garbage collection. */
-export class KeptReference {
+export class StrongRef {
   readonly #target: unknown;
   constructor(target: unknown) {
     this.#target = target;

@@ -7,8 +7,8 @@ import { brokenCodes as broken, SharedConnection, SharedSocket } from '../../net
 import type { Parcel, Passed } from '../../network/shared-socket.ts';
 import { processOf } from '../../program/process-table.ts';
 import { Transfer } from './transfer.ts';
-import type { InUse } from '../../program/active-resources.ts';
-import { causeAtWork, connected, follow, workOn } from '../../trace/tracing.ts';
+import type { ActiveHandle } from '../../program/active-resources.ts';
+import { currentCause, connected, follow, workOn } from '../../trace/tracing.ts';
 import type { Trail } from '../../trace/tracing.ts';
 import type { Request } from '../handles/handle.ts';
 import { Stream } from '../handles/stream.ts';
@@ -17,7 +17,7 @@ import type { Arrival } from '../handles/stream.ts';
 /** Standard input, output and error stay open when their handles close. */
 const STANDARD = 3;
 
-export abstract class Connected extends Stream implements InUse {
+export abstract class Connected extends Stream implements ActiveHandle {
   abstract readonly resource: string;
   /** Node's library sets it for servers. */
   onconnection: ((status: number, client?: Connected) => void) | undefined;
@@ -46,7 +46,7 @@ export abstract class Connected extends Stream implements InUse {
     });
     if (!isFree) return code('EADDRINUSE');
     this.#listensOn = port;
-    machine.remaining.handles.add(this);
+    machine.activeResources.handles.add(this);
     return 0;
   }
 
@@ -114,7 +114,7 @@ export abstract class Connected extends Stream implements InUse {
       const passed = sent == null ? undefined : Connected.#pass(sent);
       return this.#transfer.write(request, {
         data: Buffer.concat(chunks),
-        request: causeAtWork(machine),
+        request: currentCause(machine),
         passed,
       });
     }
@@ -141,7 +141,7 @@ export abstract class Connected extends Stream implements InUse {
     return this.#listensOn !== null;
   }
   protected override closes(): void {
-    this.around.machine.remaining.handles.delete(this);
+    this.around.machine.activeResources.handles.delete(this);
     if (this.#listensOn !== null) this.around.machine.network.unlisten(this.#listensOn);
     if (this.#transfer === null) this.#connection?.close();
     else this.#transfer.close();
@@ -187,7 +187,7 @@ export abstract class Connected extends Stream implements InUse {
       soon: (callback) => this.soon(callback),
     });
     if (socket instanceof SharedConnection) this.#uses(socket.connection, socket.isAccepted);
-    else this.around.machine.remaining.handles.add(this);
+    else this.around.machine.activeResources.handles.add(this);
     this.#transfer.wake();
   }
   /** In a recorded run, the reader works on the request of the writer. */
@@ -227,7 +227,7 @@ export abstract class Connected extends Stream implements InUse {
   #uses(connection: Connection, isAccepted: boolean): void {
     this.#connection = connection;
     this.#isAccepted = isAccepted;
-    this.around.machine.remaining.handles.add(this);
+    this.around.machine.activeResources.handles.add(this);
     this.trace();
   }
   /** Node's library has made a socket for it. */

@@ -6,7 +6,7 @@ import type { Parcel, Passed } from '../../network/shared-socket.ts';
 import { Connected } from './connected.ts';
 import type { SocketFiles } from '../fs/socket-files.ts';
 import type { Binding } from '../../engine/internals.ts';
-import { tellOwner } from '../handles/handle.ts';
+import { watchOwner } from '../handles/handle.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
 
 interface Endpoint {
@@ -25,7 +25,7 @@ export function makeTcp(around: Surroundings): Binding {
   const { node } = machine.ports;
   const ownAddressFor = (peer: number): string => (peer === node ? '127.0.0.1' : addressOf(node));
 
-  const { addresses } = machine.common;
+  const { addresses } = machine.machine;
 
   class TCP extends Connected {
     get resource(): string {
@@ -114,7 +114,7 @@ export function makeTcp(around: Surroundings): Binding {
       return 0;
     }
   }
-  tellOwner(TCP, around, (handle, socket) => handle.owned(socket));
+  watchOwner(TCP, around, (handle, socket) => handle.owned(socket));
   class TCPConnectWrap {}
   return { TCP, TCPConnectWrap };
 }
@@ -131,7 +131,7 @@ export function makePipe(
   tcp: () => Binding,
 ): Binding {
   const { machine, code } = around;
-  const ports = machine.common.socketPorts;
+  const ports = machine.machine.socketPorts;
   const { IPC } = real['constants'] as { readonly IPC: number };
 
   class Pipe extends Connected {
@@ -193,7 +193,7 @@ export function makePipe(
     release();
     return handle;
   }
-  tellOwner(Pipe, around, (handle, socket) => handle.owned(socket));
+  watchOwner(Pipe, around, (handle, socket) => handle.owned(socket));
   class PipeConnectWrap {}
   return { Pipe, PipeConnectWrap };
 }

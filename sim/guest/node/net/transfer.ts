@@ -71,7 +71,7 @@ export class Transfer {
     this.#isAwake = true;
     this.#reader.soon(() => this.#moveData());
     // In a callback of its own, because the ticks that follow from the data come first.
-    this.#reader.soon(() => this.#tellEnd());
+    this.#reader.soon(() => this.#emitEnd());
   }
 
   get #canRead(): boolean {
@@ -88,7 +88,7 @@ export class Transfer {
     }
   }
 
-  #tellEnd(): void {
+  #emitEnd(): void {
     const { hasData, ending } = this.socket;
     if (this.#canRead && !hasData) this.#reader.hearEnd(this.#around.code(ending!));
   }

@@ -2,10 +2,10 @@
 import os from 'node:os';
 import { addressOf } from '../../network/addresses.ts';
 import { osConstants } from '../../linux/numbers.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
-export function makeOs(machine: Machine): object {
-  const address = addressOf(machine.ports.node);
+export function makeOs(guest: Guest): object {
+  const address = addressOf(guest.ports.node);
   const eth0 = {
     address,
     family: 'IPv4',
@@ -19,14 +19,14 @@ export function makeOs(machine: Machine): object {
     constants: osConstants,
     EOL: '\n',
     devNull: '/dev/null',
-    hostname: () => machine.program.name,
+    hostname: () => guest.program.name,
     networkInterfaces: () => ({ eth0: [eth0] }),
     cpus: () => [{ model: 'simulated', speed: 1000, times: {} }],
     availableParallelism: () => 1,
     loadavg: () => [0, 0, 0],
     totalmem: () => 1e9,
     freemem: () => 5e8,
-    uptime: () => machine.uptimeUs() / 1_000_000,
+    uptime: () => guest.uptimeUs() / 1_000_000,
     arch: () => 'x64',
     platform: () => 'linux',
     type: () => 'Linux',

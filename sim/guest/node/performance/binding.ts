@@ -1,14 +1,14 @@
 /** The clock and the counters of `node:perf_hooks`. */
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import type { Binding } from '../../engine/internals.ts';
 
-export function makePerformance(machine: Machine, real: Binding): Binding {
+export function makePerformance(guest: Guest, real: Binding): Binding {
   const { observerCounts, milestones } = real as {
     readonly observerCounts: Uint32Array;
     readonly milestones: Float64Array;
   };
   return {
-    now: () => machine.uptimeUs() / 1000,
+    now: () => guest.uptimeUs() / 1000,
     milestones: new Float64Array(milestones.length),
     observerCounts: new Uint32Array(observerCounts.length),
     setupObservers() {},

@@ -1,12 +1,12 @@
 /** `node:perf_hooks`, on the machine's clock. */
 import real from 'node:perf_hooks';
 import type { RecordableHistogram } from 'node:perf_hooks';
-import type { Machine } from '../../program/guest.ts';
-import { share } from '../../program/intercept.ts';
+import type { Guest } from '../../program/guest.ts';
+import { intercept } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
 import { classNames } from './user-timing.ts';
 
-export function makePerformanceHooks({ globals }: Machine): object {
+export function makePerformanceHooks({ globals }: Guest): object {
   const { constants, createHistogram, importHistogram, PerformanceResourceTiming } =
     real as unknown as Holder;
   const performance = globals['performance'] as typeof real.performance;
@@ -27,16 +27,16 @@ export function makePerformanceHooks({ globals }: Machine): object {
 }
 
 /** Once for each thread. `recordDelta` records the nanoseconds since its last call. */
-export function shareHistograms(): void {
+export function interceptHistograms(): void {
   const lastUs = new WeakMap<object, number>();
   const prototype = Object.getPrototypeOf(real.createHistogram()) as Holder;
-  share(
+  intercept(
     prototype,
     'recordDelta',
-    (machine) =>
+    (guest) =>
       function (this: unknown) {
         const histogram = this as RecordableHistogram;
-        const nowUs = machine.nowUs();
+        const nowUs = guest.nowUs();
         const beforeUs = lastUs.get(histogram);
         lastUs.set(histogram, nowUs);
         // `record` refuses 0.

@@ -1,14 +1,14 @@
 /** `performance`, on the machine's clock. */
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { classNames, lateClass } from './user-timing.ts';
 import type { UserTiming } from './user-timing.ts';
 
-export function performanceOf(machine: Machine): object {
-  const now = (): number => machine.uptimeUs() / 1000;
-  const timing = (): UserTiming => machine.builtin('user timing') as UserTiming;
+export function performanceOf(guest: Guest): object {
+  const now = (): number => guest.uptimeUs() / 1000;
+  const timing = (): UserTiming => guest.builtin('user timing') as UserTiming;
   const nothing = (): void => {};
   const events = new EventTarget();
-  const timeOrigin = machine.wallMs();
+  const timeOrigin = guest.wallMs();
   const utilization = { idle: 0, active: 0, utilization: 0 };
   const functions = {
     now,
@@ -39,8 +39,8 @@ export function performanceOf(machine: Machine): object {
 }
 
 /** Classes such as `PerformanceObserver`, by name. */
-export function performanceClasses(machine: Machine): { readonly [name: string]: unknown } {
+export function performanceClasses(guest: Guest): { readonly [name: string]: unknown } {
   const late = (name: string): unknown =>
-    lateClass(() => (machine.builtin('user timing') as UserTiming).classes[name]!);
+    lateClass(() => (guest.builtin('user timing') as UserTiming).classes[name]!);
   return Object.fromEntries(classNames.map((name) => [name, late(name)]));
 }

@@ -1,5 +1,5 @@
 /** Marks, measures and their observers, from the program's instance of Node's library. They are loaded on first use, because most programs only read `performance.now()`. */
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
 type Class = abstract new (...args: never[]) => object;
 type Call = (...args: unknown[]) => unknown;
@@ -20,8 +20,8 @@ export const classNames = [
   ...['PerformanceObserver', 'PerformanceObserverEntryList'],
 ] as const;
 
-export function makeUserTiming(machine: Machine): UserTiming {
-  const require = machine.builtin('library') as (id: string) => object;
+export function makeUserTiming(guest: Guest): UserTiming {
+  const require = guest.builtin('library') as (id: string) => object;
   const all = Object.assign(
     {},
     ...['performance_entry', 'observe', 'usertiming'].map((name) => require(`internal/perf/${name}`)),

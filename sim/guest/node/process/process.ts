@@ -8,12 +8,12 @@ import { parseEnv } from 'node:util';
 import { nodeError, unsupported } from '../../errors/errors.ts';
 import { Exit } from '../../program/exit.ts';
 import { enterFolder } from '../fs/working-folder.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { admit } from '../../names/exports.ts';
 import { isBuiltin } from '../../names/is-builtin.ts';
 import { isOwnCode } from '../../checkout/own-code.ts';
 import { describeNode, seenBy } from '../../versions/seen.ts';
-import { activeResources } from './active-resources.ts';
+import { resourceFunctions } from './active-resources.ts';
 import { makeEnvironment } from './environment.ts';
 import { processOf } from '../../program/process-table.ts';
 import { makeOutput } from './output.ts';
@@ -41,7 +41,7 @@ export function captureOf(process: object): Capture | undefined {
 }
 
 /** Calls the listeners of `exit`, once. */
-export function tellExit(process: object, code?: unknown): void {
+export function emitExit(process: object, code?: unknown): void {
   const ending = process as Ending;
   if (ending._exiting === true) return;
   ending._exiting = true;
@@ -61,12 +61,12 @@ function newProcess(): EventEmitter {
   return own;
 }
 
-export function makeProcess(machine: Machine): object {
-  const { program } = machine;
+export function makeProcess(guest: Guest): object {
+  const { program } = guest;
   const own = newProcess();
-  const seen = seenBy(machine);
-  const { pid } = processOf(machine);
-  const { project } = machine.common;
+  const seen = seenBy(guest);
+  const { pid } = processOf(guest);
+  const { project } = guest.machine;
   let folder = project.shown;
   /** Permissions that new files do not get. */
   let mask = 0o22;
@@ -74,7 +74,7 @@ export function makeProcess(machine: Machine): object {
     throw unsupported(`process.${what}`, 'Leave it out in simulated runs.');
   };
   const hrtime = (before?: readonly [number, number]): [number, number] => {
-    const us = machine.nowUs();
+    const us = guest.nowUs();
     const now: [number, number] = [Math.floor(us / 1_000_000), (us % 1_000_000) * 1000];
     if (before === undefined) return now;
     // Node's own function has the error for a wrong argument.
@@ -111,7 +111,7 @@ export function makeProcess(machine: Machine): object {
     },
     cwd: () => folder,
     chdir: (path: string) => {
-      folder = enterFolder(machine, folder, path);
+      folder = enterFolder(guest, folder, path);
     },
     umask(given?: number | string) {
       const before = mask;
@@ -123,11 +123,11 @@ export function makeProcess(machine: Machine): object {
     geteuid: () => 1000,
     getegid: () => 1000,
     nextTick: real.nextTick,
-    hrtime: Object.assign(hrtime, { bigint: () => BigInt(machine.nowUs()) * 1000n }),
-    uptime: () => machine.uptimeUs() / 1_000_000,
+    hrtime: Object.assign(hrtime, { bigint: () => BigInt(guest.nowUs()) * 1000n }),
+    uptime: () => guest.uptimeUs() / 1_000_000,
     memoryUsage: Object.assign(() => ({ ...memory }), { rss: () => memory.rss }),
-    cpuUsage: () => ({ user: machine.uptimeUs(), system: 0 }),
-    threadCpuUsage: () => ({ user: machine.uptimeUs(), system: 0 }),
+    cpuUsage: () => ({ user: guest.uptimeUs(), system: 0 }),
+    threadCpuUsage: () => ({ user: guest.uptimeUs(), system: 0 }),
     ref: (handle?: Counted) => void (handle?.[Symbol.for('nodejs.ref')] ?? handle?.['ref'])?.call(handle),
     unref: (handle?: Counted) =>
       void (handle?.[Symbol.for('nodejs.unref')] ?? handle?.['unref'])?.call(handle),
@@ -138,18 +138,18 @@ export function makeProcess(machine: Machine): object {
     exit(code?: unknown) {
       const ending = own as Ending;
       const last = code ?? ending.exitCode ?? 0;
-      if (machine.postponesExit(() => (own as NodeJS.Process).exit(last as number)))
+      if (guest.postponesExit(() => (own as NodeJS.Process).exit(last as number)))
         throw new Exit('process.exit');
-      tellExit(ending, code);
+      emitExit(ending, code);
       ending.reallyExit(ending.exitCode ?? 0);
     },
     reallyExit(code: unknown) {
-      machine.exit(Number(code));
+      guest.exit(Number(code));
       throw new Exit('process.exit');
     },
-    kill: makeKill(machine),
+    kill: makeKill(guest),
     binding: (name: string) =>
-      bindingOf(machine, name) ?? new Proxy({}, { get: () => refuse(`binding('${name}')`) }),
+      bindingOf(guest, name) ?? new Proxy({}, { get: () => refuse(`binding('${name}')`) }),
     emitWarning: real.emitWarning,
     setUncaughtExceptionCaptureCallback(capture: Capture | null) {
       if (capture !== null && captures.has(own))
@@ -163,7 +163,7 @@ export function makeProcess(machine: Machine): object {
     hasUncaughtExceptionCaptureCallback: () => captures.has(own),
     loadEnvFile(path: string | URL = '.env') {
       const { env } = own as unknown as NodeJS.Process;
-      const { readFileSync } = machine.builtin('fs') as typeof Fs;
+      const { readFileSync } = guest.builtin('fs') as typeof Fs;
       for (const [name, value] of Object.entries(parseEnv(readFileSync(path, 'utf8'))))
         if (!(name in env)) env[name] = value;
     },
@@ -172,30 +172,30 @@ export function makeProcess(machine: Machine): object {
       const message = `The "val" argument must be of type boolean. Received ${String(isWanted)}`;
       throw nodeError('ERR_INVALID_ARG_TYPE', message, TypeError);
     },
-    ...activeResources(machine),
+    ...resourceFunctions(guest),
     allowedNodeEnvironmentFlags: new Set(),
     report: { getReport: () => ({ header: { glibcVersionRuntime: '2.36' }, sharedObjects: [] }) },
     getBuiltinModule: (name: string) => {
       const isKnown = isBuiltin(String(name)) || (inner.includes(name) && isOwnCode(program.entry));
-      return isKnown ? machine.builtin(name.replace(/^node:/, '')) : undefined;
+      return isKnown ? guest.builtin(name.replace(/^node:/, '')) : undefined;
     },
     [Symbol.toStringTag]: 'process',
   });
   // Created on first use, because most programs print through the console.
   Object.defineProperties(own, {
     stdin: { get: () => Object.assign(Readable.from([]), { fd: 0 }), enumerable: true, configurable: true },
-    stdout: { get: () => (stdout ??= makeOutput(machine, 'log', 1)), enumerable: true, configurable: true },
-    stderr: { get: () => (stderr ??= makeOutput(machine, 'error', 2)), enumerable: true, configurable: true },
+    stdout: { get: () => (stdout ??= makeOutput(guest, 'log', 1)), enumerable: true, configurable: true },
+    stderr: { get: () => (stderr ??= makeOutput(guest, 'error', 2)), enumerable: true, configurable: true },
   });
   return admit('process', own, seen);
 }
 
 /** Inner parts of Node that old packages read. */
-function bindingOf(machine: Machine, name: string): object | null {
-  const of = (module: string): object => (machine.builtin(module) as { constants: object }).constants;
+function bindingOf(guest: Guest, name: string): object | null {
+  const of = (module: string): object => (guest.builtin(module) as { constants: object }).constants;
   if (name === 'constants') return { os: of('os'), fs: of('fs'), crypto: of('crypto'), zlib: of('zlib') };
   if (name !== 'http_parser') return null;
-  const library = machine.builtin('library') as (id: string) => { methods: string[]; HTTPParser: unknown };
+  const library = guest.builtin('library') as (id: string) => { methods: string[]; HTTPParser: unknown };
   const { methods, HTTPParser } = library('_http_common');
   return { methods: [...methods], HTTPParser };
 }

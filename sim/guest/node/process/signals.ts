@@ -3,21 +3,21 @@ import { EventEmitter } from 'node:events';
 import { systemError, unsupported } from '../../errors/errors.ts';
 import { Exit, stopIfEnded } from '../../program/exit.ts';
 import { KILLED, signals as numbers } from '../../linux/numbers.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { isHarmless } from '../child-process/child.ts';
 import { processOf } from '../../program/process-table.ts';
 
 /** Programs may replace it. */
 const { listenerCount } = EventEmitter.prototype;
 
-const emitterOf = ({ globals }: Machine): EventEmitter => globals['process'] as EventEmitter;
+const emitterOf = ({ globals }: Guest): EventEmitter => globals['process'] as EventEmitter;
 
-export function makeKill(machine: Machine): (target: number, signal?: string | number) => true {
+export function makeKill(guest: Guest): (target: number, signal?: string | number) => true {
   return (target, signal = 'SIGTERM') => {
     const name = signal === 0 ? null : checkSignal(nameOfSignal(signal));
-    stopIfEnded(machine);
-    const own = processOf(machine);
-    const receivers = machine.common.processes.receivers(Number(target), own);
+    stopIfEnded(guest);
+    const own = processOf(guest);
+    const receivers = guest.machine.processes.receivers(Number(target), own);
     if (receivers.length === 0) throw systemError('ESRCH', 'kill', {}, 'kill ESRCH');
     if (name !== null) for (const receiver of receivers) receiver.signal(name);
     if (own.hasEnded) throw new Exit('process.kill');
@@ -38,21 +38,21 @@ export function checkSignal(name: string): string {
 }
 
 /** Whether the program has a listener that gets this signal. */
-export function hearsSignal(machine: Machine, name: string): boolean {
-  return name !== 'SIGKILL' && listenerCount.call(emitterOf(machine), name) > 0;
+export function hearsSignal(guest: Guest, name: string): boolean {
+  return name !== 'SIGKILL' && listenerCount.call(emitterOf(guest), name) > 0;
 }
 
-export function tellSignal(machine: Machine, name: string): void {
-  const process = emitterOf(machine);
-  machine.io(process, () => process.emit(name, name, numbers[name]));
+export function emitSignal(guest: Guest, name: string): void {
+  const process = emitterOf(guest);
+  guest.io(process, () => process.emit(name, name, numbers[name]));
 }
 
 /** The program of the service ends in a callback of its own, because all other programs end with it. */
-export function signalFirst(machine: Machine, name: string): void {
-  const process = emitterOf(machine);
+export function signalFirst(guest: Guest, name: string): void {
+  const process = emitterOf(guest);
   const number = numbers[name]!;
-  machine.io(process, () => {
+  guest.io(process, () => {
     const isHeard = name !== 'SIGKILL' && process.emit(name, name, number);
-    if (!isHeard && !isHarmless(name)) machine.exit(KILLED + number);
+    if (!isHeard && !isHarmless(name)) guest.exit(KILLED + number);
   });
 }

@@ -2,7 +2,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { types } from 'node:util';
 import { unsupported } from '../../errors/errors.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { refuse, runOthers } from './blocking.ts';
 import type { Reason } from './blocking.ts';
 import { wasSent } from './clone.ts';
@@ -21,25 +21,25 @@ const POLLS = 1_000;
 const POLL_US = 1_000;
 const POLLS_MAX = 20_000 * POLLS;
 
-export function makeAtomics(machine: Machine): object {
+export function makeAtomics(guest: Guest): object {
   const own = Object.create(Object.prototype, Object.getOwnPropertyDescriptors(real)) as object;
   return Object.assign(own, {
     wait(values: Values, at: number, value: number, ms?: unknown): Outcome {
       // The engine checks the arguments, and compares.
       if (real.wait(values, at, value, 0) === 'not-equal') return 'not-equal';
-      return wait(threadOf(machine), placeOf(values, at), durationOf(ms));
+      return wait(threadOf(guest), placeOf(values, at), durationOf(ms));
     },
     waitAsync(values: Values, at: number, value: number, ms?: unknown): object {
       const outcome = real.wait(values, at, value, 0);
       if (outcome === 'not-equal' || durationOf(ms) === 0) return { async: false, value: outcome };
-      return { async: true, value: waitAsync(threadOf(machine), placeOf(values, at), durationOf(ms)) };
+      return { async: true, value: waitAsync(threadOf(guest), placeOf(values, at), durationOf(ms)) };
     },
     notify(values: Values, at: number, count: unknown = Infinity): number {
       real.notify(values, at, 0);
-      return notify(threadOf(machine), placeOf(values, at), Math.max(0, Math.trunc(Number(count)) || 0));
+      return notify(threadOf(guest), placeOf(values, at), Math.max(0, Math.trunc(Number(count)) || 0));
     },
-    load: polled(machine, real.load as Read),
-    compareExchange: polled(machine, real.compareExchange as Read),
+    load: polled(guest, real.load as Read),
+    compareExchange: polled(guest, real.compareExchange as Read),
   });
 }
 
@@ -169,21 +169,21 @@ function isSameMemory(one: SharedArrayBuffer, other: SharedArrayBuffer, offset: 
 }
 
 /** A loop that polls shared memory would never end, unless the other threads get turns. */
-function polled(machine: Machine, read: Read): Read {
+function polled(guest: Guest, read: Read): Read {
   let last = { at: -1, value: null as unknown, eventUs: -1 };
   let polls = 0;
   return (values, at, expected, replacement) => {
     const value = read(values, at, expected, replacement);
     if (!wasSent(values.buffer)) return value;
-    const eventUs = machine.ports.clock.monotonicUs();
+    const eventUs = guest.ports.clock.monotonicUs();
     if (at !== last.at || value !== last.value || eventUs !== last.eventUs) {
       last = { at, value, eventUs };
       polls = 0;
     }
     polls += 1;
     if (polls % POLLS !== 0) return value;
-    const thread = threadOf(machine);
-    const reason = block(thread, machine.clockUs + POLL_US);
+    const thread = threadOf(guest);
+    const reason = block(thread, guest.clockUs + POLL_US);
     return polls < POLLS_MAX ? value : refuse(thread, 'A loop that polls shared memory', reason ?? 'endless');
   };
 }

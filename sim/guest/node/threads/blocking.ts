@@ -3,7 +3,7 @@
  * the world's. Their timers, files and messages go on. The network does not, because the world's event is not over.
  */
 import { CannotRun } from '../../../cannot-run.ts';
-import { machineAtWork } from '../../program/current.ts';
+import { currentGuest } from '../../program/current.ts';
 import { drainsDone } from '../../engine/drain.ts';
 import { Exit } from '../../program/exit.ts';
 import { lineInProgram, placesIn, realStack, withStackOf } from '../../errors/stack.ts';
@@ -43,7 +43,7 @@ const stalled = new WeakMap<Thread, number>();
 export function runOthers(thread: Thread): Reason | null {
   const { machine } = thread;
   // Its promises had to wait, and now run in the callback of another thread, which must not get a turn.
-  if (machineAtWork() !== machine) return 'promises';
+  if (currentGuest() !== machine) return 'promises';
   const isExiting = (machine.globals['process'] as { _exiting?: boolean })._exiting === true;
   const hasPromises = canRunPromises(isExiting);
   let reason: Reason | null = null;
@@ -111,5 +111,5 @@ function heldUp(others: readonly Thread[], atUs: number): Reason | null {
 function needsOutside({ machine }: Thread): boolean {
   const isOutside = ({ resource, keepsRunning }: { resource: string; keepsRunning: boolean }): boolean =>
     keepsRunning && !local.has(resource);
-  return machine.isSyncing || [...machine.remaining.handles].some(isOutside);
+  return machine.isSyncing || [...machine.activeResources.handles].some(isOutside);
 }

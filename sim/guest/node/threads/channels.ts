@@ -2,8 +2,8 @@
 import { inspect } from 'node:util';
 import { nodeError } from '../../errors/errors.ts';
 import { internals } from '../../engine/internals.ts';
-import type { Machine } from '../../program/guest.ts';
-import type { InUse } from '../../program/active-resources.ts';
+import type { Guest } from '../../program/guest.ts';
+import type { ActiveHandle } from '../../program/active-resources.ts';
 import { PORT_MARK, copyOf, markOf, withPorts } from './clone.ts';
 import { Mailbox } from './mailbox.ts';
 import type { Message } from './mailbox.ts';
@@ -41,11 +41,11 @@ export interface Channels {
   readonly receiveMessageOnPort: (port: unknown) => { readonly message: unknown } | undefined;
 }
 
-export function channelsOf(machine: Machine): Channels {
-  return machine.builtin('channels') as Channels;
+export function channelsOf(guest: Guest): Channels {
+  return guest.builtin('channels') as Channels;
 }
 
-export function makeChannels(machine: Machine): Channels {
+export function makeChannels(guest: Guest): Channels {
   const targets = internals().require('internal/event_target') as EventTargets;
   /** Ports without an entry have closed or moved. */
   const open = new Map<object, Mailbox>();
@@ -65,7 +65,12 @@ export function makeChannels(machine: Machine): Channels {
   }
 
   class MessagePort extends targets.NodeEventTarget implements Port {
-    readonly #inUse: InUse = { resource: 'MessagePort', keepsRunning: true, hasRef: () => true, user: this };
+    readonly #inUse: ActiveHandle = {
+      resource: 'MessagePort',
+      keepsRunning: true,
+      hasRef: () => true,
+      user: this,
+    };
     #isStarted = false;
     /** The ports that came with the current message. */
     #arrived: readonly object[] = [];
@@ -75,21 +80,21 @@ export function makeChannels(machine: Machine): Channels {
         throw nodeError('ERR_CONSTRUCT_CALL_INVALID', 'Constructor cannot be called', TypeError);
       super();
       Object.defineProperty(this, PORT_MARK, { get: () => markOf(this), enumerable: true });
-      const thread = threadOf(machine);
-      if (!closesAtEnd) machine.atEnd(() => open.forEach((one) => one.close(thread)));
+      const thread = threadOf(guest);
+      if (!closesAtEnd) guest.atEnd(() => open.forEach((one) => one.close(thread)));
       closesAtEnd = true;
       open.set(this, mailbox);
       mailbox.readBy({
         thread,
         isStarted: () => this.#isStarted,
-        receive: machine.bound((message: Message) => message.within(() => this.#receive(message))),
+        receive: guest.bound((message: Message) => message.within(() => this.#receive(message))),
         closed: () => this.close(),
       });
     }
 
     postMessage(...[value, transfer]: unknown[]): void {
       const message = pack(value, transfer, this);
-      const thread = threadOf(machine);
+      const thread = threadOf(guest);
       const peer = open.get(this)?.peer ?? null;
       if (peer !== null) peer.put(thread, message);
       else for (const one of message.moved) one.close(thread);
@@ -101,16 +106,16 @@ export function makeChannels(machine: Machine): Channels {
     }
     close(callback?: unknown): void {
       if (typeof callback === 'function') this.once('close', callback as () => void);
-      MessagePort.detach(this)?.close(threadOf(machine));
+      MessagePort.detach(this)?.close(threadOf(guest));
     }
     ref(): void {
-      if (open.has(this)) machine.remaining.handles.add(this.#inUse);
+      if (open.has(this)) guest.activeResources.handles.add(this.#inUse);
     }
     unref(): void {
-      machine.remaining.handles.delete(this.#inUse);
+      guest.activeResources.handles.delete(this.#inUse);
     }
     hasRef(): boolean {
-      return machine.remaining.handles.has(this.#inUse);
+      return guest.activeResources.handles.has(this.#inUse);
     }
 
     /** The port ends for this thread. @returns its mailbox, unless it has ended before */
@@ -119,7 +124,7 @@ export function makeChannels(machine: Machine): Channels {
       if (!open.delete(port)) return undefined;
       mailbox!.readBy(null);
       port.unref();
-      machine.io(threadOf(machine), () => port.dispatchEvent(new Event('close')));
+      guest.io(threadOf(guest), () => port.dispatchEvent(new Event('close')));
       return mailbox;
     }
 
@@ -165,7 +170,7 @@ export function makeChannels(machine: Machine): Channels {
     if (ports.some((port) => !open.has(port)))
       throw new DOMException('MessagePort in transfer list is already detached', 'DataCloneError');
     const moved = ports.map((port) => MessagePort.detach(port as MessagePort)!);
-    return { value, moved, within: threadOf(machine).follow() };
+    return { value, moved, within: threadOf(guest).follow() };
   };
 
   class MessageChannel {
@@ -196,15 +201,15 @@ export function makeChannels(machine: Machine): Channels {
         name: String(given[0]),
         post: (from, value) => mailbox.put(from, { ...copyOf(value), moved: [], within: from.follow() }),
       };
-      const { subscribers } = threadOf(machine).process;
+      const { subscribers } = threadOf(guest).process;
       subscribers.add(this.#subscriber);
-      machine.atEnd(() => subscribers.delete(this.#subscriber));
+      guest.atEnd(() => subscribers.delete(this.#subscriber));
     }
     get name(): string {
       return this.#subscriber.name;
     }
     postMessage(given: unknown): void {
-      const thread = threadOf(machine);
+      const thread = threadOf(guest);
       const { subscribers } = thread.process;
       if (!subscribers.has(this.#subscriber))
         throw new DOMException('BroadcastChannel is closed.', 'InvalidStateError');
@@ -213,7 +218,7 @@ export function makeChannels(machine: Machine): Channels {
         if (one !== this.#subscriber && one.name === this.name) one.post(thread, value);
     }
     close(): void {
-      threadOf(machine).process.subscribers.delete(this.#subscriber);
+      threadOf(guest).process.subscribers.delete(this.#subscriber);
       receivers.get(this)!.close();
     }
     ref(): this {

@@ -1,7 +1,7 @@
 /** Starts a worker thread, and connects it with its parent. */
 import { Readable, Writable } from 'node:stream';
 import { internals } from '../../engine/internals.ts';
-import type { FirstModule, Machine, Program } from '../../program/guest.ts';
+import type { FirstModule, Guest, Program } from '../../program/guest.ts';
 import { channelsOf } from './channels.ts';
 import { copyOf } from './clone.ts';
 import type { Mailbox } from './mailbox.ts';
@@ -47,7 +47,7 @@ export function startThread(
   const inherited = inheritedFrom(machine.globals['process'] as NodeJS.Process, first, options);
   const environmentData = copyOf(parent.environmentData).value as Map<unknown, unknown>;
   const data = channelsOf(machine).pack(options.workerData, options.transferList);
-  const tell = (callback: () => void): void => {
+  const notify = (callback: () => void): void => {
     const atUs = thread.nowUs;
     thread.signal(parent, () => thread.livedAt(atUs) && callback());
   };
@@ -56,7 +56,7 @@ export function startThread(
     new Writable({
       write(chunk: Buffer, _encoding, done) {
         const copy = Buffer.from(chunk);
-        if (!thread.machine.hasEnded) tell(() => listener.printed(stream, copy));
+        if (!thread.machine.hasEnded) notify(() => listener.printed(stream, copy));
         done();
       },
     });
@@ -64,7 +64,7 @@ export function startThread(
   let endInput = (): void => {};
   let hasBooted = false;
 
-  const prepare = (own: Machine): void => {
+  const prepare = (own: Guest): void => {
     hasBooted = true;
     const { portOf, unpack } = channelsOf(own);
     const streams = { stdin, stdout: output('stdout'), stderr: output('stderr') };
@@ -74,14 +74,14 @@ export function startThread(
     if (options.stdin)
       stdin._read = () => {
         endInput();
-        endInput = own.remaining.begin();
+        endInput = own.activeResources.begin();
       };
     else stdin.push(null);
-    tell(listener.online);
+    notify(listener.online);
   };
   const failed = (error: unknown): void => {
     const copy = copyOfError(error);
-    tell(() => listener.failed(copy()));
+    notify(() => listener.failed(copy()));
   };
   const { entry, name, names } = machine.program;
   // The entry stays that of the process, because it decides which project is on the disk.
@@ -90,7 +90,7 @@ export function startThread(
   const startsAtUs = machine.clockUs + afterUs;
   const started = machine.start(program, startsAtUs - machine.ports.clock.monotonicUs(), ({ code }) => {
     if (!hasBooted) for (const one of [mailbox, ...data.moved]) one.close(thread);
-    tell(() => listener.exited(code));
+    notify(() => listener.exited(code));
   });
 
   if (process.lastId === 0) watchPromises(machine);
@@ -110,7 +110,7 @@ export function startThread(
   const terminate = (): void => {
     const { hasEnded } = thread;
     // Its own end was ahead of the parent's clock, and no longer counts.
-    if (thread.terminate(parent) && hasEnded) tell(() => listener.exited(1));
+    if (thread.terminate(parent) && hasEnded) notify(() => listener.exited(1));
   };
   return { thread, input, terminate };
 }

@@ -1,6 +1,6 @@
 /** A thread of a simulated process, as the other threads see it. Each is a program of the machine. */
-import type { Machine, Started } from '../../program/guest.ts';
-import { isTraced, requestAtWork, workOn } from '../../trace/tracing.ts';
+import type { Guest, Started } from '../../program/guest.ts';
+import { isTraced, currentRequest, workOn } from '../../trace/tracing.ts';
 
 /** The time until a thread notices what another one has sent. */
 const SIGNAL_US = [5, 100] as const;
@@ -53,14 +53,14 @@ export class Thread {
   /** Its clock may be ahead when it is terminated. What it has sent after this time does not count. */
   #terminatedAtUs = Infinity;
 
-  constructor(machine: Started, process: Threads, id: number, startsAtUs: number) {
-    this.machine = machine;
+  constructor(guest: Started, process: Threads, id: number, startsAtUs: number) {
+    this.machine = guest;
     this.process = process;
     this.id = id;
     this.startsAtUs = startsAtUs;
     process.all.add(this);
-    known.set(machine, this);
-    machine.atEnd(() => {
+    known.set(guest, this);
+    guest.atEnd(() => {
       this.hasEnded = true;
       process.all.delete(this);
       for (const waiter of process.waiters) if (waiter.thread === this) process.waiters.delete(waiter);
@@ -104,16 +104,16 @@ export class Thread {
   follow(): (work: () => void) => void {
     const { machine } = this;
     if (!isTraced(machine)) return (work) => work();
-    const request = requestAtWork(machine);
+    const request = currentRequest(machine);
     return (work) => workOn(machine, request, work);
   }
 }
 
-const known = new WeakMap<Machine, Thread>();
+const known = new WeakMap<Guest, Thread>();
 
 /** A main thread is made when its program first needs it. A program that is started again gets a new one. */
-export function threadOf(machine: Machine): Thread {
-  const thread = known.get(machine);
-  if (thread !== undefined && (!thread.hasEnded || machine.hasEnded)) return thread;
-  return new Thread(machine as Started, new Threads(), 0, 0);
+export function threadOf(guest: Guest): Thread {
+  const thread = known.get(guest);
+  if (thread !== undefined && (!thread.hasEnded || guest.hasEnded)) return thread;
+  return new Thread(guest as Started, new Threads(), 0, 0);
 }

@@ -1,14 +1,14 @@
 /** `node:worker_threads` for one program. */
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { channelsOf } from './channels.ts';
 import { isMarkedAsUntransferable, markAsUntransferable } from './clone.ts';
 import { SHARE_ENV } from './options.ts';
 import { threadOf } from './thread.ts';
 import { makeWorkerClass } from './worker.ts';
 
-export function makeWorkerThreads(machine: Machine): object {
-  const { id, parentPort, workerData, resourceLimits, environmentData } = threadOf(machine);
-  const { classes, receiveMessageOnPort } = channelsOf(machine);
+export function makeWorkerThreads(guest: Guest): object {
+  const { id, parentPort, workerData, resourceLimits, environmentData } = threadOf(guest);
+  const { classes, receiveMessageOnPort } = channelsOf(guest);
   return {
     ...classes,
     parentPort,
@@ -24,7 +24,7 @@ export function makeWorkerThreads(machine: Machine): object {
     receiveMessageOnPort,
     isMainThread: id === 0,
     threadId: id,
-    Worker: makeWorkerClass(machine),
+    Worker: makeWorkerClass(guest),
     getEnvironmentData: (key: unknown): unknown => environmentData.get(key),
     setEnvironmentData(key: unknown, value: unknown): void {
       if (value === undefined) environmentData.delete(key);

@@ -3,8 +3,8 @@ import { EventEmitter } from 'node:events';
 import { Readable, Writable } from 'node:stream';
 import { unsupported } from '../../errors/errors.ts';
 import { stopIfEnded } from '../../program/exit.ts';
-import type { Machine } from '../../program/guest.ts';
-import type { InUse } from '../../program/active-resources.ts';
+import type { Guest } from '../../program/guest.ts';
+import type { ActiveHandle } from '../../program/active-resources.ts';
 import { channelsOf } from './channels.ts';
 import type { Port } from './channels.ts';
 import { Mailbox } from './mailbox.ts';
@@ -14,14 +14,19 @@ import { startThread } from './start.ts';
 import { threadOf } from './thread.ts';
 import type { Thread } from './thread.ts';
 
-export function makeWorkerClass(machine: Machine): unknown {
-  const { portOf, receiveMessageOnPort } = channelsOf(machine);
-  const process = machine.globals['process'] as NodeJS.Process;
+export function makeWorkerClass(guest: Guest): unknown {
+  const { portOf, receiveMessageOnPort } = channelsOf(guest);
+  const process = guest.globals['process'] as NodeJS.Process;
 
   return class Worker extends EventEmitter {
     /** Nothing measures how busy a simulated thread is. */
     readonly performance = { eventLoopUtilization: (): object => ({ idle: 0, active: 0, utilization: 0 }) };
-    readonly #inUse: InUse = { resource: 'Worker', keepsRunning: true, hasRef: () => true, user: this };
+    readonly #inUse: ActiveHandle = {
+      resource: 'Worker',
+      keepsRunning: true,
+      hasRef: () => true,
+      user: this,
+    };
     readonly #output = { stdout: new Readable({ read() {} }), stderr: new Readable({ read() {} }) };
     readonly #stdin: Writable | null;
     readonly #port: Port;
@@ -31,23 +36,23 @@ export function makeWorkerClass(machine: Machine): unknown {
 
     constructor(file: unknown, options: WorkerOptions = {}) {
       super();
-      stopIfEnded(machine);
+      stopIfEnded(guest);
       checkOptions(options);
       const first = firstModuleOf(file, options, process.cwd());
       const [own, theirs] = Mailbox.pair();
-      const { thread, input, terminate } = startThread(threadOf(machine), first, options, theirs, {
-        online: machine.bound(() => void this.emit('online')),
+      const { thread, input, terminate } = startThread(threadOf(guest), first, options, theirs, {
+        online: guest.bound(() => void this.emit('online')),
         printed: (name, chunk) =>
           void (options[name] ? this.#output[name].push(chunk) : process[name].write(chunk)),
-        failed: machine.bound((error: unknown) => void this.emit('error', error)),
-        exited: machine.bound((code: number) => this.#exited(code)),
+        failed: guest.bound((error: unknown) => void this.emit('error', error)),
+        exited: guest.bound((code: number) => this.#exited(code)),
       });
       this.#thread = thread;
       this.#terminate = terminate;
       this.#stdin = options.stdin ? inputTo(input) : null;
       this.#port = portOf(own).on('message', (value) => this.emit('message', value));
       this.#port.unref();
-      machine.remaining.handles.add(this.#inUse);
+      guest.activeResources.handles.add(this.#inUse);
       // As on Node, the first listener for messages keeps the program running, even after `unref`.
       const isOnly = (name: unknown): boolean => name === 'message' && this.listenerCount(name) === 0;
       this.on('newListener', (name) => isOnly(name) && this.#port.ref());
@@ -82,11 +87,11 @@ export function makeWorkerClass(machine: Machine): unknown {
     }
     ref(): void {
       if (this.#thread === null) return;
-      machine.remaining.handles.add(this.#inUse);
+      guest.activeResources.handles.add(this.#inUse);
       this.#port.ref();
     }
     unref(): void {
-      machine.remaining.handles.delete(this.#inUse);
+      guest.activeResources.handles.delete(this.#inUse);
       this.#port.unref();
     }
     getHeapSnapshot(): never {

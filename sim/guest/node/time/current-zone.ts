@@ -1,9 +1,9 @@
 /** Decides the time zone: a program has that of its variable `TZ`, and all other code of a run has UTC. The real machine's zone never counts. */
 import process from 'node:process';
 import { isMainThread } from 'node:worker_threads';
-import { machineAtWork } from '../../program/current.ts';
+import { currentGuest } from '../../program/current.ts';
 import { unsupported } from '../../errors/errors.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { replaceDates } from './dates.ts';
 import { replaceFormats } from './formats.ts';
 import { utc, zoneNamed } from './time-zone.ts';
@@ -21,8 +21,8 @@ let isInUtc = false;
 export function simulateZones(): void {
   if (isReplaced) return;
   isReplaced = true;
-  replaceDates(zoneInForce);
-  replaceFormats(zoneInForce);
+  replaceDates(currentZone);
+  replaceFormats(currentZone);
 }
 
 /** Runs code of a scenario in UTC. Afterwards the thread has its own zone again. */
@@ -43,7 +43,7 @@ export function inUtc<T>(work: () => T): T {
 }
 
 /** @throws GuestError if its `TZ` names no zone */
-export function zoneOf({ globals }: Machine): Zone {
+export function zoneOf({ globals }: Guest): Zone {
   // A program's globals are not there yet while they are made.
   const env = (globals?.['process'] as NodeJS.Process | undefined)?.env ?? {};
   const variable = 'TZ' in env ? String(env['TZ']) : 'UTC';
@@ -52,8 +52,8 @@ export function zoneOf({ globals }: Machine): Zone {
   return zone;
 }
 
-function zoneInForce(): Zone | null {
-  const machine = machineAtWork();
-  if (machine !== null) return zoneOf(machine);
+function currentZone(): Zone | null {
+  const guest = currentGuest();
+  if (guest !== null) return zoneOf(guest);
   return isInUtc ? utc : null;
 }

@@ -1,13 +1,13 @@
 /** Makes `Date` use the time zone that is in force, instead of that of the thread. */
 import { isDate } from 'node:util/types';
-import { machineAtWork } from '../../program/current.ts';
+import { currentGuest } from '../../program/current.ts';
 import type { Call, Holder } from '../../program/intercept.ts';
 import { parseIn } from './parse.ts';
 import { instantOf } from './time-zone.ts';
 import type { Zone } from './time-zone.ts';
 
 /** Null: that of the thread. */
-export type ZoneInForce = () => Zone | null;
+export type CurrentZone = () => Zone | null;
 
 const Real = Date;
 const real = Object.getOwnPropertyDescriptors(Real.prototype) as unknown as Record<string, { value: Call }>;
@@ -17,12 +17,12 @@ const call = (name: string, date: unknown, ...args: unknown[]): number =>
 const fields = ['FullYear', 'Month', 'Date', 'Hours', 'Minutes', 'Seconds', 'Milliseconds'];
 
 /** Once for each thread. */
-export function replaceDates(zoneInForce: ZoneInForce): void {
+export function replaceDates(currentZone: CurrentZone): void {
   const replace = (name: string, own: (zone: Zone, date: Date, args: unknown[]) => unknown): void => {
     const before = (Real.prototype as unknown as Holder)[name] as Call;
     const { [name]: method } = {
       [name](this: Date, ...args: unknown[]): unknown {
-        const zone = zoneInForce();
+        const zone = currentZone();
         return zone === null ? before.apply(this, args) : own(zone, this, args);
       },
     };
@@ -43,7 +43,7 @@ export function replaceDates(zoneInForce: ZoneInForce): void {
   replace('toString', (zone, date) => textsOf(zone, date).join(' '));
   replace('toDateString', (zone, date) => textsOf(zone, date).at(0));
   replace('toTimeString', (zone, date) => textsOf(zone, date).at(-1));
-  replaceConstructor(zoneInForce);
+  replaceConstructor(currentZone);
 }
 
 /** A date whose fields in UTC are the local fields of this one. */
@@ -73,10 +73,10 @@ function textsOf(zone: Zone, date: Date): readonly string[] {
 }
 
 /** During an event, it also has the program's clock. */
-function replaceConstructor(zoneInForce: ZoneInForce): void {
-  const now = (): number => machineAtWork()?.wallMs() ?? Real.now();
+function replaceConstructor(currentZone: CurrentZone): void {
+  const now = (): number => currentGuest()?.wallMs() ?? Real.now();
   const parse = (text: unknown): number => {
-    const zone = zoneInForce();
+    const zone = currentZone();
     return zone === null ? Real.parse(text as string) : parseIn(zone, `${text as string}`);
   };
   const argumentsFor = (args: unknown[]): unknown[] => {
@@ -86,7 +86,7 @@ function replaceConstructor(zoneInForce: ZoneInForce): void {
       const value = typeof first !== 'object' || first === null || isDate(first) ? first : primitiveOf(first);
       return [typeof value === 'string' ? parse(value) : value];
     }
-    const zone = zoneInForce();
+    const zone = currentZone();
     return zone === null ? args : [instantOf(zone, Real.UTC(...(args as [number])))];
   };
   function Shared(...args: unknown[]): unknown {

@@ -2,13 +2,13 @@
 import { adaptArguments } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
 import { temporal } from './temporal.ts';
-import type { ZoneInForce } from './dates.ts';
+import type { CurrentZone } from './dates.ts';
 
 /** Once for each thread. */
-export function replaceFormats(zoneInForce: ZoneInForce): void {
+export function replaceFormats(currentZone: CurrentZone): void {
   const withZone = (args: readonly unknown[]): readonly unknown[] => {
     const [locales, options] = args as [unknown, Intl.DateTimeFormatOptions | null | undefined];
-    const zone = zoneInForce();
+    const zone = currentZone();
     if (zone === null || options === null || options?.timeZone !== undefined) return args;
     return [locales, { __proto__: Object(options) as object, timeZone: zone.id }];
   };

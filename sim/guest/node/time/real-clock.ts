@@ -1,32 +1,32 @@
 /** The thread's clock, wherever the language or Node reads it. During an event it is the program's. */
 import realBuffer from 'node:buffer';
 import { inspect } from 'node:util';
-import { machineAtWork } from '../../program/current.ts';
-import type { Machine } from '../../program/guest.ts';
-import { shareTemporal } from './temporal.ts';
-import { share, shareClass } from '../../program/intercept.ts';
+import { currentGuest } from '../../program/current.ts';
+import type { Guest } from '../../program/guest.ts';
+import { interceptTemporal } from './temporal.ts';
+import { intercept, interceptClass } from '../../program/intercept.ts';
 import type { Call, Holder } from '../../program/intercept.ts';
 import { simulateZones, zoneOf } from './current-zone.ts';
 
-const nowMs = (machine: Machine): number => machine.wallMs();
-const sinceStartMs = (machine: Machine): number => machine.uptimeUs() / 1000;
+const nowMs = (guest: Guest): number => guest.wallMs();
+const sinceStartMs = (guest: Guest): number => guest.uptimeUs() / 1000;
 
-export function shareClock(): void {
+export function interceptClock(): void {
   // It replaces `Date`.
   simulateZones();
-  shareTemporal(zoneOf);
-  shareFormats();
-  shareTimeStamps();
-  shareClass([globalThis, realBuffer], 'File', timed(2, 'lastModified', nowMs));
-  shareClass([globalThis], 'PerformanceMark', timed(1, 'startTime', sinceStartMs));
-  shareFormFiles();
+  interceptTemporal(zoneOf);
+  interceptFormats();
+  interceptTimeStamps();
+  interceptClass([globalThis, realBuffer], 'File', timed(2, 'lastModified', nowMs));
+  interceptClass([globalThis], 'PerformanceMark', timed(1, 'startTime', sinceStartMs));
+  interceptFormFiles();
 }
 
 /** Without a date, `Intl.DateTimeFormat` formats the current one. */
-function shareFormats(): void {
+function interceptFormats(): void {
   const { prototype } = Intl.DateTimeFormat;
   const dated = (format: Call): Call =>
-    function (this: unknown, date = machineAtWork()?.wallMs()) {
+    function (this: unknown, date = currentGuest()?.wallMs()) {
       return Reflect.apply(format, this, [date]);
     };
   const parts = prototype.formatToParts as unknown as Call;
@@ -48,15 +48,15 @@ function shareFormats(): void {
 }
 
 /** The creation time of an `Event`. It is mostly read in the event that creates it. */
-function shareTimeStamps(): void {
+function interceptTimeStamps(): void {
   const prototype = Event.prototype as unknown as Holder;
   const real = Object.getOwnPropertyDescriptor(prototype, 'timeStamp')!;
   const times = new WeakMap<object, number>();
   const timeOf = (event: object): number => {
-    const machine = machineAtWork();
-    if (machine === null) return Reflect.apply(real.get!, event, []) as number;
+    const guest = currentGuest();
+    if (guest === null) return Reflect.apply(real.get!, event, []) as number;
     let time = times.get(event);
-    if (time === undefined) times.set(event, (time = sinceStartMs(machine)));
+    if (time === undefined) times.set(event, (time = sinceStartMs(guest)));
     return time;
   };
   Object.defineProperty(prototype, 'timeStamp', {
@@ -65,7 +65,7 @@ function shareTimeStamps(): void {
       return timeOf(this);
     },
   });
-  share(
+  intercept(
     prototype,
     inspect.custom,
     (_, shown) =>
@@ -78,18 +78,18 @@ function shareTimeStamps(): void {
 
 /** Adds the time to the options of a constructor, unless the program names one. */
 const timed =
-  (at: number, option: string, time: (machine: Machine) => number) =>
-  (machine: Machine, args: readonly unknown[]): readonly unknown[] => {
+  (at: number, option: string, time: (guest: Guest) => number) =>
+  (guest: Guest, args: readonly unknown[]): readonly unknown[] => {
     const options = args[at] as Holder | undefined;
     if (args.length < at || options?.[option] !== undefined) return args;
-    return [...args.slice(0, at), { ...options, [option]: time(machine) }];
+    return [...args.slice(0, at), { ...options, [option]: time(guest) }];
   };
 
 /** Forms make files of blobs, and of what they parse. */
-function shareFormFiles(): void {
+function interceptFormFiles(): void {
   const form = FormData.prototype as unknown as Holder;
   for (const method of ['append', 'set'])
-    share(
+    intercept(
       form,
       method,
       (_, real) =>
@@ -100,7 +100,7 @@ function shareFormFiles(): void {
         },
     );
   for (const { prototype } of [Request, Response])
-    share(
+    intercept(
       prototype as unknown as Holder,
       'formData',
       (_, real) =>

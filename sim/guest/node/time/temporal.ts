@@ -1,6 +1,6 @@
 /** `Temporal.Now`, with the program's clock and time zone. The rest of `Temporal` is pure. */
-import type { Machine } from '../../program/guest.ts';
-import { share } from '../../program/intercept.ts';
+import type { Guest } from '../../program/guest.ts';
+import { intercept } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
 import type { Zone } from './time-zone.ts';
 
@@ -17,16 +17,16 @@ interface Temporal {
 export const temporal = (globalThis as { readonly Temporal?: Temporal }).Temporal;
 
 /** Once for each thread. */
-export function shareTemporal(zoneOf: (machine: Machine) => Zone): void {
+export function interceptTemporal(zoneOf: (guest: Guest) => Zone): void {
   if (temporal === undefined) return;
   const { Now, Instant } = temporal;
-  const instant = (machine: Machine): ReturnType<typeof Instant.fromEpochMilliseconds> =>
-    Instant.fromEpochMilliseconds(machine.wallMs());
-  const zoned = (machine: Machine, zone: unknown = zoneOf(machine).id): Zoned =>
-    instant(machine).toZonedDateTimeISO(zone);
-  share(Now, 'instant', (machine) => () => instant(machine));
-  share(Now, 'timeZoneId', (machine) => () => zoneOf(machine).id);
-  share(Now, 'zonedDateTimeISO', (machine) => (zone) => zoned(machine, zone));
+  const instant = (guest: Guest): ReturnType<typeof Instant.fromEpochMilliseconds> =>
+    Instant.fromEpochMilliseconds(guest.wallMs());
+  const zoned = (guest: Guest, zone: unknown = zoneOf(guest).id): Zoned =>
+    instant(guest).toZonedDateTimeISO(zone);
+  intercept(Now, 'instant', (guest) => () => instant(guest));
+  intercept(Now, 'timeZoneId', (guest) => () => zoneOf(guest).id);
+  intercept(Now, 'zonedDateTimeISO', (guest) => (zone) => zoned(guest, zone));
   for (const part of ['DateTime', 'Date', 'Time'])
-    share(Now, `plain${part}ISO`, (machine) => (zone) => zoned(machine, zone)[`toPlain${part}`]!());
+    intercept(Now, `plain${part}ISO`, (guest) => (zone) => zoned(guest, zone)[`toPlain${part}`]!());
 }

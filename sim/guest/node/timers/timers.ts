@@ -4,7 +4,7 @@
  */
 import type { Alarm } from '../../../streams/connection.ts';
 import { drain } from '../../engine/drain.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import type { Binding } from '../../engine/internals.ts';
 
 interface Callbacks {
@@ -26,7 +26,7 @@ export interface InnerTimers {
 }
 
 /** @param inner Node's module `internal/timers`, which needs this binding */
-export function makeTimerBinding(machine: Machine, inner: () => InnerTimers): Binding {
+export function makeTimerBinding(guest: Guest, inner: () => InnerTimers): Binding {
   /** How many timers and immediates keep the program running. */
   const timeoutInfo = new Int32Array(1);
   const immediateInfo = new Uint32Array(3);
@@ -37,23 +37,23 @@ export function makeTimerBinding(machine: Machine, inner: () => InnerTimers): Bi
 
   const schedule = (ms: number): void => {
     alarm?.cancel();
-    alarm = machine.timer(ms * 1000, () => {
+    alarm = guest.timer(ms * 1000, () => {
       alarm = null;
       let next = 0;
       try {
-        next = node().processTimers(machine.loopMs());
+        next = node().processTimers(guest.loopMs());
       } catch (error) {
         // The others are still due.
         schedule(0);
         throw error;
       }
-      if (next !== 0) schedule(Math.max(1, Math.abs(next) - machine.loopMs()));
+      if (next !== 0) schedule(Math.max(1, Math.abs(next) - guest.loopMs()));
     });
   };
   const check = (): void => {
     if (isChecking) return;
     isChecking = true;
-    machine.immediate(() => {
+    guest.immediate(() => {
       isChecking = false;
       const { kCount, kHasOutstanding } = inner().immediateInfoFields;
       try {
@@ -74,14 +74,14 @@ export function makeTimerBinding(machine: Machine, inner: () => InnerTimers): Bi
         return count() > 0;
       },
     };
-    machine.remaining.handles.add(one);
+    guest.activeResources.handles.add(one);
   };
   list('Timeout', () => timeoutInfo[0]!);
   list('Immediate', () => immediateInfo[inner().immediateInfoFields.kRefCount]!);
   return {
     timeoutInfo,
     immediateInfo,
-    getLibuvNow: () => machine.loopMs(),
+    getLibuvNow: () => guest.loopMs(),
     scheduleTimer: schedule,
     toggleTimerRef() {},
     toggleImmediateRef: (isWanted: boolean) => void (isWanted && check()),

@@ -8,7 +8,7 @@ import { unsupported } from '../../errors/errors.ts';
 import { follow } from '../../trace/tracing.ts';
 import { verifyChain } from './certificates.ts';
 import type { VerifyError } from './certificates.ts';
-import { tellOwner } from '../handles/handle.ts';
+import { watchOwner } from '../handles/handle.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
 import { internals } from '../../engine/internals.ts';
 import type { Binding } from '../../engine/internals.ts';
@@ -431,7 +431,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
       this.#parent.trace();
     }
   }
-  tellOwner(TLSWrap, around, (handle, socket) => handle.owned(socket));
+  watchOwner(TLSWrap, around, (handle, socket) => handle.owned(socket));
   // OCSP and logs of keys do not exist here. Programs that ask get nothing.
   for (const name of [
     ...['enableTrace', 'enableKeylogCallback', 'endParser', 'clientHelloDone'],

@@ -1,10 +1,10 @@
 /** `node:tty`. A program has no terminal. */
 import type net from 'node:net';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
 /** Its classes are made when a program asks for them, because many packages only ask `isatty`. */
-export function makeTerminal(machine: Machine): object {
-  const socket = (): typeof net.Socket => (machine.builtin('net') as typeof net).Socket;
+export function makeTerminal(guest: Guest): object {
+  const socket = (): typeof net.Socket => (guest.builtin('net') as typeof net).Socket;
   return {
     isatty: () => false,
     get ReadStream() {

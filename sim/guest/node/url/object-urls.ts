@@ -1,7 +1,7 @@
 /** `URL.createObjectURL` for one program. Node's own ids are random, and its blobs are never freed. */
 import type { webcrypto } from 'node:crypto';
 import { nodeError } from '../../errors/errors.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 
 export interface ObjectUrls {
   create(blob: unknown): string;
@@ -9,7 +9,7 @@ export interface ObjectUrls {
   resolve(url: unknown): Blob | undefined;
 }
 
-export function makeObjectUrls({ globals }: Machine): ObjectUrls {
+export function makeObjectUrls({ globals }: Guest): ObjectUrls {
   const blobs = new Map<string, Blob>();
   return {
     create(blob) {

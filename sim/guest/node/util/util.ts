@@ -2,21 +2,19 @@
 import type os from 'node:os';
 import real from 'node:util';
 import { KILLED } from '../../linux/numbers.ts';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { copyOf } from '../../names/exports.ts';
 import { callSites } from '../../errors/stack.ts';
 import { makeDebuglog } from './debuglog.ts';
 
-export function makeUtil(machine: Machine): object {
+export function makeUtil(guest: Guest): object {
   const nodes = real as unknown as Record<string, (...args: unknown[]) => unknown>;
   /** Its module is loaded on first use. */
   const withTimers =
     (name: string) =>
     (...args: unknown[]): unknown =>
-      (machine.builtin('library') as (id: string) => (typeof nodes)[string])(`internal/util/${name}`)(
-        ...args,
-      );
-  const debuglog = makeDebuglog(() => machine.globals['process'] as NodeJS.Process);
+      (guest.builtin('library') as (id: string) => (typeof nodes)[string])(`internal/util/${name}`)(...args);
+  const debuglog = makeDebuglog(() => guest.globals['process'] as NodeJS.Process);
   const simulated = {
     debuglog,
     debug: debuglog,
@@ -25,14 +23,14 @@ export function makeUtil(machine: Machine): object {
     getCallSites: (frames: unknown) => callSites(typeof frames === 'number' ? frames : 10),
     log(...args: unknown[]): void {
       const [, month, day, , time] = String(new Date()).split(' ');
-      (machine.globals['console'] as Console).log(
+      (guest.globals['console'] as Console).log(
         '%s - %s',
         `${Number(day)} ${month} ${time}`,
         real.format(...args),
       );
     },
     convertProcessSignalToExitCode(signal: NodeJS.Signals): unknown {
-      const number = (machine.builtin('os') as typeof os).constants.signals[signal] as number | undefined;
+      const number = (guest.builtin('os') as typeof os).constants.signals[signal] as number | undefined;
       // Node's own function has the error for a wrong name.
       return number === undefined ? nodes['convertProcessSignalToExitCode']!(signal) : KILLED + number;
     },

@@ -1,6 +1,6 @@
 /** The `WebSocket` of a program and the class of its close events. Its keys and masks come from the seed. */
 import type * as Http from 'node:http';
-import type { Machine } from '../../program/guest.ts';
+import type { Guest } from '../../program/guest.ts';
 import { sends } from '../../trace/tracing.ts';
 import { seenBy } from '../../versions/seen.ts';
 import { CloseEvent, ErrorEvent } from './events.ts';
@@ -11,16 +11,16 @@ interface Classes {
   readonly CloseEvent: unknown;
 }
 
-const made = new WeakMap<Machine, Classes>();
+const made = new WeakMap<Guest, Classes>();
 
-export function webSocketClasses(machine: Machine): Classes {
-  if (!made.has(machine)) made.set(machine, make(machine));
-  return made.get(machine)!;
+export function webSocketClasses(guest: Guest): Classes {
+  if (!made.has(guest)) made.set(guest, make(guest));
+  return made.get(guest)!;
 }
 
-function make(machine: Machine): Classes {
-  const { major } = seenBy(machine);
-  const { random } = machine.ports;
+function make(guest: Guest): Classes {
+  const { major } = seenBy(guest);
+  const { random } = guest.ports;
   // Where the program has these as globals, `instanceof` must hold.
   const nodes = globalThis as unknown as { CloseEvent: typeof CloseEvent; ErrorEvent: typeof ErrorEvent };
   const events = {
@@ -29,9 +29,9 @@ function make(machine: Machine): Classes {
   };
   const WebSocket = makeWebSocket({
     ...events,
-    module: (name) => machine.builtin(name) as typeof Http,
+    module: (name) => guest.builtin(name) as typeof Http,
     randomBytes: (length) => Buffer.from(Array.from({ length }, () => random.below(256))),
-    sends: (work) => sends(machine, work),
+    sends: (work) => sends(guest, work),
     failsAsNode22: major < 24,
   });
   return { WebSocket, CloseEvent: events.CloseEvent };

@@ -96,7 +96,7 @@ export function makeWebSocket(around: Surroundings): new (...args: unknown[]) =>
         message: (data) => this.#deliver(data),
         closing: () => (this.#state = states.CLOSING),
         failed: (reason) => {
-          if (failsAsNode22) this.#tellError(reason);
+          if (failsAsNode22) this.#emitError(reason);
           this.#state = states.CLOSING;
         },
         closed: (status) => this.#closed(status),
@@ -115,19 +115,19 @@ export function makeWebSocket(around: Surroundings): new (...args: unknown[]) =>
       if (this.#state !== states.CONNECTING) return;
       this.#state = states.CLOSED;
       this.#request.destroy();
-      if (failsAsNode22) this.#tellError(reason);
+      if (failsAsNode22) this.#emitError(reason);
       this.#closed(null);
     }
 
     #closed(status: Status | null): void {
       this.#state = states.CLOSED;
-      if (status === null && !failsAsNode22) this.#tellError('');
+      if (status === null && !failsAsNode22) this.#emitError('');
       this.dispatchEvent(
         new around.CloseEvent('close', { ...(status ?? abnormal), wasClean: status !== null }),
       );
     }
 
-    #tellError(message: string): void {
+    #emitError(message: string): void {
       const error = failsAsNode22 ? new Error(message) : new TypeError(message);
       this.dispatchEvent(new around.ErrorEvent('error', { message, error }));
     }

@@ -5,9 +5,9 @@
 import type { Duplex } from 'node:stream';
 import real from 'node:zlib';
 import type { ZlibOptions } from 'node:zlib';
-import { machineAtWork } from '../../program/current.ts';
+import { currentGuest } from '../../program/current.ts';
 import { gzipAsOnLinux } from './gzip.ts';
-import { share } from '../../program/intercept.ts';
+import { intercept } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
 
 const WORK_US = 100;
@@ -29,15 +29,15 @@ interface Handle {
 }
 
 /** Once for each thread. `CompressionStream` uses it, too. */
-export function shareZlib(): void {
+export function interceptZlib(): void {
   const kinds = ['Deflate', 'BrotliCompress', 'BrotliDecompress', 'ZstdCompress', 'ZstdDecompress'];
   for (const kind of kinds) {
     const stream = (real as unknown as Record<string, (() => Duplex) | undefined>)[`create${kind}`]?.();
     if (stream === undefined) continue;
-    shareHandle(Object.getPrototypeOf((stream as unknown as { _handle: object })._handle) as Handle);
+    interceptHandle(Object.getPrototypeOf((stream as unknown as { _handle: object })._handle) as Handle);
     stream.destroy();
   }
-  for (const name of ofBuffers) share(real as unknown as Holder, name, (_, whole) => asStream(whole));
+  for (const name of ofBuffers) intercept(real as unknown as Holder, name, (_, whole) => asStream(whole));
 }
 
 /** Newer versions of Node compress a whole buffer in fewer steps, unless the caller asks for `info`. */
@@ -52,12 +52,12 @@ function asStream(whole: (...args: unknown[]) => unknown): () => unknown {
   };
 }
 
-function shareHandle(prototype: Handle): void {
+function interceptHandle(prototype: Handle): void {
   const { init } = prototype;
   prototype.init = function (...args) {
-    const machine = machineAtWork();
+    const guest = currentGuest();
     const written = args.find((one) => typeof one === 'function') as Call;
-    if (machine !== null) {
+    if (guest !== null) {
       gzipAsOnLinux(this);
       this.write = (...chunk) => {
         const { onerror } = this;
@@ -65,9 +65,9 @@ function shareHandle(prototype: Handle): void {
         this.onerror = (...error) => void (problem = error);
         this.writeSync(...chunk);
         this.onerror = onerror;
-        const tell = (): unknown =>
+        const notify = (): unknown =>
           problem === null ? written.call(this) : Reflect.apply(onerror, this, problem);
-        machine.work(WORK_US, machine.bound(tell));
+        guest.work(WORK_US, guest.bound(notify));
       };
     }
     return Reflect.apply(init, this, args);

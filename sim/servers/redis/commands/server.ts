@@ -14,7 +14,7 @@ export const server: Commands = {
     String(Math.floor(server.nowMs / 1000)),
     String((server.nowMs % 1000) * 1000),
   ]),
-  info: command(-1, tell),
+  info: command(-1, notify),
   'config|get': ofConnection(
     -3,
     ({ server }, [, , ...patterns]) => new Pairs(server.settings.matching(patterns)),
@@ -38,7 +38,7 @@ export const server: Commands = {
   }),
 };
 
-function tell({ server }: Client, words: Words): Reply {
+function notify({ server }: Client, words: Words): Reply {
   const { settings, nowMs, startedAtMs, clients, databases, snapshots, journal, replication } = server;
   const seconds = Math.floor((nowMs - startedAtMs) / 1000);
   for (const db of databases) db.sweep(server.sweptAtMs);

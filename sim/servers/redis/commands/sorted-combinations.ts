@@ -21,9 +21,9 @@ const aggregates: { readonly [name: string]: (a: number, b: number) => number } 
 };
 
 export const sortedCombinations: Commands = {
-  zunion: command(-3, (client, words) => tell(client, words, 'union')),
-  zinter: command(-3, (client, words) => tell(client, words, 'inter')),
-  zdiff: command(-3, (client, words) => tell(client, words, 'diff')),
+  zunion: command(-3, (client, words) => notify(client, words, 'union')),
+  zinter: command(-3, (client, words) => notify(client, words, 'inter')),
+  zdiff: command(-3, (client, words) => notify(client, words, 'diff')),
   zintercard: command(-3, countIntersection),
   zunionstore: growing(-4, (client, words) => store(client, words, 'union')),
   zinterstore: growing(-4, (client, words) => store(client, words, 'inter')),
@@ -35,7 +35,7 @@ interface Combination {
   readonly withScores: boolean;
 }
 
-function tell({ db }: Client, words: Words, kind: Kind): Reply {
+function notify({ db }: Client, words: Words, kind: Kind): Reply {
   const { set, withScores } = combine(db, words, 1, kind);
   const members = set.order.slice();
   return withScores ? new Scored(members) : members.map(([member]) => member);
