@@ -4,7 +4,7 @@
  */
 import { Worker } from 'node:worker_threads';
 import { whereBusy } from '../run/where-busy.ts';
-import { Watchdog, WorkerTime } from './silence.ts';
+import { Watchdog, WorkerTime } from './watchdog.ts';
 import { heartbeats, type Part, type Reply, type Request, type ThreadState } from './worker-messages.ts';
 
 /** Workers with a request under way. */

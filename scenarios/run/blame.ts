@@ -2,7 +2,7 @@
 import type { Finding } from '../../properties/finding.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { internalError } from '../../sim/guest/blame/causes.ts';
-import { takeSimulatorError } from '../../sim/guest/errors/troubles.ts';
+import { takeSimulatorError } from '../../sim/guest/errors/simulator-errors.ts';
 import { ProcessFailure } from '../../sim/runtime.ts';
 
 /**

@@ -5,7 +5,7 @@ import { Watchers } from '../../properties/watchers.ts';
 import type { Assumption, Handlers, Property } from '../../properties/property.ts';
 import { closeAllLeaks } from '../../sim/guest/program/leaks.ts';
 import { heartbeat } from '../../sim/guest/program/heartbeat.ts';
-import { takeSimulatorError } from '../../sim/guest/errors/troubles.ts';
+import { takeSimulatorError } from '../../sim/guest/errors/simulator-errors.ts';
 import { checkDrain } from '../../sim/guest/engine/drain.ts';
 import { hideGlobals } from '../../sim/guest/environment/global-object.ts';
 import { beginRun, endRun, undoLatePatches } from '../../sim/guest/monkey-patches/monkey-patches.ts';

@@ -15,7 +15,7 @@ import type { HandedHistory } from '../page/history-pages.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import { historyViolation } from '../page/history-violation.ts';
 import { handOverFolder } from './vitest-hand-over.ts';
-import { currentTest } from './test-at-work.ts';
+import { currentTest } from './current-test.ts';
 import { writeWhole } from '../input/whole-file.ts';
 
 const histories = 'histories';

@@ -18,7 +18,7 @@ import type { Scenario } from '../author/scenario.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import { runSeed } from '../run/run-seed.ts';
-import { currentTest } from './test-at-work.ts';
+import { currentTest } from './current-test.ts';
 import { HandingOver, handOverFolder } from './vitest-hand-over.ts';
 
 /** Which seeds `expectHolds` runs. */

@@ -16,7 +16,7 @@ import { historyViolation } from '../../page/history-violation.ts';
 import { whichModel, withFirstValue } from './choose-model.ts';
 import { shownName } from './history-input.ts';
 import { builtInModel, type LoadedModel } from './load-model.ts';
-import { unjudgedSentence, hintSentence } from '../unless.ts';
+import { unjudgedSentence, hintSentence } from '../hints.ts';
 
 export interface JudgeOptions extends Pick<HistoryReadOptions, 'format' | 'keyed' | 'ignoreTimes'> {
   /** `null`: use the model that the history names, or guess. */

@@ -11,7 +11,7 @@ import { isOwnCode } from '../checkout/own-code.ts';
 import { placesIn, programStack, realStack } from '../errors/stack.ts';
 import { seenBy } from '../versions/seen.ts';
 import { missingName } from './missing-names.ts';
-import { noteSimulatorError, simulatorErrorIn } from '../errors/troubles.ts';
+import { noteSimulatorError, simulatorErrorIn } from '../errors/simulator-errors.ts';
 import { aboutUndefined, undefinedUses } from './undefined-uses.ts';
 
 /** What V8 says about a mistake in code. Our code throws none of these on purpose. */

@@ -1,6 +1,6 @@
 /** Parts of a program's environment that are made on first use, as Node's modules are. A program cannot import them. */
 import { CannotRun } from '../../cannot-run.ts';
-import { noteSimulatorError } from '../errors/troubles.ts';
+import { noteSimulatorError } from '../errors/simulator-errors.ts';
 import { makeOwnLibrary } from './own-library.ts';
 import type { Guest } from '../program/guest.ts';
 import { makePostgresHost } from '../../servers/postgres/host.ts';

@@ -1,7 +1,7 @@
 /** Errors of programs that are caused by the simulation. Each says what to do instead. */
 import { CannotRun } from '../../cannot-run.ts';
 import { currentGuest } from '../program/current.ts';
-import { noteSimulatorError } from './troubles.ts';
+import { noteSimulatorError } from './simulator-errors.ts';
 import { internals } from '../engine/internals.ts';
 import { realStack, shownCaller } from './stack.ts';
 

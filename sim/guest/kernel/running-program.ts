@@ -10,7 +10,7 @@ import { hostOfAddress, isLocal } from '../network/addresses.ts';
 import type { Ending } from '../blame/advice.ts';
 import { runAs } from '../program/current.ts';
 import { causeInOutput, causeInSimulator, examinedStack } from '../blame/causes.ts';
-import { notePrinted } from '../errors/troubles.ts';
+import { notePrinted } from '../errors/simulator-errors.ts';
 import type { Machine } from '../program/machine.ts';
 import { keepingContexts } from '../engine/async-contexts.ts';
 import { drain } from '../engine/drain.ts';

@@ -1,4 +1,4 @@
-import { commonPart } from '../common-part.ts';
+import { commonPart } from '../longest-common-subsequence.ts';
 import { Options, command, growing, readSpan } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
 import type { Client } from '../client.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Watchdog } from './silence.ts';
+import { Watchdog } from './watchdog.ts';
 import { heartbeats } from './worker-messages.ts';
 
 test('a worker that waits for a processor is not stuck, one that works or sleeps for too long is', () => {
