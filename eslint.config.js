@@ -79,6 +79,7 @@ const floors = {
   reports: [['words'], ['story'], ['result'], ['terminal', 'trace'], ['ci', 'page']],
   scenarios: [
     ['input'],
+    ['runtimes'],
     ['author'],
     ['services', 'run', 'recording'],
     // Whatever exists only for the built-in replica. Services and own protocols need none of it.
@@ -153,7 +154,7 @@ export default tseslint.config(
   {
     files: ['core/**/*.ts', 'sim/**/*.ts'],
     // sim/guest/ runs asynchronous programs on Node's own streams and parsers, and sim/servers/ are such programs.
-    ignores: ['core/host/**', 'sim/{guest,servers}/**', '**/*.test.ts'],
+    ignores: ['core/host/**', 'sim/{guest,platform,servers}/**', '**/*.test.ts'],
     rules: {
       'no-restricted-properties': ['error', ...ambient],
       'no-restricted-globals': ['error', ...ambientGlobals],

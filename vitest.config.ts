@@ -5,7 +5,7 @@ import { compiledSources } from './build/compiled-sources.ts';
 const changeProcess = [
   'scenarios/{cli,documents,raft/kill,released,services,testing}/**/*.test.ts',
   // It finds what is left in its process.
-  'scenarios/run/left-behind.test.ts',
+  'scenarios/runtimes/leak-detector.test.ts',
   // It needs built-in classes that no program of another test has changed.
   'sim/guest/load/tables.test.ts',
   'sim/guest/names/names.test.ts',

@@ -25,7 +25,7 @@ export type {
 export { exactly } from './author/exactly.ts';
 export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './author/exactly.ts';
 export type { Reach } from './author/reach.ts';
-export { ScenarioError } from './author/scenario-error.ts';
+export { ScenarioError } from './input/scenario-error.ts';
 export { replica } from './raft/replica/replica-system.ts';
 export type {
   ReplicaConfiguration,

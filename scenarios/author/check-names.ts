@@ -1,6 +1,6 @@
 /** Finds misspelled names in a scenario. The file of a scenario is loaded without a type check. */
 import { wrongName, type NamesOf } from '../../sim/nemesis/option-names.ts';
-import { ScenarioError } from './scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 
 /**
  * @param what the object, for the message: `mix()`

@@ -11,7 +11,7 @@ import { drawPlan } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { reachNamed } from './reach-named.ts';
-import { ScenarioError } from './scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 import type { Reach } from './reach.ts';
 

@@ -23,7 +23,7 @@ import { conditionsOf, drawClocks, drawNetwork, driftBound } from './conditions.
 import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenario.ts';
 import { drawFrom } from './faults.ts';
 import { hostNamesOf } from './host-names.ts';
-import { ScenarioError } from './scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import { drawRange } from './workload.ts';
 
 /** Increase this whenever a seed draws a different plan than before; scenarios/golden/plans.txt guards it. */

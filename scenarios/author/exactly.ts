@@ -22,7 +22,7 @@ import { checkNames } from './check-names.ts';
 import { conditionsOf, drawClocks } from './conditions.ts';
 import { cutOffRest } from './draw-plan.ts';
 import { hostNamesOf } from './host-names.ts';
-import { ScenarioError } from './scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Flattens the faults of a scenario to one list of fault classes, and draws their episodes. */
 import type { DrawContext, EpisodeDraft, Fault, Nemesis } from '../../sim/faults.ts';
 import { restCutOff } from '../../sim/nemesis/partitions.ts';
-import { ScenarioError } from './scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 
 function isNemesis(item: Fault | Nemesis): item is Nemesis {
   return 'drawEpisodes' in item;

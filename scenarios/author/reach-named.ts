@@ -1,6 +1,6 @@
 import { nearest } from '../../core/text/nearest.ts';
 import type { Reach } from './reach.ts';
-import { ScenarioError } from './scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 
 const byName = new Map<string, Reach>();
 

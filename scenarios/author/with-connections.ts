@@ -4,7 +4,7 @@ import { plainCodec } from '../../sim/digest.ts';
 import { ProcessWithConnections } from '../../sim/streams/connected-process.ts';
 import type { ConnectedPorts, ConnectedProcess } from '../../sim/streams/connected-process.ts';
 import { withSegments } from '../../sim/streams/message-codec.ts';
-import { ScenarioError } from './scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import type { Ask, Done, System, Waits } from './scenario.ts';
 
 export interface ConnectedClient extends ConnectedProcess {

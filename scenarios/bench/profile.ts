@@ -1,7 +1,7 @@
 /** Measures which functions or parts of the code take most time, with V8's sampling profiler. */
 import { Session } from 'node:inspector';
 import type { Profiler } from 'node:inspector';
-import { packageUrl, sourcePlace } from '../run/source-place.ts';
+import { packageUrl, sourcePlace } from '../input/source-place.ts';
 
 const SAMPLE_US = 250;
 

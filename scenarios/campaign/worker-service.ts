@@ -4,7 +4,7 @@ import type { Handlers } from '../../properties/property.ts';
 import { HistoryRecorder } from '../../properties/history/history.ts';
 import { isLinearizability } from '../../properties/history/linearizability/linearizable.ts';
 import { isBuiltIn } from '../../properties/history/linearizability/models-by-name.ts';
-import { onHeartbeat } from '../../sim/guest/program/heartbeat.ts';
+import { onHeartbeat } from '../../sim/heartbeat.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import type { Bounds } from '../explore/bounds.ts';
 import type { Explorer } from '../explore/explorer.ts';

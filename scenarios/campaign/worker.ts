@@ -1,6 +1,6 @@
 /** The entry of a worker thread: answers the main thread's requests one by one. Importing it anywhere else does nothing useful. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { leftBehind } from '../run/left-behind.ts';
+import { leftBehind } from '../runtimes/leak-detector.ts';
 import { ownThread } from '../run/thread-time.ts';
 import { WorkerService } from './worker-service.ts';
 import { heartbeats } from './worker-messages.ts';

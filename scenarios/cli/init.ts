@@ -1,6 +1,6 @@
 /** `stormglass init`: writes an example and its test into the user's project, ready to run. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 import { configNames } from '../project/config.ts';
 import { projectNode, type ProjectNode } from '../project/project-node.ts';
 import { InputError } from '../input/input-error.ts';

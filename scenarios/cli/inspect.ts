@@ -9,7 +9,7 @@ import { formatHostView } from '../../reports/terminal/host-view.ts';
 import { style } from '../../reports/words/style.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { visible } from '../../reports/words/visible-text.ts';
-import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 import type { WorldPlan } from '../../sim/plan.ts';
 import { acquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';

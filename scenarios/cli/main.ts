@@ -6,7 +6,7 @@ import type { PositionalOptions } from 'yargs';
 import { printed, style, wantsColour } from '../../reports/words/style.ts';
 import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import type { CannotRun } from '../../sim/cannot-run.ts';
-import { checkRuntime } from '../../sim/guest/versions/supported.ts';
+import { checkRuntime } from '../../sim/platform/supported-nodes.ts';
 import { packageVersion } from '../project/build-identity.ts';
 import { InputError, type InputProblem } from '../input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';

@@ -1,5 +1,5 @@
 import type { Scenario } from '../author/scenario.ts';
-import { ScenarioError } from '../author/scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import { checkNames } from '../author/check-names.ts';
 
 /** What an exploration covers. */

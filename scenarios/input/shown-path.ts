@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 
 /** The path as messages show it: relative to the current folder if it is below it, and with `/` on every system. */
 export function shownPath(path: string): string {

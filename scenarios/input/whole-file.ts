@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, renameSync, rmdirSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 import { InputError } from './input-error.ts';
 import { shownPath } from './shown-path.ts';
 

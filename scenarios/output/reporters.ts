@@ -20,7 +20,7 @@ import type { CampaignTally } from '../../reports/result/tally.ts';
 import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import { exitCodes, verdictOf } from '../../reports/result/verdict.ts';
 import { plainJson, visible } from '../../reports/words/visible-text.ts';
-import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 import { InputError } from '../input/input-error.ts';
 import { reportName } from '../page/page-names.ts';
 import type { LinkedPage, MissingPage, RunPages } from '../page/run-pages.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { counted } from '../../reports/words/figures.ts';
 import type { HistoryPage } from '../../reports/page/history/history-page.ts';
 import { historyHtml } from '../../reports/page/history/history-html.ts';
-import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 import { writeWhole } from '../input/whole-file.ts';
 import { historiesFolder, historyPageName } from './page-names.ts';
 import { pageAssets } from './write-page.ts';

@@ -8,7 +8,7 @@ import type { Hash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { withLf } from '../../sim/guest/checkout/line-ends.ts';
+import { withLf } from '../../sim/platform/line-ends.ts';
 
 /** Folders whose code takes part in a run. The last one holds the code that the files of a build share. */
 const rooms = ['core', 'sim', 'properties', 'scenarios', 'chunks'];

@@ -5,7 +5,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 import { importTypeScript } from './import-typescript.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { InputError } from '../input/input-error.ts';

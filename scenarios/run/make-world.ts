@@ -6,7 +6,7 @@ import { outside } from '../../sim/guest/program/current.ts';
 import { selectorOf } from '../../sim/targets.ts';
 import { World } from '../../sim/world.ts';
 import { FinalCalls } from './final-calls.ts';
-import { leftBehind } from './left-behind.ts';
+import { leftBehind } from '../runtimes/leak-detector.ts';
 import { Load } from './load-driver.ts';
 import type { RunOptions } from './run-contract.ts';
 import type { RunRecorder } from './run-recorder.ts';

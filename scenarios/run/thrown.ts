@@ -2,9 +2,9 @@
 import { fileURLToPath } from 'node:url';
 import { isError } from '../../core/text/realms.ts';
 import type { ThrownError } from '../../properties/property.ts';
-import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 import { valuesOf } from '../../sim/guest/blame/failure.ts';
-import { inSource, packageUrl } from './source-place.ts';
+import { inSource, packageUrl } from '../input/source-place.ts';
 
 /** Most frames shown, the innermost ones. */
 const framesMax = 4;

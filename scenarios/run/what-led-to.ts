@@ -6,7 +6,7 @@ import type { Story } from '../../reports/story/step.ts';
 import { plainCodec } from '../../sim/digest.ts';
 import { linksCut } from '../../sim/nemesis/partitions.ts';
 import { isolationOf } from './isolation.ts';
-import { heartbeat } from '../../sim/guest/program/heartbeat.ts';
+import { heartbeat } from '../../sim/heartbeat.ts';
 import type { World } from '../../sim/world.ts';
 import { makeWorld } from './make-world.ts';
 import type { RunOptions, TracedEvent } from './run-contract.ts';

@@ -5,7 +5,7 @@ import type { Session } from 'node:inspector';
 import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Worker } from 'node:worker_threads';
-import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 
 /** Longest wall time to wait for the next answer, in ms. */
 const patienceMs = 10_000;

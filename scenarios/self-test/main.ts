@@ -1,5 +1,5 @@
 /** Ends with exit code 0 if programs work on this Node. Otherwise it prints what went wrong. */
-import { trustNode } from '../run/check-node.ts';
+import { trustNode } from '../runtimes/check-node.ts';
 import { selfTest } from './self-test.ts';
 
 trustNode();

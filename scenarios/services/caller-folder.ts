@@ -2,8 +2,8 @@
 import { statSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { realPath } from '../../sim/guest/checkout/real-paths.ts';
-import { ScenarioError } from '../author/scenario-error.ts';
+import { realPath } from '../../sim/platform/real-paths.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 
 /** @param called the called function of this package. Returns the working directory if the caller is not a file */
 export function callerFolder(called: (...args: never[]) => unknown): string {

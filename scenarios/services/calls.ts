@@ -2,7 +2,7 @@
 import { drawExponential } from '../../sim/distributions.ts';
 import type { Words } from '../../sim/distributions.ts';
 import { checkNames } from '../author/check-names.ts';
-import { ScenarioError } from '../author/scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import type { PlannedOperation, Range, Workload } from '../author/scenario.ts';
 import { drawRange, operationsMax } from '../author/workload.ts';
 

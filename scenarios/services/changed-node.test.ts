@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { internals } from '../../sim/guest/engine/internals.ts';
 import { scenario } from '../author/define.ts';
-import { trustNode } from '../run/check-node.ts';
+import { trustNode } from '../runtimes/check-node.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { services } from './services.ts';

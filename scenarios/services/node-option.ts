@@ -1,9 +1,9 @@
 /** The option `node` of `services()`. */
 import { inspect } from 'node:util';
-import { namedNode, unnamedNode } from '../../sim/guest/versions/seen.ts';
-import type { SeenNode } from '../../sim/guest/versions/seen.ts';
-import { compareVersions, runningVersion } from '../../sim/guest/versions/version.ts';
-import { ScenarioError } from '../author/scenario-error.ts';
+import { namedNode, unnamedNode } from '../../sim/guest/program/seen-node.ts';
+import type { SeenNode } from '../../sim/guest/program/seen-node.ts';
+import { compareVersions, runningVersion } from '../../sim/platform/node-version.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 
 /** @throws ScenarioError if it is no version, or one that the running Node cannot stand for */
 export function nodeOption(given: unknown, running = runningVersion): SeenNode {

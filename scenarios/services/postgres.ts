@@ -1,9 +1,9 @@
 /** A PostgreSQL server as a service. */
 import { CannotRun } from '../../sim/cannot-run.ts';
-import { readSource } from '../../sim/guest/checkout/line-ends.ts';
+import { readSource } from '../../sim/platform/line-ends.ts';
 import { prepare } from '../../sim/servers/postgres/package.ts';
 import { checkNames } from '../author/check-names.ts';
-import { ScenarioError } from '../author/scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import type { Service } from './services.ts';
 import { serverProgram } from './services.ts';

@@ -1,6 +1,6 @@
 /** A Redis server as a service. */
 import { checkNames } from '../author/check-names.ts';
-import { ScenarioError } from '../author/scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import { Settings } from '../../sim/servers/redis/settings.ts';
 import type { Service } from './services.ts';
 import { serverProgram } from './services.ts';

@@ -1,6 +1,6 @@
 /** Redis Sentinels as a service. */
 import { checkNames } from '../author/check-names.ts';
-import { ScenarioError } from '../author/scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import { PORT, RESTART_MS, given, wordsOf } from './redis.ts';
 import type { Service } from './services.ts';
 import { serverProgram } from './services.ts';

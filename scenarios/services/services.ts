@@ -3,7 +3,7 @@ import { basename, dirname, extname, isAbsolute, join, resolve } from 'node:path
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import type { Ports } from '../../core/ports.ts';
-import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 import { takeAsSpelled } from '../../sim/guest/checkout/spelling.ts';
 import { machineCodec } from '../../sim/guest/network/codec.ts';
 import { Kernel } from '../../sim/guest/kernel/kernel.ts';
@@ -15,7 +15,7 @@ import { ZONE_ADVICE } from '../../sim/guest/node/time/current-zone.ts';
 import { zoneNamed } from '../../sim/guest/node/time/time-zone.ts';
 import { checkNames } from '../author/check-names.ts';
 import { clientName } from '../author/host-names.ts';
-import { ScenarioError } from '../author/scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import type { Done, System } from '../author/scenario.ts';
 import { callerFolder } from './caller-folder.ts';
 import { clientOf } from './client.ts';

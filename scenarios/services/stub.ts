@@ -1,6 +1,6 @@
 /** A stub for an external HTTP service, such as a payment provider. A script defines its answers, and the seed draws its errors and delays. */
 import { checkNames } from '../author/check-names.ts';
-import { ScenarioError } from '../author/scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import type { Range } from '../author/scenario.ts';
 import type { Service } from './services.ts';
 import { fileOfCaller } from './caller-folder.ts';

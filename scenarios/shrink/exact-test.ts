@@ -8,7 +8,7 @@ import type { Episode } from '../../sim/plan.ts';
 import { selectorOf } from '../../sim/targets.ts';
 import { calmNetwork, constant, exactly, type ExactFault, type ExactRun } from '../author/exactly.ts';
 import { faultsOf, startOf } from '../author/plan-parts.ts';
-import { ScenarioError } from '../author/scenario-error.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { ExactTest } from '../replay/exact-test-text.ts';
 import type { Pinned } from '../replay/repro-fit.ts';

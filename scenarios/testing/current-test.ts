@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
-import { slashed } from '../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { testLine } from '../project/definition-line.ts';
 

@@ -19,7 +19,7 @@ import type { ReplicaConfiguration, ReplicaSystem } from './replica-system.ts';
 import { makeRepro, pinnedOf } from '../../replay/repro-file.ts';
 import { misfit } from '../../replay/repro-fit.ts';
 import { runSeed, verifySeed } from '../../run/run-seed.ts';
-import { ScenarioError } from '../../author/scenario-error.ts';
+import { ScenarioError } from '../../input/scenario-error.ts';
 import type { ScenarioSpec, System } from '../../author/scenario.ts';
 import { acrossGroups, mix } from '../../author/workload.ts';
 import { catalogued } from '../bugs/catch.ts';

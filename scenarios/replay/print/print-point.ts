@@ -1,5 +1,5 @@
 /** What `replay --print` takes: `wallet.ts:12 balance`. */
-import { slashed } from '../../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../../sim/platform/real-paths.ts';
 import { transform } from '../../../sim/guest/load/transform.ts';
 import { InputError } from '../../input/input-error.ts';
 

@@ -8,7 +8,7 @@ import { inspect } from 'node:util';
 import { nearest } from '../../../core/text/nearest.ts';
 import { counted } from '../../../reports/words/figures.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
-import { readSource } from '../../../sim/guest/checkout/line-ends.ts';
+import { readSource } from '../../../sim/platform/line-ends.ts';
 import { keepVariables, kindOf } from '../../../sim/guest/load/code.ts';
 import { transform } from '../../../sim/guest/load/transform.ts';
 import { isOwnCode } from '../../../sim/guest/checkout/own-code.ts';

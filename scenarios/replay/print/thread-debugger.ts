@@ -1,7 +1,7 @@
 /** V8's debugger for the thread that it runs in. It answers at once, and the program goes on when the listener of a stop has returned. */
 import { Session, type Debugger } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
-import { slashed } from '../../../sim/guest/checkout/real-paths.ts';
+import { slashed } from '../../../sim/platform/real-paths.ts';
 
 /** Under this name, the debugger finds a function of this thread. It is there only while it is called. */
 const receiver = 'stormglass print';

@@ -4,7 +4,7 @@
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { compareVersions, runningVersion } from '../../../sim/guest/versions/version.ts';
+import { compareVersions, runningVersion } from '../../../sim/platform/node-version.ts';
 import { scenario } from '../../author/define.ts';
 import type { Scenario } from '../../author/scenario.ts';
 import { postgres } from '../postgres.ts';

@@ -9,7 +9,7 @@ import { missingOf } from '../load/resolve.ts';
 import type { Guest } from '../program/guest.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
 import { placesIn, programStack, realStack } from '../errors/stack.ts';
-import { seenBy } from '../versions/seen.ts';
+import { seenBy } from '../program/seen-node.ts';
 import { missingName } from './missing-names.ts';
 import { noteSimulatorError, simulatorErrorIn } from '../errors/simulator-errors.ts';
 import { aboutUndefined, undefinedUses } from './undefined-uses.ts';

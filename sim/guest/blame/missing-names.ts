@@ -3,8 +3,8 @@ import process from 'node:process';
 import { CannotRun } from '../../cannot-run.ts';
 import { isHiddenGlobal } from '../environment/global-object.ts';
 import { isInVersion, verdictsOf } from '../names/verdicts.ts';
-import type { SeenNode } from '../versions/seen.ts';
-import { runningVersion } from '../versions/version.ts';
+import type { SeenNode } from '../program/seen-node.ts';
+import { runningVersion } from '../../platform/node-version.ts';
 import type { Use } from './undefined-uses.ts';
 
 const LEAVE_OUT = 'Leave it out in simulated runs.';

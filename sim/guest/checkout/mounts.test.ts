@@ -2,7 +2,7 @@ import { posix, win32 } from 'node:path';
 import { expect, test } from 'vitest';
 import { Mounts } from './mounts.ts';
 import { makeShownIn } from './paths-in-text.ts';
-import { slashed } from './real-paths.ts';
+import { slashed } from '../../platform/real-paths.ts';
 
 test.each([
   ['/home/me/shop', posix],

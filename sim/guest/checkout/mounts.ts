@@ -1,5 +1,5 @@
 /** Maps the paths of the real machine to those that programs see, and back. It does not touch the disk. */
-import { restIn } from './real-paths.ts';
+import { restIn } from '../../platform/real-paths.ts';
 
 /** A real folder, and the path at which programs see it on every machine. */
 export interface Mount {

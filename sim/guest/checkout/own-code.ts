@@ -1,6 +1,6 @@
 /** Tells this package's own code from the programs that it runs. Its simulated servers are programs, too, but belong to no project. */
 import { fileURLToPath } from 'node:url';
-import { slashed } from './real-paths.ts';
+import { slashed } from '../../platform/real-paths.ts';
 
 /** The folder `sim/`. In the built package, the files of all folders are bundled together. */
 const ownUrl = new URL(import.meta.url.endsWith('.ts') ? '../../' : '../../../', import.meta.url).href;

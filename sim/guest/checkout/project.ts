@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { Mounts } from './mounts.ts';
 import type { Mount } from './mounts.ts';
 import { makeShownIn } from './paths-in-text.ts';
-import { isIn, realFolder, realPath } from './real-paths.ts';
+import { isIn, realFolder, realPath } from '../../platform/real-paths.ts';
 import { foldersOfPackages, packageOf } from '../load/resolve.ts';
 import type { Program } from '../program/guest.ts';
 import { isOwnCode } from './own-code.ts';

@@ -2,7 +2,7 @@
 import { Buffer } from 'node:buffer';
 import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
 import type { Stats } from 'node:fs';
-import { isConverted, mayBeConverted, withLf } from './line-ends.ts';
+import { isConverted, mayBeConverted, withLf } from '../../platform/line-ends.ts';
 
 export interface RealFile {
   readonly size: number;

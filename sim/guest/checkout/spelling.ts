@@ -1,7 +1,7 @@
 /** Windows and macOS find `Shop.ts` when asked for `shop.ts`. Linux does not, so programs must not. */
 import { readdirSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { slashed } from './real-paths.ts';
+import { slashed } from '../../platform/real-paths.ts';
 
 const listings = new Map<string, ReadonlySet<string>>();
 /** Folders whose whole path is right. */

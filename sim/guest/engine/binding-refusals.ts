@@ -3,7 +3,7 @@
  * reaches the real machine, nor looks like an error of the program.
  */
 import { currentGuest } from '../program/current.ts';
-import { unsupportedNode } from '../versions/supported.ts';
+import { unsupportedNode } from '../../platform/supported-nodes.ts';
 import { internals } from './internals.ts';
 import type { Binding } from './internals.ts';
 import { isOwn } from './own-modules.ts';

@@ -1,7 +1,7 @@
 /** Call sites for programs that set `Error.prepareStackTrace`, as `depd` and `callsites` do. They name the paths that programs see. */
 import { isAbsolute } from 'node:path';
 import { currentGuest } from '../program/current.ts';
-import { slashed } from '../checkout/real-paths.ts';
+import { slashed } from '../../platform/real-paths.ts';
 import { internals } from './internals.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
 import type { Project } from '../checkout/project.ts';

@@ -7,7 +7,7 @@
  */
 import process from 'node:process';
 import { GuestError } from '../errors/errors.ts';
-import { unsupportedNode } from '../versions/supported.ts';
+import { unsupportedNode } from '../../platform/supported-nodes.ts';
 
 interface Inner {
   readonly _tickCallback?: () => void;

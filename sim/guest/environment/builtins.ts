@@ -9,7 +9,7 @@ import { refusedModules, streamClasses } from '../names/modules.ts';
 import { isJudgedModule } from '../names/verdicts.ts';
 import { isClusterWorker } from '../program/process-table.ts';
 import { makeWorkerThreads } from '../node/threads/worker-threads.ts';
-import { seenBy } from '../versions/seen.ts';
+import { seenBy } from '../program/seen-node.ts';
 import { makeAsyncHooks } from '../node/async-hooks/async-hooks.ts';
 import { makeCrypto } from '../node/crypto/crypto.ts';
 import { makeDiagnosticsChannel } from '../node/diagnostics-channel/diagnostics-channel.ts';

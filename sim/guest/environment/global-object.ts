@@ -5,8 +5,8 @@
  */
 import { currentGuest } from '../program/current.ts';
 import { isVisible, verdictOf } from '../names/verdicts.ts';
-import { seenBy, unnamedNode } from '../versions/seen.ts';
-import type { SeenNode } from '../versions/seen.ts';
+import { seenBy, unnamedNode } from '../program/seen-node.ts';
+import type { SeenNode } from '../program/seen-node.ts';
 
 type Holder = Record<string, unknown>;
 

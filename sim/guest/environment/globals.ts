@@ -11,7 +11,7 @@ import { webSocketClasses } from '../node/websocket/classes.ts';
 import { makeAtomics } from '../node/threads/atomics.ts';
 import { channelsOf } from '../node/threads/channels.ts';
 import { notePromise } from '../engine/queues.ts';
-import { seenBy } from '../versions/seen.ts';
+import { seenBy } from '../program/seen-node.ts';
 
 export function makeGlobals(guest: Guest): Globals {
   const seen = seenBy(guest);

@@ -11,7 +11,7 @@ import type { Guest } from '../program/guest.ts';
 import { withoutFetch } from '../node/fetch/channels.ts';
 import { admitLoaded } from '../names/exports.ts';
 import { isClusterWorker } from '../program/process-table.ts';
-import { seenBy } from '../versions/seen.ts';
+import { seenBy } from '../program/seen-node.ts';
 import { makeBindings } from './bindings.ts';
 import { patchedSource } from '../engine/patches/apply.ts';
 import { getOptionValue } from '../engine/options.ts';

@@ -2,7 +2,7 @@
 import type * as Fs from 'node:fs';
 import type { Guest } from '../program/guest.ts';
 import { webSocketClasses } from '../node/websocket/classes.ts';
-import { seenBy } from '../versions/seen.ts';
+import { seenBy } from '../program/seen-node.ts';
 import { makeGlobs } from '../node/fs/glob.ts';
 import type { Globs } from '../node/fs/glob.ts';
 

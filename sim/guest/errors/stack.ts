@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { currentGuest, runAs } from '../program/current.ts';
 import { realSite } from '../engine/call-sites.ts';
-import { realFolder, restIn, slashed } from '../checkout/real-paths.ts';
+import { realFolder, restIn, slashed } from '../../platform/real-paths.ts';
 import { internals } from '../engine/internals.ts';
 import type { Guest } from '../program/guest.ts';
 import { isOwnCode } from '../checkout/own-code.ts';

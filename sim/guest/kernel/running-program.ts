@@ -38,7 +38,7 @@ import { ActiveResources } from '../program/active-resources.ts';
 import { afterLoading, beforeLoading, noPatches, ranUnseen } from '../monkey-patches/monkey-patches.ts';
 import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
 import { isTraced, printsFor } from '../trace/tracing.ts';
-import { seenBy } from '../versions/seen.ts';
+import { seenBy } from '../program/seen-node.ts';
 
 const LINE_MAX = 500;
 /** The last lines that a program prints before it ends often give the reason. */

@@ -4,9 +4,9 @@
  */
 import { extname, sep } from 'node:path';
 import { Script } from 'node:vm';
-import { readSource } from '../checkout/line-ends.ts';
+import { readSource } from '../../platform/line-ends.ts';
 import { globalNames } from './global-parameters.ts';
-import { heartbeat } from '../program/heartbeat.ts';
+import { heartbeat } from '../../heartbeat.ts';
 import { transformed } from './transform-cache.ts';
 import { packageOf } from './resolve.ts';
 import { syntaxNames } from './transform.ts';

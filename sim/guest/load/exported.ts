@@ -1,5 +1,5 @@
 /** Reads the names that a module exports from its text, so that a wrong name is reported before the module runs. */
-import { readSource } from '../checkout/line-ends.ts';
+import { readSource } from '../../platform/line-ends.ts';
 import { kindOf } from './code.ts';
 import { transformed } from './transform-cache.ts';
 

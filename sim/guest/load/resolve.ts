@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { exports as exported, imports as imported } from 'resolve.exports';
-import { realPath, slashed } from '../checkout/real-paths.ts';
+import { realPath, slashed } from '../../platform/real-paths.ts';
 import { isSpelled, takeAsSpelled } from '../checkout/spelling.ts';
 import { isBuiltin } from '../names/is-builtin.ts';
 import { aliasedPaths, formatAlias } from './aliases.ts';

@@ -16,7 +16,7 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import { threadId } from 'node:worker_threads';
-import { realFolder } from '../checkout/real-paths.ts';
+import { realFolder } from '../../platform/real-paths.ts';
 import { assignsFields } from './aliases.ts';
 import { transform, transformerText } from './transform.ts';
 import type { Transformed } from './transform.ts';

@@ -1,7 +1,7 @@
 /** Applies the verdicts to the exports of a module. */
 import { createRequire } from 'node:module';
 import { unsupported } from '../errors/errors.ts';
-import type { SeenNode } from '../versions/seen.ts';
+import type { SeenNode } from '../program/seen-node.ts';
 import { isVisible, verdictOf, verdictsOf } from './verdicts.ts';
 
 type Names = Record<string, unknown>;

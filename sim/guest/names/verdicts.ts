@@ -1,5 +1,5 @@
 /** Decides which names of Node a program finds. A name that no table lists is absent, so what Node adds cannot reach a run before somebody has judged it. */
-import type { SeenNode } from '../versions/seen.ts';
+import type { SeenNode } from '../program/seen-node.ts';
 import { globals } from './globals.ts';
 import { aliases, modules, refusedModules, streamClasses } from './modules.ts';
 

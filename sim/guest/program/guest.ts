@@ -9,7 +9,7 @@ import type { CommandStub } from '../node/child-process/stubbed.ts';
 import type { OsProcess } from './process-table.ts';
 import type { ActiveResources } from './active-resources.ts';
 import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
-import type { SeenNode } from '../versions/seen.ts';
+import type { SeenNode } from './seen-node.ts';
 import type { Segment } from '../../streams/segment.ts';
 import type { ReceiveDatagram } from '../network/machine-network.ts';
 

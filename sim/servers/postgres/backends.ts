@@ -3,7 +3,7 @@
  * have only shared memory in common. So each one has a copy of all other memory here, which is restored before it runs, like a
  * context switch of an operating system. Transactions, locks and isolation are PostgreSQL's own.
  */
-import { heartbeat } from '../../guest/program/heartbeat.ts';
+import { heartbeat } from '../../heartbeat.ts';
 import { DataFiles } from './files.ts';
 import type { OpenFile } from './files.ts';
 import { PROCESS, noWorld } from './module.ts';

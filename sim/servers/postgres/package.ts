@@ -12,7 +12,7 @@ import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { CannotRun } from '../../cannot-run.ts';
-import { realFolder } from '../../guest/checkout/real-paths.ts';
+import { realFolder } from '../../platform/real-paths.ts';
 import { once } from './once.ts';
 
 /** The only release series whose memory layout `backends.ts` supports. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isInRange, runningVersion } from '../../versions/version.ts';
+import { isInRange, runningVersion } from '../../../platform/node-version.ts';
 import { checkPatches, patchedSource, patches } from './apply.ts';
 import { internals } from '../internals.ts';
 import { sourceOf } from '../own-modules.ts';

@@ -1,7 +1,7 @@
 /** Evens out what differs between versions of Node, because a seed has the same run on all of them. */
-import { withLf } from '../../checkout/line-ends.ts';
+import { withLf } from '../../../platform/line-ends.ts';
 import { childProcessPatches } from './child-process.ts';
-import { isInRange, runningVersion } from '../../versions/version.ts';
+import { isInRange, runningVersion } from '../../../platform/node-version.ts';
 import { networkPatches } from './network.ts';
 import { fsPatches } from './fs.ts';
 import { http2Patches } from './http2.ts';

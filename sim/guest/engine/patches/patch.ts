@@ -1,5 +1,5 @@
 /** A change to the source of one of Node's modules. */
-import type { VersionRange } from '../../versions/version.ts';
+import type { VersionRange } from '../../../platform/node-version.ts';
 
 /**
  * On the `versions` that it names, a patch must find its text. They are measured, and cover the supported versions only. On other versions a patch

@@ -8,7 +8,7 @@ import type { Stats } from 'node:fs';
 import * as system from 'node:path';
 import { dirname, relative } from 'node:path/posix';
 import { readPart, realFile } from '../../checkout/real-files.ts';
-import { isIn, realPath, slashed } from '../../checkout/real-paths.ts';
+import { isIn, realPath, slashed } from '../../../platform/real-paths.ts';
 import { isListed } from '../../checkout/spelling.ts';
 import type { Project } from '../../checkout/project.ts';
 import { newNotes } from './notes.ts';

@@ -1,7 +1,7 @@
 /** The parts of `node:module` that depend on the version of Node. `load/module-class.ts` has the rest. */
 import { admit } from '../../names/exports.ts';
 import { builtinModules, isBuiltin } from '../../names/is-builtin.ts';
-import type { SeenNode } from '../../versions/seen.ts';
+import type { SeenNode } from '../../program/seen-node.ts';
 
 const compileCacheStatus = { FAILED: 0, ENABLED: 1, ALREADY_ENABLED: 2, DISABLED: 3 } as const;
 

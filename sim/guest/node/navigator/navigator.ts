@@ -1,6 +1,6 @@
 /** `navigator`, for the simulated machine. */
 import { unsupported } from '../../errors/errors.ts';
-import type { SeenNode } from '../../versions/seen.ts';
+import type { SeenNode } from '../../program/seen-node.ts';
 
 export function navigatorGlobals({ major }: SeenNode): object {
   class Navigator {

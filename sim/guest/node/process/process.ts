@@ -12,7 +12,7 @@ import type { Guest } from '../../program/guest.ts';
 import { admit } from '../../names/exports.ts';
 import { isBuiltin } from '../../names/is-builtin.ts';
 import { isOwnCode } from '../../checkout/own-code.ts';
-import { describeNode, seenBy } from '../../versions/seen.ts';
+import { describeNode, seenBy } from '../../program/seen-node.ts';
 import { resourceFunctions } from './active-resources.ts';
 import { makeEnvironment } from './environment.ts';
 import { processOf } from '../../program/process-table.ts';

@@ -2,7 +2,7 @@
 import type * as Http from 'node:http';
 import type { Guest } from '../../program/guest.ts';
 import { sends } from '../../trace/tracing.ts';
-import { seenBy } from '../../versions/seen.ts';
+import { seenBy } from '../../program/seen-node.ts';
 import { CloseEvent, ErrorEvent } from './events.ts';
 import { makeWebSocket } from './websocket.ts';
 

@@ -7,9 +7,9 @@ import { fileURLToPath } from 'node:url';
 import { checkPatches } from '../../sim/guest/engine/patches/apply.ts';
 import { internals } from '../../sim/guest/engine/internals.ts';
 import { cacheFolder } from '../../sim/guest/load/transform-cache.ts';
-import { checkRuntime, isSupported, unsupportedNode } from '../../sim/guest/versions/supported.ts';
+import { checkRuntime, isSupported, unsupportedNode } from '../../sim/platform/supported-nodes.ts';
 import { writeWhole } from '../input/whole-file.ts';
-import { packageUrl } from './source-place.ts';
+import { packageUrl } from '../input/source-place.ts';
 
 /** The test takes a second or two. This limit ends one that hangs. */
 const TEST_MS_MAX = 120_000;

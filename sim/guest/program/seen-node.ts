@@ -1,5 +1,5 @@
 /** The version of Node that programs see. A scenario names it, so that it does not depend on the Node that runs Stormglass. */
-import type { Guest } from '../program/guest.ts';
+import type { Guest } from './guest.ts';
 
 export interface SeenNode {
   /** `22.12.0` */

@@ -9,8 +9,8 @@ import { createHook, executionAsyncId } from 'node:async_hooks';
 import { inspect } from 'node:util';
 import { DELIVER, FSYNCED, START, SYNC_NOTICE, TIMER } from '../../sim/events.ts';
 import { notSynchronous, type HandledEvent, type Runtime } from '../../sim/runtime.ts';
-import { LOAD_TIMER } from './load-driver.ts';
-import { ScenarioError } from '../author/scenario-error.ts';
+import { LOAD_TIMER } from '../run/load-driver.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 
 /** The kinds of work that a process may leave behind, the most informative first. */
 const kinds = ['outside', 'timer', 'immediate', 'promise', 'tick', 'microtask', 'rejection'] as const;

@@ -1,8 +1,8 @@
 /** The versions of Node on which Stormglass was tested. On any other one, it tests itself before it runs a program. */
 import process from 'node:process';
-import { CannotRun } from '../../cannot-run.ts';
-import { compareVersions, isInRange, runningVersion } from './version.ts';
-import type { VersionRange } from './version.ts';
+import { CannotRun } from '../cannot-run.ts';
+import { compareVersions, isInRange, runningVersion } from './node-version.ts';
+import type { VersionRange } from './node-version.ts';
 
 const supported: readonly VersionRange[] = [
   ['20.19', '20.20.2'],
