@@ -154,7 +154,7 @@ export default tseslint.config(
   {
     files: ['core/**/*.ts', 'sim/**/*.ts'],
     // sim/guest/ runs asynchronous programs on Node's own streams and parsers, and sim/servers/ are such programs.
-    ignores: ['core/host/**', 'sim/{guest,platform,servers}/**', '**/*.test.ts'],
+    ignores: ['core/host/**', 'sim/{guest,platform,servers,wire}/**', '**/*.test.ts'],
     rules: {
       'no-restricted-properties': ['error', ...ambient],
       'no-restricted-globals': ['error', ...ambientGlobals],

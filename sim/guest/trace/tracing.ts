@@ -8,8 +8,8 @@ import type { Observation } from '../../../core/ports.ts';
 import type { Connection } from '../../streams/connection.ts';
 import type { Guest } from '../program/guest.ts';
 import { inOwnFolder, lineInProgram } from '../errors/stack.ts';
-import type { Result } from '../wire/postgres.ts';
-import { formatBytes } from '../wire/format.ts';
+import type { Result } from '../../wire/postgres.ts';
+import { formatBytes } from '../../wire/format.ts';
 
 interface Work {
   /** The request that the current callback works on. */

@@ -1,7 +1,7 @@
 /** In a recorded run: tells which statements a client sends, and what they return. */
 import process from 'node:process';
 import type { Tracer } from '../../guest/trace/tracing.ts';
-import { formatAnswer, resultIn, statementIn } from '../../guest/wire/postgres.ts';
+import { formatAnswer, resultIn, statementIn } from '../../wire/postgres.ts';
 import type { Message } from './protocol.ts';
 
 export interface TracedStatement {

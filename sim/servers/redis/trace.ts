@@ -1,7 +1,7 @@
 /** In a recorded run: tells which keys a command read and changed. */
 import process from 'node:process';
 import type { Tracer } from '../../guest/trace/tracing.ts';
-import { formatRedis } from '../../guest/wire/redis.ts';
+import { formatRedis } from '../../wire/redis.ts';
 import type { Client } from './client.ts';
 import { Hash } from './data/hash.ts';
 import type { Keyspace, KeyTrace, Value } from './keyspace.ts';

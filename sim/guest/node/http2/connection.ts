@@ -2,8 +2,8 @@
 import type { Buffer } from 'node:buffer';
 import { NO_ERROR, REFUSED_STREAM } from './codes.ts';
 import type { Limits } from './library.ts';
-import { BodyCheck } from '../../wire/http2-message.ts';
-import type { Headers } from '../../wire/http2-message.ts';
+import { BodyCheck } from '../../../wire/http2-message.ts';
+import type { Headers } from '../../../wire/http2-message.ts';
 import { initialSettings } from './settings.ts';
 import type { Change } from './settings.ts';
 import { CONNECTION_WINDOW, Receiving } from './windows.ts';

@@ -27,10 +27,10 @@ import {
   SETTINGS,
   textsIn,
   WINDOW_UPDATE,
-} from '../../wire/http2-frames.ts';
-import type { Frame } from '../../wire/http2-frames.ts';
-import { headersIn, isHead } from '../../wire/http2-message.ts';
-import type { Headers } from '../../wire/http2-message.ts';
+} from '../../../wire/http2-frames.ts';
+import type { Frame } from '../../../wire/http2-frames.ts';
+import { headersIn, isHead } from '../../../wire/http2-message.ts';
+import type { Headers } from '../../../wire/http2-message.ts';
 import type { Sender } from './sender.ts';
 import { apply, changesIn, initialSettings, MAX_CONCURRENT_STREAMS } from './settings.ts';
 

@@ -28,8 +28,8 @@ import {
   RST_STREAM,
   SETTINGS,
   WINDOW_UPDATE,
-} from '../../wire/http2-frames.ts';
-import { isHead } from '../../wire/http2-message.ts';
+} from '../../../wire/http2-frames.ts';
+import { isHead } from '../../../wire/http2-message.ts';
 import { changesIn } from './settings.ts';
 
 /** The greatest number of a stream. */

@@ -1,7 +1,7 @@
 /** A stream of HTTP/2, as Node's library sees it: a handle like that of a socket. */
 import type { Request, Surroundings } from '../handles/handle.ts';
 import { Stream } from '../handles/stream.ts';
-import { blockOf } from '../../wire/http2-message.ts';
+import { blockOf } from '../../../wire/http2-message.ts';
 import type { Piece, Source, StreamState } from './connection.ts';
 import { CANCEL } from './codes.ts';
 import type { Http2Session } from './session.ts';
