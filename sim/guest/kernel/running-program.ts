@@ -276,8 +276,8 @@ export class RunningProgram implements Started {
   send(to: number, message: unknown): void {
     this.#host.stack.send(to, message);
   }
-  hear(port: number, receive: ReceiveDatagram | null): void {
-    this.network.hear(port, receive);
+  bindDatagrams(port: number, receive: ReceiveDatagram | null): void {
+    this.network.bindDatagrams(port, receive);
   }
   print(level: 'log' | 'warn' | 'error', text: string): void {
     // Code that runs when the program ends continues to its next await.

@@ -22,12 +22,12 @@ export class MachineNetwork extends NetworkStack {
   }
 
   /** @param receive null: the port is free again */
-  hear(port: number, receive: ReceiveDatagram | null): void {
+  bindDatagrams(port: number, receive: ReceiveDatagram | null): void {
     if (receive === null) this.#datagrams.delete(port);
     else this.#datagrams.set(port, receive);
   }
 
-  hears(port: number): boolean {
+  isBound(port: number): boolean {
     return this.#datagrams.has(port);
   }
 

@@ -61,21 +61,21 @@ export class OwnSockets {
   }
 
   /** Whether another program of the machine receives the datagrams of this port. */
-  isHeardByOther(port: number): boolean {
-    return this.#stack.hears(port) && !this.#datagramPorts.has(port);
+  isBoundByOther(port: number): boolean {
+    return this.#stack.isBound(port) && !this.#datagramPorts.has(port);
   }
   /** Receives datagrams (UDP) on a port; null: stops that. */
-  hear(port: number, receive: ReceiveDatagram | null): void {
+  bindDatagrams(port: number, receive: ReceiveDatagram | null): void {
     if (receive === null) this.#datagramPorts.delete(port);
     else this.#datagramPorts.add(port);
-    this.#stack.hear(port, receive);
+    this.#stack.bindDatagrams(port, receive);
   }
 
   /** Written data is still sent, then the connections end. */
   closeAll(): void {
     for (const release of this.#releases) release();
     for (const port of this.#listeners) this.unlisten(port);
-    for (const port of this.#datagramPorts) this.hear(port, null);
+    for (const port of this.#datagramPorts) this.bindDatagrams(port, null);
     for (const connection of this.#stack.endpoints.connections)
       if (this.#connections.has(connection)) connection.close();
   }

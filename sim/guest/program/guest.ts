@@ -110,7 +110,7 @@ export interface Guest {
   /** Sends a message to another machine. It is lost if no host has the address. */
   send(to: number, message: Segment | Datagram): void;
   /** Receives datagrams (UDP) on a port; null: stops that. */
-  hear(port: number, receive: ReceiveDatagram | null): void;
+  bindDatagrams(port: number, receive: ReceiveDatagram | null): void;
   /** A built-in server tells what it holds, for people who look into a run. */
   holds(lines: () => readonly string[]): void;
   print(level: 'log' | 'warn' | 'error', text: string): void;

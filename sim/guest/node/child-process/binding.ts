@@ -81,8 +81,8 @@ function targetsOf(
 }
 
 export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Binding {
-  const { machine, code } = around;
-  const { processes } = machine.machine;
+  const { guest, code } = around;
+  const { processes } = guest.machine;
 
   class Process extends Handle implements ActiveHandle {
     readonly resource = 'ProcessWrap';
@@ -100,15 +100,15 @@ export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Bin
 
     /** @returns the number of an error; 0: none */
     spawn(options: Options): number {
-      const command = commandFor(machine, options);
-      const targets = targetsOf(machine, options.stdio, shareFile);
+      const command = commandFor(guest, options);
+      const targets = targetsOf(guest, options.stdio, shareFile);
       const descriptors = new Descriptors(targets.map((target) => target ?? null));
       if (command === null || targets.includes(undefined)) {
         descriptors.closeAll();
         return code(command === null ? 'ENOENT' : 'EBADF');
       }
       const launch = {
-        parent: machine,
+        parent: guest,
         descriptors,
         isDetached: options.detached === true,
         argv0: options.args?.[0] ?? options.file,
@@ -117,12 +117,12 @@ export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Bin
       this.#child =
         command.kind === 'node' ? new NodeProcess(command, launch) : new StubProcess(command, launch);
       this.pid = this.#child.pid;
-      machine.activeResources.handles.add(this);
+      guest.activeResources.handles.add(this);
       return 0;
     }
 
     kill(signal: number): number {
-      stopIfEnded(machine);
+      stopIfEnded(guest);
       if (this.#child === null) return code('ESRCH');
       if (signal !== 0) this.#child.signal(checkSignal(nameOfSignal(signal)));
       return 0;
@@ -130,29 +130,29 @@ export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Bin
 
     #ended(status: number, signal: string): void {
       const reap = (): void => processes.remove(this.pid!);
-      if (machine.hasEnded) return reap();
-      if (hearsSignal(machine, 'SIGCHLD')) emitSignal(machine, 'SIGCHLD');
-      const stop = machine.network.own(reap);
+      if (guest.hasEnded) return reap();
+      if (hearsSignal(guest, 'SIGCHLD')) emitSignal(guest, 'SIGCHLD');
+      const stop = guest.network.own(reap);
       const notify = (): void => {
         stop();
         this.onexit(status, signal);
       };
       // libuv handles the end of a child after the other events of the same round, such as the child's last output.
-      this.soon(() => machine.immediate(machine.bound(notify)));
+      this.soon(() => guest.immediate(guest.bound(notify)));
     }
 
     protected override closes(): void {
-      machine.activeResources.handles.delete(this);
+      guest.activeResources.handles.delete(this);
     }
   }
   return { Process };
 }
 
 /** Only stubs can run synchronously, because another program cannot run during a callback of this one. */
-export function makeSpawnSync({ machine, code }: Surroundings, shareFile: ShareFile): Binding {
+export function makeSpawnSync({ guest, code }: Surroundings, shareFile: ShareFile): Binding {
   const spawn = (options: Options): object => {
     const { stdio, timeout = 0, maxBuffer = Infinity, killSignal = 15 } = options;
-    const command = commandFor(machine, options);
+    const command = commandFor(guest, options);
     const failed = { status: null, signal: null, output: null, pid: 0 };
     if (command === null) return { error: code('ENOENT'), ...failed };
     if (command.kind === 'node')
@@ -160,30 +160,30 @@ export function makeSpawnSync({ machine, code }: Surroundings, shareFile: ShareF
         `A synchronous start of "${titleOf(command)}"`,
         'Use spawn, exec or execFile, or give the command a function as its stub.',
       );
-    const targets = targetsOf(machine, stdio, shareFile);
+    const targets = targetsOf(guest, stdio, shareFile);
     const descriptors = new Descriptors(targets.map((target) => target ?? null));
     try {
       if (targets.includes(undefined)) return { error: code('EBADF'), ...failed };
-      const result = resultOf(command, inputOf(stdio[0]!, targets[0]!), machine.ports.random)!;
+      const result = resultOf(command, inputOf(stdio[0]!, targets[0]!), guest.ports.random)!;
       const isLate = timeout > 0 && result.takesUs > timeout * 1000;
-      machine.spend(isLate ? timeout * 1000 : result.takesUs);
+      guest.spend(isLate ? timeout * 1000 : result.takesUs);
       const printed = isLate ? [] : [undefined, result.stdout, result.stderr];
       const output = stdio.map((one, fd) => {
         const [target, bytes = Buffer.alloc(0)] = [targets[fd], printed[fd]];
         if (isPipe(one)) return fd === 0 ? null : bytes;
-        if (target === 'log') log(machine, fd, bytes);
+        if (target === 'log') log(guest, fd, bytes);
         else if (target != null && bytes.length > 0) writeNow(target, bytes);
         return null;
       });
       const isLong = output.reduce((sum, bytes) => sum + (bytes?.length ?? 0), 0) > maxBuffer;
-      const pid = machine.machine.processes.newPid();
+      const pid = guest.machine.processes.newPid();
       if (!isLate && !isLong) return { status: result.code, signal: null, output, pid };
       const error = code(isLate ? 'ETIMEDOUT' : 'ENOBUFS');
       return { error, status: null, signal: nameOfSignal(killSignal), output, pid };
     } catch (error) {
       // A mistake in a stub ends the run, even if the program catches it.
       if (error instanceof CannotRun)
-        machine.io(error, () => {
+        guest.io(error, () => {
           throw error;
         });
       throw error;

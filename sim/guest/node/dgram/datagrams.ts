@@ -21,8 +21,8 @@ interface Endpoint {
 type Send = [request: Request, chunks: readonly Uint8Array[], count: number, ...rest: unknown[]];
 
 export function makeUdp(around: Surroundings, real: Binding): Binding {
-  const { machine, code } = around;
-  const { node } = machine.ports;
+  const { guest, code } = around;
+  const { node } = guest.ports;
   const { UV_UDP_REUSEADDR: reuses } = real['constants'] as { UV_UDP_REUSEADDR: number };
   /** The sockets at each port, the newest first. As on Linux, that one hears. */
   const bound = new Map<number, UDP[]>();
@@ -52,13 +52,13 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       if (this.#local !== null) return code('EINVAL');
       if (!isLocal(address) && hostOfAddress(address) !== node) return code('EADDRNOTAVAIL');
       // Programs may give anything here, such as a callback.
-      const port = Number(wanted) >>> 0 || machine.network.freePort();
+      const port = Number(wanted) >>> 0 || guest.network.freePort();
       const others = bound.get(port) ?? [];
-      const isTaken = others.length > 0 || machine.network.isHeardByOther(port);
+      const isTaken = others.length > 0 || guest.network.isBoundByOther(port);
       if (isTaken && (flags & reuses) === 0) return code('EADDRINUSE');
       bound.set(port, [this, ...others]);
       this.#local = { address, port, family };
-      machine.hear(port, (host, datagram) => {
+      guest.bindDatagrams(port, (host, datagram) => {
         const newest = bound.get(port)![0]!;
         newest.soon(() => newest.#hears(host, datagram));
       });
@@ -103,10 +103,10 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       if (data.length > BYTES_MAX) return code('EMSGSIZE');
       const error = this.#mustBeBound();
       if (error !== 0) return error;
-      const [host] = machine.hostsOf(address);
+      const [host] = guest.hostsOf(address);
       if (host !== undefined) {
         const bytes = new Uint8Array(data);
-        machine.send(host, { udp: true, from: this.#local!.port, to: port, data: bytes });
+        guest.send(host, { udp: true, from: this.#local!.port, to: port, data: bytes });
       }
       // Without a callback, the program did not ask.
       if (hasCallback) this.soon(() => request.oncomplete(0, data.length));
@@ -116,7 +116,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       if (this.isClosed || !this.#isReceiving) return;
       const address = host === node ? '127.0.0.1' : addressOf(host);
       const peer = this.#peer;
-      const isPeer = peer !== null && peer.port === from && machine.hostsOf(peer.address).includes(host);
+      const isPeer = peer !== null && peer.port === from && guest.hostsOf(peer.address).includes(host);
       if (peer !== null && !isPeer) return;
       if (isRefusal !== true)
         this.onmessage(data.length, this, Buffer.from(data), {
@@ -130,7 +130,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
     }
     recvStart(): number {
       this.#isReceiving = true;
-      machine.activeResources.handles.add(this);
+      guest.activeResources.handles.add(this);
       return this.#mustBeBound();
     }
     recvStop(): number {
@@ -138,12 +138,12 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       return 0;
     }
     protected override closes(): void {
-      machine.activeResources.handles.delete(this);
+      guest.activeResources.handles.delete(this);
       if (this.#local === null) return;
       const { port } = this.#local;
       const others = bound.get(port)!.filter((one) => one !== this);
       bound.set(port, others);
-      if (others.length === 0) machine.hear(port, null);
+      if (others.length === 0) guest.bindDatagrams(port, null);
     }
 
     getsockname(out: object): number {

@@ -49,7 +49,7 @@ export function askServers(
   let sent = 0;
   const stop = (): void => {
     alarm?.cancel();
-    guest.hear(port, null);
+    guest.bindDatagrams(port, null);
   };
   const end = (found: Found): void => {
     stop();
@@ -66,7 +66,7 @@ export function askServers(
     if (host !== undefined) guest.send(host, { udp: true, from: port, to, data: new Uint8Array(question) });
     alarm = guest.work(timeoutMs * 2 ** round * 1000, () => next('ETIMEOUT'));
   };
-  guest.hear(port, (_, { data, isRefusal }) => {
+  guest.bindDatagrams(port, (_, { data, isRefusal }) => {
     if (isRefusal === true) return next('ECONNREFUSED');
     const packet = decoded(data);
     if (packet === null) return end({ error: 'EBADRESP' });

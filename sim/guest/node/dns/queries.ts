@@ -27,24 +27,24 @@ interface Query {
   reject?: Complete;
 }
 
-export function makeNameQueries({ machine, code }: Surroundings): Binding {
+export function makeNameQueries({ guest, code }: Surroundings): Binding {
   class GetAddrInfoReqWrap {}
   class GetNameInfoReqWrap {}
   class QueryReqWrap {}
 
   const getaddrinfo = (request: Query, name: string, family: number): number => {
-    const addresses = family === 6 ? [] : addressesOf(machine, name);
-    if (addresses.length > 0) completes(machine, request, null, addresses);
+    const addresses = family === 6 ? [] : addressesOf(guest, name);
+    if (addresses.length > 0) completes(guest, request, null, addresses);
     else {
       nameCaller(request);
-      completes(machine, request, code('EAI_NONAME'));
+      completes(guest, request, code('EAI_NONAME'));
     }
     return 0;
   };
   const getnameinfo = (request: Query, address: string, port: number): number => {
-    const [name] = namesOf(machine, address);
+    const [name] = namesOf(guest, address);
     const service = port === 80 ? 'http' : port === 443 ? 'https' : String(port);
-    completes(machine, request, null, name ?? address, service);
+    completes(guest, request, null, name ?? address, service);
     return 0;
   };
 
@@ -65,27 +65,27 @@ export function makeNameQueries({ machine, code }: Surroundings): Binding {
 
     /** @param known answers for the hosts of the scenario; undefined: there is no such record */
     query(request: Query, type: Wanted, name: string, known: () => readonly unknown[] | undefined): number {
-      const notify = machine.bound((found: Found) => {
+      const notify = guest.bound((found: Found) => {
         if (!this.#open.delete(request)) return;
         if ('error' in found) request.oncomplete(found.error);
         else request.oncomplete(null, ...found.answer);
       });
       nameCaller(request);
       if (this.#servers !== null) {
-        const later = (found: Found): void => machine.io(request, () => notify(found));
-        this.#open.set(request, askServers(machine, this.#servers, this.#patience, type, name, later));
+        const later = (found: Found): void => guest.io(request, () => notify(found));
+        this.#open.set(request, askServers(guest, this.#servers, this.#patience, type, name, later));
         return 0;
       }
       const answer = known();
-      const error = machine.hostsOf(name).length > 0 ? 'ENODATA' : 'ENOTFOUND';
+      const error = guest.hostsOf(name).length > 0 ? 'ENODATA' : 'ENOTFOUND';
       this.#open.set(request, () => {});
-      machine.io(request, () => notify(answer === undefined ? { error } : { answer }));
+      guest.io(request, () => notify(answer === undefined ? { error } : { answer }));
       return 0;
     }
     getHostByAddr(request: Query, address: string): number {
       if (isIP(address) === 0) return code('EINVAL');
       return this.query(request, 'PTR', nameOfAddress(address), () => {
-        const names = namesOf(machine, address);
+        const names = namesOf(guest, address);
         return names.length === 0 ? undefined : [names];
       });
     }
@@ -101,7 +101,7 @@ export function makeNameQueries({ machine, code }: Surroundings): Binding {
     cancel(): void {
       for (const [request, end] of this.#open) {
         end();
-        completes(machine, request, 'ECANCELLED');
+        completes(guest, request, 'ECANCELLED');
       }
       this.#open.clear();
     }
@@ -124,7 +124,7 @@ export function makeNameQueries({ machine, code }: Surroundings): Binding {
     Object.defineProperty(ChannelWrap.prototype, `query${kind}`, {
       value(this: ChannelWrap, request: Query, name: string): number {
         return this.query(request, kind.toUpperCase() as Wanted, name, () => {
-          const addresses = kind === 'A' ? addressesOf(machine, name) : [];
+          const addresses = kind === 'A' ? addressesOf(guest, name) : [];
           return addresses.length === 0 ? undefined : [addresses, addresses.map(() => TTL_S)];
         });
       },

@@ -30,23 +30,23 @@ abstract class Watcher extends Handle implements ActiveHandle {
   }
   protected opened(): void {
     this.#isOpen = true;
-    this.around.machine.activeResources.handles.add(this);
+    this.around.guest.activeResources.handles.add(this);
   }
   protected override closes(): void {
     this.#isOpen = false;
-    this.around.machine.activeResources.handles.delete(this);
+    this.around.guest.activeResources.handles.delete(this);
   }
 }
 
 export function makeFsEvent(around: Around): new () => object {
   const { volume, at, streams } = around;
-  const { machine, code } = streams;
+  const { guest, code } = streams;
   return class FSEvent extends Watcher {
     readonly resource = 'FSEventWrap';
     /** Node's library sets it. */
     declare onchange: (status: number, event: string, name: string | Buffer | null) => void;
     #end = (): void => {};
-    readonly #emit = machine.bound((event: string, name: string | Buffer) => this.onchange(0, event, name));
+    readonly #emit = guest.bound((event: string, name: string | Buffer) => this.onchange(0, event, name));
 
     constructor() {
       super(streams);
@@ -77,13 +77,13 @@ export function makeFsEvent(around: Around): new () => object {
 /** Looks at a file from time to time. */
 export function makeStatWatcher(around: Around): new (bigint: boolean) => object {
   const { volume, at, streams } = around;
-  const { machine, code } = streams;
+  const { guest, code } = streams;
   return class StatWatcher extends Watcher {
     readonly resource = 'StatWatcher';
     /** Node's library sets it. */
     declare onchange: (status: number, stats: Float64Array | BigInt64Array) => void;
     readonly #bigint: boolean;
-    readonly #emit = machine.bound((status: number, stats: Float64Array | BigInt64Array) =>
+    readonly #emit = guest.bound((status: number, stats: Float64Array | BigInt64Array) =>
       this.onchange(status, stats),
     );
     #last: Found | null = null;
@@ -99,10 +99,10 @@ export function makeStatWatcher(around: Around): new (bigint: boolean) => object
       const full = at(textOf(path));
       const look = (): void => {
         this.#look(full);
-        if (this.initialized) this.#next = machine.timer(Math.max(1, intervalMs) * 1000, look);
+        if (this.initialized) this.#next = guest.timer(Math.max(1, intervalMs) * 1000, look);
       };
       this.opened();
-      this.#next = machine.work(0, look);
+      this.#next = guest.work(0, look);
       return 0;
     }
     protected override closes(): void {

@@ -12,7 +12,7 @@ export interface Request {
 
 /** The machine of the program, and names and numbers of Node's library. */
 export interface Surroundings {
-  readonly machine: Guest;
+  readonly guest: Guest;
   /** The number of an error: `code('ECONNRESET')`. */
   readonly code: (name: string) => number;
   /** The results of reads and writes go through this array, which Node's library reads. */
@@ -44,14 +44,14 @@ export abstract class Handle {
     this.#inContext = this.#inThisContext();
   }
   #inThisContext(): (callback: () => void) => void {
-    return this.around.machine.bound((callback: () => void) => callback());
+    return this.around.guest.bound((callback: () => void) => callback());
   }
 
   protected abstract closes(): void;
 
   /** Schedules a callback of the program. */
   soon(callback: () => void): void {
-    this.around.machine.io(this, () => this.#inContext(callback));
+    this.around.guest.io(this, () => this.#inContext(callback));
   }
   close(callback?: () => void): void {
     if (this.isClosed) return;
@@ -93,7 +93,7 @@ export function surroundingsOf(guest: Guest, state: Int32Array): Surroundings {
   const { newAsyncId } = require('internal/async_hooks') as Pick<Surroundings, 'newAsyncId'>;
   const uv = uvBinding();
   return {
-    machine: guest,
+    guest: guest,
     newAsyncId,
     owner: internalBinding('symbols')['owner_symbol'] as symbol,
     code: (name) => uv[`UV_${name}`] as number,

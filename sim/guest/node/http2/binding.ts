@@ -23,7 +23,7 @@ export function makeHttp2(around: Surroundings, real: Binding): Binding {
     return packSettings();
   };
   const library = { ...buffers, packSettings: pack } as Library;
-  const calls = new Calls(around.machine);
+  const calls = new Calls(around.guest);
   class OwnSession extends Http2Session {
     constructor(type: number) {
       super(around, library, calls, type);

@@ -60,14 +60,14 @@ export class Http2Session extends Handle {
 
   constructor(around: Surroundings, library: Library, calls: Calls, type: number) {
     super(around);
-    const { machine } = around;
+    const { guest } = around;
     this.library = library;
     this.calls = calls;
     this.#custom = new Map(customIn(library.settingsBuffer).map((id) => [id, null]));
-    this.#inContext = machine.bound((callback: () => void) => callback());
+    this.#inContext = guest.bound((callback: () => void) => callback());
     this.connection = new Connection(type === SERVER, limitsIn(library.optionsBuffer), this.#events());
     this.transport = new Transport(this.connection, {
-      machine,
+      guest,
       calls,
       inContext: this.#inContext,
       failed: (error) => this.#call(() => library.failed.call(this, error)),
@@ -122,18 +122,18 @@ export class Http2Session extends Handle {
   #opens(id: number, headers: Headers): boolean {
     const waiting = [...this.#streams.values()].reduce((sum, { unsent }) => sum + unsent, 0);
     if (this.transport.isClosing || waiting >= this.connection.limits.memoryMb * 1e6) return false;
-    const { machine } = this.around;
+    const { guest } = this.around;
     const text = (): string => {
       const line = `${valueOf(headers, ':method')} ${valueOf(headers, ':path')}`;
       // With the beginning of the body, if it came along.
       const words = formatHttp2(this.transport.received!, id) ?? '';
       return words.startsWith(line) ? words : line;
     };
-    const request = this.connection.isServer ? takesFromStream(machine, this.#socket, id, text) : null;
+    const request = this.connection.isServer ? takesFromStream(guest, this.#socket, id, text) : null;
     const open = (): void => void this.#add(id, 0, request);
     // In a recorded run, what follows from it belongs to its request.
     if (request === null) open();
-    else workOn(machine, request, open);
+    else workOn(guest, request, open);
     return true;
   }
   #add(id: number, options: number, request: string | null = null): Http2Stream {
@@ -164,7 +164,7 @@ export class Http2Session extends Handle {
     });
   }
   #msSince({ sinceUs }: Asked): number {
-    return (this.around.machine.nowUs() - sinceUs) / 1000;
+    return (this.around.guest.nowUs() - sinceUs) / 1000;
   }
 
   /* What the program does. */
@@ -188,14 +188,14 @@ export class Http2Session extends Handle {
     );
     if (id < 0) return id;
     const stream = this.#add(id, options);
-    sendsOnStream(this.around.machine, this.#socket, id);
+    sendsOnStream(this.around.guest, this.#socket, id);
     this.transport.schedule();
     return stream;
   }
   /** A stream is cancelled. Node also cancels all streams of a socket that has closed; then the program has not given up. */
   cancelled(id: number): void {
     const isClosed = (this.#socket as { readonly destroyed?: boolean }).destroyed === true;
-    if (!this.connection.isServer && !isClosed) cancelsOnStream(this.around.machine, this.#socket, id);
+    if (!this.connection.isServer && !isClosed) cancelsOnStream(this.around.guest, this.#socket, id);
   }
   /** A server answers a request that the client has not made. @param to the stream of another request. @returns as `request` */
   promise(to: number, headers: Block, options: number): Http2Stream | number {
@@ -219,13 +219,13 @@ export class Http2Session extends Handle {
   }
   ping(payload: ArrayBufferView | undefined, callback: Asked['notify']): boolean {
     if (!this.#asks(this.#pings, this.connection.limits.pingsMax, callback)) return false;
-    const time = new Float64Array([this.around.machine.nowUs()]);
+    const time = new Float64Array([this.around.guest.nowUs()]);
     this.transport.sender.ping(copyOf(payload ?? time));
     this.transport.schedule();
     return true;
   }
   #asks(asked: Asked[], most: number, notify: Asked['notify']): boolean {
-    if (asked.length < most) return asked.push({ sinceUs: this.around.machine.nowUs(), notify }) > 0;
+    if (asked.length < most) return asked.push({ sinceUs: this.around.guest.nowUs(), notify }) > 0;
     notify(false, 0);
     return false;
   }

@@ -3,7 +3,7 @@ import type { Surroundings } from '../handles/handle.ts';
 import type { Binding } from '../../engine/internals.ts';
 import type { Stream } from '../handles/stream.ts';
 
-export function makeStreamPipe({ machine }: Surroundings): Binding {
+export function makeStreamPipe({ guest }: Surroundings): Binding {
   return {
     StreamPipe: class {
       readonly source: Stream;
@@ -17,19 +17,19 @@ export function makeStreamPipe({ machine }: Surroundings): Binding {
       }
       start(): void {
         const { source, sink } = this;
-        const stop = machine.bound(() => this.onunpipe());
+        const stop = guest.bound(() => this.onunpipe());
         const { onread } = source;
         // It learns of the end, and of errors.
         source.onread = () => {
           onread!.call(source, undefined);
           sink.shutdown({ oncomplete() {} });
-          machine.immediate(stop);
+          guest.immediate(stop);
           return undefined;
         };
         source.readBy((data) => {
           const oncomplete = (status: number): void => {
             if (status === 0) source.readStart();
-            else machine.immediate(stop);
+            else guest.immediate(stop);
           };
           source.readStop();
           const error = sink.put({ oncomplete }, [data]);

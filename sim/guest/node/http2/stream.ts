@@ -53,7 +53,7 @@ export class Http2Stream extends Stream {
     this.headersMax = session.connection.local.maxHeaderListSize;
     this.#isWritable = (options & EMPTY_PAYLOAD) === 0;
     this.#hasTrailers = (options & GET_TRAILERS) !== 0;
-    this.#inContext = around.machine.bound((callback: () => void) => callback());
+    this.#inContext = around.guest.bound((callback: () => void) => callback());
   }
 
   id(): number {

@@ -14,7 +14,7 @@ import type { Http2Stream } from './stream.ts';
 
 /** The session, which tells the program. */
 interface Owner {
-  readonly machine: Guest;
+  readonly guest: Guest;
   readonly calls: Calls;
   /** Runs a callback in the session's asynchronous context. */
   readonly inContext: (callback: () => void) => void;
@@ -108,7 +108,7 @@ export class Transport {
     this.later(() => this.#isScheduled && this.#send());
   }
   later(callback: () => void): void {
-    this.#owner.machine.immediate(() => this.#owner.inContext(callback));
+    this.#owner.guest.immediate(() => this.#owner.inContext(callback));
   }
 
   /** @returns false: the socket has not taken the last write yet */
@@ -124,7 +124,7 @@ export class Transport {
     return true;
   }
   #write(socket: Stream, chunks: readonly Uint8Array[]): void {
-    for (const request of this.#answered.splice(0)) noteAnswer(this.#owner.machine, request);
+    for (const request of this.#answered.splice(0)) noteAnswer(this.#owner.guest, request);
     this.#writes += 1;
     this.#isWriting = true;
     socket.bytesWritten += chunks.reduce((sum, { length }) => sum + length, 0);

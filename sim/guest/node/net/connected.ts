@@ -36,8 +36,8 @@ export abstract class Connected extends Stream implements ActiveHandle {
 
   /** @param accept makes the handle of a new connection */
   protected listenOn(port: number, accept: (connection: Connection) => Connected): number {
-    const { machine, code } = this.around;
-    const isFree = machine.network.listen(port, (connection) => {
+    const { guest, code } = this.around;
+    const isFree = guest.network.listen(port, (connection) => {
       const client = accept(connection);
       client.#uses(connection, true);
       // As on Linux, a server that closes resets the connections that it has not accepted.
@@ -46,13 +46,13 @@ export abstract class Connected extends Stream implements ActiveHandle {
     });
     if (!isFree) return code('EADDRINUSE');
     this.#listensOn = port;
-    machine.activeResources.handles.add(this);
+    guest.activeResources.handles.add(this);
     return 0;
   }
 
   /** @param ownPort undefined: any free one */
   protected connectTo(request: Request, host: number, port: number, ownPort?: number): Connection {
-    const { machine, code } = this.around;
+    const { guest, code } = this.around;
     const events: ConnectionEvents = {
       ...this.#events,
       connected: () => {
@@ -61,7 +61,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
       },
       closed: (why) => this.complete(request, code(broken[why!])),
     };
-    const connection = machine.network.connect(host, port, events, ownPort);
+    const connection = guest.network.connect(host, port, events, ownPort);
     this.#uses(connection, false);
     this.#isConnecting = true;
     return connection;
@@ -109,12 +109,12 @@ export abstract class Connected extends Stream implements ActiveHandle {
   }
   override put(request: Request, chunks: readonly Uint8Array[], sent?: object | null): number | null {
     const connection = this.#connection;
-    const { machine, code } = this.around;
+    const { guest, code } = this.around;
     if (this.#transfer !== null && !this.isClosed) {
       const passed = sent == null ? undefined : Connected.#pass(sent);
       return this.#transfer.write(request, {
         data: Buffer.concat(chunks),
-        request: currentCause(machine),
+        request: currentCause(guest),
         passed,
       });
     }
@@ -141,8 +141,8 @@ export abstract class Connected extends Stream implements ActiveHandle {
     return this.#listensOn !== null;
   }
   protected override closes(): void {
-    this.around.machine.activeResources.handles.delete(this);
-    if (this.#listensOn !== null) this.around.machine.network.unlisten(this.#listensOn);
+    this.around.guest.activeResources.handles.delete(this);
+    if (this.#listensOn !== null) this.around.guest.network.unlisten(this.#listensOn);
     if (this.#transfer === null) this.#connection?.close();
     else this.#transfer.close();
     if (this.#written !== null) this.soon(() => this.#wrote(this.around.code('ECANCELED')));
@@ -154,7 +154,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
   }
   /** Uses a pipe or a socket that the process got from its parent. */
   open(fd: number): number {
-    const { descriptors } = processOf(this.around.machine);
+    const { descriptors } = processOf(this.around.guest);
     const socket = descriptors.get(fd);
     if (!(socket instanceof SharedSocket))
       throw unsupported('A socket for a file descriptor', 'Use a port or a path.');
@@ -187,7 +187,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
       soon: (callback) => this.soon(callback),
     });
     if (socket instanceof SharedConnection) this.#uses(socket.connection, socket.isAccepted);
-    else this.around.machine.activeResources.handles.add(this);
+    else this.around.guest.activeResources.handles.add(this);
     this.#transfer.wake();
   }
   /** In a recorded run, the reader works on the request of the writer. */
@@ -195,7 +195,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
     const { request } = parcels[0]!;
     const hear = (): void => this.hear(Buffer.concat(parcels.map(({ data }) => data)));
     if (request === undefined) hear();
-    else workOn(this.around.machine, request, hear);
+    else workOn(this.around.guest, request, hear);
   }
 
   /** Lets other processes hold its socket, too. The one that reads gets the data. */
@@ -210,7 +210,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
     const unread = [...this.takeUnread(), ...this.#coming.splice(0)];
     const named = unread.map((what) => (typeof what === 'number' ? getSystemErrorName(what) : what));
     const socket = new SharedConnection(connection, this.#isAccepted, named);
-    this.around.machine.network.disown(connection);
+    this.around.guest.network.disown(connection);
     this.useShared(socket);
     return socket;
   }
@@ -227,12 +227,12 @@ export abstract class Connected extends Stream implements ActiveHandle {
   #uses(connection: Connection, isAccepted: boolean): void {
     this.#connection = connection;
     this.#isAccepted = isAccepted;
-    this.around.machine.activeResources.handles.add(this);
+    this.around.guest.activeResources.handles.add(this);
     this.trace();
   }
   /** Node's library has made a socket for it. */
   owned(socket: object): void {
-    if (this.onconnection === undefined) this.trail = follow(this.around.machine, socket);
+    if (this.onconnection === undefined) this.trail = follow(this.around.guest, socket);
     this.trace();
   }
   /** In a recorded run, requests on this connection belong to its trail. */

@@ -21,11 +21,11 @@ interface Ends {
 }
 
 export function makeTcp(around: Surroundings): Binding {
-  const { machine, code } = around;
-  const { node } = machine.ports;
+  const { guest, code } = around;
+  const { node } = guest.ports;
   const ownAddressFor = (peer: number): string => (peer === node ? '127.0.0.1' : addressOf(node));
 
-  const { addresses } = machine.machine;
+  const { addresses } = guest.machine;
 
   class TCP extends Connected {
     get resource(): string {
@@ -56,8 +56,8 @@ export function makeTcp(around: Surroundings): Binding {
     }
     #bind(address: string, wanted: number, family: string): number {
       if (!isLocal(address) && hostOfAddress(address) !== node) return code('EADDRNOTAVAIL');
-      const port = wanted === 0 ? machine.network.freePort() : wanted;
-      if (machine.network.listening.includes(port)) return code('EADDRINUSE');
+      const port = wanted === 0 ? guest.network.freePort() : wanted;
+      if (guest.network.listening.includes(port)) return code('EADDRINUSE');
       this.#local = { address, family, port };
       return 0;
     }
@@ -87,7 +87,7 @@ export function makeTcp(around: Surroundings): Binding {
       return this.#connect(request, { address, family: 'IPv6', port });
     }
     #connect(request: Request, to: Endpoint): number {
-      const [host] = machine.hostsOf(to.address);
+      const [host] = guest.hostsOf(to.address);
       if (host === undefined) this.complete(request, code('EHOSTUNREACH'));
       // A server for one family of addresses is not found by the other.
       else if (host === node && isIPv6(to.address) && isIPv4(addresses.get(to.port) ?? ''))
@@ -130,8 +130,8 @@ export function makePipe(
   files: () => SocketFiles,
   tcp: () => Binding,
 ): Binding {
-  const { machine, code } = around;
-  const ports = machine.machine.socketPorts;
+  const { guest, code } = around;
+  const ports = guest.machine.socketPorts;
   const { IPC } = real['constants'] as { readonly IPC: number };
 
   class Pipe extends Connected {
@@ -161,10 +161,10 @@ export function makePipe(
       const error = files().create(name, ports.has(name));
       if (error !== null) return code(error);
       this.#path = name;
-      this.#port = machine.network.freePort();
+      this.#port = guest.network.freePort();
       ports.set(name, this.#port);
       // Another server may have taken its place.
-      this.#unbind = machine.network.own(() => ports.get(name) === this.#port && ports.delete(name));
+      this.#unbind = guest.network.own(() => ports.get(name) === this.#port && ports.delete(name));
       return 0;
     }
     listen(): number {
@@ -174,7 +174,7 @@ export function makePipe(
       const name = files().nameOf(path);
       const port = ports.get(name);
       if (port === undefined) this.complete(request, code(files().has(name) ? 'ECONNREFUSED' : 'ENOENT'));
-      else this.connectTo(request, machine.ports.node, port);
+      else this.connectTo(request, guest.ports.node, port);
       return 0;
     }
     fchmod(bits: number): number {

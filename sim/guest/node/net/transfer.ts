@@ -33,7 +33,7 @@ export class Transfer {
     this.#around = around;
     this.#reader = reader;
     const release = socket.hold(() => this.wake());
-    this.#release = around.machine.network.own(() => {
+    this.#release = around.guest.network.own(() => {
       release();
       for (const { parcel } of this.#writes) parcel.passed?.release();
     });
@@ -49,7 +49,7 @@ export class Transfer {
   /** @returns the number of an error; 0: none; null: the request completes later */
   write(request: Request, parcel: Parcel): number | null {
     // The code around `process.exit` still runs. An error would block the stream for the listeners of `exit`.
-    if (this.#around.machine.hasEnded) {
+    if (this.#around.guest.hasEnded) {
       parcel.passed?.release();
       return 0;
     }

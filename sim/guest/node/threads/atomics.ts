@@ -57,17 +57,17 @@ function isShared({ process }: Thread, buffer: SharedArrayBuffer): boolean {
 }
 
 function wait(thread: Thread, place: Place, us: number): Outcome {
-  const { machine, process } = thread;
+  const { guest, process } = thread;
   if (us === 0 || !isShared(thread, place.buffer)) {
     // Programs also use it to sleep.
     if (us === Infinity && wasSent(place.buffer)) refuse(thread, 'Atomics.wait', 'nobody');
     if (us === Infinity)
       throw unsupported('Atomics.wait without a time limit', 'No other thread could end it.');
-    machine.spend(us);
+    guest.spend(us);
     return 'timed-out';
   }
-  const untilUs = machine.clockUs + us;
-  const wake = (by: Thread): void => void (thread.blockedUntilUs = by.machine.clockUs);
+  const untilUs = guest.clockUs + us;
+  const wake = (by: Thread): void => void (thread.blockedUntilUs = by.guest.clockUs);
   const waiter = { thread, ...place, untilUs, wake };
   process.waiters.add(waiter);
   const reason = block(thread, untilUs);
@@ -76,11 +76,11 @@ function wait(thread: Thread, place: Place, us: number): Outcome {
 }
 
 function block(thread: Thread, untilUs: number): Reason | null {
-  const { machine } = thread;
+  const { guest } = thread;
   thread.blockedUntilUs = untilUs;
   try {
     const reason = runOthers(thread);
-    if (thread.blockedUntilUs < Infinity) machine.spend(Math.max(0, thread.blockedUntilUs - machine.clockUs));
+    if (thread.blockedUntilUs < Infinity) guest.spend(Math.max(0, thread.blockedUntilUs - guest.clockUs));
     return reason;
   } finally {
     thread.blockedUntilUs = null;
@@ -89,19 +89,19 @@ function block(thread: Thread, untilUs: number): Reason | null {
 
 /** As on Node, the program does not keep running for it. */
 function waitAsync(thread: Thread, place: Place, us: number): Promise<Outcome> {
-  const { machine, process } = thread;
+  const { guest, process } = thread;
   const { promise, settle } = unnoted(newOutcome);
   const waiter: Waiter = {
     thread,
     ...place,
-    untilUs: machine.clockUs + us,
+    untilUs: guest.clockUs + us,
     wake(by) {
       alarm?.cancel();
       by.signal(thread, () => settle('ok'));
     },
   };
   const timedOut = (): void => void (process.waiters.delete(waiter) && settle('timed-out'));
-  const alarm = us === Infinity ? null : machine.timer(us, timedOut);
+  const alarm = us === Infinity ? null : guest.timer(us, timedOut);
   process.waiters.add(waiter);
   return promise;
 }
@@ -146,9 +146,7 @@ function newOutcome(): { readonly promise: Promise<Outcome>; readonly settle: (o
 function notify(thread: Thread, { buffer, offset }: Place, count: number): number {
   const { waiters } = thread.process;
   const isHere = (one: Waiter): boolean =>
-    one.offset === offset &&
-    one.untilUs >= thread.machine.clockUs &&
-    isSameMemory(one.buffer, buffer, offset);
+    one.offset === offset && one.untilUs >= thread.guest.clockUs && isSameMemory(one.buffer, buffer, offset);
   const woken = types.isSharedArrayBuffer(buffer) ? [...waiters].filter(isHere).slice(0, count) : [];
   for (const waiter of woken) {
     waiters.delete(waiter);

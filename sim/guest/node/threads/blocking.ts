@@ -41,28 +41,28 @@ const stalled = new WeakMap<Thread, number>();
  * @returns why one of them might have done more on Node; null: they did all that they would have
  */
 export function runOthers(thread: Thread): Reason | null {
-  const { machine } = thread;
+  const { guest } = thread;
   // Its promises had to wait, and now run in the callback of another thread, which must not get a turn.
-  if (currentGuest() !== machine) return 'promises';
-  const isExiting = (machine.globals['process'] as { _exiting?: boolean })._exiting === true;
+  if (currentGuest() !== guest) return 'promises';
+  const isExiting = (guest.globals['process'] as { _exiting?: boolean })._exiting === true;
   const hasPromises = canRunPromises(isExiting);
   let reason: Reason | null = null;
-  machine.pause();
+  guest.pause();
   (hasPromises ? withPromises : withoutPromises)(() => (reason = takeTurns(thread, hasPromises)));
   // Another thread has ended it, or the process.
-  if (machine.hasEnded) throw new Exit('the thread has ended');
+  if (guest.hasEnded) throw new Exit('the thread has ended');
   return reason;
 }
 
 /** Ends the run without a verdict, even if the program catches the error: the program may well be correct. */
 export function refuse(thread: Thread, what: string, reason: Reason): never {
   const [why, instead] = reasons[reason];
-  const { machine, id } = thread;
-  const who = `${id === 0 ? 'the main thread' : `thread ${id}`} of ${machine.program.name}`;
+  const { guest, id } = thread;
+  const who = `${id === 0 ? 'the main thread' : `thread ${id}`} of ${guest.program.name}`;
   const line = lineInProgram() ?? lineInPackage();
   const message = `${what} in ${who}${line === null ? '' : ` (${line})`} cannot be simulated: ${why}.`;
   const error = new CannotRun('UNSUPPORTED', message, instead);
-  machine.cannotRun(error);
+  guest.cannotRun(error);
   throw error;
 }
 
@@ -73,10 +73,10 @@ function lineInPackage(): string | null {
 }
 
 function takeTurns(thread: Thread, hasPromises: boolean): Reason | null {
-  const startUs = thread.machine.clockUs;
+  const startUs = thread.guest.clockUs;
   let nowUs = startUs;
   for (let turns = 0; turns < TURNS_MAX; turns += 1) {
-    if (thread.machine.hasEnded) return null;
+    if (thread.guest.hasEnded) return null;
     const others = [...thread.process.all].filter((one) => one !== thread);
     const free = others.filter((one) => one.blockedUntilUs === null && !isStalled(one));
     nowUs = Math.max(nowUs, Math.min(...free.map(readyAtUs)));
@@ -85,17 +85,17 @@ function takeTurns(thread: Thread, hasPromises: boolean): Reason | null {
     if (nowUs >= endUs) return reason ?? (endUs === Infinity ? 'nobody' : null);
     if (reason !== null && nowUs > startUs + AHEAD_MAX_US) return reason;
     const ready = free.filter((one) => readyAtUs(one) <= nowUs);
-    const next = ready[ready.length === 1 ? 0 : thread.machine.ports.random.below(ready.length)]!;
+    const next = ready[ready.length === 1 ? 0 : thread.guest.ports.random.below(ready.length)]!;
     const uses = promiseUses();
     const mayGoOn = (): boolean => hasPromises || promiseUses() === uses;
-    next.machine.turnAhead(nowUs, mayGoOn);
+    next.guest.turnAhead(nowUs, mayGoOn);
     if (!mayGoOn()) stalled.set(next, drainsDone());
   }
   return 'endless';
 }
 
-function readyAtUs({ machine, startsAtUs }: Thread): number {
-  return Math.max(startsAtUs, machine.readyAtUs);
+function readyAtUs({ guest, startsAtUs }: Thread): number {
+  return Math.max(startsAtUs, guest.readyAtUs);
 }
 
 function isStalled(thread: Thread): boolean {
@@ -108,8 +108,8 @@ function heldUp(others: readonly Thread[], atUs: number): Reason | null {
   return others.some((one) => one.blockedUntilUs === null && needsOutside(one)) ? 'outside' : null;
 }
 
-function needsOutside({ machine }: Thread): boolean {
+function needsOutside({ guest }: Thread): boolean {
   const isOutside = ({ resource, keepsRunning }: { resource: string; keepsRunning: boolean }): boolean =>
     keepsRunning && !local.has(resource);
-  return machine.isSyncing || [...machine.activeResources.handles].some(isOutside);
+  return guest.isSyncing || [...guest.activeResources.handles].some(isOutside);
 }

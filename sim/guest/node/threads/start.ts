@@ -43,10 +43,10 @@ export function startThread(
   mailbox: Mailbox,
   listener: Listener,
 ): StartedThread {
-  const { machine, process } = parent;
-  const inherited = inheritedFrom(machine.globals['process'] as NodeJS.Process, first, options);
+  const { guest, process } = parent;
+  const inherited = inheritedFrom(guest.globals['process'] as NodeJS.Process, first, options);
   const environmentData = copyOf(parent.environmentData).value as Map<unknown, unknown>;
-  const data = channelsOf(machine).pack(options.workerData, options.transferList);
+  const data = channelsOf(guest).pack(options.workerData, options.transferList);
   const notify = (callback: () => void): void => {
     const atUs = thread.nowUs;
     thread.signal(parent, () => thread.livedAt(atUs) && callback());
@@ -56,7 +56,7 @@ export function startThread(
     new Writable({
       write(chunk: Buffer, _encoding, done) {
         const copy = Buffer.from(chunk);
-        if (!thread.machine.hasEnded) notify(() => listener.printed(stream, copy));
+        if (!thread.guest.hasEnded) notify(() => listener.printed(stream, copy));
         done();
       },
     });
@@ -83,24 +83,24 @@ export function startThread(
     const copy = copyOfError(error);
     notify(() => listener.failed(copy()));
   };
-  const { entry, name, names } = machine.program;
+  const { entry, name, names } = guest.program;
   // The entry stays that of the process, because it decides which project is on the disk.
   const program: Program = { entry, name, names, env: {}, argv: [], restartMs: null, first, prepare, failed };
-  const afterUs = machine.ports.random.between(...START_US);
-  const startsAtUs = machine.clockUs + afterUs;
-  const started = machine.start(program, startsAtUs - machine.ports.clock.monotonicUs(), ({ code }) => {
+  const afterUs = guest.ports.random.between(...START_US);
+  const startsAtUs = guest.clockUs + afterUs;
+  const started = guest.start(program, startsAtUs - guest.ports.clock.monotonicUs(), ({ code }) => {
     if (!hasBooted) for (const one of [mailbox, ...data.moved]) one.close(thread);
     notify(() => listener.exited(code));
   });
 
-  if (process.lastId === 0) watchPromises(machine);
+  if (process.lastId === 0) watchPromises(guest);
   process.lastId += 1;
   const thread = new Thread(started, process, process.lastId, startsAtUs);
   thread.environmentData = environmentData;
   thread.resourceLimits = limitsOf(options);
-  machine.atEnd(() => thread.terminate(parent));
+  guest.atEnd(() => thread.terminate(parent));
   // Listeners of `exit` may wait for threads, whose promises must then be able to run.
-  if (parent.id === 0) machine.postponeExitIf(() => process.all.size > 1 && !canRunPromises());
+  if (parent.id === 0) guest.postponeExitIf(() => process.all.size > 1 && !canRunPromises());
 
   const input = (chunk: Buffer | null): void =>
     parent.signal(thread, () => {

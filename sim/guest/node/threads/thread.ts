@@ -35,7 +35,7 @@ export class Threads {
 }
 
 export class Thread {
-  readonly machine: Started;
+  readonly guest: Started;
   readonly process: Threads;
   /** 0 for the main thread. */
   readonly id: number;
@@ -54,7 +54,7 @@ export class Thread {
   #terminatedAtUs = Infinity;
 
   constructor(guest: Started, process: Threads, id: number, startsAtUs: number) {
-    this.machine = guest;
+    this.guest = guest;
     this.process = process;
     this.id = id;
     this.startsAtUs = startsAtUs;
@@ -70,17 +70,17 @@ export class Thread {
   /** Schedules a callback in the loop of a thread. It does not come before the time on this thread's clock. */
   signal(to: Thread, callback: () => void): void {
     if (to.hasEnded) return;
-    const { machine } = to;
-    if (to === this) return machine.io(this, callback);
-    const { random } = machine.ports;
+    const { guest } = to;
+    if (to === this) return guest.io(this, callback);
+    const { random } = guest.ports;
     const [min, max] = random.below(SLOW_EVERY) === 0 ? SLOW_US : SIGNAL_US;
     const atUs = Math.max(this.nowUs + random.between(min, max), this.#arrivals.get(to) ?? 0);
     this.#arrivals.set(to, atUs);
-    machine.timer(atUs - machine.clockUs, () => machine.io(this, callback));
+    guest.timer(atUs - guest.clockUs, () => guest.io(this, callback));
   }
 
   get nowUs(): number {
-    return Math.min(this.machine.clockUs, this.#terminatedAtUs);
+    return Math.min(this.guest.clockUs, this.#terminatedAtUs);
   }
   livedAt(us: number): boolean {
     return us <= this.#terminatedAtUs;
@@ -96,16 +96,16 @@ export class Thread {
     // Signals that count arrive before the following ones.
     this.#arrivals = new WeakMap();
     this.#arrivals.set(by, by.nowUs + SLOW_US[1]);
-    this.machine.end({ code: 1, failure: null, isInOrder: true });
+    this.guest.end({ code: 1, failure: null, isInOrder: true });
     return true;
   }
 
   /** In a recorded run, the returned function runs work as a part of the request that this thread works on now. */
   follow(): (work: () => void) => void {
-    const { machine } = this;
-    if (!isTraced(machine)) return (work) => work();
-    const request = currentRequest(machine);
-    return (work) => workOn(machine, request, work);
+    const { guest } = this;
+    if (!isTraced(guest)) return (work) => work();
+    const request = currentRequest(guest);
+    return (work) => workOn(guest, request, work);
   }
 }
 

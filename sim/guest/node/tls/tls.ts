@@ -62,7 +62,7 @@ const newCipher = ['TLS_AES_256_GCM_SHA384', 'TLS_AES_256_GCM_SHA384'] as const;
 const oldCipher = ['ECDHE-RSA-AES256-GCM-SHA384', 'TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384'] as const;
 
 export function makeTlsWrap(around: Surroundings): Binding {
-  const { machine } = around;
+  const { guest } = around;
   const { internalBinding } = internals();
   const parseX509 = internalBinding('crypto')['parseX509'] as (certificate: Buffer) => object;
   /** Node's library sets this property: the callback for keys that both ends know. */
@@ -176,7 +176,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
       else if ('hello' in message) {
         this.#hello = message.hello;
         if (this.#asksForCertificate) this.#peer = message.hello.certificates.map(fromBase64);
-        this.onhandshakestart(Math.floor(machine.nowUs() / 1000));
+        this.onhandshakestart(Math.floor(guest.nowUs() / 1000));
         if (this.#asksForContext) this.oncertcb({ servername: message.hello.name ?? '', OCSPRequest: false });
         else this.certCbDone();
       } else if ('answer' in message) {
@@ -219,7 +219,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
       }
       this.#protocol = protocol;
       const certificates = this.#usesKey ? [] : chain.map(base64);
-      const sessions = `session of ${machine.ports.node}.${machine.ports.boot}`;
+      const sessions = `session of ${guest.ports.node}.${guest.ports.boot}`;
       this.#isReused = this.#hello.session?.startsWith(sessions) === true;
       const isRefusal = this.#needsCertificate && this.#peer.length === 0 && !this.#usesKey;
       this.#say({
@@ -339,7 +339,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
     verifyError(): VerifyError | null {
       if (this.#usesKey) return null;
       const { trusted: own, usesRoots } = this.#context;
-      return verifyChain(this.#peer, { own, usesRoots }, machine.wallMs());
+      return verifyChain(this.#peer, { own, usesRoots }, guest.wallMs());
     }
     hasPeerCertificate(): boolean {
       return this.#peer.length > 0;
@@ -427,7 +427,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
     /** In a recorded run, requests are followed on this socket, not on the one below. */
     owned(socket: object): void {
       if (this.#parent.trace === undefined) return;
-      this.#parent.trail = follow(machine, socket);
+      this.#parent.trail = follow(guest, socket);
       this.#parent.trace();
     }
   }
