@@ -7,25 +7,60 @@
  *   properties: [...raftSafety, linearizable('register')] })
  * ```
  */
-export { scenario } from './author/define.ts';
+export type { RunHosts } from '../properties/run/hosts.ts';
 export type {
+  RunRecord as FullRunRecord,
+  LogColumns,
+  MessageColumns,
+  ObservedStep,
+  RecordedFault,
+  AnyRunRecord as RunRecord,
+  StepColumns,
+} from '../properties/run/run-record.ts';
+export type { Histogram } from '../reports/result/histogram.ts';
+export type { Measure, Measures } from '../reports/result/measures.ts';
+export type { FaultData, FaultData as FaultInForce } from '../reports/result/tally.ts';
+export type { Story, StoryRule, StoryStep } from '../reports/story/step.ts';
+export type { ToldDeviation } from '../sim/explore/witness.ts';
+export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index.ts';
+export type { ConnectedPorts, ConnectedProcess, Connection } from '../sim/streams/connected-process.ts';
+export { atEnd } from './author/at-end.ts';
+export type { AtEndProperty } from './author/at-end.ts';
+export { scenario } from './author/define.ts';
+export { exactly } from './author/exactly.ts';
+export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './author/exactly.ts';
+export type { Reach } from './author/reach.ts';
+export type {
+  Ask,
   ClientPlan,
   ClientProcess,
-  Ask,
   Done,
-  Waits,
   PlannedOperation,
   Range,
   Scenario,
   ScenarioPlan,
   ScenarioSpec,
   System,
+  Waits,
   Workload,
 } from './author/scenario.ts';
-export { exactly } from './author/exactly.ts';
-export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './author/exactly.ts';
-export type { Reach } from './author/reach.ts';
+export { withConnections } from './author/with-connections.ts';
+export type { ConnectedClient, ConnectedSystem } from './author/with-connections.ts';
+export { acrossGroups, mix } from './author/workload.ts';
+export type { Mix, MixOptions } from './author/workload.ts';
+export type { Bounds as ExplorationBounds } from './explore/bounds.ts';
+export { explore } from './explore/explore.ts';
+export type { Exploration } from './explore/explore.ts';
+export type { Violating as ExploredViolation } from './explore/explorer.ts';
 export { ScenarioError } from './input/scenario-error.ts';
+export { catalogue } from './raft/catalogue/index.ts';
+export type { CatalogueEntry } from './raft/catalogue/index.ts';
+export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
+export { builtInReaches } from './raft/reaches/built-in.ts';
+export { memberChanges } from './raft/replica/member-changes.ts';
+export type { MemberChangesOptions } from './raft/replica/member-changes.ts';
+export { replicaGroups } from './raft/replica/replica-groups-system.ts';
+export type { GroupDraws } from './raft/replica/replica-groups-system.ts';
 export { replica } from './raft/replica/replica-system.ts';
 export type {
   ReplicaConfiguration,
@@ -33,57 +68,8 @@ export type {
   ReplicaParts,
   ReplicaSystem,
 } from './raft/replica/replica-system.ts';
-export { memberChanges } from './raft/replica/member-changes.ts';
-export type { MemberChangesOptions } from './raft/replica/member-changes.ts';
-export { replicaGroups } from './raft/replica/replica-groups-system.ts';
-export type { GroupDraws } from './raft/replica/replica-groups-system.ts';
-export { services } from './services/services.ts';
-export type { Environment, Service, ServicesOptions } from './services/services.ts';
-export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/node/child-process/stubbed.ts';
-export { postgres } from './services/postgres.ts';
-export type { PostgresOptions } from './services/postgres.ts';
-export { redis } from './services/redis.ts';
-export type { RedisOptions } from './services/redis.ts';
-export { sentinel } from './services/sentinel.ts';
-export type { SentinelOptions } from './services/sentinel.ts';
-export { stub } from './services/stub.ts';
-export type { Answers, StubAnswer, StubOptions, StubRequest } from './services/stub.ts';
-export { calls } from './services/calls.ts';
-export type { CallContext, CallFields, CallsOptions } from './services/calls.ts';
-export { atEnd } from './author/at-end.ts';
-export type { AtEndProperty } from './author/at-end.ts';
-export { withConnections } from './author/with-connections.ts';
-export type { ConnectedClient, ConnectedSystem } from './author/with-connections.ts';
-export type { ConnectedPorts, ConnectedProcess, Connection } from '../sim/streams/connected-process.ts';
-export { acrossGroups, mix } from './author/workload.ts';
-export type { Mix, MixOptions } from './author/workload.ts';
-export { builtInReaches } from './raft/reaches/built-in.ts';
-export { runSeed, verifySeed } from './run/run-seed.ts';
-export { inMacrotask } from './run/macrotask.ts';
-export type { Verification } from './run/run-seed.ts';
-export type * from './run/run-contract.ts';
-export type { FaultData, FaultData as FaultInForce } from '../reports/result/tally.ts';
-export { RunRecorder } from './run/run-recorder.ts';
-export type { RunHosts } from '../properties/run/hosts.ts';
-export type {
-  LogColumns,
-  MessageColumns,
-  ObservedStep,
-  RecordedFault,
-  AnyRunRecord as RunRecord,
-  RunRecord as FullRunRecord,
-  StepColumns,
-} from '../properties/run/run-record.ts';
-export type { Histogram } from '../reports/result/histogram.ts';
-export type { Measure, Measures } from '../reports/result/measures.ts';
-export type { Story, StoryRule, StoryStep } from '../reports/story/step.ts';
-export { expectHolds } from './testing/vitest.ts';
-export type { ExpectHoldsOptions } from './testing/vitest.ts';
-export { explore } from './explore/explore.ts';
-export type { Exploration } from './explore/explore.ts';
-export type { Bounds as ExplorationBounds } from './explore/bounds.ts';
-export type { Violating as ExploredViolation } from './explore/explorer.ts';
-export type { ToldDeviation } from '../sim/explore/witness.ts';
+export { FaultProxy } from './recording/fault-proxy.ts';
+export type { FaultProxyOptions, ProxyFaults, ProxyWay } from './recording/fault-proxy.ts';
 export { recordHistory } from './recording/record-history.ts';
 export type {
   RecordedClient,
@@ -91,21 +77,41 @@ export type {
   RecordedModel,
   RecordOptions,
 } from './recording/record-history.ts';
-export { FaultProxy } from './recording/fault-proxy.ts';
-export type { FaultProxyOptions, ProxyFaults, ProxyWay } from './recording/fault-proxy.ts';
 export { RecordingError } from './recording/recording-error.ts';
 export type { RecordingCode } from './recording/recording-error.ts';
+export { inMacrotask } from './run/macrotask.ts';
+export type * from './run/run-contract.ts';
+export { RunRecorder } from './run/run-recorder.ts';
+export { runSeed, verifySeed } from './run/run-seed.ts';
+export type { Verification } from './run/run-seed.ts';
+export { calls } from './services/calls.ts';
+export type { CallContext, CallFields, CallsOptions } from './services/calls.ts';
+export { postgres } from './services/postgres.ts';
+export type { PostgresOptions } from './services/postgres.ts';
+export { redis } from './services/redis.ts';
+export type { RedisOptions } from './services/redis.ts';
+export { sentinel } from './services/sentinel.ts';
+export type { SentinelOptions } from './services/sentinel.ts';
+export { services } from './services/services.ts';
+export type { Environment, Service, ServicesOptions } from './services/services.ts';
+export { stub } from './services/stub.ts';
+export type { Answers, StubAnswer, StubOptions, StubRequest } from './services/stub.ts';
 export { expectLinearizable, LinearizabilityError } from './testing/expect-linearizable.ts';
 export type { ExpectLinearizableOptions, JudgedHistory } from './testing/expect-linearizable.ts';
-export { catalogue } from './raft/catalogue/index.ts';
-export type { CatalogueEntry } from './raft/catalogue/index.ts';
-export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
+export { expectHolds } from './testing/vitest.ts';
+export type { ExpectHoldsOptions } from './testing/vitest.ts';
 
+export type { Group } from '../core/groups/host.ts';
+export type { Envelope, Observation } from '../core/observe.ts';
+export type { Codec, Ports, Process, Random } from '../core/ports.ts';
+export type { DamageKind } from '../sim/disk-damage.ts';
+export type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis, Selectors } from '../sim/faults.ts';
 export { childKills } from '../sim/nemesis/children.ts';
 export { clientFaults } from '../sim/nemesis/clients.ts';
+export { driftingClocks, jumpingWallClocks } from '../sim/nemesis/clocks.ts';
 export { crashes, majorityRestarts, minorityRestarts, outages } from '../sim/nemesis/crashes.ts';
-export { partitions } from '../sim/nemesis/partitions.ts';
-export type { PartitionKinds } from '../sim/nemesis/partitions.ts';
+export { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../sim/nemesis/disk-trouble.ts';
+export { fsyncStalls, isolatedStalledLeaders } from '../sim/nemesis/disks.ts';
 export {
   duplicatingLinks,
   flappingLinks,
@@ -114,17 +120,11 @@ export {
   slowLinks,
 } from '../sim/nemesis/links.ts';
 export type { LinkOptions } from '../sim/nemesis/links.ts';
+export { partitions } from '../sim/nemesis/partitions.ts';
+export type { PartitionKinds } from '../sim/nemesis/partitions.ts';
 export { pauses } from '../sim/nemesis/pauses.ts';
-export { driftingClocks, jumpingWallClocks } from '../sim/nemesis/clocks.ts';
-export { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../sim/nemesis/disk-trouble.ts';
-export { fsyncStalls, isolatedStalledLeaders } from '../sim/nemesis/disks.ts';
 export { storm } from '../sim/nemesis/storm.ts';
 export type { Span, StormKind } from '../sim/nemesis/storm.ts';
 export { hosts, matched, selected } from '../sim/targets.ts';
-export type { DamageKind } from '../sim/disk-damage.ts';
-export type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis, Selectors } from '../sim/faults.ts';
-export type { Group } from '../core/groups/host.ts';
-export type { Codec, Ports, Process, Random } from '../core/ports.ts';
-export type { Envelope, Observation } from '../core/observe.ts';
 
 export * from '../properties/index.ts';

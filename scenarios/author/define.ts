@@ -1,19 +1,19 @@
 /** `scenario()` checks what an author wrote and fills in the defaults. */
+import { nearest } from '../../core/text/nearest.ts';
 import { processAlive } from '../../properties/process-alive.ts';
 import { delayTable } from '../../sim/distributions.ts';
+import { inUtc } from '../../sim/guest/index.ts';
 import type { NamesOf } from '../../sim/nemesis/option-names.ts';
-import { inUtc } from '../../sim/guest/node/time/current-zone.ts';
 import type { DelaySpec } from '../../sim/plan.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import { isAtEnd } from './at-end.ts';
 import { checkNames } from './check-names.ts';
 import { conditionsOf } from './conditions.ts';
 import { drawPlan } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';
-import { nearest } from '../../core/text/nearest.ts';
 import { reachNamed } from './reach-named.ts';
-import { ScenarioError } from '../input/scenario-error.ts';
-import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 import type { Reach } from './reach.ts';
+import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 
 const SERVERS_MAX = 64;
 /** Longest virtual time of a run: one day. */

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { aliasFileFor } from '../../sim/guest/load/aliases.ts';
+import { aliasFileFor } from '../../sim/guest/index.ts';
 
 /** Returns the exports of a TypeScript file. Writes no cache to disk. */
 export async function importTypeScript(file: string): Promise<unknown> {

@@ -4,8 +4,8 @@
  * repeated with a longer limit, because a seed always runs the same way.
  */
 import { url as inspectorUrl } from 'node:inspector';
-import { Script, createContext } from 'node:vm';
-import { abandonEvent } from '../../sim/guest/program/current.ts';
+import { createContext, Script } from 'node:vm';
+import { abandonEvent } from '../../sim/guest/index.ts';
 import { usedMs } from './thread-time.ts';
 import { whereEndless } from './where-endless.ts';
 
@@ -59,7 +59,7 @@ function stopLate(run: () => void, limitMs: number, clock: () => number): void {
     if ((error as { code?: unknown }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     // The engine skips the `finally` blocks that would have restored these.
     Error.prepareStackTrace = prepareStackTrace!;
-    throw new Stopped(abandonEvent()?.program.name ?? 'a program', clock() - began, error);
+    throw new Stopped(abandonEvent() ?? 'a program', clock() - began, error);
   } finally {
     holder.run = () => {};
   }

@@ -5,11 +5,10 @@
 import type { AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../core/observe.ts';
 import type { Ports, Process } from '../../core/ports.ts';
-import { valuesOf, wordsOf } from '../../sim/guest/blame/failure.ts';
-import { realStack } from '../../sim/guest/errors/stack.ts';
+import { realStack, valuesOf, wordsOf } from '../../sim/guest/index.ts';
 import type { World } from '../../sim/world.ts';
-import type { Load } from './load-driver.ts';
 import type { ClientProcess, ScenarioPlan } from '../author/scenario.ts';
+import type { Load } from './load-driver.ts';
 import { whereThrown } from './thrown.ts';
 
 /** Timer key next to that of the load; clients use 0 … 59. */

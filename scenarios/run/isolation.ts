@@ -7,8 +7,8 @@ import { requestsOf, type Request } from '../../properties/run/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { isolationAdvice, overlappingIn } from '../../reports/story/programs/overlapping.ts';
 import type { Story } from '../../reports/story/step.ts';
-import { inTrial, type Trial } from '../../sim/servers/postgres/trial.ts';
-import { undoLatePatches } from '../../sim/guest/monkey-patches/monkey-patches.ts';
+import { undoLatePatches } from '../../sim/guest/index.ts';
+import { inTrial, type Trial } from '../../sim/servers/index.ts';
 
 /** Runs the seed again. Requests must have the same ids as in the recorded run. */
 export interface Again {

@@ -2,15 +2,15 @@
 import type { Envelope, Observation } from '../../core/observe.ts';
 import type { Ports, Process } from '../../core/ports.ts';
 import { plainCodec } from '../../sim/digest.ts';
-import { outside } from '../../sim/guest/program/current.ts';
+import { outside } from '../../sim/guest/index.ts';
 import { selectorOf } from '../../sim/targets.ts';
 import { World } from '../../sim/world.ts';
-import { FinalCalls } from './final-calls.ts';
+import type { ClientProcess, Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { leftBehind } from '../runtimes/leak-detector.ts';
+import { FinalCalls } from './final-calls.ts';
 import { Load } from './load-driver.ts';
 import type { RunOptions } from './run-contract.ts';
 import type { RunRecorder } from './run-recorder.ts';
-import type { ClientProcess, Scenario, ScenarioPlan } from '../author/scenario.ts';
 
 type Observe = (observation: Observation, envelope: Envelope, kind: string) => void;
 

@@ -1,15 +1,11 @@
 /** Runs one seed from its plan to a verdict: builds the world, checks the scenario's properties, stops at the first violation, and counts. */
-import { perGroup, routed } from '../../properties/per-group.ts';
 import type { Finding } from '../../properties/finding.ts';
-import { Watchers } from '../../properties/watchers.ts';
+import { perGroup, routed } from '../../properties/per-group.ts';
 import type { Assumption, Handlers, Property } from '../../properties/property.ts';
-import { closeAllLeaks } from '../../sim/guest/program/leaks.ts';
+import { Watchers } from '../../properties/watchers.ts';
+import type { FaultData } from '../../reports/result/tally.ts';
+import { inUtc, takeSimulatorError, undoLatePatches, withPrograms } from '../../sim/guest/index.ts';
 import { heartbeat } from '../../sim/heartbeat.ts';
-import { takeSimulatorError } from '../../sim/guest/errors/simulator-errors.ts';
-import { checkDrain } from '../../sim/guest/engine/drain.ts';
-import { hideGlobals } from '../../sim/guest/environment/global-object.ts';
-import { beginRun, endRun, undoLatePatches } from '../../sim/guest/monkey-patches/monkey-patches.ts';
-import { inUtc } from '../../sim/guest/node/time/current-zone.ts';
 import { lockstep, type Divergence } from '../../sim/lockstep.ts';
 import { driftOf } from '../../sim/nemesis/clocks.ts';
 import { partitionFaults } from '../../sim/nemesis/partitions.ts';
@@ -17,22 +13,21 @@ import { planLengthUs, type Episode, type WorldPlan } from '../../sim/plan.ts';
 import { streamOf } from '../../sim/random.ts';
 import type { World, WorldStats } from '../../sim/world.ts';
 import { isAtEnd } from '../author/at-end.ts';
-import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { isMinority } from '../author/draw-plan.ts';
 import { startOf } from '../author/plan-parts.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { checkBlame } from '../runtimes/blame.ts';
 import { checkNode } from '../runtimes/check-node.ts';
 import { doubtsOf } from '../runtimes/doubts.ts';
 import { LaterListener } from '../runtimes/later-listener.ts';
 import { leftBehind } from '../runtimes/leak-detector.ts';
-import { makeWorld } from './make-world.ts';
-import { RunMeasures } from './run-measures.ts';
-import type { FaultData } from '../../reports/result/tally.ts';
-import type { RunCounts, RunOptions, SeedResult } from './run-contract.ts';
-import { describeThrown } from './thrown.ts';
 import { whyUnserved, withReason } from '../runtimes/unserved.ts';
 import { withValueInSentence } from '../runtimes/value-in-sentence.ts';
-import { happenedAtUs, whatLedTo, STEPS_PER_SIGN, type LedTo } from './what-led-to.ts';
+import { makeWorld } from './make-world.ts';
+import type { RunCounts, RunOptions, SeedResult } from './run-contract.ts';
+import { RunMeasures } from './run-measures.ts';
+import { describeThrown } from './thrown.ts';
+import { happenedAtUs, STEPS_PER_SIGN, whatLedTo, type LedTo } from './what-led-to.ts';
 
 /** Most states that a linearizability search visits: about two seconds. */
 export const STATES_MAX = 8_000_000;
@@ -226,21 +221,13 @@ function ledTo(scenario: Scenario, plan: ScenarioPlan, options: RunOptions, find
 }
 
 function watched<T>({ system }: Scenario, work: () => T): T {
-  return inUtc(() => (system.runsPrograms === true ? withPrograms(work) : leftBehind.during(work)));
+  return inUtc(() => (system.runsPrograms === true ? checkedRun(work) : leftBehind.during(work)));
 }
 
 /** Programs may leave timers and promises when they return, because their kernels run them later. */
-function withPrograms<T>(work: () => T): T {
+function checkedRun<T>(work: () => T): T {
   checkNode();
-  checkDrain();
-  hideGlobals();
-  beginRun();
-  try {
-    return work();
-  } finally {
-    closeAllLeaks();
-    endRun();
-  }
+  return withPrograms(work);
 }
 
 function runAndJudge(scenario: Scenario, seed: number, options: RunOptions): SeedResult {

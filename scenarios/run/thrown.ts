@@ -2,8 +2,8 @@
 import { fileURLToPath } from 'node:url';
 import { isError } from '../../core/text/realms.ts';
 import type { ThrownError } from '../../properties/property.ts';
+import { valuesOf } from '../../sim/guest/index.ts';
 import { slashed } from '../../sim/platform/real-paths.ts';
-import { valuesOf } from '../../sim/guest/blame/failure.ts';
 import { inSource, packageUrl } from '../input/source-place.ts';
 
 /** Most frames shown, the innermost ones. */

@@ -1,8 +1,7 @@
 /** Withdraws the violations of programs that the simulator itself may have caused. */
 import type { Finding } from '../../properties/finding.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
-import { internalError } from '../../sim/guest/blame/causes.ts';
-import { takeSimulatorError } from '../../sim/guest/errors/simulator-errors.ts';
+import { internalError, takeSimulatorError } from '../../sim/guest/index.ts';
 import { ProcessFailure } from '../../sim/runtime.ts';
 
 /**

@@ -4,12 +4,10 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { checkPatches } from '../../sim/guest/engine/patches/apply.ts';
-import { internals } from '../../sim/guest/engine/internals.ts';
-import { cacheFolder } from '../../sim/guest/load/transform-cache.ts';
-import { checkRuntime, isSupported, unsupportedNode } from '../../sim/platform/supported-nodes.ts';
-import { writeWhole } from '../input/whole-file.ts';
+import { cacheFolder, checkEngine } from '../../sim/guest/index.ts';
+import { isSupported, unsupportedNode } from '../../sim/platform/supported-nodes.ts';
 import { packageUrl } from '../input/source-place.ts';
+import { writeWhole } from '../input/whole-file.ts';
 
 /** The test takes a second or two. This limit ends one that hangs. */
 const TEST_MS_MAX = 120_000;
@@ -19,13 +17,7 @@ let isTrusted = false;
 /** @throws CannotRun `UNSUPPORTED_NODE` */
 export function checkNode(): void {
   if (isTrusted) return;
-  checkRuntime();
-  try {
-    internals();
-  } catch (error) {
-    throw unsupportedNode(`its library cannot be reached (${String(error)})`);
-  }
-  checkPatches();
+  checkEngine();
   const problem = isSupported() ? null : rememberedSelfTest();
   if (problem !== null) throw unsupportedNode(`the self-test of Stormglass failed: ${problem}`);
   trustNode();

@@ -1,6 +1,6 @@
 /** Explains why no operation succeeded: a service refuses connections, because its program does not listen on that port, or clients ask for a host that does not exist. */
 import type { Finding } from '../../properties/finding.ts';
-import type { MachineState } from '../../sim/guest/kernel/kernel.ts';
+import type { MachineState } from '../../sim/guest/index.ts';
 import type { World } from '../../sim/world.ts';
 
 /** Names the service or client, and the next step, after a run; null if neither is the reason. */

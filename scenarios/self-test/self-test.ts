@@ -1,8 +1,9 @@
 /** Runs the program of the self-test. */
+import { serverProgram } from '../../sim/servers/index.ts';
 import { scenario } from '../author/define.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import { runSeed } from '../run/run-seed.ts';
-import { serverProgram, services } from '../services/services.ts';
+import { services } from '../services/services.ts';
 
 /** The same on every supported Node. A change of the kernel may change it: `self-test.test.ts` then prints the new one. */
 const HASH = '9b2672475e33';

@@ -11,12 +11,15 @@
  */
 import type { Outcome } from '../../core/observe.ts';
 import type { Ports } from '../../core/ports.ts';
-import { adviceForCauses, isAssertion } from '../../sim/guest/blame/advice.ts';
-import { causeInSimulator } from '../../sim/guest/blame/causes.ts';
-import { wordsOf } from '../../sim/guest/blame/failure.ts';
-import { Kernel } from '../../sim/guest/kernel/kernel.ts';
-import { workOn } from '../../sim/guest/trace/tracing.ts';
-import type { Program } from '../../sim/guest/program/guest.ts';
+import type { Program } from '../../sim/guest/index.ts';
+import {
+  adviceForCauses,
+  blameSimulatorFor,
+  isAssertion,
+  Kernel,
+  wordsOf,
+  workOn,
+} from '../../sim/guest/index.ts';
 import type { ClientProcess, Done } from '../author/scenario.ts';
 
 /** How long a check's own requests may last after it has ended. */
@@ -47,8 +50,7 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
               client.failAssertion(error);
               return;
             }
-            const cause = causeInSimulator(client, error);
-            if (cause !== null) client.cannotRun(cause);
+            blameSimulatorFor(client, error);
             const hasSent = kernel.network.sentData > sentData || kernel.network.hasUnsent;
             const { name, message } = wordsOf(error);
             client.print('warn', `${called}: ${name}: ${message}`);
@@ -71,8 +73,7 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
           // Its last requests begin after this promise.
           () => client.immediate(() => endWithRequests(LOOKS_MAX)),
           (error: unknown) => {
-            const cause = causeInSimulator(client, error);
-            if (cause !== null) client.cannotRun(cause);
+            blameSimulatorFor(client, error);
             const advice = adviceForCauses(error, [...program.names.keys()]);
             ended(error ?? new Error('rejected without a reason'), advice);
           },

@@ -1,6 +1,6 @@
 /** The masters that replicas and Sentinels of Redis are told to follow. A wrong one would leave them waiting without a word. */
 import { basename, dirname } from 'node:path';
-import type { Program } from '../../sim/guest/program/guest.ts';
+import type { Program } from '../../sim/guest/index.ts';
 
 /** By simulated server: a setting, and where the host of the master stands in its value. */
 const settings: { readonly [server: string]: readonly [name: string, word: number] } = {

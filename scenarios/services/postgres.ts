@@ -1,13 +1,12 @@
 /** A PostgreSQL server as a service. */
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { readSource } from '../../sim/platform/line-ends.ts';
-import { prepare } from '../../sim/servers/postgres/package.ts';
+import { prepare, serverProgram } from '../../sim/servers/index.ts';
 import { checkNames } from '../author/check-names.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { shownPath } from '../input/shown-path.ts';
-import type { Service } from './services.ts';
-import { serverProgram } from './services.ts';
 import { fileOfCaller } from './caller-folder.ts';
+import type { Service } from './services.ts';
 
 /** How a PostgreSQL server starts. */
 export interface PostgresOptions {

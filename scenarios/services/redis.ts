@@ -1,9 +1,8 @@
 /** A Redis server as a service. */
+import { serverProgram, Settings } from '../../sim/servers/index.ts';
 import { checkNames } from '../author/check-names.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
-import { Settings } from '../../sim/servers/redis/settings.ts';
 import type { Service } from './services.ts';
-import { serverProgram } from './services.ts';
 
 /** Delay before a server restarts after its disk failed. */
 export const RESTART_MS = 1_000;

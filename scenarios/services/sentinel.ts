@@ -1,9 +1,9 @@
 /** Redis Sentinels as a service. */
+import { serverProgram } from '../../sim/servers/index.ts';
 import { checkNames } from '../author/check-names.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
-import { PORT, RESTART_MS, given, wordsOf } from './redis.ts';
+import { given, PORT, RESTART_MS, wordsOf } from './redis.ts';
 import type { Service } from './services.ts';
-import { serverProgram } from './services.ts';
 
 /** With fewer, one that fails leaves no majority. */
 const REPLICAS = 3;

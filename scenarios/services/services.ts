@@ -1,22 +1,25 @@
 /** Runs ordinary programs as a system. Each service is a file that Node could run, with its npm packages, on one or several simulated hosts. Programs connect to services by name. */
-import { basename, dirname, extname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import type { Ports } from '../../core/ports.ts';
+import type { CommandStub, Program } from '../../sim/guest/index.ts';
+import {
+  exportedNames,
+  findFrom,
+  isOwnCode,
+  Kernel,
+  machineCodec,
+  takeAsSpelled,
+  ZONE_ADVICE,
+  zoneNamed,
+} from '../../sim/guest/index.ts';
 import { slashed } from '../../sim/platform/real-paths.ts';
-import { takeAsSpelled } from '../../sim/guest/checkout/spelling.ts';
-import { machineCodec } from '../../sim/guest/network/codec.ts';
-import { Kernel } from '../../sim/guest/kernel/kernel.ts';
-import { exportedNames } from '../../sim/guest/load/exported.ts';
-import { findFrom } from '../../sim/guest/load/resolve.ts';
-import type { Program } from '../../sim/guest/program/guest.ts';
-import type { CommandStub } from '../../sim/guest/node/child-process/stubbed.ts';
-import { ZONE_ADVICE } from '../../sim/guest/node/time/current-zone.ts';
-import { zoneNamed } from '../../sim/guest/node/time/time-zone.ts';
+import { attachServer } from '../../sim/servers/index.ts';
 import { checkNames } from '../author/check-names.ts';
 import { clientName } from '../author/host-names.ts';
-import { ScenarioError } from '../input/scenario-error.ts';
 import type { Done, System } from '../author/scenario.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import { callerFolder } from './caller-folder.ts';
 import { clientOf } from './client.ts';
 import { problemOfMaster } from './masters.ts';
@@ -78,6 +81,7 @@ export function services(
     const { replicas = 1, env = {}, args = [], restartMs = null } = service;
     const entry = fileAt(from, service.run, `service "${name}"`);
     const commands = commandsOf(name, service, from);
+    const prepare = isOwnCode(entry) ? attachServer : undefined;
     const hosts: number[] = [];
     for (let replica = 1; replica <= replicas; replica += 1) {
       const own = replicas === 1 ? name : `${name}-${replica}`;
@@ -87,7 +91,17 @@ export function services(
       names.set(own, [host]);
       const environment = typeof env === 'function' ? env(replica) : env;
       checkZone(own, environment);
-      programs.push({ entry, name: own, names, env: environment, argv: args, restartMs, commands, node });
+      programs.push({
+        entry,
+        name: own,
+        names,
+        env: environment,
+        argv: args,
+        restartMs,
+        commands,
+        node,
+        prepare,
+      });
     }
     names.set(name, hosts);
   }
@@ -131,12 +145,6 @@ function knowing({ servers }: Ports, program: Program): Program {
     if (left.length > 0) names.set(name, left);
   }
   return { ...program, names };
-}
-
-/** The program of a simulated server, by the name of its folder. It has the extension of this file: `.js` after the build. */
-export function serverProgram(name: string): string {
-  const file = `../../sim/servers/${name}/main${extname(import.meta.url)}`;
-  return fileURLToPath(new URL(file, import.meta.url));
 }
 
 function refuse(what: string, next: string): never {

@@ -1,12 +1,12 @@
 /** A stub for an external HTTP service, such as a payment provider. A script defines its answers, and the seed draws its errors and delays. */
+import { serverProgram } from '../../sim/servers/index.ts';
 import { checkNames } from '../author/check-names.ts';
-import { ScenarioError } from '../input/scenario-error.ts';
 import type { Range } from '../author/scenario.ts';
-import type { Service } from './services.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import { fileOfCaller } from './caller-folder.ts';
-import { serverProgram } from './services.ts';
+import type { Service } from './services.ts';
 
-export type { Answers, StubAnswer, StubRequest } from '../../sim/servers/stub/routes.ts';
+export type { Answers, StubAnswer, StubRequest } from '../../sim/servers/index.ts';
 
 /** Errors and delays of a stub. */
 export interface StubOptions {

@@ -2,8 +2,8 @@
  * Messages of gRPC in readable form: `{"R7", 66, {"Ann"}}`. Protocol Buffers send no names, so these are the values of the fields, in their order. As with
  * `protoc --decode_raw`, the types are a guess (protobuf.dev/programming-guides/encoding).
  */
-import { isUtf8 } from 'node:buffer';
 import type { Buffer } from 'node:buffer';
+import { isUtf8 } from 'node:buffer';
 
 /** Each message follows a byte that says whether it is compressed, and four with its length. */
 const PREFIX = 5;

@@ -1,5 +1,7 @@
 /** Frames of HTTP/2 in readable form. */
 import { STATUS_CODES } from 'node:http';
+import { formatGrpc } from './grpc.ts';
+import type { Frame } from './http2-frames.ts';
 import {
   ALTSVC,
   DATA,
@@ -14,9 +16,7 @@ import {
   SETTINGS,
   WINDOW_UPDATE,
 } from './http2-frames.ts';
-import type { Frame } from './http2-frames.ts';
 import { headersIn } from './http2-message.ts';
-import { formatGrpc } from './grpc.ts';
 
 /** Names of frames that belong to no message. */
 const names: { readonly [type: number]: string } = {

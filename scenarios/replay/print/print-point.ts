@@ -1,6 +1,6 @@
 /** What `replay --print` takes: `wallet.ts:12 balance`. */
+import { transform } from '../../../sim/guest/index.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
-import { transform } from '../../../sim/guest/load/transform.ts';
 import { InputError } from '../../input/input-error.ts';
 
 /** An expression, and the line of a program where it is evaluated. */

@@ -1,8 +1,8 @@
 /** Says what a user can do about an error of a program, as sentences and steps. */
-import { isError } from '../../../core/text/realms.ts';
 import { nearest } from '../../../core/text/nearest.ts';
-import { missingIn } from '../node/process/environment.ts';
+import { isError } from '../../../core/text/realms.ts';
 import { missingOf } from '../load/resolve.ts';
+import { missingIn } from '../node/process/environment.ts';
 
 /** How a program ended. */
 export type Ending = 'exit' | 'assertion' | 'uncaughtException' | 'unhandledRejection';

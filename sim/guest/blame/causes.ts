@@ -2,16 +2,16 @@
 import { readFileSync } from 'node:fs';
 import { isError } from '../../../core/text/realms.ts';
 import { CannotRun } from '../../cannot-run.ts';
-import { withCauses } from './advice.ts';
-import { currentGuest } from '../program/current.ts';
-import { realSite } from '../engine/call-sites.ts';
-import { missingOf } from '../load/resolve.ts';
-import type { Guest } from '../program/guest.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
+import { realSite } from '../engine/call-sites.ts';
+import { internalError, noteSimulatorError, simulatorErrorIn } from '../errors/simulator-errors.ts';
 import { placesIn, programStack, realStack } from '../errors/stack.ts';
+import { missingOf } from '../load/resolve.ts';
+import { currentGuest } from '../program/current.ts';
+import type { Guest } from '../program/guest.ts';
 import { seenBy } from '../program/seen-node.ts';
+import { withCauses } from './advice.ts';
 import { missingName } from './missing-names.ts';
-import { noteSimulatorError, simulatorErrorIn } from '../errors/simulator-errors.ts';
 import { aboutUndefined, undefinedUses } from './undefined-uses.ts';
 
 /** What V8 says about a mistake in code. Our code throws none of these on purpose. */
@@ -36,10 +36,15 @@ export const examinedStack: typeof programStack = (error, frames) => {
 };
 
 /**
- * Call it during the program's event.
+ * Ends the run without a verdict if the simulator has caused the error. Call it during the program's event.
  * @param error one that has ended the program, or a call of a client
- * @returns null if the program is to blame
  */
+export function blameSimulatorFor(guest: Guest, error: unknown): void {
+  const cause = causeInSimulator(guest, error);
+  if (cause !== null) guest.cannotRun(cause);
+}
+
+/** Null if the program is to blame. */
 export function causeInSimulator(guest: Guest, error: unknown): CannotRun | null {
   for (const one of withCauses(error)) {
     // Reading the stack examines the error.
@@ -104,13 +109,4 @@ function crashOfServer(guest: Guest, error: NodeJS.ErrnoException): CannotRun | 
 
 function bugIn({ program }: Guest, error: Error, place: string): CannotRun {
   return internalError(`Stormglass failed in ${program.name}, in ${place}: ${String(error)}`);
-}
-
-/** @param what a sentence without its full stop */
-export function internalError(what: string): CannotRun {
-  return new CannotRun(
-    'CANNOT_RUN',
-    `${what.replace(/\.$/, '')}.`,
-    'Please report this as a bug of Stormglass.',
-  );
 }

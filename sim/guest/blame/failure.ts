@@ -1,33 +1,11 @@
 /** Describes why a program failed: what happened, where, and what to do next. */
 import { isError } from '../../../core/text/realms.ts';
-import { ProcessFailure } from '../../runtime.ts';
 import type { HowFailed } from '../../runtime.ts';
-import { adviceFor, isAssertion, withCauses } from './advice.ts';
-import type { Ending, Situation } from './advice.ts';
 import { realStack } from '../errors/stack.ts';
-
-/** Thrown by the kernel. The program's own error may be any value, and belongs to the program. */
-export class ProgramFailure extends ProcessFailure {
-  /** Sentences and steps for the user. */
-  readonly advice: readonly string[];
-  /** The values that the program's error names. */
-  readonly about: NamedValues | undefined;
-
-  constructor(
-    how: HowFailed | null,
-    name: string,
-    message: string,
-    stack: string,
-    advice: readonly string[],
-    about: NamedValues | undefined,
-  ) {
-    super(how, message);
-    this.about = about;
-    this.name = name;
-    this.stack = stack;
-    this.advice = advice;
-  }
-}
+import type { NamedValues } from '../program/program-failure.ts';
+import { ProgramFailure } from '../program/program-failure.ts';
+import type { Ending, Situation } from './advice.ts';
+import { adviceFor, isAssertion, withCauses } from './advice.ts';
 
 /** Call this during the program's event, because a stack is computed when it is first read. */
 export function failureOf(error: unknown, ending: Ending, situation: Situation): ProgramFailure {
@@ -46,10 +24,6 @@ function howEnded(error: unknown, ending: Ending): HowFailed | null {
   if (ending === 'exit') return 'exited';
   if (ending === 'uncaughtException') return null;
   return isAssertion(error) ? 'failed-assertion' : 'unhandled-rejection';
-}
-
-interface NamedValues {
-  readonly [name: string]: string | number;
 }
 
 /** The values in the field `about` of an error: `Object.assign(new Error('order 7 was charged twice'), { about: { order: 7 } })`. */

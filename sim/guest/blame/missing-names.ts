@@ -1,10 +1,10 @@
 /** Recognises the errors of a program that uses a name of Node which it does not find here, although its own Node has it. */
 import process from 'node:process';
 import { CannotRun } from '../../cannot-run.ts';
+import { runningVersion } from '../../platform/node-version.ts';
 import { isHiddenGlobal } from '../environment/global-object.ts';
 import { isInVersion, verdictsOf } from '../names/verdicts.ts';
 import type { SeenNode } from '../program/seen-node.ts';
-import { runningVersion } from '../../platform/node-version.ts';
 import type { Use } from './undefined-uses.ts';
 
 const LEAVE_OUT = 'Leave it out in simulated runs.';

@@ -1,13 +1,12 @@
 /** The project of a program: the real folders with its code and packages, and where it sees them. These paths are the same on every machine. */
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Mounts } from './mounts.ts';
-import type { Mount } from './mounts.ts';
-import { makeShownIn } from './paths-in-text.ts';
 import { isIn, realFolder, realPath } from '../../platform/real-paths.ts';
-import { foldersOfPackages, packageOf } from '../load/resolve.ts';
-import type { Program } from '../program/guest.ts';
+import type { Mount } from './mounts.ts';
+import { Mounts } from './mounts.ts';
 import { isOwnCode } from './own-code.ts';
+import { foldersOfPackages, packageOf } from './packages.ts';
+import { makeShownIn } from './paths-in-text.ts';
 
 export interface Project {
   /** The real folder. */
@@ -31,18 +30,6 @@ export function projectOf(entry: string): Project {
     byEntry.set(entry, (project = projectIn(isHere ? here : (packageOf(entry)?.folder ?? dirname(entry)))));
   }
   return project;
-}
-
-/** The file that decides the project of a service. For a stub, that is the module with its answers. */
-export function mainOf({ entry, env }: Program): string {
-  return (isOwnCode(entry) ? env['STUB_ANSWERS'] : undefined) ?? entry;
-}
-
-/** The program, with the paths that it sees in place of real ones in its environment and arguments. */
-export function inProject(program: Program, { shownIn }: Project): Program {
-  const shown = (text: string): string => (typeof text === 'string' ? shownIn(text) : text);
-  const env = Object.fromEntries(Object.entries(program.env).map(([name, text]) => [name, shown(text)]));
-  return { ...program, env, argv: program.argv.map(shown) };
 }
 
 export function projectIn(real: string): Project {

@@ -1,7 +1,7 @@
 /** Files of the checkout, as programs get them on every system. */
 import { Buffer } from 'node:buffer';
-import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
 import type { Stats } from 'node:fs';
+import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
 import { isConverted, mayBeConverted, withLf } from '../../platform/line-ends.ts';
 
 export interface RealFile {

@@ -2,10 +2,10 @@
  * What Node's bindings have, and the simulated ones lack. A new version of Node may call it. Then the run ends without a verdict: the call neither
  * reaches the real machine, nor looks like an error of the program.
  */
-import { currentGuest } from '../program/current.ts';
 import { unsupportedNode } from '../../platform/supported-nodes.ts';
+import { currentGuest } from '../program/current.ts';
+import type { Binding } from './binding.ts';
 import { internals } from './internals.ts';
-import type { Binding } from './internals.ts';
 import { isOwn } from './own-modules.ts';
 
 /** Functions and classes of Node's own bindings that touch nothing outside the program. */

@@ -1,10 +1,10 @@
 /** Call sites for programs that set `Error.prepareStackTrace`, as `depd` and `callsites` do. They name the paths that programs see. */
 import { isAbsolute } from 'node:path';
-import { currentGuest } from '../program/current.ts';
 import { slashed } from '../../platform/real-paths.ts';
-import { internals } from './internals.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
 import type { Project } from '../checkout/project.ts';
+import { currentGuest } from '../program/current.ts';
+import { internals } from './internals.ts';
 
 type Site = NodeJS.CallSite;
 type Format = (global: unknown, error: Error, sites: readonly Site[]) => unknown;

@@ -2,11 +2,9 @@
  * Runs all promises and ticks to their end, so that an event of a program is complete when it returns.
  *
  * Node has no public function for this. `process._tickCallback` is what Node itself runs after each callback. It does nothing
- * inside a promise's callback, so worlds with programs cannot run there. `checkDrain` detects both problems when a program
- * starts.
+ * inside a promise's callback, so worlds with programs cannot run there. `canDrain` detects both problems.
  */
 import process from 'node:process';
-import { GuestError } from '../errors/errors.ts';
 import { unsupportedNode } from '../../platform/supported-nodes.ts';
 
 interface Inner {
@@ -54,16 +52,12 @@ export function drain(): void {
   }
 }
 
-/** @throws GuestError if promises would wait until after the run */
-export function checkDrain(): void {
+/** False inside a promise. @throws CannotRun if this Node cannot drain at all */
+export function canDrain(): boolean {
   if (typeof tick !== 'function') throw unsupportedNode('it has no process._tickCallback');
   let ran = 0;
   process.nextTick(() => (ran += 1));
   void Promise.resolve().then(() => (ran += 2));
   tick.call(process);
-  if (ran === 3) return;
-  throw new GuestError(
-    'GUEST_IN_PROMISE',
-    'a run with programs was started inside a promise, where their own promises cannot run. Write await inMacrotask(() => …) around the call, or use expectHolds.',
-  );
+  return ran === 3;
 }

@@ -8,8 +8,8 @@
 import inspector from 'node:inspector';
 import net from 'node:net';
 import process from 'node:process';
+import type { Binding } from './binding.ts';
 
-export type Binding = Record<string, unknown>;
 export interface Primordials {
   readonly [name: string]: unknown;
 }

@@ -1,8 +1,8 @@
 /** Makes a program's instance of Node's library take the branches for Linux. */
 import process from 'node:process';
-import { internals } from './internals.ts';
 import { fileURLToPath, pathToFileURL } from '../linux/file-urls.ts';
 import { signals } from '../linux/numbers.ts';
+import { internals } from './internals.ts';
 
 /** The thread's `process`, for modules that need nothing of the program's. */
 export const processOnLinux = Object.create(process, { platform: { value: 'linux' } }) as object;

@@ -6,11 +6,11 @@
 import { AsyncResource } from 'node:async_hooks';
 import process from 'node:process';
 import { promiseHooks } from 'node:v8';
+import type { Guest } from '../program/guest.ts';
+import { trackResource, untrackResource } from '../program/leaks.ts';
 import { keepingContexts } from './async-contexts.ts';
 import { drain, drainInstead, drainsDone, isDrainReplaced } from './drain.ts';
-import { untrackResource, trackResource } from '../program/leaks.ts';
 import { internals } from './internals.ts';
-import type { Guest } from '../program/guest.ts';
 
 interface Tick {
   readonly callback: (...args: unknown[]) => void;

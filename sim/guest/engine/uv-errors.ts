@@ -1,10 +1,10 @@
 /** Gives libuv's errors the numbers of Linux: in the binding `uv` of programs, and in the modules that they share with the thread. */
-import { currentGuest } from '../program/current.ts';
-import { internals } from './internals.ts';
-import type { Binding } from './internals.ts';
-import { intercept } from '../program/intercept.ts';
-import type { Call } from '../program/intercept.ts';
 import { uvErrors } from '../linux/numbers.ts';
+import { currentGuest } from '../program/current.ts';
+import type { Call } from '../program/intercept.ts';
+import { intercept } from '../program/intercept.ts';
+import type { Binding } from './binding.ts';
+import { internals } from './internals.ts';
 
 type ErrorMap = ReadonlyMap<number, readonly [name: string, message: string]>;
 

@@ -1,41 +1,37 @@
-/** The simulated operating system, as Node's library asks for it. A binding is made when a module first needs it, because each boot of a program has its own. */
+/** The simulated operating system, as Node's library asks for it. */
+import type { Binding } from '../engine/binding.ts';
+import type { SimulatedBindings } from '../engine/library-instance.ts';
 import { uvBinding } from '../engine/uv-errors.ts';
 import { lookupHints, osConstants } from '../linux/numbers.ts';
-import type { Guest } from '../program/guest.ts';
 import { makeProcessWrap, makeSpawnSync } from '../node/child-process/binding.ts';
 import { makeCryptoJobs } from '../node/crypto/jobs.ts';
 import { makeUdp } from '../node/dgram/datagrams.ts';
-import { surroundingsOf } from '../node/handles/handle.ts';
-import { makeFileBindings } from '../node/fs/binding.ts';
+import { makeNameQueries } from '../node/dns/queries.ts';
 import type { FileBindings } from '../node/fs/binding.ts';
+import { makeFileBindings } from '../node/fs/binding.ts';
 import { constants } from '../node/fs/constants.ts';
+import { surroundingsOf } from '../node/handles/handle.ts';
 import { makeHttpParser } from '../node/http/parser.ts';
 import { makeHttp2 } from '../node/http2/binding.ts';
 import { makeStreamPipe } from '../node/http2/stream-pipe.ts';
-import { internals } from '../engine/internals.ts';
-import type { Binding } from '../engine/internals.ts';
+import { makePipe, makeTcp } from '../node/net/sockets.ts';
+import { makePerformance } from '../node/performance/binding.ts';
+import type { InnerTimers } from '../node/timers/timers.ts';
+import { makeTimerBinding } from '../node/timers/timers.ts';
 import { makeJsStream } from '../node/tls/js-stream.ts';
 import { makeSecureContext } from '../node/tls/secure-context.ts';
-import { makeNameQueries } from '../node/dns/queries.ts';
-import { makePerformance } from '../node/performance/binding.ts';
-import { baseOf, completed } from '../engine/binding-refusals.ts';
-import { makePipe, makeTcp } from '../node/net/sockets.ts';
-import { makeTimerBinding } from '../node/timers/timers.ts';
-import type { InnerTimers } from '../node/timers/timers.ts';
 import { makeTlsWrap } from '../node/tls/tls.ts';
+import type { Guest } from '../program/guest.ts';
 
-/**
- * @param require the program's instance of Node's modules
- * @returns the `internalBinding` of one program. It refuses what is neither simulated nor harmless (`refusals.ts`)
- */
-export function makeBindings(guest: Guest, require: (id: string) => unknown): (name: string) => Binding {
-  const { internalBinding: real } = internals();
+type Find = (name: string) => Binding;
+
+export function bindingsOf(guest: Guest, bind: Find, real: Find): SimulatedBindings {
   const stream_wrap = { streamBaseState: new Int32Array(8) };
   const around = surroundingsOf(guest, stream_wrap.streamBaseState);
   let files: FileBindings | undefined;
   const filesOf = (): FileBindings => (files ??= makeFileBindings(guest, around, real('fs')));
-  const simulated: { readonly [name: string]: () => Binding } = {
-    timers: () => makeTimerBinding(guest, () => require('internal/timers') as InnerTimers),
+  return {
+    timers: () => makeTimerBinding(guest, () => guest.library('internal/timers') as InnerTimers),
     performance: () => makePerformance(guest, real('performance')),
     stream_wrap: () => stream_wrap,
     cares_wrap: () => ({ ...makeNameQueries(around), ...lookupHints }),
@@ -66,14 +62,4 @@ export function makeBindings(guest: Guest, require: (id: string) => unknown): (n
     http2: () => makeHttp2(around, real('http2')),
     stream_pipe: () => makeStreamPipe(around),
   };
-  const made = new Map<string, Binding>();
-  const bind = (name: string): Binding => {
-    let binding = made.get(name);
-    if (binding === undefined) {
-      binding = Object.hasOwn(simulated, name) ? completed(name, simulated[name]!()) : baseOf(name);
-      made.set(name, binding);
-    }
-    return binding;
-  };
-  return bind;
 }

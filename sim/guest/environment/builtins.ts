@@ -1,29 +1,28 @@
 /** Makes Node's modules for a program. `names/modules.ts` says which of their names are Node's own, simulated or refused. */
 import { createRequire, isBuiltin } from 'node:module';
+import { isOwn } from '../engine/own-modules.ts';
 import { nodeError, unsupported } from '../errors/errors.ts';
 import { makeUrl } from '../linux/file-urls.ts';
-import type { Guest } from '../program/guest.ts';
-import { isOwn } from '../engine/own-modules.ts';
 import { admit, admitShared, copyOf } from '../names/exports.ts';
 import { refusedModules, streamClasses } from '../names/modules.ts';
 import { isJudgedModule } from '../names/verdicts.ts';
-import { isClusterWorker } from '../program/process-table.ts';
-import { makeWorkerThreads } from '../node/threads/worker-threads.ts';
-import { seenBy } from '../program/seen-node.ts';
 import { makeAsyncHooks } from '../node/async-hooks/async-hooks.ts';
 import { makeCrypto } from '../node/crypto/crypto.ts';
 import { makeDiagnosticsChannel } from '../node/diagnostics-channel/diagnostics-channel.ts';
 import { makeHttp2Module } from '../node/http2/http2.ts';
 import { makeOs } from '../node/os/os.ts';
 import { makePerformanceHooks } from '../node/performance/perf-hooks.ts';
+import { makeWorkerThreads } from '../node/threads/worker-threads.ts';
 import { makeTerminal } from '../node/tty/tty.ts';
 import { makeUtil } from '../node/util/util.ts';
 import { makeV8 } from '../node/v8/v8.ts';
+import type { Guest } from '../program/guest.ts';
+import { isClusterWorker } from '../program/process-table.ts';
+import { seenBy } from '../program/seen-node.ts';
 
 type Make = (guest: Guest) => object;
-type Require = (id: string) => object;
 
-const real = createRequire(import.meta.url) as Require;
+const real = createRequire(import.meta.url) as (id: string) => object;
 
 /** Programs get the thread's own instance of these. */
 const ofThread = new Set([
@@ -41,9 +40,8 @@ const same: { readonly [module: string]: Make } = {
 
 const simulated: { readonly [module: string]: Make } = {
   async_hooks: makeAsyncHooks,
-  cluster: (guest) => libraryOf(guest)(`internal/cluster/${isClusterWorker(guest) ? 'child' : 'primary'}`),
-  constants: (guest) =>
-    Object.freeze(admit('constants', copyOf(libraryOf(guest)('constants')), seenBy(guest))),
+  cluster: (guest) => guest.library(`internal/cluster/${isClusterWorker(guest) ? 'child' : 'primary'}`),
+  constants: (guest) => Object.freeze(admit('constants', copyOf(guest.library('constants')), seenBy(guest))),
   crypto: makeCrypto,
   diagnostics_channel: makeDiagnosticsChannel,
   http2: makeHttp2Module,
@@ -68,7 +66,7 @@ export function makeBuiltin(guest: Guest, name: string): unknown {
   if (ofThread.has(name)) return admitShared(name, real(name), seen);
   if (!isOwn(name)) return admit(name, {}, seen);
   // The library admits its public modules when it loads them. It needs all names of its private ones itself.
-  const exports = libraryOf(guest)(name);
+  const exports = guest.library(name);
   return name.startsWith('_') ? admitShared(name, exports, seen) : exports;
 }
 
@@ -81,8 +79,4 @@ function unknownModule(name: string): Error {
     unsupported(`node:${name}`, refusedModules[name] ?? 'Leave it out in simulated runs.'),
     { code },
   );
-}
-
-function libraryOf(guest: Guest): Require {
-  return guest.builtin('library') as Require;
 }

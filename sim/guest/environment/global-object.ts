@@ -3,10 +3,10 @@
  * (`global.config = …`, then `config.port`). The engine looks these up in the thread's real global object, so a getter there
  * forwards to the current program. The same getter hides the thread's globals that the program must not find.
  */
-import { currentGuest } from '../program/current.ts';
 import { isVisible, verdictOf } from '../names/verdicts.ts';
-import { seenBy, unnamedNode } from '../program/seen-node.ts';
+import { currentGuest } from '../program/current.ts';
 import type { SeenNode } from '../program/seen-node.ts';
+import { seenBy, unnamedNode } from '../program/seen-node.ts';
 
 type Holder = Record<string, unknown>;
 

@@ -1,17 +1,17 @@
 /** All globals of a program. */
-import type timers from 'node:timers';
-import { performanceClasses, performanceOf } from '../node/performance/performance.ts';
+import { notePromise } from '../engine/queues.ts';
 import { makeConsole } from '../node/console/console.ts';
-import { StrongRef, NoFinalization, WebAssembly } from '../node/language/language.ts';
-import { makeGlobalObject } from './global-object.ts';
+import { fetchOf } from '../node/fetch/fetch.ts';
+import { NoFinalization, StrongRef, WebAssembly } from '../node/language/language.ts';
 import { navigatorGlobals } from '../node/navigator/navigator.ts';
+import { performanceClasses, performanceOf } from '../node/performance/performance.ts';
 import { makeProcess } from '../node/process/process.ts';
-import type { Globals, Guest } from '../program/guest.ts';
-import { webSocketClasses } from '../node/websocket/classes.ts';
 import { makeAtomics } from '../node/threads/atomics.ts';
 import { channelsOf } from '../node/threads/channels.ts';
-import { notePromise } from '../engine/queues.ts';
+import { webSocketClasses } from '../node/websocket/classes.ts';
+import type { Globals, Guest } from '../program/guest.ts';
 import { seenBy } from '../program/seen-node.ts';
+import { makeGlobalObject } from './global-object.ts';
 
 export function makeGlobals(guest: Guest): Globals {
   const seen = seenBy(guest);
@@ -39,7 +39,7 @@ export function makeGlobals(guest: Guest): Globals {
     ...navigatorGlobals(seen),
     crypto: (guest.builtin('crypto') as { webcrypto: unknown }).webcrypto,
     fetch: function fetch(input: unknown, ...init: unknown[]): unknown {
-      return (guest.builtin('fetch') as (...args: unknown[]) => unknown)(input, ...init);
+      return (fetchOf(guest) as (...args: unknown[]) => unknown)(input, ...init);
     },
     abortAfter: (ms: number) => abortAfter(guest, ms),
   };
@@ -49,7 +49,7 @@ export function makeGlobals(guest: Guest): Globals {
 
 function timersOf(guest: Guest): object {
   const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate } =
-    guest.builtin('timers') as typeof timers;
+    guest.builtin('timers');
   return { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate };
 }
 

@@ -4,36 +4,35 @@
  * that program's. Outside of events they work normally. Real sockets, servers and processes are refused during events, so that
  * nothing leaves the simulated world unnoticed.
  */
-import realBuffer from 'node:buffer';
 import childProcess from 'node:child_process';
 import dgram from 'node:dgram';
 import net from 'node:net';
 import process from 'node:process';
 import util from 'node:util';
-import { currentGuest } from '../program/current.ts';
 import { interceptCallSites } from '../engine/call-sites.ts';
-import { internalError } from '../blame/causes.ts';
-import { parseJson } from '../node/language/language.ts';
-import { internals } from '../engine/internals.ts';
+import { minimatch } from '../engine/private-parts.ts';
 import { interceptErrorNumbers } from '../engine/uv-errors.ts';
-import { simulateLocale } from '../node/intl/locale.ts';
-import type { Guest } from '../program/guest.ts';
-import { hideMembers } from '../names/hide.ts';
-import { interceptKeyExport } from '../node/crypto/encrypted-key.ts';
-import { deprecateIn } from '../node/util/deprecate.ts';
-import { interceptForms } from '../node/fetch/form-data.ts';
-import { interceptNotANumber } from '../node/buffer/not-a-number.ts';
-import { classNames } from '../node/performance/user-timing.ts';
-import type { ObjectUrls } from '../node/url/object-urls.ts';
-import { interceptHistograms } from '../node/performance/perf-hooks.ts';
-import { interceptTextBuffers } from '../node/buffer/text-buffers.ts';
-import { interceptZlib } from '../node/zlib/zlib.ts';
-import { interceptClock } from '../node/time/real-clock.ts';
-import { watchShared } from '../monkey-patches/monkey-patches.ts';
+import { internalError } from '../errors/simulator-errors.ts';
 import { watchDefinitions } from '../monkey-patches/definitions.ts';
-import { sharedObjects } from './shared-objects.ts';
-import { intercept } from '../program/intercept.ts';
+import { watchShared } from '../monkey-patches/monkey-patches.ts';
+import { hideMembers } from '../names/hide.ts';
+import { interceptNotANumber } from '../node/buffer/not-a-number.ts';
+import { interceptTextBuffers } from '../node/buffer/text-buffers.ts';
+import { interceptKeyExport } from '../node/crypto/encrypted-key.ts';
+import { interceptForms } from '../node/fetch/form-data.ts';
+import { simulateLocale } from '../node/intl/locale.ts';
+import { parseJson } from '../node/language/language.ts';
+import { interceptHistograms } from '../node/performance/perf-hooks.ts';
+import { classNames } from '../node/performance/user-timing.ts';
+import { interceptClock } from '../node/time/real-clock.ts';
+import { interceptObjectUrls } from '../node/url/object-urls.ts';
+import { deprecateIn } from '../node/util/deprecate.ts';
+import { interceptZlib } from '../node/zlib/zlib.ts';
+import { currentGuest } from '../program/current.ts';
+import type { Guest } from '../program/guest.ts';
 import type { Call, Holder } from '../program/intercept.ts';
+import { intercept } from '../program/intercept.ts';
+import { sharedObjects } from './shared-objects.ts';
 
 /** The kinds of errors that no code of a program catches. */
 export type Uncaught = 'uncaughtException' | 'unhandledRejection';
@@ -54,8 +53,8 @@ type HearUncaught = (guest: Guest, kind: Uncaught, error: unknown, promise: unkn
 export function interceptRealGlobals(uncaught: HearUncaught): void {
   if (installed) return;
   installed = true;
-  // Node loads its matcher of globs on first use, and that draws random numbers. They must not be those of a program.
-  internals().require('internal/deps/minimatch/index');
+  // Node's private modules cannot be reached for the first time during an event. And this one draws random numbers when it loads.
+  minimatch();
   interceptClock();
   simulateLocale();
   const global = globalThis as unknown as Holder;
@@ -99,16 +98,8 @@ export function interceptRealGlobals(uncaught: HearUncaught): void {
   hideMembers();
   // Last, because programs find all of the above when they start.
   const shared = sharedObjects();
-  watchDefinitions(shared);
+  watchDefinitions(shared, () => currentGuest() !== null);
   watchShared(shared);
-}
-
-function interceptObjectUrls(): void {
-  const urls = (guest: Guest): ObjectUrls => guest.builtin('object URLs') as ObjectUrls;
-  const holder = URL as unknown as Holder;
-  intercept(holder, 'createObjectURL', (guest) => urls(guest).create as Call);
-  intercept(holder, 'revokeObjectURL', (guest) => urls(guest).revoke as Call);
-  intercept(realBuffer as unknown as Holder, 'resolveObjectURL', (guest) => urls(guest).resolve as Call);
 }
 
 function streamOfBlob(this: Blob): ReadableStream {

@@ -1,10 +1,9 @@
 /** Exports of Node 22 that are written anew here, because Node's own reach the real machine or differ between its versions. */
-import type * as Fs from 'node:fs';
-import type { Guest } from '../program/guest.ts';
-import { webSocketClasses } from '../node/websocket/classes.ts';
-import { seenBy } from '../program/seen-node.ts';
-import { makeGlobs } from '../node/fs/glob.ts';
 import type { Globs } from '../node/fs/glob.ts';
+import { makeGlobs } from '../node/fs/glob.ts';
+import { webSocketClasses } from '../node/websocket/classes.ts';
+import type { Guest } from '../program/guest.ts';
+import { seenBy } from '../program/seen-node.ts';
 
 /** Puts them into a module that the program's library has just loaded. */
 export function putRewritten(guest: Guest, id: string, exports: object): void {
@@ -20,7 +19,7 @@ export function putRewritten(guest: Guest, id: string, exports: object): void {
 
 function globsOf(guest: Guest): Globs {
   return makeGlobs({
-    fs: () => guest.builtin('fs') as typeof Fs,
+    fs: () => guest.builtin('fs'),
     cwd: () => (guest.globals['process'] as NodeJS.Process).cwd(),
   });
 }

@@ -1,11 +1,11 @@
 /** Lists the objects of JavaScript and Node that all programs of a thread share, and that programs may change: classes, prototypes, modules. */
-import { SourceMap, createRequire } from 'node:module';
-import { constants as ofPerformance, createHistogram } from 'node:perf_hooks';
-import { WebAssembly } from '../node/language/language.ts';
+import { createRequire, SourceMap } from 'node:module';
+import { createHistogram, constants as ofPerformance } from 'node:perf_hooks';
 import { osConstants } from '../linux/numbers.ts';
-import { verdictOf } from '../names/verdicts.ts';
-import { nameIn } from '../monkey-patches/monkey-patches.ts';
 import type { SharedObject } from '../monkey-patches/monkey-patches.ts';
+import { nameIn } from '../monkey-patches/monkey-patches.ts';
+import { verdictOf } from '../names/verdicts.ts';
+import { WebAssembly } from '../node/language/language.ts';
 
 const real = createRequire(import.meta.url);
 

@@ -1,9 +1,9 @@
 /** In recorded runs, `http` tells which request leads to which, and timers tell when they run. */
 import type { IncomingMessage, Server } from 'node:http';
-import type { Guest } from '../program/guest.ts';
-import { callerInProgram, inOwnFolder } from '../errors/stack.ts';
-import { isTraced, sends, serve, workAlone } from '../trace/tracing.ts';
 import { sourceOf } from '../engine/own-modules.ts';
+import { callerInProgram, inOwnFolder } from '../errors/stack.ts';
+import type { Guest } from '../program/guest.ts';
+import { isTraced, sends, serve, workAlone } from '../trace/tracing.ts';
 
 type Class = new (...args: unknown[]) => object;
 type Callback = (...args: unknown[]) => void;

@@ -1,8 +1,8 @@
 /** Errors of programs that are caused by the simulation. Each says what to do instead. */
 import { CannotRun } from '../../cannot-run.ts';
+import { nodeErrorMark, safeString } from '../engine/node-errors.ts';
 import { currentGuest } from '../program/current.ts';
 import { noteSimulatorError } from './simulator-errors.ts';
-import { internals } from '../engine/internals.ts';
 import { realStack, shownCaller } from './stack.ts';
 
 export type GuestCode = 'GUEST_UNSUPPORTED' | 'GUEST_IN_PROMISE';
@@ -79,23 +79,19 @@ export function nodeError(
   message: string,
   Type: new (message: string) => Error = Error,
 ): NodeJS.ErrnoException {
-  const { kIsNodeError } = internals().require('internal/errors') as { readonly kIsNodeError: symbol };
   const error = Object.assign(new Type(message), { code });
   const value = (): string => `${error.name} [${code}]: ${error.message}`;
   return Object.defineProperties(error, {
-    [kIsNodeError]: { value: true },
+    [nodeErrorMark()]: { value: true },
     toString: { value, writable: true, configurable: true },
   });
 }
 
 /** For listeners of `uncaughtException`, if a promise was rejected with something else than an error. */
 export function unhandledRejection(reason: unknown): Error {
-  const { noSideEffectsToString: textOf } = internals().internalBinding('errors') as {
-    noSideEffectsToString: (value: unknown) => string;
-  };
   const message =
     'This error originated either by throwing inside of an async function without a catch block, or by rejecting a promise ' +
-    `which was not handled with .catch(). The promise rejected with the reason "${textOf(reason)}".`;
+    `which was not handled with .catch(). The promise rejected with the reason "${safeString(reason)}".`;
   const error = nodeError('ERR_UNHANDLED_REJECTION', message);
   return Object.defineProperty(error, 'name', {
     value: 'UnhandledPromiseRejection',

@@ -4,7 +4,7 @@
  *
  * Probes are the exception. While it starts, a package may try a native addon or a command, and silently do without it.
  */
-import type { CannotRun } from '../../cannot-run.ts';
+import { CannotRun } from '../../cannot-run.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
 
@@ -46,4 +46,13 @@ export function takeSimulatorError(): CannotRun | null {
 function isStarting(guest: Guest): boolean {
   const serves = guest.program.isCalled === true || guest.network.ownPorts.length > 0;
   return guest.isLoading || (!serves && guest.loopMs() < STARTS_IN_MS);
+}
+
+/** @param what a sentence without its full stop */
+export function internalError(what: string): CannotRun {
+  return new CannotRun(
+    'CANNOT_RUN',
+    `${what.replace(/\.$/, '')}.`,
+    'Please report this as a bug of Stormglass.',
+  );
 }

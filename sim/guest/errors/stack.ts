@@ -4,14 +4,14 @@
  */
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
-import { currentGuest, runAs } from '../program/current.ts';
-import { realSite } from '../engine/call-sites.ts';
 import { realFolder, restIn, slashed } from '../../platform/real-paths.ts';
-import { internals } from '../engine/internals.ts';
-import type { Guest } from '../program/guest.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
-import { projectIn } from '../checkout/project.ts';
 import type { Project } from '../checkout/project.ts';
+import { projectIn } from '../checkout/project.ts';
+import { realSite } from '../engine/call-sites.ts';
+import { nodeErrorMark } from '../engine/node-errors.ts';
+import { currentGuest, runAs } from '../program/current.ts';
+import type { Guest } from '../program/guest.ts';
 
 type Prepare = NonNullable<typeof Error.prepareStackTrace>;
 
@@ -28,9 +28,8 @@ export const programStack: Prepare = (error, frames) => {
 
 /** The first line, as Node writes it. */
 function headOf(error: Error): string {
-  const { kIsNodeError } = internals().require('internal/errors') as { kIsNodeError: symbol };
   const { name, code, message } = error as NodeJS.ErrnoException;
-  return kIsNodeError in error ? `${name} [${code}]: ${message}` : Error.prototype.toString.call(error);
+  return nodeErrorMark() in error ? `${name} [${code}]: ${message}` : Error.prototype.toString.call(error);
 }
 
 interface Frame {

@@ -8,8 +8,8 @@
  * milliseconds, as for a garbage collection or a large document.
  */
 import type { Random } from '../../../core/ports.ts';
-import type { Alarm } from '../../streams/connection.ts';
 import { Alarms } from '../../streams/alarms.ts';
+import type { Alarm } from '../../streams/connection.ts';
 
 const COST_US = [10, 100] as const;
 /** One of this many callbacks … */

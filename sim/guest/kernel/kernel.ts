@@ -12,25 +12,26 @@ import type { DiskError, Ports, Process, Random } from '../../../core/ports.ts';
 import { CannotRun } from '../../cannot-run.ts';
 import type { Alarm } from '../../streams/connection.ts';
 import type { Endpoints } from '../../streams/endpoints.ts';
-import { addressOf } from '../network/addresses.ts';
 import { noHost } from '../blame/advice.ts';
-import { runWaiting } from './after-event.ts';
-import type { Machine } from '../program/machine.ts';
-import { checkDrain } from '../engine/drain.ts';
-import type { ProgramFailure } from '../blame/failure.ts';
-import { signalFirst } from '../node/process/signals.ts';
-import { closeLeaksOfHost, closeLeaksOf } from '../program/leaks.ts';
-import { internals } from '../engine/internals.ts';
-import { MachineNetwork } from '../network/machine-network.ts';
-import type { Program, ProgramEnd } from '../program/guest.ts';
-import { Descriptors, nullDevice } from '../program/descriptors.ts';
-import { ProcessTable } from '../program/process-table.ts';
-import { inProject, mainOf, projectOf } from '../checkout/project.ts';
+import { projectOf } from '../checkout/project.ts';
 import { interceptRealGlobals } from '../environment/real-globals.ts';
-import { RunningProgram } from './running-program.ts';
-import type { ProgramHost } from './running-program.ts';
 import { placesIn } from '../errors/stack.ts';
+import { addressOf } from '../network/addresses.ts';
+import { MachineNetwork } from '../network/machine-network.ts';
+import { signalFirst } from '../node/process/signals.ts';
+import { Descriptors, nullDevice } from '../program/descriptors.ts';
+import type { ProgramEnd } from '../program/guest.ts';
+import { closeLeaksOf, closeLeaksOfHost } from '../program/leaks.ts';
+import type { Machine } from '../program/machine.ts';
+import { ProcessTable } from '../program/process-table.ts';
+import type { ProgramFailure } from '../program/program-failure.ts';
+import type { Program } from '../program/program.ts';
 import { currentCause, workOn } from '../trace/tracing.ts';
+import { runWaiting } from './after-event.ts';
+import { inProject, mainOf } from './placement.ts';
+import { checkDrain } from './run-scope.ts';
+import type { ProgramHost } from './running-program.ts';
+import { RunningProgram } from './running-program.ts';
 
 /** The only timer key that the kernel uses. */
 const TIMER = 0;
@@ -90,8 +91,6 @@ export class Kernel implements Process, ProgramHost {
     const own = inProject(program, projectOf(this.#main));
     this.first = new RunningProgram(this, own, (end) => this.#firstEnded(end));
     this.machine = this.#newMachine();
-    // It loads modules of Node, which is not possible during an event.
-    internals();
     interceptRealGlobals((guest, kind, error, promise) =>
       (guest as RunningProgram).uncaught(error, kind, promise),
     );
@@ -154,12 +153,13 @@ export class Kernel implements Process, ProgramHost {
     const ending = this.#ending;
     const hosts = [...this.first.program.names.keys()];
     const strangers = [...this.unknownHosts].map((name) => noHost(name, hosts));
-    const { holding: holds, exitCode } = this.first;
+    const { exitCode } = this.first;
+    const { listData } = this.machine;
     return {
       // Only read if people want to see it, because databases have to look it up.
-      ...(holds !== null && {
+      ...(listData !== null && {
         get holds() {
-          return holds();
+          return listData();
         },
       }),
       program,
@@ -230,7 +230,7 @@ export class Kernel implements Process, ProgramHost {
       project: projectOf(this.#main),
       main: this.#main,
       processes: new ProcessTable(process, () => PIDS * (ports.boot + 1) + (this.#children += 1)),
-      watches: new Set(),
+      listData: null,
       socketPorts: new Map(),
       addresses: new Map(),
       later: (us, callback) => this.stack.alarm(us, () => stops === this.#stops && callback()),

@@ -6,39 +6,40 @@ import type { DiskError, Ports } from '../../../core/ports.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { CannotRun } from '../../cannot-run.ts';
 import type { Alarm } from '../../streams/connection.ts';
-import { hostOfAddress, isLocal } from '../network/addresses.ts';
 import type { Ending } from '../blame/advice.ts';
-import { runAs } from '../program/current.ts';
 import { causeInOutput, causeInSimulator, examinedStack } from '../blame/causes.ts';
-import { notePrinted } from '../errors/simulator-errors.ts';
-import type { Machine } from '../program/machine.ts';
+import { failureOf } from '../blame/failure.ts';
 import { keepingContexts } from '../engine/async-contexts.ts';
 import { drain } from '../engine/drain.ts';
-import { unhandledRejection } from '../errors/errors.ts';
-import { EventLoop } from './event-loop.ts';
-import { Exit } from '../program/exit.ts';
-import { failureOf } from '../blame/failure.ts';
-import type { ProgramFailure } from '../blame/failure.ts';
+import { makeBuiltin } from '../environment/builtins.ts';
 import { claimUndeclared } from '../environment/global-object.ts';
 import { makeGlobals } from '../environment/globals.ts';
-import { captureOf, emitExit } from '../node/process/process.ts';
-import { Modules } from '../load/modules.ts';
+import { libraryOf } from '../environment/own-library.ts';
+import type { Uncaught } from '../environment/real-globals.ts';
+import { unhandledRejection } from '../errors/errors.ts';
+import { notePrinted } from '../errors/simulator-errors.ts';
 import type { Module } from '../load/modules.ts';
+import { Modules } from '../load/modules.ts';
 import { filesOf } from '../load/program-files.ts';
-import type { ReceiveDatagram, MachineNetwork } from '../network/machine-network.ts';
-import type { Globals, Guest, Program, ProgramEnd, Started } from '../program/guest.ts';
-import { makeBuiltin } from '../environment/builtins.ts';
-import { innerModulesOf, isInner } from '../environment/inner-modules.ts';
-import { completeModuleClass } from '../node/module/module.ts';
+import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
+import { afterLoading, beforeLoading, noPatches, ranUnseen } from '../monkey-patches/monkey-patches.ts';
+import { hostOfAddress, isLocal } from '../network/addresses.ts';
+import type { MachineNetwork, ReceiveDatagram } from '../network/machine-network.ts';
 import { OwnSockets } from '../network/own-sockets.ts';
 import { redirects } from '../node/child-process/stdio.ts';
-import { ProgramClock } from './program-clock.ts';
-import type { Uncaught } from '../environment/real-globals.ts';
+import { completeModuleClass } from '../node/module/module.ts';
+import { captureOf, emitExit } from '../node/process/process.ts';
 import { ActiveResources } from '../program/active-resources.ts';
-import { afterLoading, beforeLoading, noPatches, ranUnseen } from '../monkey-patches/monkey-patches.ts';
-import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
-import { isTraced, printsFor } from '../trace/tracing.ts';
+import { runAs } from '../program/current.ts';
+import { Exit } from '../program/exit.ts';
+import type { Globals, Guest, NodeModules, ProgramEnd, Started } from '../program/guest.ts';
+import type { Machine } from '../program/machine.ts';
+import type { ProgramFailure } from '../program/program-failure.ts';
+import type { Program } from '../program/program.ts';
 import { seenBy } from '../program/seen-node.ts';
+import { isTraced, printsFor } from '../trace/tracing.ts';
+import { EventLoop } from './event-loop.ts';
+import { ProgramClock } from './program-clock.ts';
 
 const LINE_MAX = 500;
 /** The last lines that a program prints before it ends often give the reason. */
@@ -79,8 +80,7 @@ export class RunningProgram implements Started {
   activeResources = new ActiveResources();
   /** Null until the program ends. */
   exitCode: number | null = null;
-  /** Lists the keys, rows or requests of a built-in server. */
-  holding: (() => readonly string[]) | null = null;
+  cache = new Map<object, unknown>();
   isAhead = false;
   isLoading = false;
   readonly #host: ProgramHost;
@@ -88,7 +88,6 @@ export class RunningProgram implements Started {
   readonly #clock: ProgramClock;
   #loop: EventLoop;
   #modules!: Modules;
-  #inner!: (name: string) => unknown;
   #hasBooted = false;
   /** Whether the first module still awaits something at its top level. */
   #isAwaiting = false;
@@ -146,7 +145,6 @@ export class RunningProgram implements Started {
 
   /** Drops all that the program has left to do, and tells no other program. */
   forget(): void {
-    this.holding = null;
     this.#hasBooted = false;
     this.#atEnd = [];
     this.#works = new Set();
@@ -270,9 +268,6 @@ export class RunningProgram implements Started {
   useContexts(bind: Guest['bound']): void {
     this.#bind = bind;
   }
-  holds(lines: () => readonly string[]): void {
-    this.holding = lines;
-  }
   send(to: number, message: unknown): void {
     this.#host.stack.send(to, message);
   }
@@ -291,8 +286,13 @@ export class RunningProgram implements Started {
       if (this.#lastLines.length > LAST_LINES) this.#lastLines.shift();
     }
   }
+  builtin<Name extends keyof NodeModules>(name: Name): NodeModules[Name];
+  builtin(name: string): unknown;
   builtin(name: string): unknown {
-    return isInner(name) ? this.#inner(name) : this.#modules.builtin(name);
+    return this.#modules.builtin(name);
+  }
+  library(id: string): object {
+    return libraryOf(this)(id) as object;
   }
   requireOf(file: string): (specifier: string) => unknown {
     return this.#modules.requireOf(file);
@@ -375,7 +375,7 @@ export class RunningProgram implements Started {
       (name) => makeBuiltin(this, name),
       () => this.#loads(),
     );
-    this.#inner = innerModulesOf(this);
+    this.cache = new Map();
     completeModuleClass(this.builtin('module') as object, seenBy(this));
     // Requests are followed through the program's contexts.
     if (isTraced(this)) this.builtin('async_hooks');

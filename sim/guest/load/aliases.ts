@@ -1,7 +1,7 @@
 /** Path aliases of TypeScript, such as `@app/*`. tsx, Nest and bundlers follow them, so programs that these start rely on them. */
-import { dirname, join, resolve } from 'node:path';
-import { createPathsMatcher, getTsconfig } from 'get-tsconfig';
 import type { TsConfigResult } from 'get-tsconfig';
+import { createPathsMatcher, getTsconfig } from 'get-tsconfig';
+import { dirname, join, resolve } from 'node:path';
 
 interface Aliases {
   readonly config: TsConfigResult;

@@ -4,13 +4,13 @@
  */
 import { extname, sep } from 'node:path';
 import { Script } from 'node:vm';
-import { readSource } from '../../platform/line-ends.ts';
-import { globalNames } from './global-parameters.ts';
 import { heartbeat } from '../../heartbeat.ts';
+import { readSource } from '../../platform/line-ends.ts';
+import { packageOf } from '../checkout/packages.ts';
+import { globalNames } from './global-parameters.ts';
 import { transformed } from './transform-cache.ts';
-import { packageOf } from './resolve.ts';
-import { syntaxNames } from './transform.ts';
 import type { Import } from './transform.ts';
+import { syntaxNames } from './transform.ts';
 
 export type Kind = 'commonjs' | 'module' | 'json' | 'addon';
 

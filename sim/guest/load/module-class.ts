@@ -4,14 +4,14 @@
  */
 import { SourceMap } from 'node:module';
 import { dirname, extname, isAbsolute, join, resolve } from 'node:path/posix';
+import { foldersOfPackages } from '../checkout/packages.ts';
+import { codedError, validators } from '../engine/node-errors.ts';
 import { unsupported } from '../errors/errors.ts';
-import { internals } from '../engine/internals.ts';
 import { fileURLToPath } from '../linux/file-urls.ts';
 import { isBuiltin } from '../names/is-builtin.ts';
 import type { Code } from './code.ts';
-import type { ProgramFiles } from './program-files.ts';
-import { foldersOfPackages } from './resolve.ts';
 import { LateTables } from './late-tables.ts';
+import type { ProgramFiles } from './program-files.ts';
 
 type Extension = (module: Module, filename: string) => void;
 type Parent = Module | null | undefined;
@@ -119,7 +119,7 @@ export function makeModuleClass(loader: Loader): Made {
     }
 
     require(id: string): unknown {
-      checkText(id, 'id');
+      validators().validateString(id, 'id');
       if (id === '') throw wrongValue('id', id, 'must be a non-empty string');
       return Class._load(id, this, false);
     }
@@ -212,11 +212,11 @@ export function makeModuleClass(loader: Loader): Made {
     const { require, resolve, paths } = {
       require: (id: string): unknown => module.require(id),
       resolve: (request: string, options?: ResolveOptions): string => {
-        checkText(request, 'request');
+        validators().validateString(request, 'request');
         return Class._resolveFilename(request, module, false, options);
       },
       paths: (request: string): readonly string[] | null => {
-        checkText(request, 'request');
+        validators().validateString(request, 'request');
         return lookupPaths(request, module);
       },
     };
@@ -301,18 +301,8 @@ function lookupPaths(request: string, parent: Parent): readonly string[] | null 
   return [...(parent?.paths ?? [])];
 }
 
-function checkText(value: unknown, name: string): void {
-  const { validateString } = internals().require('internal/validators') as {
-    readonly validateString: (value: unknown, name: string) => void;
-  };
-  validateString(value, name);
-}
-
 function wrongValue(name: string, value: unknown, reason?: string): Error {
-  const { codes } = internals().require('internal/errors') as {
-    readonly codes: { readonly ERR_INVALID_ARG_VALUE: new (...given: unknown[]) => Error };
-  };
-  return new codes.ERR_INVALID_ARG_VALUE(name, value, reason);
+  return codedError('ERR_INVALID_ARG_VALUE', name, value, reason);
 }
 
 /** In the built package, functions may have other names. */

@@ -1,15 +1,16 @@
 /** Loads the modules of one boot of a program, as Node would. CommonJS is the work of its class `Module` (`module-class.ts`). */
 import { dirname, extname } from 'node:path/posix';
 import { isDrainReplaced } from '../engine/drain.ts';
-import { globalNames } from './global-parameters.ts';
-import type { FirstModule, Globals } from '../program/guest.ts';
 import { verdictOf } from '../names/verdicts.ts';
+import type { Globals } from '../program/guest.ts';
+import type { FirstModule } from '../program/program.ts';
 import type { Code } from './code.ts';
-import { checkNames, findGraph } from './graph.ts';
+import { globalNames } from './global-parameters.ts';
 import type { Graph } from './graph.ts';
+import { checkNames, findGraph } from './graph.ts';
 import { Hooks } from './hooks.ts';
-import { makeModuleClass } from './module-class.ts';
 import type { Module as CommonJs, ModuleClass, Require } from './module-class.ts';
+import { makeModuleClass } from './module-class.ts';
 import { importedOf, importedOfBuiltin, newNamespace, requiredOf, syncBuiltin } from './namespace.ts';
 import { preloadsOf } from './preloads.ts';
 import type { ProgramFiles } from './program-files.ts';

@@ -2,13 +2,14 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { readSource } from '../../platform/line-ends.ts';
+import { foldersOfPackages } from '../checkout/packages.ts';
 import type { Project } from '../checkout/project.ts';
-import { codeFrom, codeOf, jsonOf, kindOf, moduleFrom } from './code.ts';
 import type { Code, Kind } from './code.ts';
-import { findGraph } from './graph.ts';
+import { codeFrom, codeOf, jsonOf, kindOf, moduleFrom } from './code.ts';
 import type { Graph } from './graph.ts';
-import { findFrom, findInFolders, foldersOfPackages, notFound } from './resolve.ts';
+import { findGraph } from './graph.ts';
 import type { Asks } from './resolve.ts';
+import { findFrom, findInFolders, notFound } from './resolve.ts';
 import { fileOf, targetOf } from './urls.ts';
 
 const known = new WeakMap<Project, ProgramFiles>();

@@ -2,29 +2,18 @@
  * Finds the file for an import. It does not use Node's own resolution, whose conditions differ between versions: updating Node
  * must not select other files of a package, and so change a run. All paths here are real.
  */
-import { existsSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { exports as exported, imports as imported } from 'resolve.exports';
 import { realPath, slashed } from '../../platform/real-paths.ts';
+import type { Manifest, Package } from '../checkout/packages.ts';
+import { foldersOfPackages, manifestIn, packageOf } from '../checkout/packages.ts';
 import { isSpelled, takeAsSpelled } from '../checkout/spelling.ts';
 import { isBuiltin } from '../names/is-builtin.ts';
 import { aliasedPaths, formatAlias } from './aliases.ts';
 
 /** How a file is imported. Some packages have different files for each. */
 export type Asks = 'require' | 'import';
-
-export interface Manifest {
-  readonly name?: string;
-  readonly type?: string;
-  readonly main?: string;
-  readonly exports?: unknown;
-  readonly imports?: unknown;
-}
-
-export interface Package {
-  readonly folder: string;
-  readonly manifest: Manifest;
-}
 
 const endings = ['', '.js', '.json', '.node', '.mjs', '.cjs', '.ts', '.mts', '.cts', '.tsx', '.jsx'];
 /** TypeScript imports use the name of the compiled file. */
@@ -35,8 +24,6 @@ const sources: { readonly [ending: string]: readonly string[] } = {
   '.jsx': ['.tsx'],
 };
 
-const manifests = new Map<string, Manifest | null>();
-const packages = new Map<string, Package | null>();
 const found = new Map<string, string | null>();
 
 /** Why a module was not found. */
@@ -101,29 +88,6 @@ function codeOfMissing(parent: string, specifier: string, asks: Asks): string {
   return asks === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND';
 }
 
-/** The package that contains a file; null: none. */
-export function packageOf(file: string): Package | null {
-  const folder = slashed(dirname(file));
-  let known = packages.get(folder);
-  if (known === undefined) {
-    const manifest = manifestIn(folder);
-    if (manifest !== null) known = { folder, manifest };
-    else known = folder === dirname(folder) ? null : packageOf(folder);
-    packages.set(folder, known);
-  }
-  return known;
-}
-
-function manifestIn(folder: string): Manifest | null {
-  let manifest = manifests.get(folder);
-  if (manifest === undefined) {
-    const path = join(folder, 'package.json');
-    manifest = existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as Manifest) : null;
-    manifests.set(folder, manifest);
-  }
-  return manifest;
-}
-
 function search(parent: string, specifier: string, asks: Asks): string | null {
   if (specifier.startsWith('node:')) return asks === 'import' ? specifier.slice('node:'.length) : null;
   if (specifier.includes('\0')) return null;
@@ -160,22 +124,6 @@ function search(parent: string, specifier: string, asks: Asks): string | null {
 function partsOf(specifier: string): { readonly name: string | null; readonly rest: string } {
   const [, name = null, rest = ''] = /^((?:@[^/]+\/)?[^./][^/]*)(\/.*)?$/.exec(specifier) ?? [];
   return { name, rest };
-}
-
-const packageFolders = new Map<string, readonly string[]>();
-
-/** The folders in which Node looks for packages, nearest first. */
-export function foldersOfPackages(file: string): readonly string[] {
-  const start = slashed(dirname(file));
-  const known = packageFolders.get(start);
-  if (known !== undefined) return known;
-  const folders: string[] = [];
-  for (let folder = start; ; folder = dirname(folder)) {
-    if (basename(folder) !== 'node_modules') folders.push(slashed(join(folder, 'node_modules')));
-    if (folder === dirname(folder)) break;
-  }
-  packageFolders.set(start, folders);
-  return folders;
 }
 
 /** Looks for a file or a package in folders that the program names. */

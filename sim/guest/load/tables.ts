@@ -7,8 +7,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
+import { packageOf } from '../checkout/packages.ts';
 import { isPatched } from '../monkey-patches/monkey-patches.ts';
-import { packageOf } from './resolve.ts';
 
 /** The functions of each package. To add one, make sure that they keep no state and use no globals of a program. */
 const packages: { readonly [name: string]: readonly string[] } = {

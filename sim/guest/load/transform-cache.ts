@@ -6,8 +6,8 @@ import { createHash } from 'node:crypto';
 import {
   existsSync,
   mkdirSync,
-  readFileSync,
   readdirSync,
+  readFileSync,
   renameSync,
   rmSync,
   statSync,
@@ -18,8 +18,8 @@ import process from 'node:process';
 import { threadId } from 'node:worker_threads';
 import { realFolder } from '../../platform/real-paths.ts';
 import { assignsFields } from './aliases.ts';
-import { transform, transformerText } from './transform.ts';
 import type { Transformed } from './transform.ts';
+import { transform, transformerText } from './transform.ts';
 
 /** An entry: a line of metadata, and the transformed text. */
 interface Known extends Omit<Transformed, 'code'> {

@@ -2,9 +2,9 @@
  * Converts ECMAScript modules and TypeScript to function bodies. Line numbers stay the same, so stacks, breakpoints and coverage
  * are right without a source map.
  */
+import type * as Package from 'jiti';
 import { createRequire } from 'node:module';
 import { extname } from 'node:path';
-import type * as Package from 'jiti';
 import { assignsFields } from './aliases.ts';
 import { withDecorators } from './decorators.ts';
 import { arrangeFields } from './fields.ts';

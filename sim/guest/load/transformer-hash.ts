@@ -1,6 +1,6 @@
 /** Identifies the code of the transformer, for caches of its results. The build puts the hash in place of this module (`build.mjs`). */
 import { createHash } from 'node:crypto';
-import { readFileSync, readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 /** Covers all of the loader, because the transformer uses many of its files. */

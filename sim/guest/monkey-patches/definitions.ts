@@ -2,17 +2,16 @@
  * Lets changes of shared classes be found fast, and undone. `Object.defineProperty(Array.prototype, 'last', { value })` adds a property
  * that no loop shows and that nobody can remove, and `Object.freeze(Object.prototype)` is for ever.
  */
-import { currentGuest } from '../program/current.ts';
-import { wasDefined } from './monkey-patches.ts';
 import type { SharedObject } from './monkey-patches.ts';
+import { wasDefined } from './monkey-patches.ts';
 
 type Call = (this: unknown, target: object, ...args: unknown[]) => unknown;
 
 const { defineProperty } = Reflect;
 
-export function watchDefinitions(objects: readonly SharedObject[]): void {
+export function watchDefinitions(objects: readonly SharedObject[], isInProgram: () => boolean): void {
   const shared = new Set(objects.map(({ object }) => object));
-  const isShared = (target: object): boolean => currentGuest() !== null && shared.has(target);
+  const isShared = (target: object): boolean => isInProgram() && shared.has(target);
   const replace = (holder: object, name: string, own: (real: Call) => Call): void => {
     const real = (holder as Record<string, Call>)[name]!;
     const value = own(real);

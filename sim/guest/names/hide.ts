@@ -1,10 +1,10 @@
 /** Hides the members of shared objects that nobody has judged. A new version of Node may add one that reads the real clock. */
 import { createRequire } from 'node:module';
 import { createHistogram } from 'node:perf_hooks';
-import { currentGuest } from '../program/current.ts';
 import { unsupported } from '../errors/errors.ts';
-import { intercept } from '../program/intercept.ts';
+import { currentGuest } from '../program/current.ts';
 import type { Holder } from '../program/intercept.ts';
+import { intercept } from '../program/intercept.ts';
 import { allowedMembers, refusedMembers } from './members.ts';
 import { verdictOf, wordsIn } from './verdicts.ts';
 

@@ -2,8 +2,8 @@
 import type { Codec } from '../../../core/ports.ts';
 import { mixed } from '../../digest.ts';
 import { digestOfBytes, digestOfSegment, isSegment } from '../../streams/segment.ts';
-import type { Datagram } from '../program/guest.ts';
 import { formatBytes } from '../../wire/format.ts';
+import type { Datagram } from './machine-network.ts';
 
 export const machineCodec: Codec = {
   digest(message) {

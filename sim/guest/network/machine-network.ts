@@ -1,11 +1,19 @@
 /** The network stack of a simulated machine: connections (TCP), datagrams (UDP), and messages to itself. */
 import type { Ports } from '../../../core/ports.ts';
-import { isSegment } from '../../streams/segment.ts';
 import { NetworkStack } from '../../streams/network-stack.ts';
-import type { Datagram } from '../program/guest.ts';
+import { isSegment } from '../../streams/segment.ts';
 
 const LOOPBACK_US = 20;
 const nothing = new Uint8Array();
+
+export interface Datagram {
+  readonly udp: true;
+  /** No program listens on the port that it comes from. */
+  readonly isRefusal?: true;
+  readonly from: number;
+  readonly to: number;
+  readonly data: Uint8Array;
+}
 
 /** Receives the datagrams of a port. */
 export type ReceiveDatagram = (from: number, datagram: Datagram) => void;

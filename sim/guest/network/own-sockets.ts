@@ -1,7 +1,7 @@
 /** The ports and connections of one program, among those of its machine. They close when it ends. */
 import type { Connection, ConnectionEvents } from '../../streams/connection.ts';
 import type { Accept } from '../../streams/endpoints.ts';
-import type { ReceiveDatagram, MachineNetwork } from './machine-network.ts';
+import type { MachineNetwork, ReceiveDatagram } from './machine-network.ts';
 
 export class OwnSockets {
   readonly #stack: MachineNetwork;

@@ -1,7 +1,6 @@
-/** The machine whose event is being handled. Functions that all programs of a thread share need it. */
-import { leaveContexts } from '../engine/async-contexts.ts';
+/** The guest whose callback is running. Functions that all programs of a thread share need it. */
+import { switchTo } from '../monkey-patches/monkey-patches.ts';
 import type { Guest } from './guest.ts';
-import { switchTo, ranUnseen } from '../monkey-patches/monkey-patches.ts';
 
 let current: Guest | null = null;
 
@@ -10,16 +9,12 @@ export function currentGuest(): Guest | null {
   return current;
 }
 
-/** An event was stopped from outside. @returns the machine that was handling it */
-export function abandonEvent(): Guest | null {
-  const guest = current;
-  leaveContexts();
-  ranUnseen();
+/** For an event that was stopped from outside, so that `runAs` did not return. */
+export function leaveGuest(): void {
   become(null);
-  return guest;
 }
 
-/** Runs `work` as this machine. */
+/** Runs `work` as this guest. */
 export function runAs(guest: Guest, work: () => void): void {
   const before = current;
   become(guest);

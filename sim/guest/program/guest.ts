@@ -1,51 +1,19 @@
 /** The interface between a program's environment (its globals and modules) and its machine. */
+import type * as Fs from 'node:fs';
+import type * as Net from 'node:net';
+import type * as Os from 'node:os';
+import type * as Timers from 'node:timers';
 import type { DiskError, Ports } from '../../../core/ports.ts';
 import type { CannotRun } from '../../cannot-run.ts';
 import type { Alarm } from '../../streams/connection.ts';
-import type { Machine } from './machine.ts';
-import type { ProgramFailure } from '../blame/failure.ts';
-import type { OwnSockets } from '../network/own-sockets.ts';
-import type { CommandStub } from '../node/child-process/stubbed.ts';
-import type { OsProcess } from './process-table.ts';
-import type { ActiveResources } from './active-resources.ts';
-import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
-import type { SeenNode } from './seen-node.ts';
 import type { Segment } from '../../streams/segment.ts';
-import type { ReceiveDatagram } from '../network/machine-network.ts';
-
-/** A program and its environment. */
-export interface Program {
-  /** The real path of the file to run. */
-  readonly entry: string;
-  readonly name: string;
-  /** Hosts by name, as programs connect to them. A name may stand for several. */
-  readonly names: ReadonlyMap<string, readonly number[]>;
-  readonly env: { readonly [name: string]: string };
-  readonly argv: readonly string[];
-  /** Stubs of other commands: a function, the path of a program, or null for a command that is not installed. */
-  readonly commands?: { readonly [name: string]: CommandStub | string | null } | undefined;
-  /** The child process that it is, or is a thread of. Default: the process of the service. */
-  readonly process?: OsProcess | undefined;
-  /** The version of Node that it sees. Default: `unnamedNode`. */
-  readonly node?: SeenNode | undefined;
-  /** The time after which an ended program is started again on the same machine; null: never. */
-  readonly restartMs: number | null;
-  /** Others call its functions, so it does not end when it has nothing left to do. */
-  readonly isCalled?: boolean;
-  /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */
-  readonly prepare?: (guest: Guest) => void;
-  /** The module to run in place of `entry`. */
-  readonly first?: FirstModule;
-  /** Gets an uncaught error, which is then not printed. It runs as the program. */
-  readonly failed?: (error: unknown) => void;
-}
-
-export interface FirstModule {
-  /** An absolute path, as programs see it. The extension may be missing. */
-  readonly file: string;
-  /** CommonJS code, if there is no such file. */
-  readonly text?: string;
-}
+import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
+import type { Datagram, ReceiveDatagram } from '../network/machine-network.ts';
+import type { OwnSockets } from '../network/own-sockets.ts';
+import type { ActiveResources } from './active-resources.ts';
+import type { Machine } from './machine.ts';
+import type { ProgramFailure } from './program-failure.ts';
+import type { Program } from './program.ts';
 
 /** How a program ended. */
 export interface ProgramEnd {
@@ -79,6 +47,8 @@ export interface Guest {
   readonly network: OwnSockets;
   readonly machine: Machine;
   readonly globals: Globals;
+  /** For `perBoot`. */
+  readonly cache: Map<object, unknown>;
   /** What its program has changed in classes of JavaScript and Node. */
   readonly monkeyPatches: MonkeyPatches;
   readonly activeResources: ActiveResources;
@@ -111,8 +81,6 @@ export interface Guest {
   send(to: number, message: Segment | Datagram): void;
   /** Receives datagrams (UDP) on a port; null: stops that. */
   bindDatagrams(port: number, receive: ReceiveDatagram | null): void;
-  /** A built-in server tells what it holds, for people who look into a run. */
-  holds(lines: () => readonly string[]): void;
   print(level: 'log' | 'warn' | 'error', text: string): void;
   exit(code: number): void;
   /** If `isNeeded` says so, the listeners of `exit` run after the promises of the current callback. */
@@ -125,8 +93,11 @@ export interface Guest {
   readonly hasEnded: boolean;
   /** Ends the program because of an error that its code cannot catch. */
   fail(error: unknown): void;
-  /** This program's version of a Node module, or one of `node/inner-modules.ts`. */
+  /** A module of Node, as this program imports it. @param name without `node:` */
+  builtin<Name extends keyof NodeModules>(name: Name): NodeModules[Name];
   builtin(name: string): unknown;
+  /** A module of the program's own instance of Node's library, also a private one: `internal/timers`. */
+  library(id: string): object;
   /** `require` for a file that the program names itself. */
   requireOf(file: string): (specifier: string) => unknown;
   /**
@@ -140,13 +111,11 @@ export interface Guest {
   fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void;
 }
 
-export interface Datagram {
-  readonly udp: true;
-  /** No program listens on the port that it comes from. */
-  readonly isRefusal?: true;
-  readonly from: number;
-  readonly to: number;
-  readonly data: Uint8Array;
+export interface NodeModules {
+  readonly fs: typeof Fs;
+  readonly net: typeof Net;
+  readonly os: typeof Os;
+  readonly timers: typeof Timers;
 }
 
 /** The globals of a program, by name. */

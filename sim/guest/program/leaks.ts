@@ -5,7 +5,6 @@
  */
 import type { Random } from '../../../core/ports.ts';
 import type { Guest } from './guest.ts';
-import { endTracing } from '../trace/tracing.ts';
 
 export interface Resource {
   close(): void;
@@ -46,7 +45,6 @@ export function closeLeaksOf(guest: Guest): void {
 export function closeAllLeaks(): void {
   for (const ofHost of hosts.values()) for (const one of ofHost.keys()) one.close();
   hosts.clear();
-  endTracing();
 }
 
 /** @forTests How many resources programs have left on. */

@@ -1,20 +1,19 @@
 /** The state that all processes and threads of a machine share. It lasts as long as the program of the service. */
 import type { Alarm } from '../../streams/connection.ts';
-import type { Watches } from '../node/fs/watches.ts';
-import type { ProcessTable } from './process-table.ts';
 import type { Project } from '../checkout/project.ts';
+import type { ProcessTable } from './process-table.ts';
 
 export interface Machine {
   readonly project: Project;
   /** The real path of the service's first file. */
   readonly main: string;
   readonly processes: ProcessTable;
-  /** One for each program that uses files. */
-  readonly watches: Set<Watches>;
   /** The port that stands for the path of each Unix socket. */
   readonly socketPorts: Map<string, number>;
   /** Where programs listen, and the addresses that their clients have chosen, by port. */
   readonly addresses: Map<number, string>;
+  /** Lists the keys, rows or requests of a built-in server, for people who look into a run. */
+  listData: (() => readonly string[]) | null;
   /** Sets a deadline of the machine. Its callback runs as no program. */
   later(us: number, callback: () => void): Alarm;
 }

@@ -1,6 +1,6 @@
 /** The processes of a machine, by id. */
-import type { Guest } from './guest.ts';
 import type { Descriptors } from './descriptors.ts';
+import type { Guest } from './guest.ts';
 
 export interface OsProcess {
   readonly pid: number;

@@ -6,10 +6,10 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Observation } from '../../../core/ports.ts';
 import type { Connection } from '../../streams/connection.ts';
-import type { Guest } from '../program/guest.ts';
-import { inOwnFolder, lineInProgram } from '../errors/stack.ts';
-import type { Result } from '../../wire/postgres.ts';
 import { formatBytes } from '../../wire/format.ts';
+import type { Result } from '../../wire/postgres.ts';
+import { inOwnFolder, lineInProgram } from '../errors/stack.ts';
+import type { Guest } from '../program/guest.ts';
 
 interface Work {
   /** The request that the current callback works on. */

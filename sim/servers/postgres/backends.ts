@@ -4,14 +4,14 @@
  * context switch of an operating system. Transactions, locks and isolation are PostgreSQL's own.
  */
 import { heartbeat } from '../../heartbeat.ts';
-import { DataFiles } from './files.ts';
 import type { OpenFile } from './files.ts';
-import { PROCESS, noWorld } from './module.ts';
+import { DataFiles } from './files.ts';
 import type { Answer } from './host.ts';
 import type { Range } from './libraries.ts';
 import type { PostgresModule, Surroundings } from './module.ts';
-import { checkSchema } from './schema.ts';
+import { noWorld, PROCESS } from './module.ts';
 import type { Schema } from './schema.ts';
+import { checkSchema } from './schema.ts';
 
 /** The size of PGlite's stack. Between statements, only its first bytes are used. */
 const STACK_BYTES = 8 << 20;

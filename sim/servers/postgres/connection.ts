@@ -1,13 +1,13 @@
 /** One client of a PostgreSQL server. Its messages go to its own backend. It gets answers when the data is durable. */
 import type { Socket } from 'node:net';
-import { noteRefusal } from '../refused.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { simulator } from '../simulator.ts';
 import { HigherIsolation } from './higher-isolation.ts';
 import type { Server } from './host.ts';
-import { FIRST_PID, conditionOf, refusalOf, waitIn } from './lock-errors.ts';
+import { conditionOf, FIRST_PID, refusalOf, waitIn } from './lock-errors.ts';
 import type { LockWaits, Outcome } from './locks.ts';
-import * as protocol from './protocol.ts';
 import type { Message } from './protocol.ts';
+import * as protocol from './protocol.ts';
 import { Trace } from './trace.ts';
 
 const SSL_REQUEST = 80_877_103;
@@ -124,7 +124,7 @@ export class Connection {
     this.#listens ||= /\blisten\b/i.test(text);
     // It would read rows while other backends need the same memory.
     if (/^.{0,99}\bcopy\b[^;']*\bfrom\s+stdin\b/is.test(text)) {
-      noteRefusal(NO_COPY, 'Insert the rows.');
+      simulator()?.noteRefusal(NO_COPY, 'Insert the rows.');
       return this.#run(protocol.query(noCopy)).bytes;
     }
     // The statement must follow the last look at once: another transaction may begin whenever this one waits.

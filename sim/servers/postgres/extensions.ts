@@ -1,5 +1,5 @@
 /** The extensions that PGlite brings along: `CREATE EXTENSION pgcrypto`. */
-import { readFileSync, readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dirname } from 'node:path/posix';
 import { gunzipSync } from 'node:zlib';

@@ -1,6 +1,6 @@
 /** In a trial: isolates the transactions of one connection better than its program asks for. */
-import { errorField, statement } from './protocol.ts';
 import type { Message } from './protocol.ts';
+import { errorField, statement } from './protocol.ts';
 import type { TracedStatement } from './trace.ts';
 import type { Trial } from './trial.ts';
 

@@ -1,13 +1,12 @@
 /** The part of a simulated PostgreSQL server that belongs to the thread: the database itself, which outlives the program, as files do. */
 import { CannotRun } from '../../cannot-run.ts';
-import type { Guest } from '../../guest/program/guest.ts';
-import { BACKENDS, Backends } from './backends.ts';
+import type { Guest } from '../../guest/index.ts';
 import type { Database } from './backends.ts';
+import { BACKENDS, Backends } from './backends.ts';
 import { PostgresModule } from './module.ts';
 import type { Schema } from './schema.ts';
-import { trialHere } from './trial.ts';
 import type { Trial } from './trial.ts';
-
+import { trialHere } from './trial.ts';
 export interface Answer {
   readonly bytes: Uint8Array;
   /** The statement met a lock of another connection, and was cancelled. */

@@ -2,10 +2,9 @@
 import { mkdir, open } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import process from 'node:process';
-import { holds } from '../holds.ts';
-import { Connection } from './connection.ts';
+import { simulator } from '../simulator.ts';
 import type { Shared } from './connection.ts';
-import type { Host } from './host.ts';
+import { Connection } from './connection.ts';
 import { LockWaits } from './locks.ts';
 import { query, refusal } from './protocol.ts';
 import { rowsIn } from './rows.ts';
@@ -29,7 +28,7 @@ await starting;
 console.log('database system is ready to accept connections');
 
 async function start(): Promise<Shared> {
-  const host = process.getBuiltinModule('postgres') as unknown as Host;
+  const host = simulator()!.postgres;
   const { SCHEMA: text = '', SCHEMA_FILE: file = '' } = process.env;
   const server = await host.open({ text, file });
   // Undo transactions that were open when the last program ended.
@@ -38,7 +37,7 @@ async function start(): Promise<Shared> {
     server.run(backend, query('DISCARD ALL'));
   }
   free.push(...Array.from({ length: server.backends }, (_, backend) => backend));
-  holds(() => rowsIn((text) => server.run(free[0] ?? 0, query(text)).bytes));
+  simulator()?.showData(() => rowsIn((text) => server.run(free[0] ?? 0, query(text)).bytes));
   await mkdir(FOLDER, { recursive: true });
   const log = await open(`${FOLDER}/wal`, 'a');
   return {

@@ -7,9 +7,9 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { CannotRun } from '../../cannot-run.ts';
-import { Libraries } from './libraries.ts';
 import { unpackExtensions } from './extensions.ts';
 import type { FileSystem } from './files.ts';
+import { Libraries } from './libraries.ts';
 import { dataDirectory, findPackage } from './package.ts';
 import { query } from './protocol.ts';
 

@@ -2,8 +2,8 @@
  * Finds the user's installation of PGlite, and creates a data directory with `initdb`. That takes seconds, so it is done once for
  * each machine, in a separate process with a fixed clock and fixed random numbers.
  */
-import { spawnSync } from 'node:child_process';
 import type { SpawnSyncReturns } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';

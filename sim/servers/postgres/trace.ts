@@ -1,7 +1,7 @@
 /** In a recorded run: tells which statements a client sends, and what they return. */
-import process from 'node:process';
-import type { Tracer } from '../../guest/trace/tracing.ts';
+import type { Tracer } from '../../guest/index.ts';
 import { formatAnswer, resultIn, statementIn } from '../../wire/postgres.ts';
+import { simulator } from '../simulator.ts';
 import type { Message } from './protocol.ts';
 
 export interface TracedStatement {
@@ -25,7 +25,7 @@ export class Trace {
 
   /** Null if the run is not recorded. */
   static here(): Trace | null {
-    const tracer = process.getBuiltinModule('tracing') as unknown as Tracer | null | undefined;
+    const tracer = simulator()?.tracer;
     return tracer ? new Trace(tracer) : null;
   }
 

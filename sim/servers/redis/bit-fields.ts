@@ -1,8 +1,8 @@
 /** BITFIELD: integers of any width in the bits of a string. */
 import type { Client } from './client.ts';
-import { Options } from './command.ts';
 import type { Words } from './command.ts';
-import { RedisError, errors } from './errors.ts';
+import { Options } from './command.ts';
+import { errors, RedisError } from './errors.ts';
 import { plain, readInteger } from './numbers.ts';
 import type { Reply } from './reply.ts';
 

@@ -1,8 +1,8 @@
 /** A source of commands: a connection, or a script. */
 import type { Words } from './command.ts';
 import type { Keyspace } from './keyspace.ts';
-import { Push, encode } from './reply.ts';
 import type { Protocol, Reply } from './reply.ts';
+import { encode, Push } from './reply.ts';
 import type { Server } from './server.ts';
 
 export interface Wait {

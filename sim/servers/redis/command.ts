@@ -1,6 +1,6 @@
 /** The type of commands, and helpers to read their arguments. */
 import type { Client } from './client.ts';
-import { RedisError, errors } from './errors.ts';
+import { errors, RedisError } from './errors.ts';
 import { integer, integerFrom } from './numbers.ts';
 import type { Reply } from './reply.ts';
 

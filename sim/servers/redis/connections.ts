@@ -1,6 +1,6 @@
 /** The connections of a server: reads requests, and sends answers. */
-import { createServer } from 'node:net';
 import type { Server as NetServer, Socket } from 'node:net';
+import { createServer } from 'node:net';
 import type { Client } from './client.ts';
 import { RedisError } from './errors.ts';
 import { ProtocolError, Requests } from './requests.ts';

@@ -1,5 +1,5 @@
 /** Reads the times at which keys end. */
-import { RedisError, errors } from './errors.ts';
+import { errors, RedisError } from './errors.ts';
 import { readInteger } from './numbers.ts';
 
 /** The unit in milliseconds, and whether the time is relative. */

@@ -1,12 +1,12 @@
 /** One database: keys, values, and expiry times. An expired key counts as missing, and is removed when a command uses it. */
-import { updateForm } from './data/compact.ts';
 import type { Limits } from './data/compact.ts';
-import { errors } from './errors.ts';
+import { updateForm } from './data/compact.ts';
 import { Hash, Members } from './data/hash.ts';
 import { NamedMap } from './data/names.ts';
 import { Sequence } from './data/sequence.ts';
 import { SortedSet } from './data/sorted-set.ts';
 import { Stream } from './data/stream.ts';
+import { errors } from './errors.ts';
 import { Listeners } from './listeners.ts';
 
 export type List = Sequence<string>;

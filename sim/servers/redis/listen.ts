@@ -1,6 +1,6 @@
 /** A Redis server: reads its data, and then accepts connections. */
-import { holds } from '../holds.ts';
 import type { Server as NetServer } from 'node:net';
+import { simulator } from '../simulator.ts';
 import { AppendOnlyFile } from './append-only-file.ts';
 import { Client } from './client.ts';
 import { commands } from './commands/index.ts';
@@ -24,7 +24,7 @@ export function listen(words: readonly string[], ready: () => void): NetServer {
   if (settings.get('appendonly') === 'yes') server.journal = new AppendOnlyFile(settings, replay);
   else snapshots.restore(replay);
   server.snapshots = snapshots;
-  holds(() => keysIn(server));
+  simulator()?.showData(() => keysIn(server));
 
   const net = connections.accept(server, () => {
     server.replication.start();

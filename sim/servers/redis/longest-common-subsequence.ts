@@ -1,10 +1,10 @@
 /** LCS: the longest text whose characters stand in both values, in the same order. */
 import type { Client } from './client.ts';
-import { Options } from './command.ts';
 import type { Words } from './command.ts';
-import { RedisError, errors } from './errors.ts';
-import { Pairs } from './reply.ts';
+import { Options } from './command.ts';
+import { errors, RedisError } from './errors.ts';
 import type { Reply } from './reply.ts';
+import { Pairs } from './reply.ts';
 
 /** The limit for the table of lengths, in bytes. */
 const MEMORY_MAX = 512 * 1024 * 1024;

@@ -1,6 +1,6 @@
 /** Numbers as Redis reads and writes them: 64-bit integers, and floats in C's formats. */
-import { errors } from './errors.ts';
 import type { RedisError } from './errors.ts';
+import { errors } from './errors.ts';
 
 /** Numbers with this many digits are exact in JavaScript. */
 const EXACT_DIGITS = 15;

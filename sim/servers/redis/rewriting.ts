@@ -3,8 +3,8 @@ import type { Group } from './data/group.ts';
 import { Hash, Members } from './data/hash.ts';
 import { Sequence } from './data/sequence.ts';
 import { SortedSet } from './data/sorted-set.ts';
-import type { Stream } from './data/stream.ts';
 import { compareIds, firstId, textOfId } from './data/stream-id.ts';
+import type { Stream } from './data/stream.ts';
 import type { Keyspace, Value } from './keyspace.ts';
 import { general } from './numbers.ts';
 

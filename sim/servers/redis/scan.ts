@@ -4,7 +4,7 @@
  */
 import { Options } from './command.ts';
 import type { Names } from './data/names.ts';
-import { RedisError, errors } from './errors.ts';
+import { errors, RedisError } from './errors.ts';
 import { matcher } from './glob.ts';
 import type { Reply } from './reply.ts';
 

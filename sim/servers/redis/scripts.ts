@@ -1,20 +1,19 @@
 /** Lua scripts: stored by the hash of their text, run atomically, with commands as functions. */
 import { createHash } from 'node:crypto';
 import { Client } from './client.ts';
-import { fits } from './command.ts';
 import type { Words } from './command.ts';
+import { fits } from './command.ts';
 import { RedisError } from './errors.ts';
 import { compile } from './lua/compiler.ts';
 import { globalsOf } from './lua/globals.ts';
-import { operations, running } from './lua/operations.ts';
+import { asText, operations, running } from './lua/operations.ts';
 import { problem, replyOf, tableOf, valueOf } from './lua/replies.ts';
 import { SyntaxProblem } from './lua/tokens.ts';
-import { EndlessScript, LuaError, Many, Table, first, none } from './lua/values.ts';
 import type { Value } from './lua/values.ts';
-import { asText } from './lua/operations.ts';
+import { EndlessScript, first, LuaError, Many, none, Table } from './lua/values.ts';
 import { general } from './numbers.ts';
-import type { Protocol, Reply } from './reply.ts';
 import { refusalOf, refusalOfScript } from './refusals.ts';
+import type { Protocol, Reply } from './reply.ts';
 import { readFlags } from './script-flags.ts';
 import type { Server } from './server.ts';
 import { VERSION } from './version.ts';

@@ -1,21 +1,21 @@
 /** The databases, the clients that wait for keys, and the execution of commands. */
 import { hostname } from 'node:os';
 import { Client } from './client.ts';
-import { fits } from './command.ts';
 import type { Command, Commands, Words } from './command.ts';
+import { fits } from './command.ts';
 import type { Limits } from './data/compact.ts';
 import { RedisError, wrongArguments } from './errors.ts';
-import { Keyspace } from './keyspace.ts';
 import type { KeyEvents, Value } from './keyspace.ts';
+import { Keyspace } from './keyspace.ts';
 import { isNotified } from './notifications.ts';
 import { integer } from './numbers.ts';
-import { QUEUED, Status } from './reply.ts';
-import type { Reply } from './reply.ts';
 import { refusalOf } from './refusals.ts';
 import { Replication } from './replication/replication.ts';
+import type { Reply } from './reply.ts';
+import { QUEUED, Status } from './reply.ts';
 import { Requests } from './requests.ts';
 import { commandsOf } from './rewriting.ts';
-import { Scripts, hashOf } from './scripts.ts';
+import { hashOf, Scripts } from './scripts.ts';
 import type { Settings } from './settings.ts';
 import type { Snapshots } from './snapshots.ts';
 import { Subscriptions } from './subscriptions.ts';

@@ -5,11 +5,11 @@
  */
 import fs from 'node:fs';
 import { join } from 'node:path';
+import { syncFolder } from '../sync-folder.ts';
 import { load } from './append-only-load.ts';
 import { RedisError } from './errors.ts';
 import { requestOf } from './requests.ts';
 import type { Settings } from './settings.ts';
-import { syncFolder } from '../sync-folder.ts';
 
 const NAME = 'dump.rdb';
 /** The delay before the next attempt after a failure. */

@@ -1,11 +1,11 @@
 /** SORT: returns the items of a list or a set in another order, or values of other keys for them. */
 import type { Client } from './client.ts';
 import { Options } from './command.ts';
-import { RedisError, errors } from './errors.ts';
-import type { Keyspace, List } from './keyspace.ts';
 import { Hash, Members } from './data/hash.ts';
 import { Sequence } from './data/sequence.ts';
 import { SortedSet } from './data/sorted-set.ts';
+import { errors, RedisError } from './errors.ts';
+import type { Keyspace, List } from './keyspace.ts';
 import type { Reply } from './reply.ts';
 
 const notADouble = new RedisError("ERR One or more scores can't be converted into double");

@@ -1,12 +1,12 @@
 /** Ranges of a sorted set: by rank, by score, or by the bytes of members. */
 import { Options, readSpan } from './command.ts';
-import { RedisError, errors } from './errors.ts';
+import type { ScoredMember } from './data/sorted-set.ts';
+import { SortedSet } from './data/sorted-set.ts';
+import { errors, RedisError } from './errors.ts';
 import type { Keyspace } from './keyspace.ts';
 import { float } from './numbers.ts';
-import { Scored } from './reply.ts';
 import type { Reply } from './reply.ts';
-import { SortedSet } from './data/sorted-set.ts';
-import type { ScoredMember } from './data/sorted-set.ts';
+import { Scored } from './reply.ts';
 
 export type By = 'rank' | 'score' | 'lex';
 /** Start (included) and end (excluded). */

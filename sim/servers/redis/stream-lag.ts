@@ -1,8 +1,8 @@
 /** How far a consumer group is behind its stream. As in Redis, deletions can make this unknown. */
 import type { Group } from './data/group.ts';
-import type { Stream } from './data/stream.ts';
-import { compareIds, firstId } from './data/stream-id.ts';
 import type { StreamId } from './data/stream-id.ts';
+import { compareIds, firstId } from './data/stream-id.ts';
+import type { Stream } from './data/stream.ts';
 
 /** The group received the entry with this id. */
 export function advance(stream: Stream, group: Group, id: StreamId): void {

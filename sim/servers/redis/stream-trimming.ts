@@ -1,11 +1,11 @@
 /** MAXLEN and MINID of XADD and XTRIM. */
 import type { Options } from './command.ts';
-import { RedisError, errors } from './errors.ts';
 import type { Limits } from './data/compact.ts';
 import { placeOf } from './data/group.ts';
-import type { Stream } from './data/stream.ts';
-import { readId } from './data/stream-id.ts';
 import type { StreamId } from './data/stream-id.ts';
+import { readId } from './data/stream-id.ts';
+import type { Stream } from './data/stream.ts';
+import { errors, RedisError } from './errors.ts';
 
 /** The most entries that are removed at once, if a node may have any number. */
 const NODES_MAX = 10_000;

@@ -1,15 +1,15 @@
 /** In a recorded run: tells which keys a command read and changed. */
-import process from 'node:process';
-import type { Tracer } from '../../guest/trace/tracing.ts';
+import type { Tracer } from '../../guest/index.ts';
 import { formatRedis } from '../../wire/redis.ts';
+import { simulator } from '../simulator.ts';
 import type { Client } from './client.ts';
 import { Hash } from './data/hash.ts';
 import type { Keyspace, KeyTrace, Value } from './keyspace.ts';
-import { encode, Push } from './reply.ts';
 import type { Reply } from './reply.ts';
+import { encode, Push } from './reply.ts';
 import { requestOf } from './requests.ts';
-import { inOneStep, together, useBy } from './use-of-keys.ts';
 import type { Use } from './use-of-keys.ts';
+import { inOneStep, together, useBy } from './use-of-keys.ts';
 import { textOf } from './value-text.ts';
 
 /** Properties compare values, so they need longer ones than people. */
@@ -32,7 +32,7 @@ export class Trace implements KeyTrace {
 
   /** Null if the run is not recorded. */
   static here(): Trace | null {
-    const tracer = process.getBuiltinModule('tracing') as unknown as Tracer | null | undefined;
+    const tracer = simulator()?.tracer;
     return tracer ? new Trace(tracer) : null;
   }
 

@@ -1,5 +1,5 @@
 /** Redis commands that this server does not support. They are refused with an alternative. */
-import { noteRefusal } from '../refused.ts';
+import { simulator } from '../simulator.ts';
 import type { Commands } from './command.ts';
 import { RedisError } from './errors.ts';
 
@@ -22,7 +22,7 @@ const refused: { readonly [reason: string]: readonly string[] } = {
 
 export function notSimulated(command: string, instead: string): RedisError {
   const answer = `ERR ${command} is not supported by this server, which is simulated`;
-  noteRefusal(answer, instead);
+  simulator()?.noteRefusal(answer, instead);
   return new RedisError(`${answer}. ${instead}`);
 }
 

@@ -1,5 +1,5 @@
 /** How a program uses the keys of a command. A program that reads a value, and later replaces it, may undo what others did meanwhile. */
-import type { DataUse } from '../../guest/trace/tracing.ts';
+import type { DataUse } from '../../guest/index.ts';
 
 export interface Use {
   /** `looked`: the program only learns whether the key exists. */

@@ -1,13 +1,13 @@
 /** Values of keys in words, for people who read a run. */
-import type { Value } from './keyspace.ts';
-import type { Server } from './server.ts';
 import { Members } from './data/hash.ts';
 import { Sequence } from './data/sequence.ts';
 import { SortedSet } from './data/sorted-set.ts';
-import { Stream } from './data/stream.ts';
 import { textOfId } from './data/stream-id.ts';
-import { inOneStep } from './use-of-keys.ts';
+import { Stream } from './data/stream.ts';
+import type { Value } from './keyspace.ts';
+import type { Server } from './server.ts';
 import type { Use } from './use-of-keys.ts';
+import { inOneStep } from './use-of-keys.ts';
 
 /** Longer values are cut. */
 const VALUE_MAX = 400;

@@ -1,6 +1,6 @@
 /** Clients that wait for keys, by BLPOP and its like. */
-import { withoutResult } from './client.ts';
 import type { Client, Wait } from './client.ts';
+import { withoutResult } from './client.ts';
 import { errors } from './errors.ts';
 import type { Keyspace } from './keyspace.ts';
 import type { Reply } from './reply.ts';

@@ -1,23 +1,23 @@
 /** The commands of a Sentinel. */
-import { infoOf } from '../redis/info.ts';
 import type { Client } from '../redis/client.ts';
-import { command, families, ofConnection } from '../redis/command.ts';
 import type { Commands, Words } from '../redis/command.ts';
+import { command, families, ofConnection } from '../redis/command.ts';
 import { clients } from '../redis/commands/clients.ts';
 import { connection } from '../redis/commands/connection.ts';
 import { publishing } from '../redis/commands/publishing.ts';
 import { RedisError } from '../redis/errors.ts';
 import { matcher } from '../redis/glob.ts';
+import { infoOf } from '../redis/info.ts';
 import { integer } from '../redis/numbers.ts';
-import { OK, Status, noList } from '../redis/reply.ts';
 import type { Reply } from '../redis/reply.ts';
+import { noList, OK, Status } from '../redis/reply.ts';
 import { refuse } from '../redis/unsupported.ts';
 import { VERSION } from '../redis/version.ts';
 import { vote } from './agreement.ts';
 import { describe } from './describe.ts';
 import { choose, start } from './failover.ts';
 import { CHANNEL, hear } from './hello.ts';
-import { Master, isSame } from './instance.ts';
+import { isSame, Master } from './instance.ts';
 import type { Sentinel } from './sentinel.ts';
 import { change } from './store.ts';
 

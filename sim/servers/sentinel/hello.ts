@@ -1,6 +1,6 @@
 /** Sentinels find one another through the servers that they watch: each publishes where it is, and who the master is. */
-import { DataServer, Master, isSame } from './instance.ts';
 import type { Instance, Peer, Replica } from './instance.ts';
+import { DataServer, isSame, Master } from './instance.ts';
 import type { Sentinel } from './sentinel.ts';
 
 export const CHANNEL = '__sentinel__:hello';

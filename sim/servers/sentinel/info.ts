@@ -1,7 +1,6 @@
 /** Reads what servers say of themselves, and reacts to it. */
-import type { Master, Role } from './instance.ts';
-import { Replica, isSame } from './instance.ts';
-import type { DataServer } from './instance.ts';
+import type { DataServer, Master, Role } from './instance.ts';
+import { isSame, Replica } from './instance.ts';
 import { follow } from './orders.ts';
 import { PERIODS } from './periods.ts';
 import type { Sentinel } from './sentinel.ts';

@@ -1,10 +1,10 @@
 /** The connections of a Sentinel to another server, and when it was heard last. */
-import { connect } from 'node:net';
 import type { Socket } from 'node:net';
+import { connect } from 'node:net';
 import { requestOf } from '../redis/requests.ts';
 import type { Address } from './instance.ts';
-import { Replies } from './replies.ts';
 import type { Answer } from './replies.ts';
+import { Replies } from './replies.ts';
 
 export type Heard = (answer: Answer) => void;
 

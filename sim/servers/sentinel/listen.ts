@@ -4,13 +4,13 @@ import type { Server as NetServer } from 'node:net';
 import { Connections } from '../redis/connections.ts';
 import { Server } from '../redis/server.ts';
 import { Settings } from '../redis/settings.ts';
-import { advance, end, startIfNeeded } from './failover.ts';
 import { agree, ask } from './agreement.ts';
 import { commandsOf } from './commands.ts';
-import { Master } from './instance.ts';
+import { advance, end, startIfNeeded } from './failover.ts';
 import type { Instance } from './instance.ts';
+import { Master } from './instance.ts';
 import { Sentinel } from './sentinel.ts';
-import { Store, change } from './store.ts';
+import { change, Store } from './store.ts';
 import { judge, stayInTouch } from './watching.ts';
 
 /** How often a second it looks around, drawn anew each time. So Sentinels do not keep step. */

@@ -1,8 +1,8 @@
 /** A Sentinel: the masters that it watches, its epoch, and what it tells. */
 import { reasonOf } from '../disk-errors.ts';
 import type { Server } from '../redis/server.ts';
-import { Peer, Replica, isSame } from './instance.ts';
 import type { Address, Instance, Master } from './instance.ts';
+import { isSame, Peer, Replica } from './instance.ts';
 import type { Store } from './store.ts';
 
 /** Without a sign of time for so long, it does not trust what it sees, and does not act for a while. */

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { syncFolder } from '../sync-folder.ts';
-import { Master, isSame } from './instance.ts';
+import { isSame, Master } from './instance.ts';
 import type { Sentinel } from './sentinel.ts';
 
 const NAME = 'sentinel.conf';

@@ -1,10 +1,10 @@
 /** Keeps in touch with a server: connects, asks, and decides whether it is down. */
-import { CHANNEL, greet, hear, hasData } from './hello.ts';
+import { CHANNEL, greet, hasData, hear } from './hello.ts';
 import { readInfo } from './info.ts';
-import { Master, Replica } from './instance.ts';
 import type { Instance } from './instance.ts';
-import { Connection } from './link.ts';
+import { Master, Replica } from './instance.ts';
 import type { Link } from './link.ts';
+import { Connection } from './link.ts';
 import { PERIODS } from './periods.ts';
 import type { Answer } from './replies.ts';
 import type { Sentinel } from './sentinel.ts';

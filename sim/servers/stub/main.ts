@@ -1,16 +1,16 @@
 /** The program of an HTTP service that others run: it answers as its author's module says, and has the troubles that such services have. */
 /* eslint-disable no-console -- what it prints is told in stories */
 import { mkdir, open, readFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { createServer } from 'node:http';
 import { dirname } from 'node:path';
 import process from 'node:process';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { text } from 'node:stream/consumers';
-import { findRoute } from './routes.ts';
-import { holds } from '../holds.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { simulator } from '../simulator.ts';
 import { syncFolder } from '../sync-folder.ts';
 import type { Answers, StubRequest } from './routes.ts';
+import { findRoute } from './routes.ts';
 
 interface Settings {
   readonly latencyMs: readonly [number, number];
@@ -33,7 +33,9 @@ const ANSWERS = process.env['STUB_ANSWERS']!;
 const settings = JSON.parse(process.env['STUB']!) as Settings;
 const requests: StubRequest[] = [];
 const starting = start();
-holds(() => requests.map(({ method, path, body }) => `${method} ${path} ${JSON.stringify(body)}`));
+simulator()?.showData(() =>
+  requests.map(({ method, path, body }) => `${method} ${path} ${JSON.stringify(body)}`),
+);
 
 createServer((request, response) => {
   void starting.then((server) => answer(server, request, response));

@@ -1,15 +1,15 @@
 /** Evens out what differs between versions of Node, because a seed has the same run on all of them. */
 import { withLf } from '../../../platform/line-ends.ts';
-import { childProcessPatches } from './child-process.ts';
 import { isInRange, runningVersion } from '../../../platform/node-version.ts';
-import { networkPatches } from './network.ts';
+import { refuseNode } from '../binding-refusals.ts';
+import type { Sources } from '../internals.ts';
+import { internals } from '../internals.ts';
+import { sourceOf } from '../own-modules.ts';
+import { childProcessPatches } from './child-process.ts';
 import { fsPatches } from './fs.ts';
 import { http2Patches } from './http2.ts';
-import { internals } from '../internals.ts';
-import type { Sources } from '../internals.ts';
-import { sourceOf } from '../own-modules.ts';
+import { networkPatches } from './network.ts';
 import type { Patch } from './patch.ts';
-import { refuseNode } from '../binding-refusals.ts';
 
 /** @forTests */
 export const patches: readonly Patch[] = [

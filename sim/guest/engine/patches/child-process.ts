@@ -1,6 +1,6 @@
 /** Changes to Node's `child_process` and `cluster`. Most undo what newer versions changed. */
-import { always, since } from './patch.ts';
 import type { Patch } from './patch.ts';
+import { always, since } from './patch.ts';
 
 export const childProcessPatches: readonly Patch[] = [
   // Newer versions give the options to the binding one by one.

@@ -1,6 +1,6 @@
 /** What newer versions of Node changed in their modules for files, and how to undo it: see `even-out.ts`. */
-import { always, since } from './patch.ts';
 import type { Patch } from './patch.ts';
+import { always, since } from './patch.ts';
 
 const dates = ['atime', 'mtime', 'ctime', 'birthtime']
   .map((name) => `this.${name} = dateFromMs(this.${name}Ms);`)

@@ -1,6 +1,6 @@
 /** What other versions of Node do differently in their modules for HTTP/2, and how to undo it: see `even-out.ts`. */
-import { since } from './patch.ts';
 import type { Patch } from './patch.ts';
+import { since } from './patch.ts';
 
 export const http2Patches: readonly Patch[] = [
   // The first versions of Node 20.19 end a closed session before its last frames are sent.

@@ -1,6 +1,6 @@
 /** What other versions of Node do differently in their modules for timers, sockets and HTTP, and how to undo it: see `even-out.ts`. */
-import { since } from './patch.ts';
 import type { Patch } from './patch.ts';
+import { since } from './patch.ts';
 
 export const networkPatches: readonly Patch[] = [
   // The first versions of Node 20.19 begin the time limit of a connection anew with each part of a request.

@@ -2,11 +2,11 @@
  * `node:async_hooks` for one program. Contexts and hooks belong to the thread. Here a hook hears only its own program, which has its own
  * numbers for asynchronous resources. `destroy` is never called, because the seed does not control garbage collection.
  */
-import real from 'node:async_hooks';
 import type { AsyncResourceOptions, HookCallbacks } from 'node:async_hooks';
+import real from 'node:async_hooks';
 import { currentGuest } from '../../program/current.ts';
-import { untrackResource, trackResource } from '../../program/leaks.ts';
 import type { Guest } from '../../program/guest.ts';
+import { trackResource, untrackResource } from '../../program/leaks.ts';
 
 type Callback = (this: unknown, ...args: unknown[]) => unknown;
 

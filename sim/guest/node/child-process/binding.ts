@@ -2,24 +2,24 @@
 import { Buffer } from 'node:buffer';
 import { resolve } from 'node:path/posix';
 import { CannotRun } from '../../../cannot-run.ts';
+import type { Binding } from '../../engine/binding.ts';
 import { unsupported } from '../../errors/errors.ts';
-import { stopIfEnded } from '../../program/exit.ts';
-import { checkSignal, hearsSignal, nameOfSignal, emitSignal } from '../process/signals.ts';
-import type { Connected } from '../net/connected.ts';
-import { Handle } from '../handles/handle.ts';
-import type { Surroundings } from '../handles/handle.ts';
-import type { Binding } from '../../engine/internals.ts';
-import type { Guest } from '../../program/guest.ts';
-import type { ActiveHandle } from '../../program/active-resources.ts';
-import type { Child } from './child.ts';
-import { commandOf, titleOf } from './command.ts';
-import type { Command } from './command.ts';
-import { Descriptors, nullDevice, readNow, writeNow } from '../../program/descriptors.ts';
-import type { Device, Target } from '../../program/descriptors.ts';
-import { NodeProcess } from './node-process.ts';
 import { PipeEnd } from '../../network/shared-socket.ts';
-import { log, resultOf, StubProcess } from './stubbed.ts';
+import type { ActiveHandle } from '../../program/active-resources.ts';
+import type { Device, Target } from '../../program/descriptors.ts';
+import { Descriptors, nullDevice, readNow, writeNow } from '../../program/descriptors.ts';
+import { stopIfEnded } from '../../program/exit.ts';
+import type { Guest } from '../../program/guest.ts';
 import { processOf } from '../../program/process-table.ts';
+import type { Surroundings } from '../handles/handle.ts';
+import { Handle } from '../handles/handle.ts';
+import type { Connected } from '../net/connected.ts';
+import { checkSignal, emitSignal, hearsSignal, nameOfSignal } from '../process/signals.ts';
+import type { Child } from './child.ts';
+import type { Command } from './command.ts';
+import { commandOf, titleOf } from './command.ts';
+import { NodeProcess } from './node-process.ts';
+import { log, resultOf, StubProcess } from './stubbed.ts';
 
 /** One descriptor of a child, as Node's library describes it. */
 interface Stdio {

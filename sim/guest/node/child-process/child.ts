@@ -1,10 +1,10 @@
 /** What both kinds of child processes have in common: programs of Node, and stubs. */
-import type { Guest } from '../../program/guest.ts';
-import { titleOf } from './command.ts';
-import type { Command } from './command.ts';
 import type { Descriptors } from '../../program/descriptors.ts';
-import { processOf } from '../../program/process-table.ts';
+import type { Guest } from '../../program/guest.ts';
 import type { OsProcess } from '../../program/process-table.ts';
+import { processOf } from '../../program/process-table.ts';
+import type { Command } from './command.ts';
+import { titleOf } from './command.ts';
 
 export interface Launch {
   readonly parent: Guest;
@@ -13,13 +13,6 @@ export interface Launch {
   readonly argv0: string;
   /** Runs as any program, or as none. @param signal the one that ended it; empty: none */
   readonly ended: (code: number, signal: string) => void;
-}
-
-/** Signals that do not end a process without a listener. Node ignores SIGPIPE, and SIGUSR1 starts its inspector. */
-const harmless = new Set(['SIGCHLD', 'SIGCONT', 'SIGURG', 'SIGWINCH', 'SIGPIPE', 'SIGUSR1']);
-
-export function isHarmless(signal: string): boolean {
-  return harmless.has(signal);
 }
 
 export abstract class Child implements OsProcess {

@@ -1,12 +1,11 @@
 /** Decides what a command line means: a program of Node, a stub of the scenario, or nothing. Real commands never run. */
-import type * as Fs from 'node:fs';
 import { basename, resolve } from 'node:path/posix';
 import { unsupported } from '../../errors/errors.ts';
 import { filesOf } from '../../load/program-files.ts';
+import type { CommandStub } from '../../program/command-stub.ts';
 import type { Guest } from '../../program/guest.ts';
-import { parseLine } from './shell.ts';
 import type { Variables } from './shell.ts';
-import type { CommandStub } from './stubbed.ts';
+import { parseLine } from './shell.ts';
 
 export interface CommandLine {
   readonly file: string;
@@ -44,7 +43,7 @@ const takesValue =
  * @throws GuestError for a command that has no stub
  */
 export function commandOf(guest: Guest, line: CommandLine): Command | null {
-  const fs = guest.builtin('fs') as typeof Fs;
+  const fs = guest.builtin('fs');
   const { file, args, cwd } = line;
   const name = basename(file);
   const { commands = {} } = guest.program;
@@ -106,7 +105,7 @@ function nodeCommand(guest: Guest, line: CommandLine): Command {
   const path = resolve(line.cwd, file);
   const entry = filesOf(guest.machine.project).find(path, path, 'require');
   if (entry !== null) return { ...command, args, entry };
-  if ((guest.builtin('fs') as typeof Fs).existsSync(path))
+  if (guest.builtin('fs').existsSync(path))
     throw unsupported(
       `Running the file ${file}, which a program has written,`,
       'Put the file into the project, or use node -e.',

@@ -1,18 +1,16 @@
 /** A child process that runs a program of Node. */
 import { builtinModules } from 'node:module';
-import { hearsSignal, emitSignal } from '../process/signals.ts';
 import { filesOf } from '../../load/program-files.ts';
 import type { Guest, Started } from '../../program/guest.ts';
-import { Child, isHarmless } from './child.ts';
+import { processOf } from '../../program/process-table.ts';
+import { emitSignal, hearsSignal, isHarmless } from '../process/signals.ts';
 import type { Launch } from './child.ts';
+import { Child } from './child.ts';
 import type { NodeCommand } from './command.ts';
 import { connectStdio } from './stdio.ts';
-import { processOf } from '../../program/process-table.ts';
 
 /** The time until Node runs the first module. */
 const START_US = [20_000, 80_000] as const;
-
-type Library = (id: string) => unknown;
 
 export class NodeProcess extends Child {
   readonly #started: Started;
@@ -68,7 +66,7 @@ export class NodeProcess extends Child {
     process.umask(umask);
     connectStdio(guest, this.descriptors);
     if (!('NODE_CHANNEL_FD' in env)) return;
-    openChannel(guest.builtin('library') as Library, process.env);
+    openChannel(guest, process.env);
     if (!('NODE_UNIQUE_ID' in env)) return;
     this.clusterWorker = guest;
     (guest.builtin('cluster') as { _setupWorker(): void })._setupWorker();
@@ -77,11 +75,14 @@ export class NodeProcess extends Child {
 }
 
 /** Gives the process `send`. Its own children must not find these variables. */
-function openChannel(library: Library, env: NodeJS.ProcessEnv): void {
+function openChannel(guest: Guest, env: NodeJS.ProcessEnv): void {
   const { NODE_CHANNEL_FD: fd, NODE_CHANNEL_SERIALIZATION_MODE: mode = 'json' } = { ...env };
   delete env['NODE_CHANNEL_FD'];
   delete env['NODE_CHANNEL_SERIALIZATION_MODE'];
-  (library('child_process') as { _forkChild(fd: number, mode: string): void })._forkChild(Number(fd), mode);
+  (guest.library('child_process') as { _forkChild(fd: number, mode: string): void })._forkChild(
+    Number(fd),
+    mode,
+  );
 }
 
 /** The code for `node -e`. It may use Node's modules without loading them. */

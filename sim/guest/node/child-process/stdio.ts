@@ -1,12 +1,11 @@
 /** The standard streams of a child process, where they lead to a pipe or a file. */
 import { Buffer } from 'node:buffer';
-import type * as Fs from 'node:fs';
 import type net from 'node:net';
 import { Writable } from 'node:stream';
-import type { Guest } from '../../program/guest.ts';
-import { nullDevice, writeNow } from '../../program/descriptors.ts';
-import type { Descriptors, Device } from '../../program/descriptors.ts';
 import { SharedSocket } from '../../network/shared-socket.ts';
+import type { Descriptors, Device } from '../../program/descriptors.ts';
+import { nullDevice, writeNow } from '../../program/descriptors.ts';
+import type { Guest } from '../../program/guest.ts';
 import { processOf } from '../../program/process-table.ts';
 
 const names = ['stdin', 'stdout', 'stderr'] as const;
@@ -24,7 +23,7 @@ export function connectStdio(guest: Guest, descriptors: Descriptors): void {
 
 function streamOf(guest: Guest, fd: number, target: SharedSocket | Device): object {
   if (target instanceof SharedSocket) return fd === 0 ? inputOf(guest) : outputOf(guest, fd);
-  if (fd === 0) return (guest.builtin('fs') as typeof Fs).createReadStream('', { fd, autoClose: false });
+  if (fd === 0) return guest.builtin('fs').createReadStream('', { fd, autoClose: false });
   return new Writable({
     write(chunk: Uint8Array, _encoding, callback) {
       target.write(chunk);
@@ -40,7 +39,7 @@ interface Reading {
 
 /** As on Node, a paused input does not keep the process running. */
 function inputOf(guest: Guest): net.Socket {
-  const { Socket } = guest.builtin('net') as typeof net;
+  const { Socket } = guest.builtin('net');
   const options = { fd: 0, readable: true, writable: false, manualStart: true };
   const socket = new Socket(options);
   const stop = (): void => {
@@ -53,7 +52,7 @@ function inputOf(guest: Guest): net.Socket {
 }
 
 function outputOf(guest: Guest, fd: number): net.Socket {
-  const { Socket } = guest.builtin('net') as typeof net;
+  const { Socket } = guest.builtin('net');
   return Object.assign(new Socket({ fd, readable: false, writable: true }), { _isStdio: true });
 }
 

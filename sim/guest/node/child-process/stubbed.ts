@@ -3,39 +3,14 @@ import { Buffer } from 'node:buffer';
 import { inspect } from 'node:util';
 import type { Random } from '../../../../core/ports.ts';
 import { CannotRun } from '../../../cannot-run.ts';
-import { Child, isHarmless } from './child.ts';
-import type { Launch } from './child.ts';
-import type { StubCommand } from './command.ts';
-import { readNow, writeNow } from '../../program/descriptors.ts';
 import { SharedSocket } from '../../network/shared-socket.ts';
+import type { CommandAnswer } from '../../program/command-stub.ts';
+import { readNow, writeNow } from '../../program/descriptors.ts';
 import type { Guest } from '../../program/guest.ts';
-
-/** How a program has started a command. */
-export interface CommandCall {
-  /** The words after the name of the command. */
-  readonly args: readonly string[];
-  /** Its environment. */
-  readonly env: { readonly [name: string]: string };
-  /** Its working directory. */
-  readonly cwd: string;
-  /** Its standard input. A stub that reads it waits until the program has ended that input. */
-  readonly input: Buffer;
-}
-
-/** What a command prints, and how it ends. */
-export interface CommandAnswer {
-  /** Default: nothing. */
-  readonly stdout?: string | Uint8Array;
-  /** Default: nothing. */
-  readonly stderr?: string | Uint8Array;
-  /** The exit code, from 0 to 255 (default 0). */
-  readonly code?: number;
-  /** How long the command takes, in virtual milliseconds. Default: the seed draws 1 to 20. */
-  readonly takesMs?: number;
-}
-
-/** Answers a command. A string is its standard output. It must keep no state, and use no clock or random numbers. */
-export type CommandStub = (call: CommandCall) => string | CommandAnswer;
+import { isHarmless } from '../process/signals.ts';
+import type { Launch } from './child.ts';
+import { Child } from './child.ts';
+import type { StubCommand } from './command.ts';
 
 interface Result {
   readonly stdout: Buffer;

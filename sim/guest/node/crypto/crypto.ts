@@ -4,17 +4,18 @@
  */
 import real from 'node:crypto';
 import { promisify } from 'node:util';
+import { validators } from '../../engine/node-errors.ts';
 import type { Guest } from '../../program/guest.ts';
-import { internals } from '../../engine/internals.ts';
-import { checkRange } from './ranges.ts';
+import type { Call } from '../../program/intercept.ts';
 import { classLike, makeExchanges } from './key-exchange.ts';
-import { makePair, makePrime, makeSecret } from './key-pairs.ts';
 import type { Pair } from './key-pairs.ts';
+import { makePair, makePrime, makeSecret } from './key-pairs.ts';
 import { fillFrom } from './numbers.ts';
-import { publicEncrypt, signHash } from './signatures.ts';
+import { checkRange } from './ranges.ts';
 import type { Key } from './signatures.ts';
-import { makeSubtle } from './web.ts';
+import { publicEncrypt, signHash } from './signatures.ts';
 import type { Seeded } from './web.ts';
+import { makeSubtle } from './web.ts';
 
 type Callback = (error: unknown, ...values: unknown[]) => void;
 
@@ -65,12 +66,11 @@ export function makeCrypto(guest: Guest): object {
       const notify: Callback = (error, value) => void (callback as Callback)(error ?? undefined, value);
       return later(us, compute)(...args.slice(0, -1), notify);
     };
-  const library = guest.builtin('library') as (id: string) => Record<string, (...args: unknown[]) => unknown>;
   /** A function of Node's library. Its module is loaded on first use, because most programs need none of them. */
   const node =
     (name: string, module = 'random') =>
     (...args: unknown[]): unknown =>
-      library(`internal/crypto/${module}`)[name]!(...args);
+      (guest.library(`internal/crypto/${module}`) as Record<string, Call>)[name]!(...args);
   const randomBytes = node('randomBytes');
   const randomUUID = (options?: unknown): unknown => {
     const isPlain =
@@ -173,10 +173,7 @@ export function makeCrypto(guest: Guest): object {
 }
 
 function checkCallback(callback: unknown): void {
-  const { validateFunction } = internals().require('internal/validators') as {
-    readonly validateFunction: (value: unknown, name: string) => void;
-  };
-  validateFunction(callback, 'callback');
+  validators().validateFunction(callback, 'callback');
 }
 
 type Update = (...args: unknown[]) => unknown;

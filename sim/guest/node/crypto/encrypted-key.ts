@@ -1,12 +1,12 @@
 /** A private key with a password, as `generateKeyPair` writes it: PBES2 (RFC 8018, A.4), whose salt is drawn by the seed. */
-import real from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
+import real from 'node:crypto';
 import { unsupported } from '../../errors/errors.ts';
-import { OCTETS, SEQUENCE, element, integer } from './der.ts';
-import { intercept } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
-import { fillFrom } from './numbers.ts';
+import { intercept } from '../../program/intercept.ts';
+import { element, integer, OCTETS, SEQUENCE } from './der.ts';
 import type { Fill } from './numbers.ts';
+import { fillFrom } from './numbers.ts';
 
 const ROUNDS = 2048;
 

@@ -1,7 +1,7 @@
 /** Random numbers and derived keys. Node's library gives such jobs to other threads. Here they are done at once, and reported after a time. */
+import type { Binding } from '../../engine/binding.ts';
 import type { Guest } from '../../program/guest.ts';
 import { fillFrom } from './numbers.ts';
-import type { Binding } from '../../engine/internals.ts';
 
 type Call = (...args: unknown[]) => unknown;
 type Result = readonly [error: unknown, value?: unknown];

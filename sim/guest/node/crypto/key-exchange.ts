@@ -2,8 +2,8 @@
 import real from 'node:crypto';
 import { orderOf } from './curves.ts';
 import { drawExponent } from './key-pairs.ts';
-import { bitsOf, bytesOf, drawBelow, drawPrime, numberOf } from './numbers.ts';
 import type { Fill } from './numbers.ts';
+import { bitsOf, bytesOf, drawBelow, drawPrime, numberOf } from './numbers.ts';
 
 interface Exchange {
   generateKeys(...encoding: unknown[]): unknown;

@@ -2,14 +2,14 @@
  * Makes keys from the random numbers of the seed. Node's own functions cannot be seeded. But they check the options, and a throw-away key of theirs tells how the
  * algorithm and its parameters are written.
  */
-import real from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
+import real from 'node:crypto';
 import { unsupported } from '../../errors/errors.ts';
-import { OCTETS, SEQUENCE, element, infoOf, integer, numbersIn, privateKeyInfo } from './der.ts';
-import { encrypted } from './encrypted-key.ts';
-import { bitsOf, bytesOf, drawBelow, drawPrime, inverse, numberOf, power } from './numbers.ts';
-import type { Fill } from './numbers.ts';
 import { orderOf } from './curves.ts';
+import { element, infoOf, integer, numbersIn, OCTETS, privateKeyInfo, SEQUENCE } from './der.ts';
+import { encrypted } from './encrypted-key.ts';
+import type { Fill } from './numbers.ts';
+import { bitsOf, bytesOf, drawBelow, drawPrime, inverse, numberOf, power } from './numbers.ts';
 
 export interface Pair {
   readonly publicKey: unknown;

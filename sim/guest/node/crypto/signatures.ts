@@ -1,11 +1,11 @@
 /** Signatures and encryption that need random numbers, with those of the seed. Node does the work on curves and with the modulus. */
-import real from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
+import real from 'node:crypto';
 import { unsupported } from '../../errors/errors.ts';
 import { orderOf } from './curves.ts';
-import { SEQUENCE, element, elementsIn, infoOf, integer, numbersIn } from './der.ts';
-import { bitsOf, bytesOf, drawBelow, inverse, numberOf, power } from './numbers.ts';
+import { element, elementsIn, infoOf, integer, numbersIn, SEQUENCE } from './der.ts';
 import type { Fill } from './numbers.ts';
+import { bitsOf, bytesOf, drawBelow, inverse, numberOf, power } from './numbers.ts';
 
 const { RSA_NO_PADDING, RSA_PKCS1_PADDING, RSA_PKCS1_OAEP_PADDING, RSA_PKCS1_PSS_PADDING } = real.constants;
 const { RSA_PSS_SALTLEN_DIGEST } = real.constants;

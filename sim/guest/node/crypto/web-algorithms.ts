@@ -1,8 +1,8 @@
 /** The algorithms of `crypto.subtle`, and the forms of their names and data in `node:crypto`. */
-import { currentGuest } from '../../program/current.ts';
-import { unsupported } from '../../errors/errors.ts';
-import { seenBy } from '../../program/seen-node.ts';
 import type real from 'node:crypto';
+import { unsupported } from '../../errors/errors.ts';
+import { currentGuest } from '../../program/current.ts';
+import { seenBy } from '../../program/seen-node.ts';
 
 export type Name = string | { readonly name: string };
 export interface Algorithm {

@@ -2,23 +2,13 @@
  * Checks and copies the arguments of `crypto.subtle`. Node does so at the call, so a program may use its buffers again while it waits
  * for the result.
  */
-import { internals } from '../../engine/internals.ts';
+import { webCryptoAlgorithms, webCryptoConversions } from '../../engine/private-parts.ts';
 
 /** The uses of an algorithm, by which Node knows its options. The first one that has the algorithm counts. */
 interface ForUses {
   readonly uses: readonly string[];
 }
 type Type = string | ForUses;
-type Convert = (value: unknown, about: { readonly prefix: string; readonly context: string }) => unknown;
-
-interface Conversions {
-  readonly converters: { readonly [type: string]: Convert };
-  requiredArguments(given: number, required: number, about: { readonly prefix: string }): void;
-}
-interface Algorithms {
-  normalizeAlgorithm(algorithm: unknown, use: string): object;
-}
-
 const algorithm = (...uses: readonly string[]): ForUses => ({ uses });
 const rights = ['boolean', 'sequence<KeyUsage>'];
 
@@ -42,7 +32,7 @@ const ordinals = ['1st', '2nd', '3rd', '4th', '5th', '6th', '7th'];
 
 /** @throws TypeError or DOMException as Node does */
 export function argumentsOf(name: string, given: readonly unknown[]): readonly unknown[] {
-  const { converters, requiredArguments } = internals().require('internal/crypto/webidl') as Conversions;
+  const { converters, requiredArguments } = webCryptoConversions();
   const prefix = `Failed to execute '${name}' on 'SubtleCrypto'`;
   const wanted = types[name]!;
   // The length of derived bits may be missing or null.
@@ -62,7 +52,7 @@ export function argumentsOf(name: string, given: readonly unknown[]): readonly u
 }
 
 function normalized(given: unknown, [use, ...others]: readonly string[]): unknown {
-  const { normalizeAlgorithm } = internals().require('internal/crypto/util') as Algorithms;
+  const { normalizeAlgorithm } = webCryptoAlgorithms();
   try {
     const options = Object.entries(normalizeAlgorithm(given, use!));
     return Object.fromEntries(options.map(([name, value]) => [name, copyOf(value)]));

@@ -1,7 +1,7 @@
 /** Derives bits for `crypto.subtle` from passwords and keys. */
 import real from 'node:crypto';
-import { bytes, error, hashOf } from './web-algorithms.ts';
 import type { Algorithm, CryptoKey } from './web-algorithms.ts';
+import { bytes, error, hashOf } from './web-algorithms.ts';
 
 export function checkBaseKey(use: 'deriveBits' | 'deriveKey', { name }: Algorithm, key: CryptoKey): void {
   if (!key.usages.includes(use)) throw error(`baseKey does not have ${use} usage`, 'InvalidAccessError');

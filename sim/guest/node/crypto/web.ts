@@ -2,11 +2,11 @@
  * `crypto.subtle`. Node imports keys, so they are real `CryptoKey`s, and checks what they may do. The work that Node does on other threads is done here by the
  * functions of `node:crypto`, with random numbers from the seed.
  */
-import real from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { internals } from '../../engine/internals.ts';
-import { algorithmOf, bytes, error, exact, hashOf } from './web-algorithms.ts';
+import real from 'node:crypto';
+import { codedError } from '../../engine/node-errors.ts';
 import type { Algorithm, BufferSource, CryptoKey, Name } from './web-algorithms.ts';
+import { algorithmOf, bytes, error, exact, hashOf } from './web-algorithms.ts';
 import { argumentsOf } from './web-arguments.ts';
 import { checkBaseKey, derived } from './web-derived.ts';
 
@@ -240,10 +240,7 @@ export function makeSubtle(seeded: Seeded, wait: () => Promise<void>): object {
 }
 
 function wrongReceiver(): Error {
-  const { codes } = internals().require('internal/errors') as {
-    readonly codes: { readonly ERR_INVALID_THIS: new (type: string) => Error };
-  };
-  return new codes.ERR_INVALID_THIS('SubtleCrypto');
+  return codedError('ERR_INVALID_THIS', 'SubtleCrypto');
 }
 
 /** The options of a signature in `node:crypto`. */

@@ -1,12 +1,12 @@
 /** Datagram sockets (UDP), as Node's library asks the operating system for them. The world transports datagrams anyway. */
 import { Buffer } from 'node:buffer';
-import { addressOf, hostOfAddress, isLocal } from '../../network/addresses.ts';
+import type { Binding } from '../../engine/binding.ts';
 import { unsupported } from '../../errors/errors.ts';
-import type { Datagram } from '../../program/guest.ts';
+import { addressOf, hostOfAddress, isLocal } from '../../network/addresses.ts';
+import type { Datagram } from '../../network/machine-network.ts';
 import type { ActiveHandle } from '../../program/active-resources.ts';
-import { Handle } from '../handles/handle.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
-import type { Binding } from '../../engine/internals.ts';
+import { Handle } from '../handles/handle.ts';
 
 /** The greatest size of a datagram. */
 const BYTES_MAX = 65_507;

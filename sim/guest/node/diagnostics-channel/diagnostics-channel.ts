@@ -2,8 +2,8 @@
  * `node:diagnostics_channel`. Its channels are shared by the whole thread, so each program gets its own. Otherwise hosts could
  * communicate through them.
  */
-import real from 'node:diagnostics_channel';
 import type { Channel, ChannelListener } from 'node:diagnostics_channel';
+import real from 'node:diagnostics_channel';
 
 type Name = string | symbol;
 

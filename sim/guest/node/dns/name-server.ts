@@ -1,7 +1,7 @@
 /** Asks a name server that the program has chosen, such as Consul or one of its own, with the real protocol. */
-import { Buffer } from 'node:buffer';
-import { RECURSION_DESIRED, decode, encode } from 'dns-packet';
 import type { Answer, DecodedPacket, RecordType } from 'dns-packet';
+import { decode, encode, RECURSION_DESIRED } from 'dns-packet';
+import { Buffer } from 'node:buffer';
 import type { Alarm } from '../../../streams/connection.ts';
 import type { Guest } from '../../program/guest.ts';
 

@@ -1,12 +1,12 @@
 /** Name lookups, as Node's library asks the operating system and name servers for them. They know the names that the scenario gives its hosts. */
 import { isIP, isIPv4 } from 'node:net';
+import type { Binding } from '../../engine/binding.ts';
+import { placesIn, withStackOf } from '../../errors/stack.ts';
 import { addressOf, isLocal } from '../../network/addresses.ts';
 import type { Guest } from '../../program/guest.ts';
-import { placesIn, withStackOf } from '../../errors/stack.ts';
 import type { Surroundings } from '../handles/handle.ts';
-import type { Binding } from '../../engine/internals.ts';
-import { askServers } from './name-server.ts';
 import type { Found, Patience, Server, Wanted } from './name-server.ts';
+import { askServers } from './name-server.ts';
 
 /** How long an answer stays valid, as from Docker's name server. */
 const TTL_S = 600;

@@ -5,11 +5,12 @@
 import type * as Http from 'node:http';
 import type { Agent, AgentOptions, ClientRequest, IncomingMessage } from 'node:http';
 import type { Guest } from '../../program/guest.ts';
+import { perBoot } from '../../program/per-boot.ts';
 import { sends } from '../../trace/tracing.ts';
+import { objectUrlsOf } from '../url/object-urls.ts';
 import { publishRequest } from './channels.ts';
 import { inputOf } from './input.ts';
 import { otherSideClosed, responseOf } from './response.ts';
-import type { ObjectUrls } from '../url/object-urls.ts';
 
 const REDIRECTS_MAX = 20;
 const redirects = new Set([301, 302, 303, 307, 308]);
@@ -34,7 +35,9 @@ interface Sent {
 
 type Fetch = (input: string | URL | Request, init?: RequestInit) => Promise<Response>;
 
-export function makeFetch(guest: Guest): Fetch {
+export const fetchOf = perBoot(makeFetch);
+
+function makeFetch(guest: Guest): Fetch {
   const fetch: Fetch = async (input, init = {}) => {
     const text = textOf(input, init);
     const request = inputOf(input, init, text);
@@ -167,7 +170,7 @@ function failed(cause: Error): TypeError {
 
 /** An address of `URL.createObjectURL`. */
 function blobAt(guest: Guest, { href }: URL, method: string): Response {
-  const blob = (guest.builtin('object URLs') as ObjectUrls).resolve(href);
+  const blob = objectUrlsOf(guest).resolve(href);
   if (blob === undefined || method !== 'GET') throw failed(new Error('invalid method'));
   const headers = { 'content-length': String(blob.size), 'content-type': blob.type };
   return new Response(blob, { statusText: 'OK', headers });

@@ -1,7 +1,7 @@
 /** Converts responses of `node:http` to the `Response` of `fetch`. */
 import type { IncomingMessage } from 'node:http';
-import { pipeline } from 'node:stream';
 import type { Duplex, Readable } from 'node:stream';
+import { pipeline } from 'node:stream';
 import type zlib from 'node:zlib';
 import type { Guest } from '../../program/guest.ts';
 

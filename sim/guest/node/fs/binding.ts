@@ -1,22 +1,21 @@
 /** The bindings through which Node's library uses files: `fs`, `fs_dir` and `fs_event_wrap`, on the disk of the machine. */
-import type * as Fs from 'node:fs';
-import type { Guest } from '../../program/guest.ts';
+import type { Binding } from '../../engine/binding.ts';
 import type { Device } from '../../program/descriptors.ts';
+import type { Guest } from '../../program/guest.ts';
 import { processOf } from '../../program/process-table.ts';
-import type { Binding } from '../../engine/internals.ts';
 import type { Surroundings } from '../handles/handle.ts';
 import { makeContentCalls } from './content.ts';
-import { makeFolders } from './folders.ts';
-import { makeForms } from './forms.ts';
-import type { Start } from './forms.ts';
 import { makeFileHandle } from './file-handle.ts';
+import { makeFolders } from './folders.ts';
+import type { Start } from './forms.ts';
+import { makeForms } from './forms.ts';
 import { HostWatches } from './host-watches.ts';
 import { Image } from './image.ts';
 import { makeListings } from './listing.ts';
 import { makeNameCalls } from './names.ts';
 import { OpenFiles } from './open-files.ts';
-import { makeSocketFiles } from './socket-files.ts';
 import type { SocketFiles } from './socket-files.ts';
+import { makeSocketFiles } from './socket-files.ts';
 import { FileTrace } from './trace.ts';
 import { makeTreeCalls } from './trees.ts';
 import { Volume } from './volume.ts';
@@ -94,7 +93,7 @@ export function makeFileBindings(guest: Guest, streams: Surroundings, real: Bind
   return {
     fs: Object.assign(
       fs,
-      makeTreeCalls(() => guest.builtin('fs') as typeof Fs),
+      makeTreeCalls(() => guest.builtin('fs')),
       makeListings((path) => names.internalModuleStat(path) === 1),
     ),
     get fs_dir() {

@@ -2,11 +2,11 @@
 import { Buffer } from 'node:buffer';
 import { constants } from './constants.ts';
 import type { OpenFiles } from './open-files.ts';
-import { textOf } from './paths.ts';
 import type { Path } from './paths.ts';
+import { textOf } from './paths.ts';
 import { Problem } from './problems.ts';
-import { call, fsync } from './steps.ts';
 import type { Steps } from './steps.ts';
+import { call, fsync } from './steps.ts';
 import type { FileTrace } from './trace.ts';
 import { copyMode, descriptorOf } from './validity.ts';
 import type { Volume } from './volume.ts';

@@ -1,6 +1,6 @@
 /** `FileHandle` of the binding `fs`: an open file that is also a stream of the operating system. */
-import { Stream } from '../handles/stream.ts';
 import type { Surroundings } from '../handles/handle.ts';
+import { Stream } from '../handles/stream.ts';
 import type { Forms } from './forms.ts';
 import type { Steps } from './steps.ts';
 

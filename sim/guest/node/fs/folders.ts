@@ -1,13 +1,13 @@
 /** The binding `fs_dir`: reads a folder entry by entry. */
-import type { Binding } from '../../engine/internals.ts';
+import type { Binding } from '../../engine/binding.ts';
 import type { Surroundings } from './content.ts';
 import type { Call, Forms } from './forms.ts';
 import { entriesOf } from './names.ts';
-import { inEncoding, textOf } from './paths.ts';
 import type { Encoding, Path } from './paths.ts';
+import { inEncoding, textOf } from './paths.ts';
 import { Problem } from './problems.ts';
-import { call } from './steps.ts';
 import type { Steps } from './steps.ts';
+import { call } from './steps.ts';
 import type { Volume } from './volume.ts';
 
 export function makeFolders(

@@ -1,8 +1,8 @@
 /** Node's library calls the operating system in three forms: it waits for the result, gives an object with a callback, or gets a promise. */
+import type { Binding } from '../../engine/binding.ts';
 import type { Guest } from '../../program/guest.ts';
-import type { Binding } from '../../engine/internals.ts';
-import { runLater, runNow } from './steps.ts';
 import type { Steps } from './steps.ts';
+import { runLater, runNow } from './steps.ts';
 
 /** A request with a callback. Node's library sets the properties. */
 export interface FileRequest {

@@ -1,9 +1,10 @@
 /** `fs.glob`, `fs.globSync` and `glob` of `fs/promises`, on the program's own `fs`. Node's copy of minimatch parses the patterns. */
 import type * as Fs from 'node:fs';
 import { posix } from 'node:path';
-import { internals } from '../../engine/internals.ts';
-import { GlobSearch } from './glob-search.ts';
+import { validators } from '../../engine/node-errors.ts';
+import { minimatch } from '../../engine/private-parts.ts';
 import type { Found, Kind, Look, Part } from './glob-search.ts';
+import { GlobSearch } from './glob-search.ts';
 
 interface Options {
   readonly cwd?: string | URL;
@@ -19,10 +20,6 @@ interface Matcher {
 }
 
 type Match = string | Fs.Dirent;
-type Validators = Record<
-  `validate${'Boolean' | 'Function' | 'Integer' | 'Object' | 'String' | 'StringArray'}`,
-  (value: unknown, name: string, least?: number) => void
->;
 
 /** What the functions need of their program. */
 export interface Surroundings {
@@ -35,8 +32,6 @@ export interface Globs {
   readonly glob: (pattern: unknown, ...optionsAndCallback: unknown[]) => void;
   readonly promised: (pattern: unknown, options?: Options) => AsyncGenerator<Match>;
 }
-
-const validators = (): Validators => internals().require('internal/validators') as Validators;
 
 export function makeGlobs(around: Surroundings): Globs {
   function globSync(pattern: unknown, options?: Options): Match[] {
@@ -123,9 +118,7 @@ function check(pattern: unknown, options: Options): void {
 }
 
 function matcherOf(pattern: string): Matcher {
-  const { Minimatch } = internals().require('internal/deps/minimatch/index') as {
-    Minimatch: new (pattern: string, options: object) => Matcher;
-  };
+  const { Minimatch } = minimatch<Matcher>();
   const asNode = { windowsPathsNoEscape: true, nonegate: true, nocomment: true, optimizationLevel: 2 };
   return new Minimatch(pattern, { ...asNode, platform: 'linux' });
 }

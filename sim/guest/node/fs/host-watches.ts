@@ -1,8 +1,12 @@
 /** Tells the changes that one program makes to the watches of all programs of its machine. */
 import type { Guest } from '../../program/guest.ts';
+import type { Machine } from '../../program/machine.ts';
 import type { Kind } from './notes.ts';
-import { Watches } from './watches.ts';
 import type { Hear } from './watches.ts';
+import { Watches } from './watches.ts';
+
+/** One for each program of the machine that uses files. */
+const byMachine = new WeakMap<Machine, Set<Watches>>();
 
 export class HostWatches {
   readonly #own: Watches;
@@ -10,7 +14,8 @@ export class HostWatches {
 
   constructor(guest: Guest) {
     this.#own = new Watches((callback) => guest.io(this, callback));
-    this.#all = guest.machine.watches.add(this.#own);
+    this.#all = (byMachine.get(guest.machine) ?? new Set()).add(this.#own);
+    byMachine.set(guest.machine, this.#all);
     guest.network.own(() => this.#all.delete(this.#own));
   }
 

@@ -3,16 +3,16 @@
  * it is read-only and the same on every machine, so times, owners and permissions are not those of the checkout.
  */
 import { Buffer } from 'node:buffer';
-import { lstatSync, readdirSync, readlinkSync } from 'node:fs';
 import type { Stats } from 'node:fs';
+import { lstatSync, readdirSync, readlinkSync } from 'node:fs';
 import * as system from 'node:path';
 import { dirname, relative } from 'node:path/posix';
-import { readPart, realFile } from '../../checkout/real-files.ts';
 import { isIn, realPath, slashed } from '../../../platform/real-paths.ts';
-import { isListed } from '../../checkout/spelling.ts';
 import type { Project } from '../../checkout/project.ts';
-import { newNotes } from './notes.ts';
+import { readPart, realFile } from '../../checkout/real-files.ts';
+import { isListed } from '../../checkout/spelling.ts';
 import type { Notes } from './notes.ts';
+import { newNotes } from './notes.ts';
 
 export interface ImageEntry {
   readonly size: number;

@@ -2,15 +2,15 @@
 import { dirname } from 'node:path/posix';
 import type { FileHandle } from '../../../../core/ports.ts';
 import { unsupported } from '../../errors/errors.ts';
-import { readNow, writeNow } from '../../program/descriptors.ts';
 import type { Descriptors, Device } from '../../program/descriptors.ts';
+import { readNow, writeNow } from '../../program/descriptors.ts';
 import { constants } from './constants.ts';
-import { newNotes } from './notes.ts';
 import type { Notes } from './notes.ts';
+import { newNotes } from './notes.ts';
 import { Problem } from './problems.ts';
 import type { FileTrace } from './trace.ts';
-import { isInstalled } from './volume.ts';
 import type { Volume } from './volume.ts';
+import { isInstalled } from './volume.ts';
 import type { Found } from './walk.ts';
 
 /** An fsync, synchronous or in the background. */

@@ -1,9 +1,9 @@
 /** In a recorded run: tells which files a program reads and changes, and for which request. Only those that it has ever written. */
 import { resolve } from 'node:path/posix';
-import type { Guest } from '../../program/guest.ts';
 import { isOwnCode } from '../../checkout/own-code.ts';
-import { isTraced, noteUse, currentRequest } from '../../trace/tracing.ts';
+import type { Guest } from '../../program/guest.ts';
 import type { DataUse } from '../../trace/tracing.ts';
+import { currentRequest, isTraced, noteUse } from '../../trace/tracing.ts';
 import type { Volume } from './volume.ts';
 
 /** Longer contents are cut. */

@@ -4,17 +4,8 @@
  */
 import type * as Fs from 'node:fs';
 import { dirname, resolve } from 'node:path/posix';
-import { internals } from '../../engine/internals.ts';
-import type { Binding } from '../../engine/internals.ts';
-
-interface Refusal {
-  readonly message: string;
-  readonly path: string;
-  readonly syscall: 'cp';
-  readonly errno: number;
-  readonly code: string;
-}
-type Refuse = new (about: Refusal) => Error;
+import type { Binding } from '../../engine/binding.ts';
+import { codedError } from '../../engine/node-errors.ts';
 
 const numbers = { EEXIST: 17, ENOTDIR: 20, EISDIR: 21, EINVAL: 22 };
 
@@ -25,8 +16,7 @@ function refuse(
   message: string,
   errno = numbers[code],
 ): never {
-  const { codes } = internals().require('internal/errors') as { codes: { [name: string]: Refuse } };
-  throw new codes[name]!({ message, path, syscall: 'cp', errno, code });
+  throw codedError(name, { message, path, syscall: 'cp', errno, code });
 }
 
 /** @param module returns the program's module `fs` */

@@ -1,6 +1,6 @@
 /** Checks of arguments that Node leaves to its binding. */
+import { validatedFd } from '../../engine/node-errors.ts';
 import { nodeError } from '../../errors/errors.ts';
-import { internals } from '../../engine/internals.ts';
 import { constants } from './constants.ts';
 
 const DESCRIPTOR_MAX = 2 ** 31 - 1;
@@ -8,10 +8,7 @@ const DESCRIPTOR_MAX = 2 ** 31 - 1;
 export function descriptorOf(given: unknown): number {
   if (Number.isInteger(given) && (given as number) >= 0 && (given as number) <= DESCRIPTOR_MAX)
     return given as number;
-  const { getValidatedFd } = internals().require('internal/fs/utils') as {
-    getValidatedFd(given: unknown): number;
-  };
-  return getValidatedFd(given);
+  return validatedFd(given);
 }
 
 const { R_OK, W_OK, X_OK, COPYFILE_EXCL, COPYFILE_FICLONE, COPYFILE_FICLONE_FORCE } = constants;

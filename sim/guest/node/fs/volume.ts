@@ -7,11 +7,11 @@ import type { Disk, FileHandle, Ports } from '../../../../core/ports.ts';
 import { unsupported } from '../../errors/errors.ts';
 import type { HostWatches } from './host-watches.ts';
 import type { Image } from './image.ts';
-import { kindOfMode, newNotes } from './notes.ts';
 import type { Kind, Notes } from './notes.ts';
+import { kindOfMode, newNotes } from './notes.ts';
 import { Problem } from './problems.ts';
-import { walk } from './walk.ts';
 import type { Existing, Found, Place } from './walk.ts';
+import { walk } from './walk.ts';
 
 const COPY_BYTES = 1 << 20;
 /** Folders that an installer would create for a program. */

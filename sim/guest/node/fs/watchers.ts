@@ -1,11 +1,11 @@
 /** The binding `fs_event_wrap`, and `StatWatcher` of the binding `fs`: how Node's library watches files. */
 import { basename } from 'node:path/posix';
-import type { ActiveHandle } from '../../program/active-resources.ts';
 import type { Alarm } from '../../../streams/connection.ts';
-import { Handle } from '../handles/handle.ts';
+import type { ActiveHandle } from '../../program/active-resources.ts';
 import type { Surroundings } from '../handles/handle.ts';
-import { inEncoding, textOf } from './paths.ts';
+import { Handle } from '../handles/handle.ts';
 import type { Encoding, Path } from './paths.ts';
+import { inEncoding, textOf } from './paths.ts';
 import { Problem } from './problems.ts';
 import { statsOf } from './stats.ts';
 import type { Volume } from './volume.ts';

@@ -1,20 +1,16 @@
 /** `process.chdir`. */
-import type * as Fs from 'node:fs';
 import { resolve } from 'node:path/posix';
+import { validators } from '../../engine/node-errors.ts';
 import type { Guest } from '../../program/guest.ts';
-import { internals } from '../../engine/internals.ts';
-import { named } from './problems.ts';
 import type { ProblemCode } from './problems.ts';
+import { named } from './problems.ts';
 
 /** @returns the new working directory */
 export function enterFolder(guest: Guest, from: string, to: string): string {
-  const { validateString } = internals().require('internal/validators') as {
-    validateString(given: unknown, name: string): void;
-  };
-  validateString(to, 'directory');
+  validators().validateString(to, 'directory');
   const folder = resolve(from, to);
   try {
-    const fs = guest.builtin('fs') as typeof Fs;
+    const fs = guest.builtin('fs');
     fs.readdirSync(folder);
     return fs.realpathSync.native(folder);
   } catch (error) {

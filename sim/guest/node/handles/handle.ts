@@ -1,7 +1,8 @@
 /** Handles of the operating system, as Node's library sees them: what streams and datagram sockets have in common. */
+import type { StreamFields } from '../../engine/private-parts.ts';
+import { handleProperty, newAsyncId, streamFields } from '../../engine/private-parts.ts';
 import { uvBinding } from '../../engine/uv-errors.ts';
 import type { Guest } from '../../program/guest.ts';
-import { internals } from '../../engine/internals.ts';
 
 /** A write or another request of Node's library. */
 export interface Request {
@@ -17,14 +18,7 @@ export interface Surroundings {
   readonly code: (name: string) => number;
   /** The results of reads and writes go through this array, which Node's library reads. */
   readonly state: Int32Array;
-  readonly places: {
-    readonly kReadBytesOrError: number;
-    readonly kArrayBufferOffset: number;
-    readonly kBytesWritten: number;
-    readonly kLastWriteWasAsync: number;
-    /** Only in newer versions of Node. */
-    readonly kLastWriteErr: number;
-  };
+  readonly places: StreamFields;
   readonly newAsyncId: () => number;
   /** The property in which Node's library keeps the socket of a handle. */
   readonly owner: symbol;
@@ -89,16 +83,14 @@ export abstract class Handle {
 }
 
 export function surroundingsOf(guest: Guest, state: Int32Array): Surroundings {
-  const { require, internalBinding } = internals();
-  const { newAsyncId } = require('internal/async_hooks') as Pick<Surroundings, 'newAsyncId'>;
   const uv = uvBinding();
   return {
     guest: guest,
     newAsyncId,
-    owner: internalBinding('symbols')['owner_symbol'] as symbol,
+    owner: handleProperty('owner_symbol'),
     code: (name) => uv[`UV_${name}`] as number,
     state,
-    places: internalBinding('stream_wrap') as unknown as Surroundings['places'],
+    places: streamFields(),
   };
 }
 

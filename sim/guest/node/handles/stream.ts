@@ -1,8 +1,8 @@
 /** What all streams of the operating system have in common, as Node's library sees them: sockets, TLS over them, and streams of JavaScript. */
 import { Buffer } from 'node:buffer';
 import { nodeError } from '../../errors/errors.ts';
-import { Handle } from './handle.ts';
 import type { Request } from './handle.ts';
+import { Handle } from './handle.ts';
 
 /** Data, or a number: the end of the stream, or an error. */
 export type Arrival = Uint8Array | number;

@@ -2,12 +2,12 @@
  * Node's HTTP parser. Its list of connections reads the real clock, and is ordered by memory address. This one uses the machine's clock, and the order in which
  * connections came.
  */
-import { HEADERS_MAX } from '../../engine/options.ts';
+import type { Binding } from '../../engine/binding.ts';
 import { drain } from '../../engine/drain.ts';
-import { untrackResource, trackResource } from '../../program/leaks.ts';
-import type { Resource } from '../../program/leaks.ts';
+import { HEADERS_MAX } from '../../engine/options.ts';
 import type { Guest } from '../../program/guest.ts';
-import type { Binding } from '../../engine/internals.ts';
+import type { Resource } from '../../program/leaks.ts';
+import { trackResource, untrackResource } from '../../program/leaks.ts';
 
 type Callback = (...args: unknown[]) => unknown;
 

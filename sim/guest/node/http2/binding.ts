@@ -1,6 +1,6 @@
 /** HTTP/2 as Node's library asks its binding for it. Node's own binding sends in the real event loop, so it cannot run here. */
+import type { Binding } from '../../engine/binding.ts';
 import type { Surroundings } from '../handles/handle.ts';
-import type { Binding } from '../../engine/internals.ts';
 import { Calls } from './calls.ts';
 import type { Library } from './library.ts';
 import { Http2Session } from './session.ts';

@@ -1,11 +1,11 @@
 /** What one end of an HTTP/2 connection knows: its streams, the settings of both ends, and how much each may send. */
 import type { Buffer } from 'node:buffer';
+import type { Headers } from '../../../wire/http2-message.ts';
+import { BodyCheck } from '../../../wire/http2-message.ts';
 import { NO_ERROR, REFUSED_STREAM } from './codes.ts';
 import type { Limits } from './library.ts';
-import { BodyCheck } from '../../../wire/http2-message.ts';
-import type { Headers } from '../../../wire/http2-message.ts';
-import { initialSettings } from './settings.ts';
 import type { Change } from './settings.ts';
+import { initialSettings } from './settings.ts';
 import { CONNECTION_WINDOW, Receiving } from './windows.ts';
 
 /** Kinds of headers, as Node's library calls them: of a request, of its response, of the response to a promised request, or later ones. */

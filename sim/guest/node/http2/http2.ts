@@ -19,8 +19,7 @@ export function makeHttp2Module(guest: Guest): object {
   for (const name of Object.keys(nodes)) {
     if (name in exports) continue;
     const get = (): unknown => {
-      const library = guest.builtin('library') as (id: string) => Names;
-      define(name, library('http2')[name]);
+      define(name, (guest.library('http2') as Names)[name]);
       return exports[name];
     };
     const set = (value: unknown): void => define(name, value);

@@ -1,16 +1,6 @@
 /** Handles the frames that arrive on an HTTP/2 connection, as nghttp2 does for Node. */
 import type { Buffer } from 'node:buffer';
-import { unsupported } from '../../errors/errors.ts';
-import {
-  CANCEL,
-  ENHANCE_YOUR_CALM,
-  ERR_BAD_CLIENT_MAGIC,
-  ERR_PROTO,
-  ERR_TOO_MANY_SETTINGS,
-  PROTOCOL_ERROR,
-  REFUSED_STREAM,
-} from './codes.ts';
-import type { Category, Connection, StreamState } from './connection.ts';
+import type { Frame } from '../../../wire/http2-frames.ts';
 import {
   ACK,
   ALTSVC,
@@ -28,9 +18,19 @@ import {
   textsIn,
   WINDOW_UPDATE,
 } from '../../../wire/http2-frames.ts';
-import type { Frame } from '../../../wire/http2-frames.ts';
-import { headersIn, isHead } from '../../../wire/http2-message.ts';
 import type { Headers } from '../../../wire/http2-message.ts';
+import { headersIn, isHead } from '../../../wire/http2-message.ts';
+import { unsupported } from '../../errors/errors.ts';
+import {
+  CANCEL,
+  ENHANCE_YOUR_CALM,
+  ERR_BAD_CLIENT_MAGIC,
+  ERR_PROTO,
+  ERR_TOO_MANY_SETTINGS,
+  PROTOCOL_ERROR,
+  REFUSED_STREAM,
+} from './codes.ts';
+import type { Category, Connection, StreamState } from './connection.ts';
 import type { Sender } from './sender.ts';
 import { apply, changesIn, initialSettings, MAX_CONCURRENT_STREAMS } from './settings.ts';
 

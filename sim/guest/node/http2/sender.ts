@@ -4,16 +4,6 @@
  */
 import { Buffer } from 'node:buffer';
 import {
-  ERR_CANCEL,
-  ERR_FRAME_SIZE,
-  ERR_PUSH_DISABLED,
-  ERR_START_STREAM_NOT_ALLOWED,
-  ERR_STREAM_CLOSED,
-  ERR_STREAM_ID_NOT_AVAILABLE,
-  REFUSED_STREAM,
-} from './codes.ts';
-import type { Connection, Source, StreamState } from './connection.ts';
-import {
   ACK,
   DATA,
   END_HEADERS,
@@ -30,6 +20,16 @@ import {
   WINDOW_UPDATE,
 } from '../../../wire/http2-frames.ts';
 import { isHead } from '../../../wire/http2-message.ts';
+import {
+  ERR_CANCEL,
+  ERR_FRAME_SIZE,
+  ERR_PUSH_DISABLED,
+  ERR_START_STREAM_NOT_ALLOWED,
+  ERR_STREAM_CLOSED,
+  ERR_STREAM_ID_NOT_AVAILABLE,
+  REFUSED_STREAM,
+} from './codes.ts';
+import type { Connection, Source, StreamState } from './connection.ts';
 import { changesIn } from './settings.ts';
 
 /** The greatest number of a stream. */

@@ -1,23 +1,23 @@
 /** A session of HTTP/2, as Node's library sees it: it takes over a socket, and calls the program when something arrives. */
 import { Buffer } from 'node:buffer';
-import { cancelsOnStream, sendsOnStream, takesFromStream, workOn } from '../../trace/tracing.ts';
+import { ALTSVC, ORIGIN, textsOf } from '../../../wire/http2-frames.ts';
+import type { Headers } from '../../../wire/http2-message.ts';
+import { blockOf, valueOf } from '../../../wire/http2-message.ts';
 import { formatHttp2 } from '../../../wire/http2.ts';
-import { Handle } from '../handles/handle.ts';
+import { cancelsOnStream, sendsOnStream, takesFromStream, workOn } from '../../trace/tracing.ts';
 import type { Surroundings } from '../handles/handle.ts';
+import { Handle } from '../handles/handle.ts';
 import type { Stream } from '../handles/stream.ts';
 import type { Calls } from './calls.ts';
 import { ENHANCE_YOUR_CALM, ERR_FRAME_SIZE, ERR_PROTO, FRAME_SIZE_ERROR, INTERNAL_ERROR } from './codes.ts';
-import { Connection } from './connection.ts';
 import type { Category, Events } from './connection.ts';
-import { ALTSVC, ORIGIN, textsOf } from '../../../wire/http2-frames.ts';
-import { limitsIn } from './library.ts';
+import { Connection } from './connection.ts';
 import type { Library } from './library.ts';
-import { blockOf, valueOf } from '../../../wire/http2-message.ts';
-import type { Headers } from '../../../wire/http2-message.ts';
-import { changesIn, customIn, isCustom, showIn } from './settings.ts';
+import { limitsIn } from './library.ts';
 import type { Change } from './settings.ts';
-import { EMPTY_PAYLOAD, Http2Stream } from './stream.ts';
+import { changesIn, customIn, isCustom, showIn } from './settings.ts';
 import type { Block } from './stream.ts';
+import { EMPTY_PAYLOAD, Http2Stream } from './stream.ts';
 import { Transport } from './transport.ts';
 
 /** The type of a session in Node's library. */

@@ -1,6 +1,6 @@
 /** Sends a file on a stream of HTTP/2, for `respondWithFile`. */
+import type { Binding } from '../../engine/binding.ts';
 import type { Surroundings } from '../handles/handle.ts';
-import type { Binding } from '../../engine/internals.ts';
 import type { Stream } from '../handles/stream.ts';
 
 export function makeStreamPipe({ guest }: Surroundings): Binding {

@@ -1,9 +1,9 @@
 /** A stream of HTTP/2, as Node's library sees it: a handle like that of a socket. */
+import { blockOf } from '../../../wire/http2-message.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
 import { Stream } from '../handles/stream.ts';
-import { blockOf } from '../../../wire/http2-message.ts';
-import type { Piece, Source, StreamState } from './connection.ts';
 import { CANCEL } from './codes.ts';
+import type { Piece, Source, StreamState } from './connection.ts';
 import type { Http2Session } from './session.ts';
 import type { Transport } from './transport.ts';
 

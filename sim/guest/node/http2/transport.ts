@@ -2,8 +2,8 @@
  * Carries the frames of an HTTP/2 session over its socket. As in Node, all that is ready is written together, in the next round of the event loop, and waits while the
  * socket has not taken the last write.
  */
-import { noteAnswer } from '../../trace/tracing.ts';
 import type { Guest } from '../../program/guest.ts';
+import { noteAnswer } from '../../trace/tracing.ts';
 import type { Request } from '../handles/handle.ts';
 import type { Stream } from '../handles/stream.ts';
 import type { Calls } from './calls.ts';

@@ -3,9 +3,9 @@
  * changed, so functions that use it get it as an argument.
  */
 import { currentGuest } from '../../program/current.ts';
-import { temporal } from '../time/temporal.ts';
-import { adaptArguments } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
+import { adaptArguments } from '../../program/intercept.ts';
+import { temporal } from '../time/temporal.ts';
 
 const LANGUAGE = 'en-US';
 

@@ -3,16 +3,16 @@ import { Buffer } from 'node:buffer';
 import { getSystemErrorName } from 'node:util';
 import type { Connection, ConnectionEvents } from '../../../streams/connection.ts';
 import { unsupported } from '../../errors/errors.ts';
-import { brokenCodes as broken, SharedConnection, SharedSocket } from '../../network/shared-socket.ts';
 import type { Parcel, Passed } from '../../network/shared-socket.ts';
-import { processOf } from '../../program/process-table.ts';
-import { Transfer } from './transfer.ts';
+import { brokenCodes as broken, SharedConnection, SharedSocket } from '../../network/shared-socket.ts';
 import type { ActiveHandle } from '../../program/active-resources.ts';
-import { currentCause, connected, follow, workOn } from '../../trace/tracing.ts';
+import { processOf } from '../../program/process-table.ts';
 import type { Trail } from '../../trace/tracing.ts';
+import { connected, currentCause, follow, workOn } from '../../trace/tracing.ts';
 import type { Request } from '../handles/handle.ts';
-import { Stream } from '../handles/stream.ts';
 import type { Arrival } from '../handles/stream.ts';
+import { Stream } from '../handles/stream.ts';
+import { Transfer } from './transfer.ts';
 
 /** Standard input, output and error stay open when their handles close. */
 const STANDARD = 3;

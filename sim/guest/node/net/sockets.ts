@@ -1,13 +1,13 @@
 /** TCP and Unix sockets, as Node's library asks the operating system for them. */
 import { isIPv4, isIPv6 } from 'node:net';
 import type { Connection } from '../../../streams/connection.ts';
+import type { Binding } from '../../engine/binding.ts';
 import { addressOf, hostOfAddress, isLocal } from '../../network/addresses.ts';
 import type { Parcel, Passed } from '../../network/shared-socket.ts';
-import { Connected } from './connected.ts';
 import type { SocketFiles } from '../fs/socket-files.ts';
-import type { Binding } from '../../engine/internals.ts';
-import { watchOwner } from '../handles/handle.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
+import { watchOwner } from '../handles/handle.ts';
+import { Connected } from './connected.ts';
 
 interface Endpoint {
   readonly address: string;

@@ -1,6 +1,6 @@
 /** Reads and writes a shared socket for one handle of a program. Writes that do not fit wait here, and are lost if the program ends. */
-import type { Request, Surroundings } from '../handles/handle.ts';
 import type { Parcel, SharedSocket } from '../../network/shared-socket.ts';
+import type { Request, Surroundings } from '../handles/handle.ts';
 
 /** The size of libuv's buffer for reads. */
 const READ_BYTES = 65_536;

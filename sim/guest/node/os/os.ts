@@ -1,7 +1,7 @@
 /** `node:os` for programs: a small machine with Linux. */
 import os from 'node:os';
-import { addressOf } from '../../network/addresses.ts';
 import { osConstants } from '../../linux/numbers.ts';
+import { addressOf } from '../../network/addresses.ts';
 import type { Guest } from '../../program/guest.ts';
 
 export function makeOs(guest: Guest): object {

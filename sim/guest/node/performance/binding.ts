@@ -1,6 +1,6 @@
 /** The clock and the counters of `node:perf_hooks`. */
+import type { Binding } from '../../engine/binding.ts';
 import type { Guest } from '../../program/guest.ts';
-import type { Binding } from '../../engine/internals.ts';
 
 export function makePerformance(guest: Guest, real: Binding): Binding {
   const { observerCounts, milestones } = real as {

@@ -1,9 +1,9 @@
 /** `node:perf_hooks`, on the machine's clock. */
-import real from 'node:perf_hooks';
 import type { RecordableHistogram } from 'node:perf_hooks';
+import real from 'node:perf_hooks';
 import type { Guest } from '../../program/guest.ts';
-import { intercept } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
+import { intercept } from '../../program/intercept.ts';
 import { classNames } from './user-timing.ts';
 
 export function makePerformanceHooks({ globals }: Guest): object {

@@ -1,11 +1,11 @@
 /** `performance`, on the machine's clock. */
 import type { Guest } from '../../program/guest.ts';
-import { classNames, lateClass } from './user-timing.ts';
 import type { UserTiming } from './user-timing.ts';
+import { classNames, lateClass, userTimingOf } from './user-timing.ts';
 
 export function performanceOf(guest: Guest): object {
   const now = (): number => guest.uptimeUs() / 1000;
-  const timing = (): UserTiming => guest.builtin('user timing') as UserTiming;
+  const timing = (): UserTiming => userTimingOf(guest);
   const nothing = (): void => {};
   const events = new EventTarget();
   const timeOrigin = guest.wallMs();
@@ -40,7 +40,6 @@ export function performanceOf(guest: Guest): object {
 
 /** Classes such as `PerformanceObserver`, by name. */
 export function performanceClasses(guest: Guest): { readonly [name: string]: unknown } {
-  const late = (name: string): unknown =>
-    lateClass(() => (guest.builtin('user timing') as UserTiming).classes[name]!);
+  const late = (name: string): unknown => lateClass(() => userTimingOf(guest).classes[name]!);
   return Object.fromEntries(classNames.map((name) => [name, late(name)]));
 }

@@ -1,8 +1,9 @@
 /** Marks, measures and their observers, from the program's instance of Node's library. They are loaded on first use, because most programs only read `performance.now()`. */
 import type { Guest } from '../../program/guest.ts';
+import type { Call } from '../../program/intercept.ts';
+import { perBoot } from '../../program/per-boot.ts';
 
 type Class = abstract new (...args: never[]) => object;
-type Call = (...args: unknown[]) => unknown;
 
 export interface UserTiming {
   readonly mark: Call;
@@ -20,8 +21,10 @@ export const classNames = [
   ...['PerformanceObserver', 'PerformanceObserverEntryList'],
 ] as const;
 
-export function makeUserTiming(guest: Guest): UserTiming {
-  const require = guest.builtin('library') as (id: string) => object;
+export const userTimingOf = perBoot(makeUserTiming);
+
+function makeUserTiming(guest: Guest): UserTiming {
+  const require = (id: string): object => guest.library(id);
   const all = Object.assign(
     {},
     ...['performance_entry', 'observe', 'usertiming'].map((name) => require(`internal/perf/${name}`)),

@@ -1,26 +1,21 @@
 /** A program's `process`, with its own environment, working directory and exit. */
 import { EventEmitter } from 'node:events';
-import type * as Fs from 'node:fs';
 import real from 'node:process';
-import { Readable } from 'node:stream';
 import type { Writable } from 'node:stream';
+import { Readable } from 'node:stream';
 import { parseEnv } from 'node:util';
 import { nodeError, unsupported } from '../../errors/errors.ts';
-import { Exit } from '../../program/exit.ts';
-import { enterFolder } from '../fs/working-folder.ts';
-import type { Guest } from '../../program/guest.ts';
 import { admit } from '../../names/exports.ts';
 import { isBuiltin } from '../../names/is-builtin.ts';
-import { isOwnCode } from '../../checkout/own-code.ts';
+import { Exit } from '../../program/exit.ts';
+import type { Guest } from '../../program/guest.ts';
+import { processOf } from '../../program/process-table.ts';
 import { describeNode, seenBy } from '../../program/seen-node.ts';
+import { enterFolder } from '../fs/working-folder.ts';
 import { resourceFunctions } from './active-resources.ts';
 import { makeEnvironment } from './environment.ts';
-import { processOf } from '../../program/process-table.ts';
 import { makeOutput } from './output.ts';
 import { makeKill } from './signals.ts';
-
-/** No modules of Node: the built-in servers ask for them. */
-const inner = ['postgres', 'tracing', 'holds', 'refusals'];
 
 interface Ending extends EventEmitter {
   exitCode?: unknown;
@@ -163,7 +158,7 @@ export function makeProcess(guest: Guest): object {
     hasUncaughtExceptionCaptureCallback: () => captures.has(own),
     loadEnvFile(path: string | URL = '.env') {
       const { env } = own as unknown as NodeJS.Process;
-      const { readFileSync } = guest.builtin('fs') as typeof Fs;
+      const { readFileSync } = guest.builtin('fs');
       for (const [name, value] of Object.entries(parseEnv(readFileSync(path, 'utf8'))))
         if (!(name in env)) env[name] = value;
     },
@@ -175,10 +170,8 @@ export function makeProcess(guest: Guest): object {
     ...resourceFunctions(guest),
     allowedNodeEnvironmentFlags: new Set(),
     report: { getReport: () => ({ header: { glibcVersionRuntime: '2.36' }, sharedObjects: [] }) },
-    getBuiltinModule: (name: string) => {
-      const isKnown = isBuiltin(String(name)) || (inner.includes(name) && isOwnCode(program.entry));
-      return isKnown ? guest.builtin(name.replace(/^node:/, '')) : undefined;
-    },
+    getBuiltinModule: (name: string) =>
+      isBuiltin(String(name)) ? guest.builtin(name.replace(/^node:/, '')) : undefined,
     [Symbol.toStringTag]: 'process',
   });
   // Created on first use, because most programs print through the console.
@@ -195,7 +188,6 @@ function bindingOf(guest: Guest, name: string): object | null {
   const of = (module: string): object => (guest.builtin(module) as { constants: object }).constants;
   if (name === 'constants') return { os: of('os'), fs: of('fs'), crypto: of('crypto'), zlib: of('zlib') };
   if (name !== 'http_parser') return null;
-  const library = guest.builtin('library') as (id: string) => { methods: string[]; HTTPParser: unknown };
-  const { methods, HTTPParser } = library('_http_common');
+  const { methods, HTTPParser } = guest.library('_http_common') as { methods: string[]; HTTPParser: unknown };
   return { methods: [...methods], HTTPParser };
 }

@@ -1,16 +1,22 @@
 /** Signals between the processes of a machine, and `process.kill`. */
 import { EventEmitter } from 'node:events';
 import { systemError, unsupported } from '../../errors/errors.ts';
-import { Exit, stopIfEnded } from '../../program/exit.ts';
 import { KILLED, signals as numbers } from '../../linux/numbers.ts';
+import { Exit, stopIfEnded } from '../../program/exit.ts';
 import type { Guest } from '../../program/guest.ts';
-import { isHarmless } from '../child-process/child.ts';
 import { processOf } from '../../program/process-table.ts';
 
 /** Programs may replace it. */
 const { listenerCount } = EventEmitter.prototype;
 
 const emitterOf = ({ globals }: Guest): EventEmitter => globals['process'] as EventEmitter;
+
+/** Signals that do not end a process without a listener. Node ignores SIGPIPE, and SIGUSR1 starts its inspector. */
+const harmless = new Set(['SIGCHLD', 'SIGCONT', 'SIGURG', 'SIGWINCH', 'SIGPIPE', 'SIGUSR1']);
+
+export function isHarmless(signal: string): boolean {
+  return harmless.has(signal);
+}
 
 export function makeKill(guest: Guest): (target: number, signal?: string | number) => true {
   return (target, signal = 'SIGTERM') => {

@@ -1,14 +1,14 @@
 /** `Atomics` of one program. Threads wait on virtual time. */
 import { AsyncResource } from 'node:async_hooks';
 import { types } from 'node:util';
+import { unnoted } from '../../engine/queues.ts';
 import { unsupported } from '../../errors/errors.ts';
 import type { Guest } from '../../program/guest.ts';
-import { refuse, runOthers } from './blocking.ts';
 import type { Reason } from './blocking.ts';
+import { refuse, runOthers } from './blocking.ts';
 import { wasSent } from './clone.ts';
-import { unnoted } from '../../engine/queues.ts';
-import { threadOf } from './thread.ts';
 import type { Thread, Waiter } from './thread.ts';
+import { threadOf } from './thread.ts';
 
 type Values = Int32Array<SharedArrayBuffer>;
 type Outcome = 'ok' | 'not-equal' | 'timed-out';

@@ -3,11 +3,11 @@
  * the world's. Their timers, files and messages go on. The network does not, because the world's event is not over.
  */
 import { CannotRun } from '../../../cannot-run.ts';
-import { currentGuest } from '../../program/current.ts';
 import { drainsDone } from '../../engine/drain.ts';
-import { Exit } from '../../program/exit.ts';
+import { canRunPromises, promiseUses, withoutPromises, withPromises } from '../../engine/queues.ts';
 import { lineInProgram, placesIn, realStack, withStackOf } from '../../errors/stack.ts';
-import { canRunPromises, promiseUses, withPromises, withoutPromises } from '../../engine/queues.ts';
+import { currentGuest } from '../../program/current.ts';
+import { Exit } from '../../program/exit.ts';
 import type { Thread } from './thread.ts';
 
 /** A wait is given up after this many turns of other threads. */

@@ -1,29 +1,16 @@
 /** `MessageChannel`, `MessagePort` and `BroadcastChannel` of one program. Each message is a separate callback. */
 import { inspect } from 'node:util';
+import type { NodeEventTarget } from '../../engine/private-parts.ts';
+import { eventTargets } from '../../engine/private-parts.ts';
 import { nodeError } from '../../errors/errors.ts';
-import { internals } from '../../engine/internals.ts';
-import type { Guest } from '../../program/guest.ts';
 import type { ActiveHandle } from '../../program/active-resources.ts';
-import { PORT_MARK, copyOf, markOf, withPorts } from './clone.ts';
-import { Mailbox } from './mailbox.ts';
+import type { Guest } from '../../program/guest.ts';
+import { perBoot } from '../../program/per-boot.ts';
+import { copyOf, markOf, PORT_MARK, withPorts } from './clone.ts';
 import type { Message } from './mailbox.ts';
-import { threadOf } from './thread.ts';
+import { Mailbox } from './mailbox.ts';
 import type { Subscriber } from './thread.ts';
-
-/** Node's class with the methods of both `EventTarget` and `EventEmitter`. */
-interface NodeEventTarget extends EventTarget {
-  on(type: string, listener: (value: unknown) => void): this;
-  once(type: string, listener: () => void): this;
-  emit(type: string, value: unknown): boolean;
-}
-/** Node's module `internal/event_target`. */
-interface EventTargets {
-  readonly NodeEventTarget: new () => NodeEventTarget;
-  readonly defineEventHandler: (prototype: object, type: string) => void;
-  readonly kCreateEvent: symbol;
-  readonly kNewListener: symbol;
-  readonly kRemoveListener: symbol;
-}
+import { threadOf } from './thread.ts';
 
 export interface Port extends NodeEventTarget {
   postMessage(value: unknown, transfer?: unknown): void;
@@ -41,12 +28,10 @@ export interface Channels {
   readonly receiveMessageOnPort: (port: unknown) => { readonly message: unknown } | undefined;
 }
 
-export function channelsOf(guest: Guest): Channels {
-  return guest.builtin('channels') as Channels;
-}
+export const channelsOf = perBoot(makeChannels);
 
-export function makeChannels(guest: Guest): Channels {
-  const targets = internals().require('internal/event_target') as EventTargets;
+function makeChannels(guest: Guest): Channels {
+  const targets = eventTargets();
   /** Ports without an entry have closed or moved. */
   const open = new Map<object, Mailbox>();
   let closesAtEnd = false;

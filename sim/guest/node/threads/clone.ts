@@ -1,7 +1,7 @@
 /** Copies a value for another thread, with the structured clone algorithm. Ports move with the copy, and shared memory stays shared. */
 import { types } from 'node:util';
+import { isMarkedUntransferable } from '../../engine/private-parts.ts';
 import { nodeError, unsupported } from '../../errors/errors.ts';
-import { internals } from '../../engine/internals.ts';
 
 /** The engine does not know simulated ports. It copies this property of a port instead, which holds the position in the transfer list. */
 export const PORT_MARK = '\0port';
@@ -84,13 +84,9 @@ export function withPorts(value: unknown, ports: readonly object[]): unknown {
   return portOf(value);
 }
 
-/** Node marks the memory that its short buffers share. Newer versions would throw for it, where Node 20 makes a copy. */
+/** Newer versions of Node would throw for memory that Node has marked, where Node 20 makes a copy. */
 function isTransferable(object: object): boolean {
-  const { privateSymbols } = internals().internalBinding('util') as {
-    readonly privateSymbols: { readonly untransferable_object_private_symbol: symbol };
-  };
-  const mark: unknown = Reflect.get(object, privateSymbols.untransferable_object_private_symbol);
-  return mark === undefined && !untransferable.has(object);
+  return !isMarkedUntransferable(object) && !untransferable.has(object);
 }
 
 function listOf(transfer: unknown): readonly object[] {

@@ -1,9 +1,9 @@
 /** Checks the arguments of `new Worker`, with the errors of Node. */
 import { isAbsolute, resolve } from 'node:path/posix';
+import { codedError } from '../../engine/node-errors.ts';
 import { unsupported } from '../../errors/errors.ts';
-import { internals } from '../../engine/internals.ts';
 import { fileURLToPath } from '../../linux/file-urls.ts';
-import type { FirstModule } from '../../program/guest.ts';
+import type { FirstModule } from '../../program/program.ts';
 
 export const SHARE_ENV = Symbol.for('nodejs.worker_threads.SHARE_ENV');
 
@@ -20,18 +20,11 @@ export interface WorkerOptions {
   readonly resourceLimits?: object;
 }
 
-type Codes = { readonly [code: string]: new (...args: unknown[]) => Error };
-
-export function errorOf(code: string, ...args: unknown[]): Error {
-  const { codes } = internals().require('internal/errors') as { readonly codes: Codes };
-  return new codes[code]!(...args);
-}
-
 /** @param folder the working directory */
 export function firstModuleOf(given: unknown, options: WorkerOptions, folder: string): FirstModule {
   if (options.eval) {
     if (typeof given === 'string') return { file: resolve(folder, '[worker eval]'), text: given };
-    throw errorOf(
+    throw codedError(
       'ERR_INVALID_ARG_VALUE',
       'options.eval',
       options.eval,
@@ -42,19 +35,20 @@ export function firstModuleOf(given: unknown, options: WorkerOptions, folder: st
     if (given.protocol !== 'data:') return { file: fileURLToPath(given) };
     throw unsupported('A Worker with a data: URL', 'Put its code in a file, or use the option eval.');
   }
-  if (typeof given !== 'string') throw errorOf('ERR_INVALID_ARG_TYPE', 'filename', ['string', 'URL'], given);
-  if (!isAbsolute(given) && !/^\.\.?\//.test(given)) throw errorOf('ERR_WORKER_PATH', given);
+  if (typeof given !== 'string')
+    throw codedError('ERR_INVALID_ARG_TYPE', 'filename', ['string', 'URL'], given);
+  if (!isAbsolute(given) && !/^\.\.?\//.test(given)) throw codedError('ERR_WORKER_PATH', given);
   return { file: resolve(folder, given) };
 }
 
 export function checkOptions(options: WorkerOptions): void {
   for (const name of ['execArgv', 'argv'] as const)
     if (options[name] && !Array.isArray(options[name]))
-      throw errorOf('ERR_INVALID_ARG_TYPE', `options.${name}`, 'Array', options[name]);
+      throw codedError('ERR_INVALID_ARG_TYPE', `options.${name}`, 'Array', options[name]);
   const { env } = options;
   if (env === undefined || env === SHARE_ENV || typeof env === 'object') return;
   const types = ['object', 'undefined', 'null', 'worker_threads.SHARE_ENV'];
-  throw errorOf('ERR_INVALID_ARG_TYPE', 'options.env', types, env);
+  throw codedError('ERR_INVALID_ARG_TYPE', 'options.env', types, env);
 }
 
 /** Node's defaults, with the limits that are given. They are only reported. */

@@ -1,13 +1,15 @@
 /** Starts a worker thread, and connects it with its parent. */
 import { Readable, Writable } from 'node:stream';
-import { internals } from '../../engine/internals.ts';
-import type { FirstModule, Guest, Program } from '../../program/guest.ts';
+import { codedError } from '../../engine/node-errors.ts';
+import { errorCopies } from '../../engine/private-parts.ts';
+import { canRunPromises, watchPromises } from '../../engine/queues.ts';
+import type { Guest } from '../../program/guest.ts';
+import type { FirstModule, Program } from '../../program/program.ts';
 import { channelsOf } from './channels.ts';
 import { copyOf } from './clone.ts';
 import type { Mailbox } from './mailbox.ts';
-import { errorOf, limitsOf } from './options.ts';
 import type { WorkerOptions } from './options.ts';
-import { canRunPromises, watchPromises } from '../../engine/queues.ts';
+import { limitsOf } from './options.ts';
 import { inheritedFrom, makeThreadProcess } from './thread-process.ts';
 import { Thread } from './thread.ts';
 
@@ -27,12 +29,6 @@ export interface StartedThread {
   readonly terminate: () => void;
   /** @param chunk null: the input ends */
   readonly input: (chunk: Buffer | null) => void;
-}
-
-/** Node's module `internal/error_serdes`. */
-interface ErrorCopies {
-  serializeError(error: unknown): Uint8Array;
-  deserializeError(bytes: Uint8Array): unknown;
 }
 
 /** @param mailbox the one of the thread's `parentPort` */
@@ -117,11 +113,11 @@ export function startThread(
 
 /** Keeps the class and the properties of an error, which a structured clone does not. @returns makes the parent's copy */
 function copyOfError(error: unknown): () => unknown {
-  const copies = internals().require('internal/error_serdes') as ErrorCopies;
+  const copies = errorCopies();
   try {
     const bytes = copies.serializeError(error);
     return () => copies.deserializeError(bytes);
   } catch {
-    return () => errorOf('ERR_WORKER_UNSERIALIZABLE_ERROR');
+    return () => codedError('ERR_WORKER_UNSERIALIZABLE_ERROR');
   }
 }

@@ -1,9 +1,10 @@
 /** The `process` of a worker thread: the same process as that of its parent, with its own arguments, environment and streams. */
 import type { Readable, Writable } from 'node:stream';
+import { codedError } from '../../engine/node-errors.ts';
+import type { FirstModule } from '../../program/program.ts';
 import { makeEnvironment } from '../process/environment.ts';
-import type { FirstModule } from '../../program/guest.ts';
-import { SHARE_ENV, errorOf } from './options.ts';
 import type { WorkerOptions } from './options.ts';
+import { SHARE_ENV } from './options.ts';
 
 export interface Streams {
   readonly stdin: Readable;
@@ -43,5 +44,5 @@ function textsOf(env: object): Record<string, string> {
 }
 
 function refuse(what: string): never {
-  throw errorOf('ERR_WORKER_UNSUPPORTED_OPERATION', what);
+  throw codedError('ERR_WORKER_UNSUPPORTED_OPERATION', what);
 }

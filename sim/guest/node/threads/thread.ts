@@ -1,6 +1,6 @@
 /** A thread of a simulated process, as the other threads see it. Each is a program of the machine. */
 import type { Guest, Started } from '../../program/guest.ts';
-import { isTraced, currentRequest, workOn } from '../../trace/tracing.ts';
+import { currentRequest, isTraced, workOn } from '../../trace/tracing.ts';
 
 /** The time until a thread notices what another one has sent. */
 const SIGNAL_US = [5, 100] as const;

@@ -2,17 +2,17 @@
 import { EventEmitter } from 'node:events';
 import { Readable, Writable } from 'node:stream';
 import { unsupported } from '../../errors/errors.ts';
+import type { ActiveHandle } from '../../program/active-resources.ts';
 import { stopIfEnded } from '../../program/exit.ts';
 import type { Guest } from '../../program/guest.ts';
-import type { ActiveHandle } from '../../program/active-resources.ts';
-import { channelsOf } from './channels.ts';
 import type { Port } from './channels.ts';
+import { channelsOf } from './channels.ts';
 import { Mailbox } from './mailbox.ts';
-import { checkOptions, firstModuleOf } from './options.ts';
 import type { WorkerOptions } from './options.ts';
+import { checkOptions, firstModuleOf } from './options.ts';
 import { startThread } from './start.ts';
-import { threadOf } from './thread.ts';
 import type { Thread } from './thread.ts';
+import { threadOf } from './thread.ts';
 
 export function makeWorkerClass(guest: Guest): unknown {
   const { portOf, receiveMessageOnPort } = channelsOf(guest);

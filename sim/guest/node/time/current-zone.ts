@@ -1,13 +1,13 @@
 /** Decides the time zone: a program has that of its variable `TZ`, and all other code of a run has UTC. The real machine's zone never counts. */
 import process from 'node:process';
 import { isMainThread } from 'node:worker_threads';
-import { currentGuest } from '../../program/current.ts';
 import { unsupported } from '../../errors/errors.ts';
+import { currentGuest } from '../../program/current.ts';
 import type { Guest } from '../../program/guest.ts';
 import { replaceDates } from './dates.ts';
 import { replaceFormats } from './formats.ts';
-import { utc, zoneNamed } from './time-zone.ts';
 import type { Zone } from './time-zone.ts';
+import { utc, zoneNamed } from './time-zone.ts';
 
 export const ZONE_ADVICE = "Write a name of the time zone database, such as TZ: 'Europe/Berlin'.";
 

@@ -3,8 +3,8 @@ import { isDate } from 'node:util/types';
 import { currentGuest } from '../../program/current.ts';
 import type { Call, Holder } from '../../program/intercept.ts';
 import { parseIn } from './parse.ts';
-import { instantOf } from './time-zone.ts';
 import type { Zone } from './time-zone.ts';
+import { instantOf } from './time-zone.ts';
 
 /** Null: that of the thread. */
 export type CurrentZone = () => Zone | null;

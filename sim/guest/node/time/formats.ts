@@ -1,8 +1,8 @@
 /** Gives the time zone that is in force to the functions that format a date for a locale. */
-import { adaptArguments } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
-import { temporal } from './temporal.ts';
+import { adaptArguments } from '../../program/intercept.ts';
 import type { CurrentZone } from './dates.ts';
+import { temporal } from './temporal.ts';
 
 /** Once for each thread. */
 export function replaceFormats(currentZone: CurrentZone): void {

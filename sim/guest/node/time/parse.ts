@@ -1,6 +1,6 @@
 /** `Date.parse` in any time zone. V8 reads the text; if the text names no zone, it is made to name UTC. */
-import { instantOf } from './time-zone.ts';
 import type { Zone } from './time-zone.ts';
+import { instantOf } from './time-zone.ts';
 
 const { parse } = Date;
 

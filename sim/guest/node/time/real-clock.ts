@@ -3,10 +3,10 @@ import realBuffer from 'node:buffer';
 import { inspect } from 'node:util';
 import { currentGuest } from '../../program/current.ts';
 import type { Guest } from '../../program/guest.ts';
-import { interceptTemporal } from './temporal.ts';
-import { intercept, interceptClass } from '../../program/intercept.ts';
 import type { Call, Holder } from '../../program/intercept.ts';
+import { intercept, interceptClass } from '../../program/intercept.ts';
 import { simulateZones, zoneOf } from './current-zone.ts';
+import { interceptTemporal } from './temporal.ts';
 
 const nowMs = (guest: Guest): number => guest.wallMs();
 const sinceStartMs = (guest: Guest): number => guest.uptimeUs() / 1000;

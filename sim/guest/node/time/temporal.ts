@@ -1,7 +1,7 @@
 /** `Temporal.Now`, with the program's clock and time zone. The rest of `Temporal` is pure. */
 import type { Guest } from '../../program/guest.ts';
-import { intercept } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
+import { intercept } from '../../program/intercept.ts';
 import type { Zone } from './time-zone.ts';
 
 type Zoned = Record<string, () => unknown>;

@@ -3,9 +3,9 @@
  * sockets and files that are ready.
  */
 import type { Alarm } from '../../../streams/connection.ts';
+import type { Binding } from '../../engine/binding.ts';
 import { drain } from '../../engine/drain.ts';
 import type { Guest } from '../../program/guest.ts';
-import type { Binding } from '../../engine/internals.ts';
 
 interface Callbacks {
   /** @returns when the next timer is due, negative if the program does not wait for it; 0: there is none */

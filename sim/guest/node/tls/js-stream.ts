@@ -1,6 +1,6 @@
 /** Streams of JavaScript as handles, for TLS over a stream that is no socket. */
+import type { Binding } from '../../engine/binding.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
-import type { Binding } from '../../engine/internals.ts';
 import { Stream } from '../handles/stream.ts';
 
 export function makeJsStream(around: Surroundings): Binding {

@@ -1,7 +1,7 @@
 /** Node's own settings of TLS, which also tell their certificates. */
 import type { Buffer } from 'node:buffer';
 import { X509Certificate } from 'node:crypto';
-import type { Binding } from '../../engine/internals.ts';
+import type { Binding } from '../../engine/binding.ts';
 
 /** The lowest and the highest version of TLS, as OpenSSL numbers them. */
 export type Versions = readonly [least: number, most: number];

@@ -4,18 +4,18 @@
  */
 import { Buffer } from 'node:buffer';
 import { X509Certificate } from 'node:crypto';
+import type { Binding } from '../../engine/binding.ts';
+import { handleProperty, parseX509 } from '../../engine/private-parts.ts';
 import { unsupported } from '../../errors/errors.ts';
 import { follow } from '../../trace/tracing.ts';
-import { verifyChain } from './certificates.ts';
-import type { VerifyError } from './certificates.ts';
-import { watchOwner } from '../handles/handle.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
-import { internals } from '../../engine/internals.ts';
-import type { Binding } from '../../engine/internals.ts';
-import { nameOfVersion } from './secure-context.ts';
-import type { Context, Versions } from './secure-context.ts';
-import { Stream } from '../handles/stream.ts';
+import { watchOwner } from '../handles/handle.ts';
 import type { Arrival } from '../handles/stream.ts';
+import { Stream } from '../handles/stream.ts';
+import type { VerifyError } from './certificates.ts';
+import { verifyChain } from './certificates.ts';
+import type { Context, Versions } from './secure-context.ts';
+import { nameOfVersion } from './secure-context.ts';
 
 /** The first byte of a handshake, as in the real protocol. */
 const HANDSHAKE = 0x16;
@@ -63,10 +63,7 @@ const oldCipher = ['ECDHE-RSA-AES256-GCM-SHA384', 'TLS_ECDHE_RSA_WITH_AES_256_GC
 
 export function makeTlsWrap(around: Surroundings): Binding {
   const { guest } = around;
-  const { internalBinding } = internals();
-  const parseX509 = internalBinding('crypto')['parseX509'] as (certificate: Buffer) => object;
-  /** Node's library sets this property: the callback for keys that both ends know. */
-  const onpskexchange = internalBinding('symbols')['onpskexchange'] as symbol;
+  const onpskexchange = handleProperty('onpskexchange');
   type Parent = Stream & { trail?: unknown; trace?: () => void };
 
   class TLSWrap extends Stream {

@@ -4,7 +4,7 @@ import type { Guest } from '../../program/guest.ts';
 
 /** Its classes are made when a program asks for them, because many packages only ask `isatty`. */
 export function makeTerminal(guest: Guest): object {
-  const socket = (): typeof net.Socket => (guest.builtin('net') as typeof net).Socket;
+  const socket = (): typeof net.Socket => guest.builtin('net').Socket;
   return {
     isatty: () => false,
     get ReadStream() {

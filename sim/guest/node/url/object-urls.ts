@@ -1,15 +1,21 @@
 /** `URL.createObjectURL` for one program. Node's own ids are random, and its blobs are never freed. */
+import realBuffer from 'node:buffer';
 import type { webcrypto } from 'node:crypto';
 import { nodeError } from '../../errors/errors.ts';
 import type { Guest } from '../../program/guest.ts';
+import type { Call, Holder } from '../../program/intercept.ts';
+import { intercept } from '../../program/intercept.ts';
+import { perBoot } from '../../program/per-boot.ts';
 
-export interface ObjectUrls {
+interface ObjectUrls {
   create(blob: unknown): string;
   revoke(url: unknown): void;
   resolve(url: unknown): Blob | undefined;
 }
 
-export function makeObjectUrls({ globals }: Guest): ObjectUrls {
+export const objectUrlsOf = perBoot(makeObjectUrls);
+
+function makeObjectUrls({ globals }: Guest): ObjectUrls {
   const blobs = new Map<string, Blob>();
   return {
     create(blob) {
@@ -22,4 +28,16 @@ export function makeObjectUrls({ globals }: Guest): ObjectUrls {
     revoke: (url) => void blobs.delete(String(url)),
     resolve: (url) => blobs.get(String(url)),
   };
+}
+
+/** Once for each thread. */
+export function interceptObjectUrls(): void {
+  const holder = URL as unknown as Holder;
+  intercept(holder, 'createObjectURL', (guest) => objectUrlsOf(guest).create as Call);
+  intercept(holder, 'revokeObjectURL', (guest) => objectUrlsOf(guest).revoke as Call);
+  intercept(
+    realBuffer as unknown as Holder,
+    'resolveObjectURL',
+    (guest) => objectUrlsOf(guest).resolve as Call,
+  );
 }

@@ -1,10 +1,9 @@
 /** `node:util`. Most of it is pure; the rest uses the program's timers, clock, environment, stack and signals. */
-import type os from 'node:os';
 import real from 'node:util';
-import { KILLED } from '../../linux/numbers.ts';
-import type { Guest } from '../../program/guest.ts';
-import { copyOf } from '../../names/exports.ts';
 import { callSites } from '../../errors/stack.ts';
+import { KILLED } from '../../linux/numbers.ts';
+import { copyOf } from '../../names/exports.ts';
+import type { Guest } from '../../program/guest.ts';
 import { makeDebuglog } from './debuglog.ts';
 
 export function makeUtil(guest: Guest): object {
@@ -13,7 +12,7 @@ export function makeUtil(guest: Guest): object {
   const withTimers =
     (name: string) =>
     (...args: unknown[]): unknown =>
-      (guest.builtin('library') as (id: string) => (typeof nodes)[string])(`internal/util/${name}`)(...args);
+      (guest.library(`internal/util/${name}`) as (typeof nodes)[string])(...args);
   const debuglog = makeDebuglog(() => guest.globals['process'] as NodeJS.Process);
   const simulated = {
     debuglog,
@@ -30,7 +29,7 @@ export function makeUtil(guest: Guest): object {
       );
     },
     convertProcessSignalToExitCode(signal: NodeJS.Signals): unknown {
-      const number = (guest.builtin('os') as typeof os).constants.signals[signal] as number | undefined;
+      const number = guest.builtin('os').constants.signals[signal] as number | undefined;
       // Node's own function has the error for a wrong name.
       return number === undefined ? nodes['convertProcessSignalToExitCode']!(signal) : KILLED + number;
     },

@@ -1,8 +1,9 @@
 /** The `WebSocket` of a program and the class of its close events. Its keys and masks come from the seed. */
 import type * as Http from 'node:http';
 import type { Guest } from '../../program/guest.ts';
-import { sends } from '../../trace/tracing.ts';
+import { perBoot } from '../../program/per-boot.ts';
 import { seenBy } from '../../program/seen-node.ts';
+import { sends } from '../../trace/tracing.ts';
 import { CloseEvent, ErrorEvent } from './events.ts';
 import { makeWebSocket } from './websocket.ts';
 
@@ -11,14 +12,9 @@ interface Classes {
   readonly CloseEvent: unknown;
 }
 
-const made = new WeakMap<Guest, Classes>();
+export const webSocketClasses = perBoot(makeClasses);
 
-export function webSocketClasses(guest: Guest): Classes {
-  if (!made.has(guest)) made.set(guest, make(guest));
-  return made.get(guest)!;
-}
-
-function make(guest: Guest): Classes {
+function makeClasses(guest: Guest): Classes {
   const { major } = seenBy(guest);
   const { random } = guest.ports;
   // Where the program has these as globals, `instanceof` must hold.

@@ -1,5 +1,5 @@
 /** An open WebSocket connection: sends messages in order, answers pings, and takes part in the closing handshake. */
-import { FrameReader, ProtocolError, frameOf, opcodes, type Frame } from './frames.ts';
+import { frameOf, FrameReader, opcodes, ProtocolError, type Frame } from './frames.ts';
 import type { Upgraded } from './handshake.ts';
 import { Messages, payloadOf, statusOf, type Status } from './messages.ts';
 

@@ -1,7 +1,7 @@
 /** What the frames of a server mean: messages, which may be in fragments and compressed (RFC 7692), and the status of a close. */
 import { isUtf8 } from 'node:buffer';
 import { constants, inflateRawSync } from 'node:zlib';
-import { ProtocolError, opcodes, type Frame } from './frames.ts';
+import { opcodes, ProtocolError, type Frame } from './frames.ts';
 
 export interface Status {
   readonly code: number;

@@ -1,6 +1,6 @@
 /** The header of gzip names the system that has compressed the data. */
 import zlib from 'node:zlib';
-import { internals } from '../../engine/internals.ts';
+import { handleProperty } from '../../engine/private-parts.ts';
 
 const FIRST_BYTE = 0x1f;
 const SYSTEM_AT = 9;
@@ -34,6 +34,5 @@ export function gzipAsOnLinux(handle: Handle): void {
 }
 
 function ownerOf(handle: object): unknown {
-  const owner = internals().internalBinding('symbols')['owner_symbol'] as symbol;
-  return (handle as Record<symbol, unknown>)[owner];
+  return (handle as Record<symbol, unknown>)[handleProperty('owner_symbol')];
 }

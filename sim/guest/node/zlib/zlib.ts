@@ -3,12 +3,12 @@
  * at once, and reported a moment later.
  */
 import type { Duplex } from 'node:stream';
-import real from 'node:zlib';
 import type { ZlibOptions } from 'node:zlib';
+import real from 'node:zlib';
 import { currentGuest } from '../../program/current.ts';
-import { gzipAsOnLinux } from './gzip.ts';
-import { intercept } from '../../program/intercept.ts';
 import type { Holder } from '../../program/intercept.ts';
+import { intercept } from '../../program/intercept.ts';
+import { gzipAsOnLinux } from './gzip.ts';
 
 const WORK_US = 100;
 /** The functions that take a whole buffer and a callback. */

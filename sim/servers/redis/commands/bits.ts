@@ -1,9 +1,9 @@
 /** Strings as arrays of bits. */
 import { bitFields } from '../bit-fields.ts';
 import type { Client } from '../client.ts';
-import { command, growing, readSpan } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
-import { RedisError, errors } from '../errors.ts';
+import { command, growing, readSpan } from '../command.ts';
+import { errors, RedisError } from '../errors.ts';
 import { integer } from '../numbers.ts';
 import type { Reply } from '../reply.ts';
 

@@ -1,11 +1,11 @@
 /** CLIENT: what a client tells of itself, and does to others. */
 import type { Client } from '../client.ts';
-import { Options, families, ofConnection } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
-import { RedisError, errors } from '../errors.ts';
+import { families, ofConnection, Options } from '../command.ts';
+import { errors, RedisError } from '../errors.ts';
 import { integer } from '../numbers.ts';
-import { Members, OK, Pairs, Verbatim } from '../reply.ts';
 import type { Reply } from '../reply.ts';
+import { Members, OK, Pairs, Verbatim } from '../reply.ts';
 import { requestOf } from '../requests.ts';
 import { checkedName } from './connection.ts';
 

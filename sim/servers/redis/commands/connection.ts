@@ -1,9 +1,9 @@
 import type { Client } from '../client.ts';
-import { Options, command, ofConnection } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
-import { RedisError, errors, wrongArguments } from '../errors.ts';
-import { OK, Pairs, Status } from '../reply.ts';
+import { command, ofConnection, Options } from '../command.ts';
+import { errors, RedisError, wrongArguments } from '../errors.ts';
 import type { Reply } from '../reply.ts';
+import { OK, Pairs, Status } from '../reply.ts';
 import { VERSION } from '../version.ts';
 
 const wrongPassword = new RedisError('WRONGPASS invalid username-password pair or user is disabled.');

@@ -1,27 +1,27 @@
 /** DEBUG, as far as tests of programs can use it. */
 import type { Client } from '../client.ts';
-import { ofConnection } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
+import { ofConnection } from '../command.ts';
 import { Hash, Members } from '../data/hash.ts';
 import { Sequence } from '../data/sequence.ts';
 import { SortedSet } from '../data/sorted-set.ts';
 import { textOfId } from '../data/stream-id.ts';
 import { encodingOf } from '../encoding.ts';
 import { errors } from '../errors.ts';
-import { typeOf } from '../keyspace.ts';
 import type { Keyspace, Value } from '../keyspace.ts';
+import { typeOf } from '../keyspace.ts';
+import type { Reply } from '../reply.ts';
 import {
   Attributed,
   BigNumber,
   Bool,
   Double,
-  Members as SetReply,
   OK,
   Pairs,
+  Members as SetReply,
   Status,
   Verbatim,
 } from '../reply.ts';
-import type { Reply } from '../reply.ts';
 import { hashOf } from '../scripts.ts';
 import { notSimulated } from '../unsupported.ts';
 

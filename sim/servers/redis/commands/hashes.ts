@@ -1,12 +1,12 @@
 import type { Client } from '../client.ts';
-import { Options, command, growing } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
+import { command, growing, Options } from '../command.ts';
 import { Hash } from '../data/hash.ts';
-import { RedisError, errors, wrongArguments } from '../errors.ts';
+import { errors, RedisError, wrongArguments } from '../errors.ts';
 import { add, addFloats, longFloat, readInteger } from '../numbers.ts';
-import { COUNT_MAX, chooseNames, outOfRange, readCount } from '../random-choice.ts';
-import { OK, Pairs } from '../reply.ts';
+import { chooseNames, COUNT_MAX, outOfRange, readCount } from '../random-choice.ts';
 import type { Reply } from '../reply.ts';
+import { OK, Pairs } from '../reply.ts';
 import { scanItems } from '../scan.ts';
 
 const notInteger = new RedisError('ERR hash value is not an integer');

@@ -1,15 +1,15 @@
 import type { Client } from '../client.ts';
-import { Options, command, families, growing } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
+import { command, families, growing, Options } from '../command.ts';
 import { encodingOf } from '../encoding.ts';
-import { RedisError, errors } from '../errors.ts';
+import { errors, RedisError } from '../errors.ts';
 import { endOf } from '../expiry.ts';
 import { matcher } from '../glob.ts';
-import { copyOf, typeOf } from '../keyspace.ts';
 import type { Keyspace, Value } from '../keyspace.ts';
+import { copyOf, typeOf } from '../keyspace.ts';
 import { integer } from '../numbers.ts';
-import { OK, Status } from '../reply.ts';
 import type { Reply } from '../reply.ts';
+import { OK, Status } from '../reply.ts';
 import { readScan } from '../scan.ts';
 import { sort } from '../sort.ts';
 

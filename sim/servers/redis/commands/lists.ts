@@ -1,12 +1,12 @@
 import type { Client } from '../client.ts';
-import { Options, command, growing, ofConnection, readKeys, readSpan, readTimeout } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
-import { RedisError, errors, wrongArguments } from '../errors.ts';
+import { command, growing, ofConnection, Options, readKeys, readSpan, readTimeout } from '../command.ts';
 import { Sequence } from '../data/sequence.ts';
+import { errors, RedisError, wrongArguments } from '../errors.ts';
 import type { Keyspace, List } from '../keyspace.ts';
 import { integer, integerFrom } from '../numbers.ts';
-import { OK, noList } from '../reply.ts';
 import type { Reply } from '../reply.ts';
+import { noList, OK } from '../reply.ts';
 
 type End = 'LEFT' | 'RIGHT';
 

@@ -1,13 +1,13 @@
 /** Snapshots, the append-only file and copies of single values on demand. */
 import { reasonOf } from '../../disk-errors.ts';
 import type { Client } from '../client.ts';
-import { Options, command, growing, ofConnection } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
-import { RedisError, errors } from '../errors.ts';
+import { command, growing, ofConnection, Options } from '../command.ts';
+import { errors, RedisError } from '../errors.ts';
 import { integer } from '../numbers.ts';
-import { OK, Status } from '../reply.ts';
 import type { Reply } from '../reply.ts';
-import { Requests, requestOf } from '../requests.ts';
+import { OK, Status } from '../reply.ts';
+import { requestOf, Requests } from '../requests.ts';
 import { commandsFor, commandsOf } from '../rewriting.ts';
 import { hashOf } from '../scripts.ts';
 

@@ -1,9 +1,9 @@
 import type { Client } from '../client.ts';
-import { command, families, ofConnection } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
+import { command, families, ofConnection } from '../command.ts';
 import { matcher } from '../glob.ts';
-import { Push } from '../reply.ts';
 import type { Reply } from '../reply.ts';
+import { Push } from '../reply.ts';
 import type { Kind } from '../subscriptions.ts';
 
 export const publishing: Commands = {

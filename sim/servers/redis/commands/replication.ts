@@ -1,10 +1,10 @@
 import type { Client } from '../client.ts';
-import { ofConnection, readTimeoutMs } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
-import { RedisError, errors } from '../errors.ts';
+import { ofConnection, readTimeoutMs } from '../command.ts';
+import { errors, RedisError } from '../errors.ts';
 import { integer } from '../numbers.ts';
-import { OK, Status } from '../reply.ts';
 import type { Reply } from '../reply.ts';
+import { OK, Status } from '../reply.ts';
 
 const PORT_MAX = 65_535;
 

@@ -1,10 +1,10 @@
 import type { Client } from '../client.ts';
-import { families, ofConnection } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
+import { families, ofConnection } from '../command.ts';
 import { RedisError } from '../errors.ts';
 import { integer } from '../numbers.ts';
-import { OK } from '../reply.ts';
 import type { Reply } from '../reply.ts';
+import { OK } from '../reply.ts';
 
 const noScript = new RedisError('NOSCRIPT No matching script. Please use EVAL.');
 

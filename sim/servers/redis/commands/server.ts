@@ -1,11 +1,11 @@
-import { infoOf } from '../info.ts';
 import { reasonOf } from '../../disk-errors.ts';
 import type { Client } from '../client.ts';
-import { command, families, ofConnection } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
+import { command, families, ofConnection } from '../command.ts';
 import { RedisError, wrongArguments } from '../errors.ts';
-import { OK, Pairs } from '../reply.ts';
+import { infoOf } from '../info.ts';
 import type { Reply } from '../reply.ts';
+import { OK, Pairs } from '../reply.ts';
 import { VERSION } from '../version.ts';
 
 export const server: Commands = {

@@ -1,13 +1,13 @@
 import type { Client } from '../client.ts';
-import { Options, command, growing, readKeys } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
+import { command, growing, Options, readKeys } from '../command.ts';
 import { Members as MemberSet } from '../data/hash.ts';
-import { RedisError, errors } from '../errors.ts';
+import { errors, RedisError } from '../errors.ts';
 import type { Keyspace } from '../keyspace.ts';
 import { integerFrom } from '../numbers.ts';
 import { chooseNames, readCount } from '../random-choice.ts';
-import { Members } from '../reply.ts';
 import type { Reply } from '../reply.ts';
+import { Members } from '../reply.ts';
 import { scanItems } from '../scan.ts';
 
 type Combine = (db: Keyspace, keys: readonly string[]) => Set<string>;

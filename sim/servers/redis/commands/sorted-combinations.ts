@@ -1,13 +1,13 @@
 /** Unions, intersections and differences of sorted sets. The members of a plain set have the score 1. */
 import type { Client } from '../client.ts';
-import { command, growing, readKeys } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
-import { RedisError, errors } from '../errors.ts';
+import { command, growing, readKeys } from '../command.ts';
+import { SortedSet } from '../data/sorted-set.ts';
+import { errors, RedisError } from '../errors.ts';
 import type { Keyspace } from '../keyspace.ts';
 import { float, integer } from '../numbers.ts';
-import { Scored } from '../reply.ts';
 import type { Reply } from '../reply.ts';
-import { SortedSet } from '../data/sorted-set.ts';
+import { Scored } from '../reply.ts';
 import { readLimit } from './sets.ts';
 
 type Kind = 'union' | 'inter' | 'diff';

@@ -1,17 +1,17 @@
 import type { Client } from '../client.ts';
-import { Options, command, growing, ofConnection, readKeys, readTimeout } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
-import { RedisError, errors } from '../errors.ts';
+import { command, growing, ofConnection, Options, readKeys, readTimeout } from '../command.ts';
+import type { ScoredMember } from '../data/sorted-set.ts';
+import { SortedSet } from '../data/sorted-set.ts';
+import { errors, RedisError } from '../errors.ts';
 import type { Keyspace } from '../keyspace.ts';
 import { float, general, integerFrom } from '../numbers.ts';
-import { COUNT_MAX, choosePlaces, outOfRange, readCount as readRandomCount } from '../random-choice.ts';
-import { Double, Scored, noList } from '../reply.ts';
+import { choosePlaces, COUNT_MAX, outOfRange, readCount as readRandomCount } from '../random-choice.ts';
 import type { Reply } from '../reply.ts';
+import { Double, noList, Scored } from '../reply.ts';
 import { scanItems } from '../scan.ts';
-import { SortedSet } from '../data/sorted-set.ts';
-import type { ScoredMember } from '../data/sorted-set.ts';
-import { placesByLex, placesByScore, range, readRange, storeRange } from '../sorted-ranges.ts';
 import type { By } from '../sorted-ranges.ts';
+import { placesByLex, placesByScore, range, readRange, storeRange } from '../sorted-ranges.ts';
 import { readCount } from './lists.ts';
 
 const notWithNx = new RedisError('ERR GT, LT, and/or NX options at the same time are not compatible');

@@ -1,18 +1,18 @@
 /** Delivery to consumers of a group: each entry belongs to one of them until it is acknowledged. */
 import type { Client } from '../client.ts';
-import { Options, command, growing } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
-import { RedisError, errors } from '../errors.ts';
-import { integer } from '../numbers.ts';
-import { noList } from '../reply.ts';
-import type { Reply } from '../reply.ts';
-import { find, placeAfter, placeOf } from '../data/group.ts';
+import { command, growing, Options } from '../command.ts';
 import type { Consumer, Group, Pending } from '../data/group.ts';
-import { Stream } from '../data/stream.ts';
+import { find, placeAfter, placeOf } from '../data/group.ts';
 import { compareIds, firstId, readId, textOfId } from '../data/stream-id.ts';
-import { answerOrWait, entryOf, readLimit, readStreams } from './streams.ts';
-import { advance } from '../stream-lag.ts';
+import { Stream } from '../data/stream.ts';
+import { errors, RedisError } from '../errors.ts';
 import type { Keyspace } from '../keyspace.ts';
+import { integer } from '../numbers.ts';
+import type { Reply } from '../reply.ts';
+import { noList } from '../reply.ts';
+import { advance } from '../stream-lag.ts';
+import { answerOrWait, entryOf, readLimit, readStreams } from './streams.ts';
 
 const noGroup = (key: string, group: string, where = ''): RedisError =>
   new RedisError(`NOGROUP No such key '${key}' or consumer group '${group}'${where}`);

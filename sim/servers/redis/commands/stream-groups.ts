@@ -1,16 +1,16 @@
 /** Groups of consumers: their members and their state. */
 import type { Client } from '../client.ts';
-import { Options, command, families, growing } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
-import { RedisError, errors } from '../errors.ts';
-import type { Keyspace } from '../keyspace.ts';
-import { OK, Pairs } from '../reply.ts';
-import type { Reply } from '../reply.ts';
-import { Group } from '../data/group.ts';
+import { command, families, growing, Options } from '../command.ts';
 import type { Pending } from '../data/group.ts';
-import { Stream } from '../data/stream.ts';
-import { firstId, readId, textOfId } from '../data/stream-id.ts';
+import { Group } from '../data/group.ts';
 import type { StreamId } from '../data/stream-id.ts';
+import { firstId, readId, textOfId } from '../data/stream-id.ts';
+import { Stream } from '../data/stream.ts';
+import { errors, RedisError } from '../errors.ts';
+import type { Keyspace } from '../keyspace.ts';
+import type { Reply } from '../reply.ts';
+import { OK, Pairs } from '../reply.ts';
 import { lagOf } from '../stream-lag.ts';
 import { entryOf, readLimit } from './streams.ts';
 

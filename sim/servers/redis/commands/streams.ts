@@ -1,14 +1,14 @@
 import type { Client } from '../client.ts';
-import { Options, command, growing, readTimeoutMs } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
-import { RedisError, errors, wrongArguments } from '../errors.ts';
-import { OK, Pairs, noList } from '../reply.ts';
-import type { Reply } from '../reply.ts';
+import { command, growing, Options, readTimeoutMs } from '../command.ts';
 import { placeAfter } from '../data/group.ts';
-import { Stream } from '../data/stream.ts';
-import type { Entry } from '../data/stream.ts';
-import { after, before, compareIds, firstId, lastId, readId, textOfId } from '../data/stream-id.ts';
 import type { StreamId } from '../data/stream-id.ts';
+import { after, before, compareIds, firstId, lastId, readId, textOfId } from '../data/stream-id.ts';
+import type { Entry } from '../data/stream.ts';
+import { Stream } from '../data/stream.ts';
+import { errors, RedisError, wrongArguments } from '../errors.ts';
+import type { Reply } from '../reply.ts';
+import { noList, OK, Pairs } from '../reply.ts';
 import { Trimming } from '../stream-trimming.ts';
 
 const tooSmall = new RedisError(

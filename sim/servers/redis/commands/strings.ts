@@ -1,14 +1,14 @@
-import { commonPart } from '../longest-common-subsequence.ts';
-import { Options, command, growing, readSpan } from '../command.ts';
-import type { Commands, Words } from '../command.ts';
 import type { Client } from '../client.ts';
-import { RedisError, errors, wrongArguments } from '../errors.ts';
-import { isExpiryOption, readExpiry } from '../expiry.ts';
+import type { Commands, Words } from '../command.ts';
+import { command, growing, Options, readSpan } from '../command.ts';
+import { errors, RedisError, wrongArguments } from '../errors.ts';
 import type { Expiry } from '../expiry.ts';
-import { add, addFloats, integer, longFloat, readInteger } from '../numbers.ts';
+import { isExpiryOption, readExpiry } from '../expiry.ts';
+import { commonPart } from '../longest-common-subsequence.ts';
 import type { Integer } from '../numbers.ts';
-import { OK } from '../reply.ts';
+import { add, addFloats, integer, longFloat, readInteger } from '../numbers.ts';
 import type { Reply } from '../reply.ts';
+import { OK } from '../reply.ts';
 
 const SIZE_MAX = 512 * 1024 * 1024;
 const tooLong = new RedisError('ERR string exceeds maximum allowed size (proto-max-bulk-len)');

@@ -1,10 +1,10 @@
 import type { Client } from '../client.ts';
-import { ofConnection } from '../command.ts';
 import type { Commands, Words } from '../command.ts';
+import { ofConnection } from '../command.ts';
 import { RedisError } from '../errors.ts';
 import { refusalOf } from '../refusals.ts';
-import { OK, noList } from '../reply.ts';
 import type { Reply } from '../reply.ts';
+import { noList, OK } from '../reply.ts';
 import type { Server } from '../server.ts';
 
 export const transactions: Commands = {

@@ -1,7 +1,7 @@
 /** A group of consumers that share the entries of a stream. */
 import { Sequence } from './sequence.ts';
-import { compareIds } from './stream-id.ts';
 import type { StreamId } from './stream-id.ts';
+import { compareIds } from './stream-id.ts';
 
 /** An entry that a consumer has received but not acknowledged. */
 export interface Pending {

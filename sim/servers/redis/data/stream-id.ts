@@ -1,8 +1,8 @@
 /** Ids of stream entries: two unsigned 64-bit integers. */
-import { errors } from '../errors.ts';
 import type { RedisError } from '../errors.ts';
-import { plain } from '../numbers.ts';
+import { errors } from '../errors.ts';
 import type { Integer } from '../numbers.ts';
+import { plain } from '../numbers.ts';
 
 export interface StreamId {
   readonly ms: Integer;

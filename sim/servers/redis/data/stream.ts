@@ -1,9 +1,9 @@
 /** A stream: entries in the order of their ids, and groups of consumers. */
-import { drop, placeAfter, placeOf } from './group.ts';
 import type { Group } from './group.ts';
+import { drop, placeAfter, placeOf } from './group.ts';
 import { Sequence } from './sequence.ts';
-import { compareIds, firstId } from './stream-id.ts';
 import type { StreamId } from './stream-id.ts';
+import { compareIds, firstId } from './stream-id.ts';
 
 export interface Entry {
   readonly id: StreamId;

@@ -1,8 +1,8 @@
 /** Lua's global functions, `table` and `math`. */
 import { asNumber, asText, fail, operations, strings } from './operations.ts';
 import { number, text } from './string-library.ts';
-import { LuaError, Many, Table, first, none, spread, typeOf } from './values.ts';
 import type { Value } from './values.ts';
+import { first, LuaError, Many, none, spread, Table, typeOf } from './values.ts';
 
 type Call = (...args: Value[]) => Value;
 interface Library {

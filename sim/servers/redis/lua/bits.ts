@@ -1,8 +1,8 @@
 /** `bit` and `struct`: operations on 32-bit integers, and binary encoding. */
 import { fail } from './operations.ts';
 import { number, text } from './string-library.ts';
-import { Many } from './values.ts';
 import type { Value } from './values.ts';
+import { Many } from './values.ts';
 
 type Call = (...args: Value[]) => Value;
 

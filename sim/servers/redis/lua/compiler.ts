@@ -3,8 +3,8 @@
  * server itself. Existing Lua interpreters for JavaScript implement a newer version of the language with different numbers, where
  * `10 / 2` is `5.0`.
  */
-import { SyntaxProblem, tokensOf } from './tokens.ts';
 import type { Token } from './tokens.ts';
+import { SyntaxProblem, tokensOf } from './tokens.ts';
 
 /** The JavaScript for a Lua expression. */
 interface Code {

@@ -1,5 +1,5 @@
 /** The global names of a script. All scripts of a server share them, so none can change them. */
-import { noteRefusal } from '../../refused.ts';
+import { simulator } from '../../simulator.ts';
 import { baseLibrary, mathLibrary, tableLibrary } from './base-library.ts';
 import { bitLibrary, structLibrary } from './bits.ts';
 import { jsonLibrary } from './json.ts';
@@ -21,7 +21,7 @@ function locked(library: Library): Table {
 const coroutines = ['create', 'resume', 'running', 'status', 'wrap', 'yield'];
 function noCoroutines(): never {
   const answer = 'coroutines are not supported by this server, which is simulated';
-  noteRefusal(answer, 'Write the script without them.');
+  simulator()?.noteRefusal(answer, 'Write the script without them.');
   return fail(answer);
 }
 

@@ -3,8 +3,8 @@ import { general } from '../numbers.ts';
 import { problemOf } from './json-problem.ts';
 import { fail } from './operations.ts';
 import { number, text } from './string-library.ts';
-import { Many, Table, typeOf } from './values.ts';
 import type { Value } from './values.ts';
+import { Many, Table, typeOf } from './values.ts';
 
 type Call = (...args: Value[]) => Value;
 

@@ -1,8 +1,8 @@
 /** `cmsgpack`. */
 import { fail } from './operations.ts';
 import { number, text } from './string-library.ts';
-import { Many, Table, typeOf } from './values.ts';
 import type { Value } from './values.ts';
+import { Many, Table, typeOf } from './values.ts';
 
 /** Tables in tables. Deeper ones are packed as nil. */
 const DEPTH_MAX = 16;

@@ -1,8 +1,8 @@
 /** `math.random` in scripts. It returns the same numbers in each server, as in Redis, which has its own generator: that of C's `lrand48`. */
 import { fail } from './operations.ts';
 import { number } from './string-library.ts';
-import { none } from './values.ts';
 import type { Value } from './values.ts';
+import { none } from './values.ts';
 
 const FACTOR = 0x5deece66dn;
 const STEP = 0xbn;

@@ -1,22 +1,22 @@
 /** Converts answers of commands to Lua values, and results of scripts to answers. */
 import { RedisError } from '../errors.ts';
 import { general } from '../numbers.ts';
+import type { Protocol, Reply } from '../reply.ts';
 import {
   Attributed,
   BigNumber,
   Bool,
   Double,
+  flat,
   Members,
+  noList,
   Pairs,
   Scored,
   Status,
   Verbatim,
-  flat,
-  noList,
 } from '../reply.ts';
-import type { Protocol, Reply } from '../reply.ts';
-import { Table } from './values.ts';
 import type { Value } from './values.ts';
+import { Table } from './values.ts';
 
 export function tableOf(values: { readonly [name: string]: Value }): Table {
   const table = new Table();

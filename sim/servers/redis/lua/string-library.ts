@@ -1,10 +1,10 @@
 /** Lua's `string`. */
 import { general } from '../numbers.ts';
 import { asNumber, asText, fail } from './operations.ts';
-import { match } from './patterns.ts';
 import type { Match } from './patterns.ts';
-import { Many, Table, first, typeOf } from './values.ts';
+import { match } from './patterns.ts';
 import type { Value } from './values.ts';
+import { first, Many, Table, typeOf } from './values.ts';
 
 type Call = (...args: Value[]) => Value;
 

@@ -1,7 +1,7 @@
 /** The connection of a replica to its master: asks for what is missing, and runs the master's changes. */
-import { connect } from 'node:net';
 import type { Socket } from 'node:net';
-import { Requests, requestOf } from '../requests.ts';
+import { connect } from 'node:net';
+import { requestOf, Requests } from '../requests.ts';
 import type { Server } from '../server.ts';
 import type { Replication } from './replication.ts';
 

@@ -1,0 +1,45 @@
+/** The entry point of this folder. Code outside imports nothing else from it. */
+
+/* Run programs. */
+export { Kernel } from './kernel/kernel.ts';
+export type { MachineState } from './kernel/kernel.ts';
+export { abandonEvent, withPrograms } from './kernel/run-scope.ts';
+export { undoLatePatches } from './monkey-patches/monkey-patches.ts';
+export { machineCodec } from './network/codec.ts';
+export type { CommandAnswer, CommandCall, CommandStub } from './program/command-stub.ts';
+export type { Guest } from './program/guest.ts';
+export type { Program } from './program/program.ts';
+
+/* Run code that belongs to no program. */
+export { afterEvent, runWaiting } from './kernel/after-event.ts';
+export { inUtc } from './node/time/current-zone.ts';
+export { outside } from './program/current.ts';
+
+/* Check Node and the settings of a program before a run. */
+export { checkEngine } from './engine/check-engine.ts';
+export { ZONE_ADVICE } from './node/time/current-zone.ts';
+export { zoneNamed } from './node/time/time-zone.ts';
+export { namedNode, unnamedNode } from './program/seen-node.ts';
+export type { SeenNode } from './program/seen-node.ts';
+
+/* Find and read the code of programs. */
+export { isOwnCode } from './checkout/own-code.ts';
+export { takeAsSpelled } from './checkout/spelling.ts';
+export { aliasFileFor } from './load/aliases.ts';
+export { keepVariables, kindOf } from './load/code.ts';
+export { exportedNames } from './load/exported.ts';
+export { findFrom } from './load/resolve.ts';
+export { cacheFolder } from './load/transform-cache.ts';
+export { transform } from './load/transform.ts';
+export type { Path } from './load/transform.ts';
+
+/* Explain an error of a program, and decide who is to blame. */
+export { adviceForCauses, isAssertion } from './blame/advice.ts';
+export { blameSimulatorFor } from './blame/causes.ts';
+export { valuesOf, wordsOf } from './blame/failure.ts';
+export { internalError, noteSimulatorError, takeSimulatorError } from './errors/simulator-errors.ts';
+export { realStack } from './errors/stack.ts';
+
+/* Follow requests in a recorded run. */
+export { makeTracer, workOn } from './trace/tracing.ts';
+export type { DataUse, Tracer } from './trace/tracing.ts';

@@ -1,0 +1,39 @@
+/** What a machine is asked to run. */
+import type { CommandStub } from './command-stub.ts';
+import type { Guest } from './guest.ts';
+import type { OsProcess } from './process-table.ts';
+import type { SeenNode } from './seen-node.ts';
+
+/** A file that Node could run, with its arguments and environment. */
+export interface Program {
+  /** The real path of the file to run. */
+  readonly entry: string;
+  readonly name: string;
+  /** Hosts by name, as programs connect to them. A name may stand for several. */
+  readonly names: ReadonlyMap<string, readonly number[]>;
+  readonly env: { readonly [name: string]: string };
+  readonly argv: readonly string[];
+  /** Stubs of other commands: a function, the path of a program, or null for a command that is not installed. */
+  readonly commands?: { readonly [name: string]: CommandStub | string | null } | undefined;
+  /** The child process that it is, or is a thread of. Default: the process of the service. */
+  readonly process?: OsProcess | undefined;
+  /** The version of Node that it sees. Default: `unnamedNode`. */
+  readonly node?: SeenNode | undefined;
+  /** The time after which an ended program is started again on the same machine; null: never. */
+  readonly restartMs: number | null;
+  /** Others call its functions, so it does not end when it has nothing left to do. */
+  readonly isCalled?: boolean;
+  /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */
+  readonly prepare?: ((guest: Guest) => void) | undefined;
+  /** The module to run in place of `entry`. */
+  readonly first?: FirstModule;
+  /** Gets an uncaught error, which is then not printed. It runs as the program. */
+  readonly failed?: (error: unknown) => void;
+}
+
+export interface FirstModule {
+  /** An absolute path, as programs see it. The extension may be missing. */
+  readonly file: string;
+  /** CommonJS code, if there is no such file. */
+  readonly text?: string;
+}

@@ -1,0 +1,28 @@
+/** Finds the programs of the built-in servers, and connects them with the simulator. */
+import { extname } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { CannotRun } from '../cannot-run.ts';
+import type { Guest } from '../guest/index.ts';
+import { makeTracer, noteSimulatorError } from '../guest/index.ts';
+import { makePostgresHost } from './postgres/host.ts';
+import type { Simulator } from './simulator.ts';
+import { SIMULATOR } from './simulator.ts';
+
+/** @param name of its folder. The file has the extension of this one: `.js` after the build */
+export function serverProgram(name: string): string {
+  return fileURLToPath(new URL(`${name}/main${extname(import.meta.url)}`, import.meta.url));
+}
+
+/** The `Program.prepare` of a built-in server. */
+export function attachServer(guest: Guest): void {
+  const value: Simulator = {
+    tracer: makeTracer(guest),
+    postgres: makePostgresHost(guest),
+    showData: (list) => void (guest.machine.listData = list),
+    noteRefusal(answer, instead) {
+      const message = `${guest.program.name} answered: ${answer}.`;
+      noteSimulatorError(answer, new CannotRun('UNSUPPORTED', message, instead));
+    },
+  };
+  Object.defineProperty(guest.globals['process'], SIMULATOR, { value });
+}

@@ -1,0 +1,26 @@
+/** What the program of a built-in server may ask of the simulator. `attach.ts` is the other side. */
+import process from 'node:process';
+import type { Tracer } from '../guest/index.ts';
+import type { Host } from './postgres/host.ts';
+
+export interface Simulator {
+  /** Null if the run is not recorded. */
+  readonly tracer: Tracer | null;
+  readonly postgres: Host;
+  /** Lets people see the server's keys, rows or requests, when they look into a run. */
+  showData(list: () => readonly string[]): void;
+  /**
+   * The server has refused something that a real one does. A violation after that may be no mistake of its clients.
+   * @param answer the text that the client gets
+   * @param instead what to do, as a sentence
+   */
+  noteRefusal(answer: string, instead: string): void;
+}
+
+/** The property of the program's `process`. The program is bundled apart from the simulator, so the two cannot share a variable. */
+export const SIMULATOR = Symbol.for('stormglass.simulator');
+
+/** Undefined on real Node, where tests compare a server with the real one. */
+export function simulator(): Simulator | undefined {
+  return (process as { [SIMULATOR]?: Simulator })[SIMULATOR];
+}
