@@ -48,18 +48,23 @@ export interface Command {
   readonly example?: readonly [command: string, about: string];
 }
 
+/** `--help` keeps this order: what users of services need comes first, and the Raft core last. */
 export const commands = {
-  list: {
-    about: 'list the scenarios',
+  init: {
+    words: '[example]',
+    about: 'create an example with a scenario and a test; for a Node backend: init services',
     options: {
-      all: flag('also list properties, faults, selectors, reaches and planted bugs'),
-      json: flag('print one JSON document'),
-      scenario: text('list the scenarios of this file'),
+      example: {
+        describe: 'services: a Node backend with HTTP and Redis; protocol: processes that exchange messages',
+        choices: ['services', 'protocol'],
+        default: 'protocol',
+      },
+      dir: { ...text('folder to write to'), default: 'stormglass' },
     },
   },
   run: {
     words: '[names..]',
-    about: 'run scenarios, each with many seeds',
+    about: 'run your scenarios with many seeds, and report what breaks',
     options: {
       names: several('scenarios to run (all)'),
       seeds: text(`number of seeds for each scenario (${standardSeeds})`),
@@ -73,40 +78,16 @@ export const commands = {
       reporter,
       'what-if': whatIf,
       shrink: usual('look for the smallest run of each kind of violation (--no-shrink: off)'),
-      'shrink-time': text('most processor time for that search: 60s, 5m (30s)'),
+      'shrink-time': text('limit of processor time for that search: 60s, 5m (30s)'),
       out: folder('folder for repro files, the result and reports (stormglass-out)'),
       scenario: text('run the scenarios of this file: .js, .mjs, .ts'),
       json,
       'fail-fast': flag('stop at the first seed that violates a property'),
     },
-  },
-  explore: {
-    words: '<scenario-name>',
-    about: 'try every order of messages, timeouts and crashes in a small world, up to a bound',
-    options: {
-      'scenario-name': needed('scenario whose processes and properties to use'),
-      servers: text('number of servers (3, or the nearest that the scenario allows)'),
-      operations: text('number of operations of clients (2)'),
-      crashes: text('most crashes in a run (1)'),
-      deviations: text('most other deviations from the calm order in a run (1)'),
-      events: text('events after the last deviation of a run (80)'),
-      seed: text('seed for the configuration, the operations and the random numbers of processes (1)'),
-      time: text('stop after this time: 60s, 5m'),
-      workers,
-      out: folder('folder for the repro of a violation (stormglass-out)'),
-      scenario,
-      json,
-    },
-  },
-  report: {
-    words: '<from..>',
-    about: 'merge the results of several shards (run --shard i/n --out DIR) into one report',
-    options: {
-      from: { ...several('folders with results, or result files'), demandOption: true },
-      reporter,
-      out: folder('folder for reports and the merged result (stormglass-out)'),
-      json,
-    },
+    example: [
+      '$0 run --scenario shop.scenario.ts --seeds 10',
+      'try the scenario of this file with ten seeds',
+    ],
   },
   replay: {
     words: '<what>',
@@ -115,16 +96,16 @@ export const commands = {
       what: needed('repro.json, report.html, or the name of a scenario'),
       seed: text('seed to run: of a scenario, or of a repro with the same faults and operations'),
       'other-seeds': text(
-        'if a repro holds now, try its faults and operations with this many other seeds (up to 200; 0: none)',
+        'if a repro holds now, try its faults and operations with this many other seeds (200; 0: none)',
       ),
       trace: flag('print every event'),
       until: text('stop after the event with this number, and print the last events before it'),
-      focus: text('print only events of these hosts: n1,c0'),
+      focus: text('print only events of these hosts: shop-1,redis'),
       dump: text(
-        'print the state of these hosts at the end, or at --until: n1,c0; for databases, their keys or newest rows',
+        'print the state of these hosts at the end, or at --until: shop-1,redis; for a database, its keys or newest rows',
       ),
       print: repeated(
-        "print the value of an expression each time a program runs that line: 'wallet.ts:12 balance'; may be repeated",
+        "print the value of an expression each time a program runs that line: 'shop.ts:14 id'; may be repeated",
       ),
       break: flag('with --until: pause in the debugger right before that event'),
       out: folder('folder for the trace and the states of --dump'),
@@ -138,17 +119,39 @@ export const commands = {
       scenario,
       'event-limit': eventLimit,
     },
+    example: [
+      '$0 replay stormglass-out/shop-2.json --trace --focus shop-1',
+      'print all that one host did and logged',
+    ],
   },
   shrink: {
     words: '<repro>',
-    about: 'make a failing run as small as its violation allows: few faults, operations and servers',
+    about: 'make a failing run as small as its violation allows: few faults, calls and hosts',
     options: {
       repro: needed('repro.json, or report.html'),
-      'shrink-time': text('most processor time for the search: 60s, 5m (90s)'),
+      'shrink-time': text('limit of processor time for the search: 60s, 5m (90s)'),
       'time-limit': text('stop after this wall time instead, with the smallest run so far'),
       out: folder('folder for the smaller repro (stormglass-out); the given one is not changed'),
-      emit: text('vitest, or vitest=FILE: also write a test that fails until the cause is mended'),
+      emit: text('vitest, or vitest=FILE: also write a test that fails until the cause is fixed'),
       scenario,
+    },
+  },
+  list: {
+    about: 'list your scenarios, then the built-in ones',
+    options: {
+      all: flag('also list properties, faults, selectors, reaches and planted bugs'),
+      json: flag('print one JSON document'),
+      scenario: text('list the scenarios of this file'),
+    },
+  },
+  report: {
+    words: '<from..>',
+    about: 'merge the results of several shards (run --shard i/n --out DIR) into one report',
+    options: {
+      from: { ...several('folders with results, or result files'), demandOption: true },
+      reporter,
+      out: folder('folder for reports and the merged result (stormglass-out)'),
+      json,
     },
   },
   diff: {
@@ -181,19 +184,32 @@ export const commands = {
       json,
     },
   },
-  bugs: {
-    words: '[ids..]',
-    about: 'measure how many seeds it takes to catch each planted bug',
-    options: { ids: several('bugs to catch (all)'), json },
+  explore: {
+    words: '<scenario-name>',
+    about: 'for protocols: try every order of messages, timeouts and crashes in a small world',
+    options: {
+      'scenario-name': needed('scenario whose processes and properties to use'),
+      servers: text('number of servers (3, or the nearest that the scenario allows)'),
+      operations: text('number of operations of clients (2)'),
+      crashes: text('most crashes in a run (1)'),
+      deviations: text('most other deviations from the calm order in a run (1)'),
+      events: text('events after the last deviation of a run (80)'),
+      seed: text('seed for the configuration, the operations and the random numbers of processes (1)'),
+      time: text('stop after this time: 60s, 5m'),
+      workers,
+      out: folder('folder for the repro of a violation (stormglass-out)'),
+      scenario,
+      json,
+    },
   },
   consensus: {
     aliases: ['consensus-demo', 'raft'],
-    about: 'show a one-minute story: election, failover, snapshot, stale lock holder, barriers, conflicts',
+    about: 'Raft core: show one simulated minute, with a failover, locks and barriers',
     options: { seed: text('seed of the run (1)'), plant: text('add this planted bug: no-fence'), json },
   },
   'consensus-bench': {
     aliases: ['raft-bench'],
-    about: 'benchmark the coordination core: medians and their spread',
+    about: 'Raft core: run its benchmarks',
     options: {
       only: text(
         'sections, separated by commas: elections, replication, locks, barriers, conflicts, world-speed, checkers',
@@ -207,20 +223,13 @@ export const commands = {
       'measure elections and locks only, nine times each',
     ],
   },
-  init: {
-    words: '[example]',
-    about: 'create an example with a scenario and a test',
-    options: {
-      example: {
-        describe: 'protocol: processes that exchange messages; services: ordinary code with HTTP and Redis',
-        choices: ['protocol', 'services'],
-        default: 'protocol',
-      },
-      dir: { ...text('folder to write to'), default: 'stormglass' },
-    },
+  bugs: {
+    words: '[ids..]',
+    about: 'Raft core: measure how many seeds it takes to catch each planted bug',
+    options: { ids: several('bugs to catch (all)'), json },
   },
   serve: {
-    about: 'run one real replica as a process, with files and TCP on loopback',
+    about: 'Raft core: run one real replica, with files and TCP on loopback',
     options: {
       id: text('position of this replica in --peers, from 0'),
       peers: text(
@@ -234,17 +243,8 @@ export const commands = {
       observe: text('append what the replica observes to this file, as JSON Lines'),
     },
   },
-  restore: {
-    about: "make the first replica of a new group from a copy of a real replica's folder",
-    options: {
-      from: { ...text('the copy; it is not changed'), demandOption: true },
-      dir: { ...text('new folder'), demandOption: true },
-      cluster: { ...text('name of the new group, which the old one must not have'), demandOption: true },
-      listen: { ...text('address of the replica: 127.0.0.1:7000'), demandOption: true },
-    },
-  },
   members: {
-    about: 'show the members of a real group, or change them all in one step',
+    about: 'Raft core: show or change the members of a real group',
     options: {
       peers: { ...text('addresses of the group: 127.0.0.1:7000,127.0.0.1:7001'), demandOption: true },
       add: text('addresses of new replicas, which vote; start them with serve --join'),
@@ -258,6 +258,15 @@ export const commands = {
       'stormglass members --peers 127.0.0.1:7000 --remove 2 --add 127.0.0.1:7003',
       'replace a lost replica by a new one',
     ],
+  },
+  restore: {
+    about: "Raft core: make a new group from a copy of a real replica's folder",
+    options: {
+      from: { ...text('the copy; it is not changed'), demandOption: true },
+      dir: { ...text('new folder'), demandOption: true },
+      cluster: { ...text('name of the new group, which the old one must not have'), demandOption: true },
+      listen: { ...text('address of the replica: 127.0.0.1:7000'), demandOption: true },
+    },
   },
 } as const satisfies { readonly [name: string]: Command };
 

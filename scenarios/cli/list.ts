@@ -43,17 +43,24 @@ function toDocument({
   return { name, summary, minSeeds, properties, faults, reach, from: ref.from, file: ref.file };
 }
 
-export function formatList(scenarios: readonly ScenarioDescription[]): string[] {
+function formatList(scenarios: readonly ScenarioDescription[]): string[] {
   const width = Math.max(0, ...scenarios.map((scenario) => scenario.name.length)) + 4;
-  const lines = scenarios.flatMap((scenario) => [
+  const linesOf = (scenario: ScenarioDescription): string[] => [
     ...hanging(`  ${scenario.name}`.padEnd(width), scenario.summary === '' ? '—' : scenario.summary),
     ...(scenario.reach.length === 0
       ? []
       : hanging(`${' '.repeat(width)}reaches `, scenario.reach.map((reach) => reach.name).join(', '))),
-  ]);
+  ];
+  const own = scenarios.filter(({ ref }) => ref.from === 'file');
+  const builtIn = scenarios.filter(({ ref }) => ref.from === 'catalogue');
+  const isMixed = own.length > 0 && builtIn.length > 0;
   return [
-    ...lines,
+    ...own.flatMap(linesOf),
+    ...(isMixed ? ['', 'Scenarios of the built-in Raft core'] : []),
+    ...builtIn.flatMap(linesOf),
     '',
+    // The long catalogue has pushed them off the screen.
+    ...(isMixed ? hanging('Yours: ', own.map(({ name }) => name).join(', ')) : []),
     `${counted(scenarios.length, 'scenario')}. Run one:  npx stormglass run ${scenarios[0]?.name ?? 'NAME'} --seeds 20`,
   ];
 }

@@ -20,6 +20,11 @@ const badInput = 2;
 const internalError = 3;
 /** Replaces `-` in the arguments, because yargs drops it. No argument can contain this character. */
 const dash = '\0';
+const usage = `$0 [command]
+
+Runs your Node services on simulated hosts that crash, pause and lose messages. A seed that fails replays exactly. To begin: npx stormglass init services
+
+Without a command, it runs the scenarios of your project. If there are none, it runs those of the built-in Raft core.`;
 const known = Object.entries<Command>(commands).flatMap(([name, { aliases = [] }]) => [name, ...aliases]);
 
 /** A command is imported when it runs: all commands together take half a second to load, and `--help` needs none of them. */
@@ -55,7 +60,7 @@ async function main(words: readonly string[]): Promise<number> {
   let exitCode = 0;
   const parser = yargs([...words])
     .scriptName('stormglass')
-    .usage('$0 [command]\n\nWithout a command: runs the scenarios of the project, or else the catalogue.')
+    .usage(usage)
     .options(commonOptions)
     .command(
       '$0',

@@ -190,13 +190,15 @@ async function perform(
 function introduceMainJob({ scenarios }: CampaignOptions): string[] {
   const what = scenarios.every(({ ref }) => ref.from === 'catalogue')
     ? [
+        'No scenarios are configured. To test services: npx stormglass init services',
+        '',
         'Runs a real Raft cluster with clients in a simulated world. Each scenario below',
         'tries other faults,',
       ]
     : ['Runs the scenarios of this project in a simulated world. Each scenario below', 'is tried'];
   return [
-    what[0]!,
-    `${what[1]} with ${mainJobSeeds} seeds. Every run is checked: ✓ all properties held,`,
+    ...what.slice(0, -1),
+    `${what.at(-1)} with ${mainJobSeeds} seeds. Every run is checked: ✓ all properties held,`,
     '✗ violated (replay the seed to see why), ? undecided.',
     '',
   ];
