@@ -124,7 +124,7 @@ export interface ScenarioSpec {
   readonly name: string;
   /** The situation that it tries, in one sentence. */
   readonly summary?: string;
-  /** Servers, 1 … 7 for the built-in replica. May be left out with `services()`. */
+  /** Servers: 1 to 64, and at most 51 for the built-in replica. May be left out with `services()`. */
   readonly nodes?: Range;
   readonly clients?: Range;
   /** How long faults may start. */

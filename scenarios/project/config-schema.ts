@@ -7,7 +7,7 @@ export const configSchema = z.strictObject({
   /** Folder for repro files. */
   out: z.string().min(1).optional(),
   workers: z.int().min(1).max(256).optional(),
-  /** Wall time after which an event counts as endless, in ms. */
+  /** Processor time after which an event counts as endless, in ms. */
   eventLimitMs: z.int().min(100).optional(),
 });
 

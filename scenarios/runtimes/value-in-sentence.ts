@@ -1,5 +1,5 @@
 /**
- * The only place that searches a sentence for data. A finding says what it is about, and errors can carry that too. But most users' assertions are plain
+ * Finds the value that an assertion's sentence names. A finding says what it is about, and errors can carry that too. But most users' assertions are plain
  * sentences: `order 7 was charged twice`. If a client passed that value in a call, the finding gets `about: { order: 7 }` here, so that a story can find the
  * events about it.
  */
