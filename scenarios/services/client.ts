@@ -47,7 +47,7 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
           (value) => done(id, 'ok', value ?? null),
           (error: unknown) => {
             if (isAssertion(error)) {
-              client.failAssertion(error);
+              client.life.failAssertion(error);
               return;
             }
             blameSimulatorFor(client, error);

@@ -45,7 +45,7 @@ export function blameSimulatorFor(guest: Guest, error: unknown): void {
 }
 
 /** Null if the program is to blame. */
-export function causeInSimulator(guest: Guest, error: unknown): CannotRun | null {
+function causeInSimulator(guest: Guest, error: unknown): CannotRun | null {
   for (const one of withCauses(error)) {
     // Reading the stack examines the error.
     const stack = isError(one) ? String(one.stack) : '';
@@ -64,9 +64,10 @@ export function causeInSimulator(guest: Guest, error: unknown): CannotRun | null
 }
 
 /** For a program that has called `process.exit`: it may have printed only the message of an error. */
-export function causeInOutput(guest: Guest, lastLines: readonly string[]): CannotRun | null {
+export function blameSimulatorForOutput(guest: Guest, lastLines: readonly string[]): void {
   const line = lastLines.findLast((one) => aboutUndefined.test(one));
-  return line === undefined ? null : missingIn(guest, line, '');
+  const cause = line === undefined ? null : missingIn(guest, line, '');
+  if (cause !== null) guest.cannotRun(cause);
 }
 
 /** Says which program it happened in. @param cause with a message that has no full stop */

@@ -51,7 +51,7 @@ export function unnoted<T>(work: () => T): T {
 export function watchPromises(guest: Guest): void {
   const left = { close: promiseHooks.createHook({ init: notePromise, settled: notePromise }) as () => void };
   trackResource(guest, left);
-  guest.atEnd(() => {
+  guest.life.atEnd(() => {
     untrackResource(guest, left);
     left.close();
   });

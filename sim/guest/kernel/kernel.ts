@@ -20,8 +20,8 @@ import { addressOf } from '../network/addresses.ts';
 import { MachineNetwork } from '../network/machine-network.ts';
 import { signalFirst } from '../node/process/signals.ts';
 import { Descriptors, nullDevice } from '../program/descriptors.ts';
-import type { ProgramEnd } from '../program/guest.ts';
 import { closeLeaksOf, closeLeaksOfHost } from '../program/leaks.ts';
+import type { ProgramEnd } from '../program/life.ts';
 import type { Machine } from '../program/machine.ts';
 import { ProcessTable } from '../program/process-table.ts';
 import type { ProgramFailure } from '../program/program-failure.ts';
@@ -29,8 +29,8 @@ import type { Program } from '../program/program.ts';
 import { currentCause, workOn } from '../trace/tracing.ts';
 import { runWaiting } from './after-event.ts';
 import { inProject, mainOf } from './placement.ts';
+import type { ProgramHost } from './program-host.ts';
 import { checkDrain } from './run-scope.ts';
-import type { ProgramHost } from './running-program.ts';
 import { RunningProgram } from './running-program.ts';
 
 /** The only timer key that the kernel uses. */
@@ -62,7 +62,6 @@ export class Kernel implements Process, ProgramHost {
   readonly ports: Ports;
   readonly stack: MachineNetwork;
   readonly network: Endpoints;
-  /** Names that programs looked up, and that no host has. */
   readonly unknownHosts = new Set<string>();
   /** The program of the service. */
   readonly first: RunningProgram;
@@ -91,9 +90,7 @@ export class Kernel implements Process, ProgramHost {
     const own = inProject(program, projectOf(this.#main));
     this.first = new RunningProgram(this, own, (end) => this.#firstEnded(end));
     this.machine = this.#newMachine();
-    interceptRealGlobals((guest, kind, error, promise) =>
-      (guest as RunningProgram).uncaught(error, kind, promise),
-    );
+    interceptRealGlobals();
   }
 
   /* Called by the world. */
@@ -153,7 +150,7 @@ export class Kernel implements Process, ProgramHost {
     const ending = this.#ending;
     const hosts = [...this.first.program.names.keys()];
     const strangers = [...this.unknownHosts].map((name) => noHost(name, hosts));
-    const { exitCode } = this.first;
+    const { exitCode } = this.first.life;
     const { listData } = this.machine;
     return {
       // Only read if people want to see it, because databases have to look it up.
@@ -254,7 +251,7 @@ export class Kernel implements Process, ProgramHost {
   /** Nothing of any program goes on. */
   #stop(): void {
     this.#restart?.cancel();
-    for (const program of [this.first, ...this.#others]) program.forget();
+    for (const program of [this.first, ...this.#others]) program.life.kill();
     this.#others = [];
     this.#stops += 1;
     this.machine = this.#newMachine();

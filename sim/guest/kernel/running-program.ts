@@ -3,11 +3,10 @@
  * their end. So events stay atomic, as the world requires.
  */
 import type { DiskError, Ports } from '../../../core/ports.ts';
-import { isError } from '../../../core/text/realms.ts';
-import { CannotRun } from '../../cannot-run.ts';
+import type { CannotRun } from '../../cannot-run.ts';
 import type { Alarm } from '../../streams/connection.ts';
 import type { Ending } from '../blame/advice.ts';
-import { causeInOutput, causeInSimulator, examinedStack } from '../blame/causes.ts';
+import { blameSimulatorFor, blameSimulatorForOutput, examinedStack } from '../blame/causes.ts';
 import { failureOf } from '../blame/failure.ts';
 import { keepingContexts } from '../engine/async-contexts.ts';
 import { drain } from '../engine/drain.ts';
@@ -15,143 +14,141 @@ import { makeBuiltin } from '../environment/builtins.ts';
 import { claimUndeclared } from '../environment/global-object.ts';
 import { makeGlobals } from '../environment/globals.ts';
 import { libraryOf } from '../environment/own-library.ts';
-import type { Uncaught } from '../environment/real-globals.ts';
-import { unhandledRejection } from '../errors/errors.ts';
-import { notePrinted } from '../errors/simulator-errors.ts';
 import type { Module } from '../load/modules.ts';
 import { Modules } from '../load/modules.ts';
 import { filesOf } from '../load/program-files.ts';
 import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
 import { afterLoading, beforeLoading, noPatches, ranUnseen } from '../monkey-patches/monkey-patches.ts';
 import { hostOfAddress, isLocal } from '../network/addresses.ts';
-import type { MachineNetwork, ReceiveDatagram } from '../network/machine-network.ts';
 import { OwnSockets } from '../network/own-sockets.ts';
-import { redirects } from '../node/child-process/stdio.ts';
 import { completeModuleClass } from '../node/module/module.ts';
-import { captureOf, emitExit } from '../node/process/process.ts';
+import { handleUncaught } from '../node/process/uncaught.ts';
 import { ActiveResources } from '../program/active-resources.ts';
 import { runAs } from '../program/current.ts';
-import { Exit } from '../program/exit.ts';
-import type { Globals, Guest, NodeModules, ProgramEnd, Started } from '../program/guest.ts';
+import type { Globals, Guest, NodeModules, Started } from '../program/guest.ts';
+import type { ProgramEnd } from '../program/life.ts';
 import type { Machine } from '../program/machine.ts';
 import type { ProgramFailure } from '../program/program-failure.ts';
 import type { Program } from '../program/program.ts';
 import { seenBy } from '../program/seen-node.ts';
-import { isTraced, printsFor } from '../trace/tracing.ts';
-import { EventLoop } from './event-loop.ts';
+import { isTraced } from '../trace/tracing.ts';
+import { LifeCycle } from './life-cycle.ts';
+import { PendingWork } from './pending-work.ts';
 import { ProgramClock } from './program-clock.ts';
+import type { ProgramHost } from './program-host.ts';
+import { ProgramLog } from './program-log.ts';
 
-const LINE_MAX = 500;
-/** The last lines that a program prints before it ends often give the reason. */
-const LAST_LINES = 5;
-/** Node's exit code for a program whose first module still awaits something. */
-const UNSETTLED = 13;
-/** Node's exit code for a process whose listener of `uncaughtException` throws. */
-const LISTENER_FAILED = 7;
 /** The number of frames in Node's stacks. */
 const FRAMES = 10;
 
-/** The machine, as its programs see it. */
-export interface ProgramHost {
-  readonly ports: Ports;
-  readonly stack: MachineNetwork;
-  readonly unknownHosts: Set<string>;
-  readonly machine: Machine;
-  fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void;
-  add(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started;
-  /** Ends the run after this event. */
-  cannotRun(error: CannotRun): void;
-}
-
-/** Work of the machine for a program. */
-interface Work {
-  readonly atUs: number;
-  readonly finish: () => void;
-}
-
 export class RunningProgram implements Started {
+  /* The same for all boots. */
+
   readonly program: Program;
   readonly ports: Ports;
+  /** Its state says which of the following fields hold. */
+  readonly life: LifeCycle;
+  readonly #host: ProgramHost;
+  readonly #clock: ProgramClock;
+  /** Set when the program first uses asynchronous contexts. */
+  #bind: Guest['bound'] | null = null;
+
+  /* Made anew by each boot. They stay after the end, because promises of the last callback still run. */
+
   network: OwnSockets;
-  globals!: Globals;
-  /** The program's first module. */
-  main: Module | null = null;
-  monkeyPatches: MonkeyPatches = noPatches;
   activeResources = new ActiveResources();
-  /** Null until the program ends. */
-  exitCode: number | null = null;
   cache = new Map<object, unknown>();
+  /** Invariant: up to date between callbacks. During one that loads modules, the thread has newer ones. */
+  monkeyPatches: MonkeyPatches = noPatches;
+  /** Invariant: these two exist before any code of the program runs. */
+  globals!: Globals;
+  #modules!: Modules;
+  /** Null until the first module has begun to run. */
+  main: Module | null = null;
+  /** Whether `main` still awaits something at its top level. */
+  #isAwaiting = false;
+  #log = new ProgramLog();
+  /** The program's value. Invariant: `Error` has it during the program's callbacks, and only then. */
+  #stackTraceLimit = FRAMES;
+
+  /* Made anew by each end, so that nothing of one boot reaches the next. */
+
+  #pending: PendingWork;
+
+  /* Invariant: false between events. */
+
   isAhead = false;
   isLoading = false;
-  readonly #host: ProgramHost;
-  readonly #ended: (end: ProgramEnd) => void;
-  readonly #clock: ProgramClock;
-  #loop: EventLoop;
-  #modules!: Modules;
-  #hasBooted = false;
-  /** Whether the first module still awaits something at its top level. */
-  #isAwaiting = false;
-  #bind: Guest['bound'] | null = null;
-  /** Programs may change it. */
-  #stackTraceLimit = FRAMES;
-  /** An error ends the program, which may still clean up. */
-  #isFailing = false;
-  #lastLines: string[] = [];
-  #atEnd: (() => void)[] = [];
-  #works = new Set<Work>();
-  #fsyncs = 0;
-  #mustPostponeExit: (() => boolean) | null = null;
-  /** The program has begun to end, but its listeners of `exit` have not run yet. */
-  #postponed: { readonly exit: () => void; readonly call: Error } | null = null;
-  /** Has the stack of a postponed `process.exit`. */
-  #exitCall: Error | null = null;
 
   constructor(host: ProgramHost, program: Program, ended: (end: ProgramEnd) => void) {
     this.#host = host;
-    this.#ended = ended;
     this.program = program;
     this.ports = host.ports;
     this.network = new OwnSockets(host.stack);
-    this.#loop = new EventLoop(this.ports.random);
-    this.#clock = new ProgramClock(this.ports.clock, (untilUs) => this.#loop.hold(untilUs));
+    this.#pending = new PendingWork(host);
+    this.#clock = new ProgramClock(this.ports.clock, (untilUs) => this.#pending.loop.hold(untilUs));
+    this.life = new LifeCycle(this, {
+      failureOf: (error, ending) => this.#failureOf(error, ending),
+      dropWork: () => {
+        this.#pending.drop();
+        this.#pending = new PendingWork(host);
+      },
+      ended,
+    });
   }
 
   /* Called by the kernel. */
 
+  /** Runs the first module; again after the end, for a restart. */
+  boot(): void {
+    // A blocked thread has started it ahead of the world.
+    if (this.life.isAlive) return;
+    this.life.boot();
+    this.#makeEnvironment();
+    const names = new Set(Object.keys(globalThis));
+    this.run(() => this.#runMain());
+    claimUndeclared(this.globals['globalThis'] as object, names);
+    this.#pending.loop.begin(this.ports.clock.monotonicUs());
+  }
+
   /** Whether callbacks of the program are ready to run. */
   get hasWork(): boolean {
-    return this.#loop.hasWork;
+    return this.#pending.loop.hasWork;
   }
   /** When it wants its next turn. */
   get nextAtUs(): number {
-    return this.#hasBooted ? this.#loop.nextAtUs : Infinity;
+    return this.life.isAlive ? this.#pending.loop.nextAtUs : Infinity;
   }
 
   /** Runs the callbacks that are ready. */
   turn(): void {
-    if (!this.#hasBooted) return;
-    this.#loop.turn(this.ports.clock.monotonicUs(), (callback) => this.run(callback));
+    if (!this.life.isAlive) return;
+    this.#pending.loop.turn(this.ports.clock.monotonicUs(), (callback) => this.run(callback));
     if (this.#isDone) this.#finish();
   }
 
-  end(end: ProgramEnd): void {
-    if (this.exitCode !== null) return;
-    this.exitCode = end.code;
-    const listeners = this.#atEnd;
-    this.forget();
-    for (const listener of listeners) listener();
-    this.#ended(end);
-  }
-
-  /** Drops all that the program has left to do, and tells no other program. */
-  forget(): void {
-    this.#hasBooted = false;
-    this.#atEnd = [];
-    this.#works = new Set();
-    this.#mustPostponeExit = null;
-    this.#postponed = null;
-    this.#exitCall = null;
-    this.#loop = new EventLoop(this.ports.random);
+  /** Runs one callback of the program, and all promises and ticks that follow from it. */
+  run(callback: () => void): void {
+    if (this.life.exitCode !== null) return;
+    const { prepareStackTrace, stackTraceLimit } = Error;
+    Error.prepareStackTrace = examinedStack;
+    Error.stackTraceLimit = this.#stackTraceLimit;
+    this.#clock.beginEvent();
+    try {
+      runAs(this, () => {
+        keepingContexts(callback, (error) => handleUncaught(this, error, 'uncaughtException'));
+        drain();
+        if (this.isLoading) this.monkeyPatches = afterLoading();
+        else ranUnseen();
+        this.isLoading = false;
+      });
+    } finally {
+      Error.prepareStackTrace = prepareStackTrace!;
+      this.#stackTraceLimit = Error.stackTraceLimit;
+      Error.stackTraceLimit = stackTraceLimit;
+    }
+    const exit = this.life.resumeExit();
+    if (exit !== null) this.run(exit);
   }
 
   /* Called by a blocked thread of the same process. */
@@ -161,35 +158,41 @@ export class RunningProgram implements Started {
     if (this.isLoading) this.monkeyPatches = afterLoading();
   }
   get readyAtUs(): number {
-    if (!this.#hasBooted) return 0;
-    let atUs = this.#loop.nextAtUs;
-    for (const work of this.#works) atUs = Math.min(atUs, work.atUs);
-    return atUs;
+    return this.life.isAlive ? this.#pending.readyAtUs : 0;
   }
   get isSyncing(): boolean {
-    return this.#fsyncs > 0;
+    return this.#pending.isSyncing;
   }
   turnAhead(atUs: number, mayGoOn: () => boolean): void {
     this.isAhead = true;
     try {
-      this.#turnAt(atUs, mayGoOn);
+      this.#clock.spend(Math.max(0, atUs - this.#clock.us));
+      if (!this.life.isAlive) return this.boot();
+      this.#pending.finishJobsUntil(atUs);
+      this.#pending.loop.turn(atUs, (callback) => (mayGoOn() ? this.run(callback) : this.io(this, callback)));
+      if (mayGoOn() && this.#isDone) this.#finish();
     } finally {
       this.isAhead = false;
     }
   }
-  #turnAt(atUs: number, mayGoOn: () => boolean): void {
-    this.#clock.spend(Math.max(0, atUs - this.#clock.us));
-    if (!this.#hasBooted) return this.boot();
-    for (const work of this.#works) if (work.atUs <= atUs) work.finish();
-    this.#loop.turn(atUs, (callback) => (mayGoOn() ? this.run(callback) : this.io(this, callback)));
-    if (mayGoOn() && this.#isDone) this.#finish();
-  }
 
-  /* Called by the program's environment. */
+  /* Called by the program's environment: see `Guest`. */
 
   get machine(): Machine {
     return this.#host.machine;
   }
+  builtin<Name extends keyof NodeModules>(name: Name): NodeModules[Name];
+  builtin(name: string): unknown;
+  builtin(name: string): unknown {
+    return this.#modules.builtin(name);
+  }
+  library(id: string): object {
+    return libraryOf(this)(id) as object;
+  }
+  requireOf(file: string): (specifier: string) => unknown {
+    return this.#modules.requireOf(file);
+  }
+
   nowUs(): number {
     return this.#clock.nowUs();
   }
@@ -208,51 +211,29 @@ export class RunningProgram implements Started {
   spend(us: number): void {
     this.#clock.spend(us);
   }
+
   timer(us: number, callback: () => void): Alarm {
-    return this.#loop.timer(this.#clock.us + us, callback);
+    return this.#pending.loop.timer(this.#clock.us + us, callback);
   }
   immediate(callback: () => void): Alarm {
-    return this.#loop.immediate(callback);
+    return this.#pending.loop.immediate(callback);
   }
   io(source: object, callback: () => void): void {
-    this.#loop.io(source, callback, this.ports.clock.monotonicUs());
+    this.#pending.io(source, callback);
   }
   work(us: number, callback: () => void): Alarm {
-    const own = {};
-    const loop = this.#loop;
-    const end = this.activeResources.begin();
-    const cancel = (): void => {
-      end();
-      this.#works.delete(work);
-      alarm.cancel();
-    };
-    const finish = (): void => {
-      cancel();
-      // Otherwise the program has ended, and another one runs in its place.
-      if (loop === this.#loop) this.io(own, callback);
-    };
-    const work = { atUs: this.#clock.us + us, finish };
-    const alarm = this.#host.stack.alarm(us, finish);
-    this.#works.add(work);
-    return { cancel };
+    return this.#pending.startJob(this.#clock.us, us, this.activeResources, callback);
   }
   fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void {
-    const loop = this.#loop;
-    const end = this.activeResources.begin();
-    this.#fsyncs += 1;
-    this.#host.fsync(start, (error) => {
-      this.#fsyncs -= 1;
-      end();
-      if (loop === this.#loop) ended(error);
-    });
+    this.#pending.fsync(this.activeResources, start, ended);
   }
-  start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started {
-    const { process, commands, node } = this.program;
-    return this.#host.add({ process, commands, node, ...program }, afterUs, ended);
+  bound<F extends (...args: never[]) => unknown>(callback: F): F {
+    return this.#bind === null ? callback : this.#bind(callback);
   }
-  atEnd(listener: () => void): void {
-    this.#atEnd.push(listener);
+  useContexts(bind: Guest['bound']): void {
+    this.#bind = bind;
   }
+
   hostsOf(name: string): readonly number[] {
     const plain = name.toLowerCase().replace(/\.$/, '');
     if (isLocal(plain)) return [this.ports.node];
@@ -262,220 +243,83 @@ export class RunningProgram implements Started {
     if (hosts.length === 0) this.#host.unknownHosts.add(name);
     return hosts;
   }
-  bound<F extends (...args: never[]) => unknown>(callback: F): F {
-    return this.#bind === null ? callback : this.#bind(callback);
-  }
-  useContexts(bind: Guest['bound']): void {
-    this.#bind = bind;
-  }
-  send(to: number, message: unknown): void {
-    this.#host.stack.send(to, message);
-  }
-  bindDatagrams(port: number, receive: ReceiveDatagram | null): void {
-    this.network.bindDatagrams(port, receive);
-  }
   print(level: 'log' | 'warn' | 'error', text: string): void {
     // Code that runs when the program ends continues to its next await.
-    if (this.hasEnded) return;
-    notePrinted(text);
-    if (this.program.process !== undefined && redirects(this, level, text)) return;
-    printsFor(this);
-    for (const line of text.split('\n').map((whole) => whole.slice(0, LINE_MAX))) {
-      this.ports.emit({ kind: 'printed', level, text: line });
-      this.#lastLines.push(line);
-      if (this.#lastLines.length > LAST_LINES) this.#lastLines.shift();
-    }
+    if (!this.hasEnded) this.#log.print(this, level, text);
   }
-  builtin<Name extends keyof NodeModules>(name: Name): NodeModules[Name];
-  builtin(name: string): unknown;
-  builtin(name: string): unknown {
-    return this.#modules.builtin(name);
+
+  start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started {
+    const { process, commands, node } = this.program;
+    return this.#host.add({ process, commands, node, ...program }, afterUs, ended);
   }
-  library(id: string): object {
-    return libraryOf(this)(id) as object;
-  }
-  requireOf(file: string): (specifier: string) => unknown {
-    return this.#modules.requireOf(file);
-  }
-  exit(code: number): void {
-    // A listener of `exit` calls it. The program ends because of the error.
-    if (this.#isFailing) return;
-    const [port] = this.network.ownPorts;
-    // A script may end after its work. A server must not.
-    const isInOrder = code === 0 && port === undefined;
-    const served = port === undefined ? '' : ` while it listened on port ${port}`;
-    const error = Object.assign(new Error(`exit code ${code}${served}`), { name: 'process.exit' });
-    if (this.#exitCall !== null) error.stack = this.#exitCall.stack!;
-    this.end({ code, failure: this.#failureOf(error, 'exit'), isInOrder });
-  }
-  postponeExitIf(isNeeded: () => boolean): void {
-    this.#mustPostponeExit = isNeeded;
-  }
-  postponesExit(exit: () => void): boolean {
-    if (this.#postponed !== null) return true;
-    const process = this.globals['process'] as NodeJS.Process & { readonly _exiting?: boolean };
-    if (this.#mustPostponeExit === null || process._exiting === true) return false;
-    if (process.listenerCount('exit') === 0 || !this.#mustPostponeExit()) return false;
-    this.#postponed = { exit, call: new Error('process.exit') };
-    return true;
+  get hasEnded(): boolean {
+    return this.life.hasEnded;
   }
   cannotRun(error: CannotRun): void {
     this.#host.cannotRun(error);
   }
-  get hasEnded(): boolean {
-    return this.exitCode !== null || this.#postponed !== null;
-  }
-  fail(error: unknown, kind: Uncaught = 'uncaughtException', code = 1): void {
-    if (this.exitCode !== null || error instanceof Exit) return;
-    if (this.postponesExit(() => this.fail(error, kind, code))) return;
-    const { failed } = this.program;
-    if (failed === undefined) this.print('error', `Uncaught ${String(error)}`);
-    else failed(kind === 'unhandledRejection' && !isError(error) ? unhandledRejection(error) : error);
-    const failure = this.#failureOf(error, kind);
-    this.#isFailing = true;
-    try {
-      if (code !== LISTENER_FAILED) emitExit(this.globals['process'] as object, code);
-    } catch {
-      // Node ends here, whatever a listener throws.
-    }
-    this.#isFailing = false;
-    this.end({ code, failure, isInOrder: false });
-  }
-  /** A check of the program's author failed. */
-  failAssertion(error: unknown): void {
-    this.end({ code: 1, failure: this.#failureOf(error, 'assertion'), isInOrder: false });
-  }
 
-  #failureOf(error: unknown, ending: Ending): ProgramFailure {
-    // Also for a child or a program that restarts: others would be blamed for what follows.
-    const cause = ending === 'exit' ? causeInOutput(this, this.#lastLines) : causeInSimulator(this, error);
-    if (cause !== null) this.cannotRun(cause);
-    return failureOf(error, ending, {
-      hosts: [...this.program.names.keys()],
-      env: (this.globals['process'] as NodeJS.Process).env,
-      lastLines: this.#lastLines,
-      usedNetwork: this.#host.stack.hasSent || this.network.listening.length > 0,
-    });
-  }
-
-  /** Runs the first module; again after `end`, for a restart. */
-  boot(): void {
-    // A blocked thread has started it ahead of the world.
-    if (this.#hasBooted) return;
-    this.exitCode = null;
-    this.#hasBooted = true;
+  #makeEnvironment(): void {
     this.network = new OwnSockets(this.#host.stack);
     this.activeResources = new ActiveResources();
+    this.cache = new Map();
     this.monkeyPatches = noPatches;
-    this.#lastLines = [];
+    this.#log = new ProgramLog();
     this.#stackTraceLimit = FRAMES;
     this.#clock.begin();
     this.#modules = new Modules(
       filesOf(this.machine.project),
       (name) => makeBuiltin(this, name),
-      () => this.#loads(),
+      () => this.#beginLoading(),
     );
-    this.cache = new Map();
     completeModuleClass(this.builtin('module') as object, seenBy(this));
     // Requests are followed through the program's contexts.
     if (isTraced(this)) this.builtin('async_hooks');
     this.globals = makeGlobals(this);
-    const names = new Set(Object.keys(globalThis));
-    this.run(() => {
-      const ran = (main: Module): void => {
-        this.main = main;
-        this.#isAwaiting = main.ready !== null;
-        const settled = (): void => void (this.#isAwaiting = false);
-        void main.ready?.then(settled, settled);
-      };
-      const failed = (error: unknown): void => this.uncaught(error, 'uncaughtException');
-      this.program.prepare?.(this);
-      const { entry, first } = this.program;
-      if (first === undefined)
-        this.#modules.run(this.machine.project.mounts.shown(entry), this.globals, ran, failed);
-      else this.#modules.runFirst(first, this.globals, ran, failed);
-    });
-    claimUndeclared(this.globals['globalThis'] as object, names);
-    this.#loop.begin(this.ports.clock.monotonicUs());
   }
 
-  /** Runs one callback of the program, and all promises and ticks that follow from it. */
-  run(callback: () => void): void {
-    if (this.exitCode !== null) return;
-    const { prepareStackTrace, stackTraceLimit } = Error;
-    Error.prepareStackTrace = examinedStack;
-    Error.stackTraceLimit = this.#stackTraceLimit;
-    this.#clock.beginEvent();
-    try {
-      runAs(this, () => {
-        keepingContexts(callback, (error) => this.uncaught(error, 'uncaughtException'));
-        drain();
-        if (this.isLoading) this.monkeyPatches = afterLoading();
-        else ranUnseen();
-        this.isLoading = false;
-      });
-    } finally {
-      Error.prepareStackTrace = prepareStackTrace!;
-      this.#stackTraceLimit = Error.stackTraceLimit;
-      Error.stackTraceLimit = stackTraceLimit;
-    }
-    if (this.#postponed === null) return;
-    const { exit, call } = this.#postponed;
-    this.#postponed = null;
-    this.#mustPostponeExit = null;
-    this.#exitCall = call;
-    this.run(exit);
+  #runMain(): void {
+    const ran = (main: Module): void => {
+      this.main = main;
+      this.#isAwaiting = main.ready !== null;
+      const settled = (): void => void (this.#isAwaiting = false);
+      void main.ready?.then(settled, settled);
+    };
+    const failed = (error: unknown): void => handleUncaught(this, error, 'uncaughtException');
+    const { prepare, entry, first } = this.program;
+    prepare?.(this);
+    if (first !== undefined) this.#modules.runFirst(first, this.globals, ran, failed);
+    else this.#modules.run(this.machine.project.mounts.shown(entry), this.globals, ran, failed);
   }
 
-  #loads(): void {
+  #beginLoading(): void {
     if (!this.isLoading) beforeLoading();
     this.isLoading = true;
   }
 
   /** Whether a running program has nothing left to do. */
   get #isDone(): boolean {
-    const isRunning = this.exitCode === null && this.program.isCalled !== true;
-    return isRunning && !this.#loop.hasWork && !this.activeResources.isAny;
+    const mayEnd = this.life.exitCode === null && this.program.isCalled !== true;
+    return mayEnd && !this.hasWork && !this.activeResources.isAny;
   }
+
   /** Ends the program, unless a listener of `beforeExit` begins something. */
   #finish(): void {
     const process = this.globals['process'] as NodeJS.Process;
     this.run(() => process.emit('beforeExit', Number(process.exitCode ?? 0)));
-    if (!this.#isDone) return;
-    this.run(() => {
-      emitExit(process);
-      const code = Number(process.exitCode ?? (this.#isAwaiting ? UNSETTLED : 0));
-      if (this.#isAwaiting && code === UNSETTLED)
-        this.print('warn', 'Nothing can settle what it awaits at its top level.');
-      if (code !== 0) this.exit(code);
-      else this.end({ code: 0, failure: null, isInOrder: true });
+    if (this.#isDone) this.run(() => this.life.finish(this.#isAwaiting));
+  }
+
+  #failureOf(error: unknown, ending: Ending): ProgramFailure {
+    const { lastLines } = this.#log;
+    // Also for a child or a program that restarts: others would be blamed for what follows.
+    if (ending === 'exit') blameSimulatorForOutput(this, lastLines);
+    else blameSimulatorFor(this, error);
+    return failureOf(error, ending, {
+      hosts: [...this.program.names.keys()],
+      env: (this.globals['process'] as NodeJS.Process).env,
+      lastLines,
+      usedNetwork: this.#host.stack.hasSent || this.network.listening.length > 0,
     });
   }
-
-  /** An uncaught error ends the program, unless it listens for such errors. */
-  uncaught(error: unknown, kind: Uncaught, promise?: unknown): void {
-    if (error instanceof CannotRun) this.#host.cannotRun(error);
-    if (this.hasEnded || error instanceof Exit || error instanceof CannotRun) return;
-    const process = this.globals['process'] as NodeJS.EventEmitter;
-    const hearsRejection = kind === 'unhandledRejection' && process.listenerCount(kind) > 0;
-    try {
-      if (hearsRejection) process.emit(kind, error, promise);
-      else if (!emitUncaught(process, error, kind)) this.fail(error, kind);
-    } catch (thrown) {
-      // A listener has thrown, or called `process.exit`. That must not reach the kernel, or Node's own handler.
-      if (hearsRejection || thrown instanceof CannotRun) this.uncaught(thrown, 'uncaughtException');
-      // Only threads have `failed`. They end as after any other error.
-      else this.fail(thrown, 'uncaughtException', this.program.failed === undefined ? LISTENER_FAILED : 1);
-    }
-  }
-}
-
-/** @returns whether the program has handled the error */
-function emitUncaught(process: NodeJS.EventEmitter, error: unknown, kind: Uncaught): boolean {
-  const given = kind === 'unhandledRejection' && !isError(error) ? unhandledRejection(error) : error;
-  process.emit('uncaughtExceptionMonitor', given, kind);
-  const capture = captureOf(process);
-  if (capture === undefined) return process.emit('uncaughtException', given, kind);
-  capture(given);
-  return true;
 }

@@ -1,7 +1,7 @@
 /** The ports and connections of one program, among those of its machine. They close when it ends. */
 import type { Connection, ConnectionEvents } from '../../streams/connection.ts';
 import type { Accept } from '../../streams/endpoints.ts';
-import type { MachineNetwork, ReceiveDatagram } from './machine-network.ts';
+import type { Datagram, MachineNetwork, ReceiveDatagram } from './machine-network.ts';
 
 export class OwnSockets {
   readonly #stack: MachineNetwork;
@@ -60,6 +60,10 @@ export class OwnSockets {
     return once;
   }
 
+  /** It is lost if no host has the address. */
+  send(to: number, datagram: Datagram): void {
+    this.#stack.send(to, datagram);
+  }
   /** Whether another program of the machine receives the datagrams of this port. */
   isBoundByOther(port: number): boolean {
     return this.#stack.isBound(port) && !this.#datagramPorts.has(port);

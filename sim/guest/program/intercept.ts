@@ -65,3 +65,27 @@ export function adaptArguments(
   Object.defineProperty(holder, name, { value: own });
   if (real.prototype !== undefined) Object.defineProperty(real.prototype, 'constructor', { value: own });
 }
+
+/** During an event, this name refers to the program's own object. @param own finds it */
+export function interceptProperty(
+  global: Holder,
+  name: string,
+  own: (guest: Guest) => unknown = ({ globals }) => globals[name],
+): void {
+  const before = Object.getOwnPropertyDescriptor(global, name);
+  if (before === undefined || before.configurable !== true) return;
+  let real: unknown = before.get === undefined ? before.value : undefined;
+  Object.defineProperty(global, name, {
+    get() {
+      const guest = currentGuest();
+      if (guest !== null) return own(guest);
+      return before.get === undefined ? real : (Reflect.apply(before.get, global, []) as unknown);
+    },
+    set(value: unknown) {
+      if (before.set === undefined) real = value;
+      else Reflect.apply(before.set, global, [value]);
+    },
+    enumerable: before.enumerable === true,
+    configurable: true,
+  });
+}

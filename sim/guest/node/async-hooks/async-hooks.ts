@@ -55,7 +55,7 @@ export function makeAsyncHooks(guest: Guest): object {
             Reflect.apply(call, this, args);
           } catch (error) {
             // Node would end the whole process.
-            guest.fail(error);
+            guest.life.fail(error);
           }
         };
   const createHook = (callbacks: HookCallbacks): object => {

@@ -46,7 +46,7 @@ export class NodeProcess extends Child {
     if (this.#isPrepared && hearsSignal(this.#started, name)) emitSignal(this.#started, name);
     else if (!isHarmless(name)) {
       this.#killedBy = name;
-      this.#started.end({ code: 0, failure: null, isInOrder: true });
+      this.#started.life.end({ code: 0, failure: null, isInOrder: true });
     }
   }
 

@@ -49,7 +49,7 @@ export function askServers(
   let sent = 0;
   const stop = (): void => {
     alarm?.cancel();
-    guest.bindDatagrams(port, null);
+    guest.network.bindDatagrams(port, null);
   };
   const end = (found: Found): void => {
     stop();
@@ -63,10 +63,11 @@ export function askServers(
     if (round >= tries) return end({ error });
     sent += 1;
     const [host] = guest.hostsOf(address);
-    if (host !== undefined) guest.send(host, { udp: true, from: port, to, data: new Uint8Array(question) });
+    if (host !== undefined)
+      guest.network.send(host, { udp: true, from: port, to, data: new Uint8Array(question) });
     alarm = guest.work(timeoutMs * 2 ** round * 1000, () => next('ETIMEOUT'));
   };
-  guest.bindDatagrams(port, (_, { data, isRefusal }) => {
+  guest.network.bindDatagrams(port, (_, { data, isRefusal }) => {
     if (isRefusal === true) return next('ECONNREFUSED');
     const packet = decoded(data);
     if (packet === null) return end({ error: 'EBADRESP' });

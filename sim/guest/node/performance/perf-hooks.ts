@@ -3,7 +3,8 @@ import type { RecordableHistogram } from 'node:perf_hooks';
 import real from 'node:perf_hooks';
 import type { Guest } from '../../program/guest.ts';
 import type { Holder } from '../../program/intercept.ts';
-import { intercept } from '../../program/intercept.ts';
+import { intercept, interceptClass } from '../../program/intercept.ts';
+import { sinceStartMs, timed } from '../time/real-clock.ts';
 import { classNames } from './user-timing.ts';
 
 export function makePerformanceHooks({ globals }: Guest): object {
@@ -26,8 +27,14 @@ export function makePerformanceHooks({ globals }: Guest): object {
   };
 }
 
-/** Once for each thread. `recordDelta` records the nanoseconds since its last call. */
-export function interceptHistograms(): void {
+/** Once for each thread. */
+export function interceptPerformance(): void {
+  interceptClass([globalThis], 'PerformanceMark', timed(1, 'startTime', sinceStartMs));
+  interceptHistograms();
+}
+
+/** `recordDelta` records the nanoseconds since its last call. */
+function interceptHistograms(): void {
   const lastUs = new WeakMap<object, number>();
   const prototype = Object.getPrototypeOf(real.createHistogram()) as Holder;
   intercept(

@@ -59,6 +59,6 @@ export function signalFirst(guest: Guest, name: string): void {
   const number = numbers[name]!;
   guest.io(process, () => {
     const isHeard = name !== 'SIGKILL' && process.emit(name, name, number);
-    if (!isHeard && !isHarmless(name)) guest.exit(KILLED + number);
+    if (!isHeard && !isHarmless(name)) guest.life.exit(KILLED + number);
   });
 }

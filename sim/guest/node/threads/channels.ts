@@ -66,7 +66,7 @@ function makeChannels(guest: Guest): Channels {
       super();
       Object.defineProperty(this, PORT_MARK, { get: () => markOf(this), enumerable: true });
       const thread = threadOf(guest);
-      if (!closesAtEnd) guest.atEnd(() => open.forEach((one) => one.close(thread)));
+      if (!closesAtEnd) guest.life.atEnd(() => open.forEach((one) => one.close(thread)));
       closesAtEnd = true;
       open.set(this, mailbox);
       mailbox.readBy({
@@ -188,7 +188,7 @@ function makeChannels(guest: Guest): Channels {
       };
       const { subscribers } = threadOf(guest).process;
       subscribers.add(this.#subscriber);
-      guest.atEnd(() => subscribers.delete(this.#subscriber));
+      guest.life.atEnd(() => subscribers.delete(this.#subscriber));
     }
     get name(): string {
       return this.#subscriber.name;

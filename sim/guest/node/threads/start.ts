@@ -94,9 +94,9 @@ export function startThread(
   const thread = new Thread(started, process, process.lastId, startsAtUs);
   thread.environmentData = environmentData;
   thread.resourceLimits = limitsOf(options);
-  guest.atEnd(() => thread.terminate(parent));
+  guest.life.atEnd(() => thread.terminate(parent));
   // Listeners of `exit` may wait for threads, whose promises must then be able to run.
-  if (parent.id === 0) guest.postponeExitIf(() => process.all.size > 1 && !canRunPromises());
+  if (parent.id === 0) guest.life.postponeExitIf(() => process.all.size > 1 && !canRunPromises());
 
   const input = (chunk: Buffer | null): void =>
     parent.signal(thread, () => {

@@ -60,7 +60,7 @@ export class Thread {
     this.startsAtUs = startsAtUs;
     process.all.add(this);
     known.set(guest, this);
-    guest.atEnd(() => {
+    guest.life.atEnd(() => {
       this.hasEnded = true;
       process.all.delete(this);
       for (const waiter of process.waiters) if (waiter.thread === this) process.waiters.delete(waiter);
@@ -96,7 +96,7 @@ export class Thread {
     // Signals that count arrive before the following ones.
     this.#arrivals = new WeakMap();
     this.#arrivals.set(by, by.nowUs + SLOW_US[1]);
-    this.guest.end({ code: 1, failure: null, isInOrder: true });
+    this.guest.life.end({ code: 1, failure: null, isInOrder: true });
     return true;
   }
 
