@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import tseslint from 'typescript-eslint';
 import { createNodeResolver, importX } from 'eslint-plugin-import-x';
 
@@ -71,10 +72,32 @@ const folderZones = Object.entries(allowed).flatMap(([folder, exceptions]) =>
     })),
 );
 
-/**
- * The rooms of a folder, floor by floor: a room may import rooms of the floors above its line, and none of its own line. Tests may import any room.
- */
-const floors = {
+const foldersIn = (folder) =>
+  readdirSync(new URL(folder, import.meta.url), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name);
+
+/** Subjects of Node that others build on. All other subjects are in one layer after them. */
+const basicSubjects = [['handles', 'time', 'url'], ['fs'], ['net', 'process'], ['threads']];
+
+/** The layers of a folder, the lowest first. A subfolder may import those of earlier lines, and none of its own line. Tests may import any. */
+const layers = {
+  'sim/guest': [
+    ['linux', 'checkout', 'network', 'monkey-patches'],
+    ['program'],
+    ['engine'],
+    ['errors'],
+    ['names', 'trace'],
+    ['load'],
+    ['node'],
+    ['environment'],
+    ['blame'],
+    ['kernel'],
+  ],
+  'sim/guest/node': [
+    ...basicSubjects,
+    foldersIn('sim/guest/node').filter((subject) => !basicSubjects.flat().includes(subject)),
+  ],
   properties: [['data'], ['run', 'history', 'raft', 'services']],
   reports: [['words'], ['story'], ['result'], ['terminal', 'trace'], ['ci', 'page']],
   scenarios: [
@@ -95,21 +118,60 @@ const floors = {
   ],
   'scenarios/raft': [['reaches'], ['replica'], ['catalogue', 'kill'], ['bugs']],
 };
-const roomZones = Object.entries(floors)
+for (const name of foldersIn('sim/guest'))
+  if (!layers['sim/guest'].flat().includes(name))
+    throw new Error(`sim/guest/${name}/ has no layer. Add it to \`layers\` in eslint.config.js.`);
+
+const layerZones = Object.entries(layers)
   .flatMap(([folder, lines]) =>
-    lines.flatMap((line, floor) =>
-      line.map((room) => ({
-        target: `./${folder}/${room}`,
+    lines.flatMap((line, layer) =>
+      line.map((name) => ({
+        target: `./${folder}/${name}`,
         from: lines
-          .slice(floor)
+          .slice(layer)
           .flat()
-          .filter((other) => other !== room)
+          .filter((other) => other !== name)
           .map((other) => `./${folder}/${other}`),
-        message: `${folder}/${room}/ may import ${lines.slice(0, floor).flat().join(', ') || 'no other room'} only (the table \`floors\` in eslint.config.js).`,
+        message: `${folder}/${name}/ may import ${lines.slice(0, layer).flat().join(', ') || 'no other folder'} only (the table \`layers\` in eslint.config.js).`,
       })),
     ),
   )
   .filter(({ from }) => from.length > 0);
+
+const inGuest = (names) => names.map((name) => `./sim/guest/${name}`);
+const guestFolders = layers['sim/guest'].flat();
+const entryZones = [
+  {
+    target: ['./scenarios', './sim/servers'],
+    from: './sim/guest',
+    except: ['./index.ts'],
+    message: 'Import sim/guest/index.ts.',
+  },
+  {
+    target: './scenarios',
+    from: './sim/servers',
+    except: ['./index.ts'],
+    message: 'Import sim/servers/index.ts.',
+  },
+  {
+    target: inGuest(guestFolders),
+    from: ['./sim/guest/index.ts', './sim/servers'],
+    message: 'They are above all layers of sim/guest/.',
+  },
+  {
+    target: [
+      './sim/*.ts',
+      `./sim/{${foldersIn('sim').filter((name) => !['guest', 'servers'].includes(name))}}/**`,
+    ],
+    from: ['./sim/guest/**', './sim/servers/**'],
+    message: 'The world knows nothing of programs.',
+  },
+  {
+    target: inGuest(guestFolders.filter((name) => name !== 'engine')),
+    from: './sim/guest/engine/internals.ts',
+    message: "Only engine/ reads Node's private parts. Add a typed function to engine/private-parts.ts.",
+  },
+];
 
 export default tseslint.config(
   {
@@ -149,11 +211,18 @@ export default tseslint.config(
   {
     files: ['**/*.ts'],
     ignores: ['**/*.test.ts', '**/*.test-support.ts'],
-    rules: { 'import-x/no-restricted-paths': ['error', { zones: [...folderZones, ...roomZones] }] },
+    rules: {
+      'import-x/no-restricted-paths': ['error', { zones: [...folderZones, ...layerZones, ...entryZones] }],
+    },
+  },
+  // knip looks for cycles in the whole project. Here an editor shows them at once.
+  {
+    files: ['sim/{guest,servers}/**/*.ts'],
+    rules: { 'import-x/no-cycle': ['error', { ignoreExternal: true }] },
   },
   {
     files: ['core/**/*.ts', 'sim/**/*.ts'],
-    // sim/guest/ runs asynchronous programs on Node's own streams and parsers, and sim/servers/ are such programs.
+    // These run asynchronous programs on Node's own library, are such programs, or read the real machine for them.
     ignores: ['core/host/**', 'sim/{guest,platform,servers,wire}/**', '**/*.test.ts'],
     rules: {
       'no-restricted-properties': ['error', ...ambient],

@@ -2,34 +2,12 @@
 import { driftOf } from '../../sim/nemesis/clocks.ts';
 import type { ClockPlan, DelaySpec, Episode, NetworkPlan } from '../../sim/plan.ts';
 import type { Stream } from '../../sim/random.ts';
-import type { System } from './scenario.ts';
+import type { Conditions } from '../runtimes/system-runtime.ts';
 
 /** Default delay of a message: 0.3–1 ms, one in 50 up to 20 ms more. */
 const usualDelay: DelaySpec = { minUs: 300, maxUs: 1_000, tailPpm: 20_000, tailMaxUs: 20_000 };
 /** Wall clocks start near this time. */
 const EPOCH_US = 1_700_000_000_000_000;
-
-/** The limits within which a seed draws. */
-export interface Conditions {
-  /** Messages that are lost, duplicated and reordered, each. */
-  readonly ratePpm: number;
-  /** How wrong a wall clock is at the start. */
-  readonly offsetUs: number;
-  /** How wrong the rate of a clock is, if the scenario does not say. */
-  readonly driftPpm: number;
-}
-
-/** Protocols must stand more than networks and clocks mostly do. */
-const harsh: Conditions = { ratePpm: 20_000, offsetUs: 500_000_000, driftPpm: 10_000 };
-/**
- * Ordinary programs have time limits that are right in a data centre whose clocks follow NTP. Only faults may break what they
- * rely on.
- */
-const ordinary: Conditions = { ratePpm: 100, offsetUs: 2_000, driftPpm: 1 };
-
-export function conditionsOf({ runsPrograms }: System): Conditions {
-  return runsPrograms === true ? ordinary : harsh;
-}
 
 /** All rates are always drawn, so that the stream stays the same. */
 export function drawNetwork(

@@ -6,9 +6,9 @@ import { inUtc } from '../../sim/guest/index.ts';
 import type { NamesOf } from '../../sim/nemesis/option-names.ts';
 import type { DelaySpec } from '../../sim/plan.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { isAtEnd } from './at-end.ts';
 import { checkNames } from './check-names.ts';
-import { conditionsOf } from './conditions.ts';
 import { drawPlan } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';
 import { reachNamed } from './reach-named.ts';
@@ -94,9 +94,9 @@ function checkParts({ name, workload, properties, process }: ScenarioSpec): void
       'Write workload: mix({ put: 1, get: 1 }), or { draw: (context) => … } with your own draw().',
     );
   }
-  const isOfPrograms = (process as Partial<System> | undefined)?.runsPrograms === true;
+  const { tracesRequests } = runtimeOf((process as Partial<System> | undefined) ?? {});
   if (!Array.isArray(properties)) {
-    const some = isOfPrograms ? "atEnd('everyOrderIsPaidOnce')" : '...raftSafety';
+    const some = tracesRequests ? "atEnd('everyOrderIsPaidOnce')" : '...raftSafety';
     bad(name, 'properties takes an array of properties.', `Write properties: [${some}].`);
   }
   const none = properties.findIndex((one) => typeof one?.id !== 'string' || typeof one.watch !== 'function');
@@ -107,11 +107,11 @@ function checkParts({ name, workload, properties, process }: ScenarioSpec): void
       "Write properties: [...raftSafety, linearizable('register')].",
     );
   }
-  const ofPrograms = properties.find((one) => one.hearsNotes === true);
-  if (ofPrograms !== undefined && !isOfPrograms) {
+  const ofRequests = properties.find((one) => one.hearsNotes === true);
+  if (ofRequests !== undefined && !tracesRequests) {
     bad(
       name,
-      `the property ${ofPrograms.id} judges the requests of programs, and this system runs none.`,
+      `the property ${ofRequests.id} judges the requests of programs, and this system runs none.`,
       'Write process: services({ … }), or leave out this property.',
     );
   }
@@ -259,7 +259,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
     network,
     fsync: spec.fsync,
     rhoPpm,
-    driftPpm: spec.rhoPpm ?? conditionsOf(system).driftPpm,
+    driftPpm: spec.rhoPpm ?? runtimeOf(system).conditions.driftPpm,
   };
   return {
     name,

@@ -19,11 +19,12 @@ import { restCutOff } from '../../sim/nemesis/partitions.ts';
 import type { DelaySpec, Episode, NetworkPlan } from '../../sim/plan.ts';
 import { streamOf, type Stream } from '../../sim/random.ts';
 import { selectorOf } from '../../sim/targets.ts';
-import { conditionsOf, drawClocks, drawNetwork, driftBound } from './conditions.ts';
-import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenario.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { drawClocks, drawNetwork, driftBound } from './conditions.ts';
 import { drawFrom } from './faults.ts';
 import { hostNamesOf } from './host-names.ts';
-import { ScenarioError } from '../input/scenario-error.ts';
+import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenario.ts';
 import { drawRange } from './workload.ts';
 
 /** Increase this whenever a seed draws a different plan than before; scenarios/golden/plans.txt guards it. */
@@ -223,7 +224,7 @@ export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
   if (quorumUs > 0 && quorum.length < servers + clients) {
     episodes.push(cutOffRest(episodes.length + 1, source, servers + clients, quorum, phases));
   }
-  const conditions = conditionsOf(system);
+  const { conditions } = runtimeOf(system);
   const drift = driftBound(source.driftPpm, source.rhoPpm, episodes);
   const plans: ClientPlan[] = [];
   for (let client = 0; client < clients; client += 1) {
@@ -252,7 +253,7 @@ export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
       network: drawNetwork(source.network, conditions, streamOf(seed, 'plan/network')),
       disk: {
         fsync: source.fsync ?? usualFsync,
-        ...(system.runsPrograms === true && { tears: 'ends' as const }),
+        ...(conditions.tears !== undefined && { tears: conditions.tears }),
         ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
       },
       clocks: drawClocks(servers + clients, drift, conditions, streamOf(seed, 'plan/clocks')),

@@ -17,12 +17,13 @@ import type {
 } from '../../sim/plan.ts';
 import { streamOf } from '../../sim/random.ts';
 import { MATCHED } from '../../sim/targets.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { isAtEnd } from './at-end.ts';
 import { checkNames } from './check-names.ts';
-import { conditionsOf, drawClocks } from './conditions.ts';
+import { drawClocks } from './conditions.ts';
 import { cutOffRest } from './draw-plan.ts';
 import { hostNamesOf } from './host-names.ts';
-import { ScenarioError } from '../input/scenario-error.ts';
 import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
 
 /**
@@ -232,7 +233,7 @@ class Exactly {
         const random = streamOf(seed, 'plan/phases');
         episodes.push(cutOffRest(episodes.length + 1, phases, hosts, phases.quorum, random));
       }
-      const clocks = drawClocks(hosts, 0, conditionsOf(system), streamOf(seed, 'plan/clocks')).map(
+      const clocks = drawClocks(hosts, 0, runtimeOf(system).conditions, streamOf(seed, 'plan/clocks')).map(
         (clock, host): ClockPlan => ({
           ...clock,
           driftPpm: drifts.find(([drifting]) => drifting === host)?.[1] ?? 0,

@@ -1,11 +1,12 @@
 /** The types of a scenario: its system, load, faults and properties. `scenario()` in define.ts checks and completes what an author wrote. */
-import type { Envelope, Observation, Outcome } from '../../core/observe.ts';
 import type { Group } from '../../core/groups/host.ts';
+import type { Envelope, Observation, Outcome } from '../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../core/ports.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Words } from '../../sim/distributions.ts';
 import type { Fault, Nemesis, Selectors } from '../../sim/faults.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../sim/plan.ts';
+import type { SystemRuntime } from '../runtimes/system-runtime.ts';
 import type { Reach } from './reach.ts';
 
 /** A fixed number, or a range [min, max] from which each seed draws. */
@@ -38,7 +39,12 @@ export interface ClientProcess extends Process {
 /** The processes on the hosts. `C` is the configuration that is drawn for each seed: plain data. */
 export interface System<C = unknown> {
   readonly name: string;
-  /** Its processes run asynchronous programs: promises and timers complete within each event. */
+  /**
+   * Sets up and cleans up around each of its runs. Default: that of synchronous processes.
+   * @internal
+   */
+  readonly runtime?: SystemRuntime;
+  /** @deprecated To wrap a system of `services()`, spread it: `{ ...system, name }`. */
   readonly runsPrograms?: boolean;
   /** Number of servers, if the system needs an exact one. */
   readonly servers?: number;

@@ -1,30 +1,31 @@
 /** Handles the requests of the main thread: one reply for each. It does not use threads, so tests can call it directly. */
 import { recordInto } from '../../properties/history/history-handlers.ts';
-import type { Handlers } from '../../properties/property.ts';
 import { HistoryRecorder } from '../../properties/history/history.ts';
 import { isLinearizability } from '../../properties/history/linearizability/linearizable.ts';
 import { isBuiltIn } from '../../properties/history/linearizability/models-by-name.ts';
+import type { Handlers } from '../../properties/property.ts';
 import { onHeartbeat } from '../../sim/heartbeat.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
+import type { Scenario } from '../author/scenario.ts';
 import type { Bounds } from '../explore/bounds.ts';
 import type { Explorer } from '../explore/explorer.ts';
-import { exportRun } from '../replay/export-run.ts';
-import type { Scenario } from '../author/scenario.ts';
 import { InputError } from '../input/input-error.ts';
 import { describeScenario, loadRef, loadSource, type LoadedScenario } from '../project/load-scenario.ts';
+import type { ScenarioRef } from '../project/scenario-ref.ts';
+import { exportRun } from '../replay/export-run.ts';
 import type { pageOfRun } from '../replay/page-of-run.ts';
 import type { Printing } from '../replay/print/printing.ts';
-import { inMacrotask } from '../run/macrotask.ts';
 import { misfit, type Pinned } from '../replay/repro-fit.ts';
+import { runWhatIf } from '../replay/what-if.ts';
+import { inMacrotask } from '../run/macrotask.ts';
+import type { RunOptions, TracedEvent } from '../run/run-contract.ts';
+import { explainSeed, runSeed } from '../run/run-seed.ts';
+import { usedMs } from '../run/thread-time.ts';
+import { verifySeed } from '../run/verify-run.ts';
+import { recorderOf } from '../run/what-led-to.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
-import type { RunOptions, TracedEvent } from '../run/run-contract.ts';
-import { runSeed, explainSeed, verifySeed } from '../run/run-seed.ts';
-import { usedMs } from '../run/thread-time.ts';
-import { recorderOf } from '../run/what-led-to.ts';
-import { runWhatIf } from '../replay/what-if.ts';
 import { heartbeats, type Part, type Reply, type Request } from './worker-messages.ts';
-import type { ScenarioRef } from '../project/scenario-ref.ts';
 
 /** Events in one message of a trace. Sending them one by one would cost more than the run. */
 const eventsPerBatch = 512;

@@ -1,10 +1,10 @@
 /** The entry of a worker thread: answers the main thread's requests one by one. Importing it anywhere else does nothing useful. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { leftBehind } from '../runtimes/leak-detector.ts';
 import { ownThread } from '../run/thread-time.ts';
-import { WorkerService } from './worker-service.ts';
-import { heartbeats } from './worker-messages.ts';
+import { leakDetector } from '../runtimes/leak-detector.ts';
 import type { Request, ThreadState } from './worker-messages.ts';
+import { heartbeats } from './worker-messages.ts';
+import { WorkerService } from './worker-service.ts';
 
 const port = parentPort;
 if (port === null) throw new Error('worker.ts is the entry of a worker thread');
@@ -19,7 +19,7 @@ port.on('message', (request: Request) => {
     process.on('uncaughtException', reportBackgroundError);
   }
   void service.serve(request, (reply) => {
-    if (leftBehind.any) {
+    if (leakDetector.any) {
       report('busy');
       setImmediate(restIfDone);
     }
@@ -30,7 +30,7 @@ port.on('message', (request: Request) => {
 /** All remaining callbacks have had their turn by now. The thread is idle if only its ports keep it alive. */
 function restIfDone(): void {
   if (process.getActiveResourcesInfo().some((kind) => kind !== 'MessagePort')) return;
-  leftBehind.any = false;
+  leakDetector.any = false;
   report('rested');
 }
 
@@ -39,7 +39,7 @@ function restIfDone(): void {
  * already reports work that a process left behind.
  */
 function reportBackgroundError(error: unknown): void {
-  if (leftBehind.any) return;
+  if (leakDetector.any) return;
   const what = error instanceof Error ? error.stack : String(error);
   process.stderr.write(
     `Work that the scenario started while it was loaded failed outside of any run: ${what}\n`,

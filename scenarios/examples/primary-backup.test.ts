@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '../author/define.ts';
-import { runSeed, verifySeed } from '../run/run-seed.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { verifySeed } from '../run/verify-run.ts';
 import primaryBackup, { noLostWrite } from './primary-backup.ts';
 
 function firstViolation(): number {

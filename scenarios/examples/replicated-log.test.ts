@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Codec, Scenario } from '../index.ts';
 import { plainCodec } from '../../sim/digest.ts';
 import { scenario } from '../author/define.ts';
-import { runSeed, verifySeed } from '../run/run-seed.ts';
+import type { Codec, Scenario } from '../index.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { verifySeed } from '../run/verify-run.ts';
 import sound, { replicatedLog, replicatedLogSystem } from './replicated-log.ts';
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1);

@@ -1,6 +1,7 @@
+import { checkNames } from '../author/check-names.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
-import { checkNames } from '../author/check-names.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
 
 /** What an exploration covers. */
 export interface Bounds {
@@ -37,7 +38,7 @@ const most: Bounds = {
 export function boundsFor(scenario: Scenario, given: Partial<Bounds>): Bounds {
   const { system, nodes } = scenario;
   const name = `exploring "${scenario.name}"`;
-  if (system.runsPrograms === true)
+  if (runtimeOf(system).isAsynchronous)
     throw new ScenarioError(
       `${name}: it runs programs, whose single steps cannot be ordered.`,
       `npx stormglass run ${scenario.name}, or explore a system of synchronous processes.`,

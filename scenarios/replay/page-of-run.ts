@@ -1,19 +1,20 @@
 /** Collects the data for the page of a run, in the worker that made the run and has its scenario loaded. */
+import type { Finding } from '../../properties/finding.ts';
 import { hostsOf } from '../../properties/run/hosts.ts';
+import type { RunRecord } from '../../properties/run/run-record.ts';
 import { runPageOf } from '../../reports/page/data/run-page-of.ts';
 import type { PlacedHistory, RunAbout, RunPage } from '../../reports/page/run-page.ts';
-import type { RunRecord } from '../../properties/run/run-record.ts';
-import { buildStory } from '../../reports/story/story.ts';
 import type { Story } from '../../reports/story/step.ts';
-import type { Finding } from '../../properties/finding.ts';
-import { buildIdentity } from '../project/build-identity.ts';
-import type { SeedResult } from '../run/run-contract.ts';
+import { buildStory } from '../../reports/story/story.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
-import { askWhatIf, type WhatIfQuestion } from './what-if.ts';
-import type { Pinned } from './repro-fit.ts';
+import { buildIdentity } from '../project/build-identity.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
+import type { SeedResult } from '../run/run-contract.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { placedHistory } from './placed-history.ts';
+import type { Pinned } from './repro-fit.ts';
 import { vitestText } from './vitest-text.ts';
+import { askWhatIf, type WhatIfQuestion } from './what-if.ts';
 
 /** Data for the page that the run itself does not have. */
 export interface PageRequest {
@@ -71,7 +72,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest): MadePage {
   const { decisions = [] } = pinned ?? {};
   const reported = { ...result, findings: [finding] };
   const { progressBoundUs } = scenario;
-  const { runsPrograms } = scenario.system;
+  const triesCalm = runtimeOf(scenario.system).isAsynchronous;
   const facts = {
     plan,
     result: reported,
@@ -79,7 +80,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest): MadePage {
     steps: record.steps,
     decisions,
     progressBoundUs,
-    runsPrograms,
+    triesCalm,
   };
   return { page, whatIf: askWhatIf(facts) };
 }

@@ -11,19 +11,19 @@
  *
  * For programs, all faults also end at the instant in every second run. Their faults have fixed times, so other random numbers alone would never avoid them.
  */
-import { countWhile, type StepColumns } from '../../properties/run/run-record.ts';
-import { instant } from '../../reports/words/figures.ts';
-import { hostName } from '../../properties/run/hosts.ts';
-import type { Reseeded, WhatIf, WithoutFault } from '../../reports/page/run-page.ts';
-import type { Story } from '../../reports/story/step.ts';
 import type { Finding } from '../../properties/finding.ts';
 import type { Property } from '../../properties/property.ts';
+import { hostName } from '../../properties/run/hosts.ts';
+import { countWhile, type StepColumns } from '../../properties/run/run-record.ts';
+import type { Reseeded, WhatIf, WithoutFault } from '../../reports/page/run-page.ts';
+import type { Story } from '../../reports/story/step.ts';
+import { instant } from '../../reports/words/figures.ts';
 import { planLengthUs, type Decision, type Episode, type Resolution } from '../../sim/plan.ts';
 import type { ReseedAt } from '../../sim/world.ts';
-import type { RunOptions, SeedResult } from '../run/run-contract.ts';
-import { runSeed } from '../run/run-seed.ts';
 import { faultsOf, withWorld } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import type { RunOptions, SeedResult } from '../run/run-contract.ts';
+import { runSeed } from '../run/run-seed.ts';
 
 /** Virtual time after the violation in which another run may fail too; for `progress`, at least the scenario's bound. */
 export const graceUs = 2_000_000;
@@ -96,8 +96,8 @@ export interface WhatIfFacts {
   /** Its recorded events, in order. */
   readonly steps: Pick<StepColumns, 'seq' | 'at'>;
   readonly decisions?: readonly Decision[];
-  /** Whether the hosts run ordinary programs. */
-  readonly runsPrograms?: boolean | undefined;
+  /** Whether every second reseeded run has no more faults. */
+  readonly triesCalm?: boolean;
 }
 
 /**
@@ -141,7 +141,7 @@ export function askWhatIf(facts: WhatIfFacts, eventsMax: number = standardEvents
   const many = Math.min(instantsMax, Math.floor(runsMax / runsPerInstantStep));
   const instants = many < 2 ? [] : instantsOf(subject, story, facts.steps, many);
   const runs = instants.length === 0 ? 0 : Math.min(runsPerInstant, wholeSteps(runsMax / instants.length));
-  const endsFaults = facts.runsPrograms === true && without.length > 0;
+  const endsFaults = facts.triesCalm === true && without.length > 0;
   const tasks: WhatIfRun[] = without.map(({ episode }) => ({ without: episode }));
   for (const { seq, atUs } of instants) {
     // The event at the instant still belongs to the past.

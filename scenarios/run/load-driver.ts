@@ -5,15 +5,14 @@
  * ends *info*, its slot is not used again, because the operation may still take effect. If a host goes down, its open operations end *info* at the next boot:
  * their results are unknown.
  */
-import { isError } from '../../core/text/realms.ts';
-import { IdTable } from '../../properties/history/id-table.ts';
 import type { Outcome } from '../../core/observe.ts';
 import type { DiskError, Ports, Process } from '../../core/ports.ts';
-import type { Ask, ClientPlan, ClientProcess, Done, Waits } from '../author/scenario.ts';
+import { isError } from '../../core/text/realms.ts';
+import { IdTable } from '../../properties/history/id-table.ts';
 import { LastRead } from '../author/last-read.ts';
+import type { Ask, ClientPlan, ClientProcess, Done, Waits } from '../author/scenario.ts';
+import { LOAD_TIMER } from '../runtimes/load-timer.ts';
 
-/** Timer key of the load; clients use 0 … 59. */
-export const LOAD_TIMER = 63;
 /** An open loop pauses at this many operations in flight: the window of a session is 128 numbers. */
 const IN_FLIGHT_MAX = 120;
 /** Operation ids are `client · ID_SPAN + n`: n from 1 for planned operations, from FIRST_ASKED for extra ones of the client. */

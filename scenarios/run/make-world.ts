@@ -2,11 +2,11 @@
 import type { Envelope, Observation } from '../../core/observe.ts';
 import type { Ports, Process } from '../../core/ports.ts';
 import { plainCodec } from '../../sim/digest.ts';
-import { outside } from '../../sim/guest/index.ts';
 import { selectorOf } from '../../sim/targets.ts';
 import { World } from '../../sim/world.ts';
 import type { ClientProcess, Scenario, ScenarioPlan } from '../author/scenario.ts';
-import { leftBehind } from '../runtimes/leak-detector.ts';
+import { leakDetector } from '../runtimes/leak-detector.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { FinalCalls } from './final-calls.ts';
 import { Load } from './load-driver.ts';
 import type { RunOptions } from './run-contract.ts';
@@ -53,20 +53,18 @@ export function makeWorld(
           listener.observe(observation, envelope);
           observe(observation, envelope, kind);
         };
-  /** What watches a program must not be taken for a part of it. */
-  const apart = <A extends unknown[]>(call: (...args: A) => void): ((...args: A) => void) =>
-    system.runsPrograms === true ? outside(call) : call;
+  const { observer } = runtimeOf(system);
   const hearsNotes = scenario.properties.some((property) => property.hearsNotes === true);
   const world = new World({
     plan: plan.world,
     factory,
     codec: system.codec ?? plainCodec,
     faults: scenario.faults,
-    runtime: leftBehind,
+    runtime: leakDetector,
     scout: options.scout,
     onBegin: options.onEntering,
     ...(selectors === undefined ? {} : { selectors }),
-    observe: apart(
+    observe: observer(
       selectors === undefined
         ? watch
         : (observation, envelope, kind) => {
@@ -78,7 +76,7 @@ export function makeWorld(
     ...(options.resolutions === undefined ? {} : { resolutions: options.resolutions }),
     ...(options.reseedAt === undefined ? {} : { reseedAt: options.reseedAt }),
     ...(recorder === undefined
-      ? { onEvent, onSend: options.onSend && apart(options.onSend) }
+      ? { onEvent, onSend: options.onSend && observer(options.onSend) }
       : {
           onEvent: (event, delivered) => {
             recorder.event(event, delivered);
@@ -88,7 +86,7 @@ export function makeWorld(
         }),
     isTold: recorder !== undefined,
     ...((recorder !== undefined || hearsNotes) && {
-      onNote: apart((observation, envelope) => {
+      onNote: observer((observation, envelope) => {
         recorder?.observe(observation, envelope);
         if (hearsNotes) observe(observation, envelope, observation.kind);
       }),

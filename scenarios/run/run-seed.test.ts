@@ -1,17 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { Replica } from '../../core/replica/replica.ts';
-import { raftRules } from '../../core/raft/rules.ts';
 import type { Observation } from '../../core/observe.ts';
+import { raftRules } from '../../core/raft/rules.ts';
+import { Replica } from '../../core/replica/replica.ts';
 import { raftSafety } from '../../properties/index.ts';
 import { damage } from '../../sim/nemesis/disk-trouble.ts';
 import { hosts } from '../../sim/targets.ts';
 import { scenario } from '../author/define.ts';
 import type { Scenario } from '../author/scenario.ts';
-import { replica } from '../raft/replica/replica-system.ts';
-import type { ReplicaParts } from '../raft/replica/replica-system.ts';
-import { runSeed, verifySeed } from './run-seed.ts';
-import type { TracedEvent } from './run-contract.ts';
 import { catalogued } from '../raft/bugs/catch.ts';
+import type { ReplicaParts } from '../raft/replica/replica-system.ts';
+import { replica } from '../raft/replica/replica-system.ts';
+import type { TracedEvent } from './run-contract.ts';
+import { runSeed } from './run-seed.ts';
+import { verifySeed } from './verify-run.ts';
 
 const crashDuringFsync = catalogued('crash-during-fsync');
 

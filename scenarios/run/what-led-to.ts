@@ -1,17 +1,18 @@
 /** Finds what led to a violation by repeating the run with a recorder. Recording costs more than running, and most runs hold. */
 import type { Finding } from '../../properties/finding.ts';
 import { callsOfStory, type StoryCalls } from '../../reports/story/programs/calls-of-story.ts';
-import { buildStory } from '../../reports/story/story.ts';
 import type { Story } from '../../reports/story/step.ts';
+import { buildStory } from '../../reports/story/story.ts';
 import { plainCodec } from '../../sim/digest.ts';
-import { linksCut } from '../../sim/nemesis/partitions.ts';
-import { isolationOf } from './isolation.ts';
 import { heartbeat } from '../../sim/heartbeat.ts';
+import { linksCut } from '../../sim/nemesis/partitions.ts';
 import type { World } from '../../sim/world.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { isolationOf } from './isolation.ts';
 import { makeWorld } from './make-world.ts';
 import type { RunOptions, TracedEvent } from './run-contract.ts';
 import { RunRecorder } from './run-recorder.ts';
-import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 
 /** Number of last events shown for each host involved. */
 const LAST_EVENTS = 6;
@@ -42,7 +43,7 @@ export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunReco
       const fault = faults.get(episode?.fault ?? '');
       return episode === undefined || fault === undefined ? null : linksCut(fault, targets, episode, hosts);
     },
-    scenario.system.runsPrograms,
+    runtimeOf(scenario.system).tracesRequests,
   );
 }
 

@@ -3,8 +3,9 @@ import { describe, expect, test } from 'vitest';
 import type { Ports, Process } from '../../core/ports.ts';
 import { property } from '../../properties/fold.ts';
 import { scenario } from '../author/define.ts';
-import { runSeed, verifySeed } from '../run/run-seed.ts';
 import type { ClientProcess, Done, System } from '../author/scenario.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { verifySeed } from '../run/verify-run.ts';
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 const nothing = (): void => {};

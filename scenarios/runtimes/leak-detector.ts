@@ -9,8 +9,8 @@ import { createHook, executionAsyncId } from 'node:async_hooks';
 import { inspect } from 'node:util';
 import { DELIVER, FSYNCED, START, SYNC_NOTICE, TIMER } from '../../sim/events.ts';
 import { notSynchronous, type HandledEvent, type Runtime } from '../../sim/runtime.ts';
-import { LOAD_TIMER } from '../run/load-driver.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
+import { LOAD_TIMER } from './load-timer.ts';
 
 /** The kinds of work that a process may leave behind, the most informative first. */
 const kinds = ['outside', 'timer', 'immediate', 'promise', 'tick', 'microtask', 'rejection'] as const;
@@ -49,7 +49,7 @@ interface Found {
   readonly trace: string;
 }
 
-class LeftBehind implements Runtime {
+class LeakDetector implements Runtime {
   pending = false;
   /** Whether any work ever remained: this thread may then still run it. */
   any = false;
@@ -120,7 +120,7 @@ class LeftBehind implements Runtime {
 }
 
 /** One for each thread: worlds run one after another. */
-export const leftBehind = new LeftBehind();
+export const leakDetector = new LeakDetector();
 
 /** The stack without the frames of the function `called` and those that it called. */
 function traceAbove(called: (...args: never[]) => void): string {

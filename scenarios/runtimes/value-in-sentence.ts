@@ -5,10 +5,10 @@
  */
 import type { About, Finding } from '../../properties/finding.ts';
 import { placeOf, references, withoutCompared, wordsOf } from '../../reports/story/programs/topic.ts';
-import type { ScenarioPlan } from '../author/scenario.ts';
+import type { PlannedRun } from './system-runtime.ts';
 
 /** Adds the value that the message names, unless the finding says what it is about. */
-export function withValueInSentence(finding: Finding, plan: ScenarioPlan): Finding {
+export function withValueInSentence(finding: Finding, plan: PlannedRun): Finding {
   const value = finding.about === undefined ? (namedValue(finding, plan) ?? belowZero(finding)) : null;
   return value === null ? finding : { ...finding, about: value };
 }
@@ -21,7 +21,7 @@ function belowZero({ message }: Finding): About | null {
 }
 
 /** Prefers a value that appears with its name, or that is a name itself. A bare number may be a count, so a wrong answer is better evidence. */
-function namedValue({ message, wrongAnswer }: Finding, { clients, world }: ScenarioPlan): About | null {
+function namedValue({ message, wrongAnswer }: Finding, { clients, world }: PlannedRun): About | null {
   // The 1 of `shop-1` is no value, nor is the 7 of `the balance is -7`.
   const hosts = world.hostNames ?? [];
   const named = hosts.reduce((text, host) => text.replaceAll(host, ''), withoutCompared(message));

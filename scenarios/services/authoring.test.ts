@@ -1,14 +1,15 @@
 /** Scenarios with services, as users write them, and the errors for mistakes. */
+import fc from 'fast-check';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { holds, planArbitrary } from '../testing/fast-check.ts';
-import { atEnd, calls, inMacrotask, linearizable, pauses, scenario, services, stub } from '../index.ts';
 import type { ScenarioSpec } from '../index.ts';
+import { atEnd, calls, inMacrotask, linearizable, pauses, scenario, services, stub } from '../index.ts';
 import { orSayWhere } from '../run/endless.ts';
-import { runSeed, verifySeed } from '../run/run-seed.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { verifySeed } from '../run/verify-run.ts';
+import { holds, planArbitrary } from '../testing/fast-check.ts';
 
 let from = '';
 beforeAll(() => {

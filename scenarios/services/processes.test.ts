@@ -5,10 +5,11 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { storySentence } from '../../reports/story/step.ts';
 import { countLeaks } from '../../sim/guest/program/leaks.ts';
-import { atEnd, calls, childKills, crashes, pauses, scenario, services } from '../index.ts';
 import type { Scenario, Service } from '../index.ts';
+import { atEnd, calls, childKills, crashes, pauses, scenario, services } from '../index.ts';
 import { inMacrotask } from '../run/macrotask.ts';
-import { runSeed, verifySeed } from '../run/run-seed.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { verifySeed } from '../run/verify-run.ts';
 
 const from = mkdtempSync(join(tmpdir(), 'processes-'));
 afterAll(() => rmSync(from, { recursive: true }));

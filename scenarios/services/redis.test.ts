@@ -3,12 +3,13 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { scenario } from '../author/define.ts';
-import { inMacrotask } from '../run/macrotask.ts';
-import { runSeed, verifySeed } from '../run/run-seed.ts';
 import { crashes } from '../index.ts';
+import { inMacrotask } from '../run/macrotask.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { verifySeed } from '../run/verify-run.ts';
 import { calls } from './calls.ts';
-import { redis } from './redis.ts';
 import type { RedisOptions } from './redis.ts';
+import { redis } from './redis.ts';
 import { services } from './services.ts';
 
 let from = '';

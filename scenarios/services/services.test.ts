@@ -2,11 +2,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { crashes, partitions } from '../index.ts';
-import type { Nemesis } from '../index.ts';
 import { scenario } from '../author/define.ts';
+import type { Nemesis } from '../index.ts';
+import { crashes, partitions } from '../index.ts';
 import { inMacrotask } from '../run/macrotask.ts';
-import { runSeed, verifySeed } from '../run/run-seed.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { verifySeed } from '../run/verify-run.ts';
 import { services } from './services.ts';
 
 let from = '';

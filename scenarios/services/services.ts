@@ -20,6 +20,7 @@ import { checkNames } from '../author/check-names.ts';
 import { clientName } from '../author/host-names.ts';
 import type { Done, System } from '../author/scenario.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
+import { programRuntime } from '../runtimes/programs.ts';
 import { callerFolder } from './caller-folder.ts';
 import { clientOf } from './client.ts';
 import { problemOfMaster } from './masters.ts';
@@ -115,6 +116,7 @@ export function services(
   }
   const system: System = {
     name: 'services',
+    runtime: programRuntime,
     runsPrograms: true,
     servers: programs.length,
     hostNames: programs.map((program) => program.name),

@@ -5,7 +5,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { storySentence } from '../../reports/story/step.ts';
 import { atEnd, calls, crashes, scenario } from '../index.ts';
 import { inMacrotask } from '../run/macrotask.ts';
-import { runSeed, verifySeed } from '../run/run-seed.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { verifySeed } from '../run/verify-run.ts';
 import { services } from './services.ts';
 import { stub } from './stub.ts';
 

@@ -8,8 +8,9 @@ import { countLeaks } from '../../sim/guest/program/leaks.ts';
 import { scenario } from '../author/define.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { inMacrotask } from '../run/macrotask.ts';
-import { runSeed, verifySeed } from '../run/run-seed.ts';
 import type { SeedResult } from '../run/run-contract.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { verifySeed } from '../run/verify-run.ts';
 import { services } from './services.ts';
 
 let from = '';

@@ -4,7 +4,9 @@ import type { RunSize } from '../../reports/words/shrunk-words.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { SeedResult } from '../run/run-contract.ts';
-import { runSeed, explainSeed, verifyRun } from '../run/run-seed.ts';
+import { explainSeed, runSeed } from '../run/run-seed.ts';
+import { verifyRun } from '../run/verify-run.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { runSize } from './run-size.ts';
 import { shrinkRun, type ShrinkLimit, type ShrinkOptions } from './shrink-run.ts';
 import { isShown, recordedSought, soughtOf, tryRun, watching, type FoundViolation } from './try-run.ts';
@@ -50,7 +52,8 @@ export function shrinkRepro(
   { eventsMax, isNew, calls, isLate, onSmaller, onProgress }: ShrinkReproOptions,
 ): ShrinkAnswer {
   const { seed } = run.plan.world;
-  const isTrusted = isNew === true && scenario.system.runsPrograms === true;
+  const runtime = runtimeOf(scenario.system);
+  const isTrusted = isNew === true && runtime.isSlow;
   const same = isTrusted ? ({ same: true } as const) : verifyRun(scenario, run, onProgress);
   if (!same.same) return { answer: 'nondeterministic', message: same.message };
   const shown = tryRun(scenario, recordedSought(found), run, onProgress);
@@ -60,7 +63,7 @@ export function shrinkRepro(
   const sought = soughtOf(shown.finding);
   const before = runSize(shown);
   const needed = (): StoryCalls | undefined =>
-    scenario.system.runsPrograms === true && eventsMax > 0
+    runtime.tracesRequests && eventsMax > 0
       ? explainSeed(scenario, seed, shown.finding, { ...run, findIsolation: false, onProgress }).calls
       : undefined;
   const shrunk = shrinkRun(scenario, sought, shown, {

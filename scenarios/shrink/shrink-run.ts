@@ -12,9 +12,10 @@ import { faultsOf, leastOf, startOf, withWorld } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { withoutHost, withPhases } from '../replay/reduce.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
-import { standardEventsMax } from './limits.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { fewest } from './fewest.ts';
 import { frozen } from './frozen-messages.ts';
+import { standardEventsMax } from './limits.ts';
 import { oneName, plainerNames } from './plainer-names.ts';
 import * as smaller from './smaller-plans.ts';
 import { isShown, tryRun, type Held, type Shown, type Sought } from './try-run.ts';
@@ -98,16 +99,15 @@ class Shrinking {
 
   run(): Shrunk {
     const { run, result } = this.#best;
-    const isProgram = this.#scenario.system.runsPrograms === true;
-    // A run of programs takes long.
-    if (!isProgram || result.resolutions.length > 0) {
+    const { isSlow } = runtimeOf(this.#scenario.system);
+    if (!isSlow || result.resolutions.length > 0) {
       this.#try({ ...run, plan: smaller.plainFaults(run.plan, result.resolutions), resolutions: [] });
     }
-    const triesFew = isProgram && !this.#keepCallsOfStory();
+    const triesFew = isSlow && !this.#keepCallsOfStory();
     if (triesFew) this.#keepFewOperations();
     this.#repeat(0, failuresMax);
     if (triesFew) this.#keepFewOperations();
-    if (isProgram) this.#fewerServices();
+    if (isSlow) this.#fewerServices();
     if (smaller.operationsOf(this.#best).length > manyOperations) {
       this.#step(1, Infinity, () => this.#keepLastOperations());
       this.#repeat(0, failuresMax);
@@ -198,7 +198,7 @@ class Shrinking {
 
   /** Steps that are repeated propose the same runs again, and those of ordinary programs take long. */
   #wasTried(run: Pinned): boolean {
-    if (this.#scenario.system.runsPrograms !== true) return false;
+    if (!runtimeOf(this.#scenario.system).isSlow) return false;
     const text = JSON.stringify(run);
     if (this.#tried.has(text)) return true;
     this.#tried.add(text);

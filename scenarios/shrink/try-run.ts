@@ -1,12 +1,13 @@
 /** Runs a plan, and decides whether it violates the same property in the same way. */
-import { CannotRun } from '../../sim/cannot-run.ts';
 import type { Finding } from '../../properties/finding.ts';
 import type { Handlers } from '../../properties/property.ts';
+import { CannotRun } from '../../sim/cannot-run.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import { plannedPosition } from '../run/load-driver.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { runSeed } from '../run/run-seed.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
 
 /** Setting up a world costs as much as this many events. */
 export const worldEvents = 500;
@@ -77,8 +78,7 @@ export function tryRun(
   run: Pinned,
   onProgress: () => void,
 ): Shown | Held {
-  // A run of programs costs far more than watching it.
-  if (scenario.system.runsPrograms === true)
+  if (runtimeOf(scenario.system).isSlow)
     return unlessRefused(() => judged(scenario, sought, run, onProgress));
   // Most runs hold, so one property watches first. The others then have to agree that this violation comes first.
   const tried = judged(watching(scenario, sought.property), sought, run, onProgress);

@@ -2,22 +2,23 @@
  * Scenarios as tests: `await expectHolds(scenario, { seeds: 200 })`. Runs in the test's own thread, so that breakpoints work; an event that
  * never ends is therefore not stopped here (the command line does that).
  */
+import type { CampaignTally, ExplainedViolation, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
-import type { CampaignTally, ScenarioTally, ExplainedViolation } from '../../reports/result/tally.ts';
-import { counted, label } from '../../reports/words/figures.ts';
-import { testCommand, type ScenarioTest } from '../../reports/words/commands.ts';
-import { style } from '../../reports/words/style.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
+import { testCommand, type ScenarioTest } from '../../reports/words/commands.ts';
+import { counted, label } from '../../reports/words/figures.ts';
+import { style } from '../../reports/words/style.ts';
 import { logLines } from '../../reports/words/visible-text.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
+import type { Scenario } from '../author/scenario.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import { testLine } from '../project/definition-line.ts';
 import { describeScenario } from '../project/load-scenario.ts';
 import { orSayWhere } from '../run/endless.ts';
-import type { Scenario } from '../author/scenario.ts';
-import type { SeedResult } from '../run/run-contract.ts';
 import { inMacrotask } from '../run/macrotask.ts';
+import type { SeedResult } from '../run/run-contract.ts';
 import { runSeed } from '../run/run-seed.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { currentTest } from './current-test.ts';
 import { HandingOver, handOverFolder } from './vitest-hand-over.ts';
 
@@ -78,7 +79,7 @@ async function smallestRun(
 ): Promise<ExplainedViolation | null> {
   const [kind] = kinds;
   const { STORMGLASS_SEED: asked, STORMGLASS_SHRINK: shrink } = process.env;
-  if (kind === undefined || Boolean(asked) || shrink === '0' || scenario.system.runsPrograms === true)
+  if (kind === undefined || Boolean(asked) || shrink === '0' || runtimeOf(scenario.system).isSlow)
     return null;
   // Loaded only here: a test that passes needs none of it.
   const { shrinkInTest, shrinkTimeMs } = await import('./vitest-shrink.ts');
@@ -91,7 +92,7 @@ async function smallestRun(
 
 /** Programs may loop for ever, and a test's own thread has nobody else who stops them. */
 function runGuarded(scenario: Scenario, seed: number): SeedResult {
-  if (scenario.system.runsPrograms !== true) return runSeed(scenario, seed);
+  if (!runtimeOf(scenario.system).isAsynchronous) return runSeed(scenario, seed);
   try {
     return orSayWhere((eachSecond) => runSeed(scenario, seed, { eachSecond }));
   } catch (error) {

@@ -1,14 +1,15 @@
 /** Programs whose master goes away. They print the same with real servers on Node and with simulated ones. */
-import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, test } from 'vitest';
-import { exactly } from '../../author/exactly.ts';
 import { scenario } from '../../author/define.ts';
+import { exactly } from '../../author/exactly.ts';
 import { inMacrotask } from '../../run/macrotask.ts';
-import { runSeed, verifySeed } from '../../run/run-seed.ts';
+import { runSeed } from '../../run/run-seed.ts';
+import { verifySeed } from '../../run/verify-run.ts';
 import { redis } from '../redis.ts';
 import { missing } from '../redis/both-servers.test-support.ts';
 import { Group } from '../redis/group.test-support.ts';

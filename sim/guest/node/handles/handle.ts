@@ -85,7 +85,7 @@ export abstract class Handle {
 export function surroundingsOf(guest: Guest, state: Int32Array): Surroundings {
   const uv = uvBinding();
   return {
-    guest: guest,
+    guest,
     newAsyncId,
     owner: handleProperty('owner_symbol'),
     code: (name) => uv[`UV_${name}`] as number,

@@ -1,0 +1,72 @@
+/** Checks that a run is deterministic. */
+import { heartbeat } from '../../sim/heartbeat.ts';
+import { lockstep, type Divergence } from '../../sim/lockstep.ts';
+import type { World } from '../../sim/world.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import type { SystemRuntime } from '../runtimes/system-runtime.ts';
+import { makeWorld } from './make-world.ts';
+import type { RunOptions } from './run-contract.ts';
+
+/**
+ * Whether two worlds of a seed did the same, event by event; else the first event that differs. `divergence` is null if the two agree with each other, but not
+ * with the run that was judged.
+ */
+export type Verification =
+  | { readonly same: true }
+  | { readonly same: false; readonly message: string; readonly divergence: Divergence | null };
+
+/** What decides a run, as in a repro. */
+export type RunChoices = Pick<RunOptions, 'decisions' | 'resolutions'> & { readonly plan: ScenarioPlan };
+
+/**
+ * Steps two worlds of the same run in lockstep, to find code that depends on anything but the seed. State that outlives a run (a counter in a module) may
+ * affect both worlds alike, so they are also compared with the run that was judged.
+ * @param onProgress called now and then with the virtual time, so that a worker can show that it is alive
+ * @param judged hash of that run if it reached its end, else null
+ */
+export function verifyRun(
+  scenario: Scenario,
+  { plan, ...choices }: RunChoices,
+  onProgress?: (virtualUs: number) => void,
+  judged: string | null = null,
+): Verification {
+  let twin: World | null = null;
+  // `onProgress` comes only every few thousand events, which may take longer than one event is allowed to.
+  const options = { ...choices, onEntering: heartbeat };
+  const make = (): World => (twin = makeWorld(scenario, plan, options, () => {}));
+  const runtime = runtimeOf(scenario.system);
+  const divergence = runtime.aroundRun(() => {
+    const found = lockstep(make, make, onProgress);
+    // Two worlds at once disturb one another if they leave state in the thread. One after the other, they do not.
+    return found !== null && runtime.reset() ? oneByOne(runtime, make) : found;
+  });
+  if (divergence !== null) return { same: false, message: divergence.message, divergence };
+  const { hash } = twin as unknown as World;
+  if (judged === null || judged === hash) return { same: true };
+  const message = `the first run in this worker had hash ${judged}, two later runs had ${hash}: the code keeps state outside its processes.`;
+  return { same: false, message, divergence: null };
+}
+
+/** Runs two worlds, and compares how they end. */
+function oneByOne(runtime: SystemRuntime, make: () => World): Divergence | null {
+  const [first, second] = [1, 2].map(() => {
+    const world = make();
+    while (world.step());
+    runtime.reset();
+    return world;
+  });
+  if (first!.agreesWith(second!)) return null;
+  const message = 'Two runs of the seed ended differently.';
+  return { seq: Math.min(first!.events, second!.events), a: null, b: null, message };
+}
+
+/** `verifyRun` for the plan of a seed. */
+export function verifySeed(
+  scenario: Scenario,
+  seed: number,
+  judged: string | null = null,
+  onProgress?: (virtualUs: number) => void,
+): Verification {
+  return verifyRun(scenario, { plan: scenario.plan(seed) }, onProgress, judged);
+}

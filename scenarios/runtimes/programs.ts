@@ -1,0 +1,54 @@
+/** The runtime of ordinary programs, which `services()` runs. */
+import type { Handlers } from '../../properties/property.ts';
+import { inUtc, outside, takeSimulatorError, undoLatePatches, withPrograms } from '../../sim/guest/index.ts';
+import { checkBlame } from './blame.ts';
+import { checkNode } from './check-node.ts';
+import { doubtsOf } from './doubts.ts';
+import { LaterListener } from './later-listener.ts';
+import type { EndedRun, Reviewed, SystemRuntime, WorldReview } from './system-runtime.ts';
+import { whyUnserved, withReason } from './unserved.ts';
+import { withValueInSentence } from './value-in-sentence.ts';
+
+/** Programs load their packages on each host, and handle an event in about a quarter of a millisecond. */
+const WORK_PER_HOST = 15_000;
+const WORK_PER_EVENT = 300;
+
+export const programRuntime: SystemRuntime = {
+  // Their timeouts are right in a data centre whose clocks follow NTP. Only faults may break what they rely on.
+  conditions: { ratePpm: 100, offsetUs: 2_000, driftPpm: 1, tears: 'ends' },
+  isAsynchronous: true,
+  tracesRequests: true,
+  isSlow: true,
+  workOf: (hosts, events) => WORK_PER_HOST * hosts + WORK_PER_EVENT * events,
+  aroundRun: (work) =>
+    inUtc(() => {
+      checkNode();
+      return withPrograms(work);
+    }),
+  observer: outside,
+  beginWorld,
+  reset: () => undoLatePatches().length > 0,
+};
+
+function beginWorld(listener: Handlers | undefined): WorldReview {
+  // Those of an earlier world do not count.
+  takeSimulatorError();
+  const later = listener === undefined ? null : new LaterListener(listener);
+  return {
+    listener: later?.on,
+    end(run) {
+      later?.end();
+      return review(run);
+    },
+  };
+}
+
+function review({ world, plan, findings, succeeded }: EndedRun): Reviewed {
+  checkBlame(findings, world.thrown);
+  const hosts = plan.world.servers + plan.world.clients;
+  const unserved = succeeded === 0 ? whyUnserved(world, hosts) : null;
+  const undecided = doubtsOf(findings, hosts, undoLatePatches());
+  if (undecided.length > 0) return { findings: [], undecided, unserved };
+  const explained = findings.map((found) => (unserved === null ? found : withReason(found, unserved)));
+  return { findings: explained.map((found) => withValueInSentence(found, plan)), undecided, unserved };
+}
