@@ -11,8 +11,8 @@ import { inMacrotask } from '../../run/macrotask.ts';
 import { runSeed } from '../../run/run-seed.ts';
 import { verifySeed } from '../../run/verify-run.ts';
 import { redis } from '../redis.ts';
-import { missing } from '../redis/both-servers.test-support.ts';
-import { Group } from '../redis/group.test-support.ts';
+import { missing } from '../../../sim/servers/redis/testing/both-servers.test-support.ts';
+import { Group } from '../../../sim/servers/redis/testing/group.test-support.ts';
 import { sentinel } from '../sentinel.ts';
 import { services } from '../services.ts';
 

@@ -1,0 +1,117 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { Session } from 'node:inspector';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { scenario } from '../../../scenarios/author/define.ts';
+import { inMacrotask } from '../../../scenarios/run/macrotask.ts';
+import { runSeed } from '../../../scenarios/run/run-seed.ts';
+import { services } from '../../../scenarios/services/services.ts';
+
+const files = {
+  'program.ts': `
+    import { Colour, type Shape } from './shapes.js';
+    import { render } from './page.tsx';
+    import config from './config.json';
+    const enum Size { Small = 1, Large }
+    abstract class Base<T> {
+      constructor(protected readonly first: T, public second = Size.Large) {}
+    }
+    function twice(_: unknown, __: string, it: PropertyDescriptor): void {
+      const { value } = it;
+      it.value = function (this: unknown) { return 2 * value.call(this); };
+    }
+    class Sum extends Base<number> {
+      @twice total(): number { return this.first + this.second; }
+    }
+    const columns: string[] = [];
+    const Column = () => (_: object, name: string): void => void columns.push(name);
+    class User { @Column() name!: string; @Column() age = 5; }
+    console.log(columns.join(), new User().age, 'name' in new User());
+    const shape = { colour: Colour.Green } satisfies Shape;
+    console.log(shape.colour, Colour[0], new Sum(1).total(), render(), config.port, require('./config.json') === config, __dirname.length > 1);`,
+  'aliased.ts': `
+    import { Colour } from '@shapes';
+    import { render } from 'pages/page.js';
+    import { isIP } from 'net';
+    import untyped from 'untyped';
+    console.log(Colour.Green, render(), isIP('::'), untyped.name);`,
+  // As Nest and many monorepos have it.
+  'tsconfig.json': `{
+    "compilerOptions": { "baseUrl": ".", "paths": { "@shapes": ["shapes"], "pages/*": ["nowhere/*", "*"], "untyped": ["untyped.d.ts"] } }, // comment
+  }`,
+  'untyped.d.ts': `export declare const name: string;`,
+  'node_modules/untyped/index.js': `exports.name = 'a package';`,
+  'shapes.ts': `
+    export enum Colour { Red, Green = 'green' }
+    export interface Shape { colour: Colour }`,
+  'page.tsx': `
+    /** @jsx h */
+    const h = (tag: string, props: { id: string } | null, ...inner: string[]) => tag + props?.id + inner.join('');
+    export const render = (): string => <p id="1">text</p>;`,
+  'config.json': `{ "port": 80 }`,
+};
+
+let from = '';
+beforeAll(() => {
+  from = mkdtempSync(join(tmpdir(), 'typescript-'));
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(from, path)), { recursive: true });
+    writeFileSync(join(from, path), text);
+  }
+});
+afterAll(() => rmSync(from, { recursive: true }));
+
+async function linesOf(file: string): Promise<readonly unknown[]> {
+  const lines: unknown[] = [];
+  const world = scenario({
+    name: 'typescript',
+    nodes: 1,
+    durationMs: 1_000,
+    properties: [],
+    process: services({ program: `./${file}` }, { from }),
+  });
+  const listener = { printed: ({ text }: { text?: unknown }) => void lines.push(text) };
+  const { findings } = await inMacrotask(() => runSeed(world, 1, { listener }));
+  return [...lines, ...findings.map(({ message }) => message)];
+}
+
+test('TypeScript runs unchanged: enums, parameter properties, decorators, JSX, imports of .js files', async () => {
+  expect(await linesOf('program.ts')).toEqual(['name,age 5 true', 'green Red 6 p1text 80 true true']);
+});
+
+test('path aliases of the nearest tsconfig.json are followed', async () => {
+  expect(await linesOf('aliased.ts')).toEqual(['green p1text 6 a package']);
+});
+
+test('a breakpoint in a TypeScript file stops on its line', async () => {
+  const file = join(from, 'stops.ts');
+  writeFileSync(
+    file,
+    `interface Order {
+       id: number;
+     }
+
+     function pay({ id }: Order): number {
+       const paid: number = id * 2;
+       return paid;
+     }
+     console.log(pay({ id: 4 }));`,
+  );
+  const session = new Session();
+  session.connect();
+  const stops: unknown[] = [];
+  session.on('Debugger.paused', ({ params }) => {
+    const [{ functionName, location }] = params.callFrames as [(typeof params.callFrames)[0]];
+    stops.push([functionName, location.lineNumber + 1]);
+  });
+  try {
+    session.post('Debugger.enable');
+    session.post('Debugger.setBreakpointByUrl', { url: pathToFileURL(file).href, lineNumber: 6 });
+    expect(await linesOf('stops.ts')).toEqual(['8']);
+  } finally {
+    session.disconnect();
+  }
+  expect(stops).toEqual([['pay', 7]]);
+});

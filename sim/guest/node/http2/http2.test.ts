@@ -1,0 +1,287 @@
+/** HTTP/2 behaves as on Node. Events of two streams have no fixed order, so each has an output of its own. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { outputsOf } from '../../../../scenarios/services/same-as-node.test-support.ts';
+
+const inFile = (name: string): string =>
+  JSON.stringify(readFileSync(new URL(`certificates/${name}`, import.meta.url), 'utf8'));
+
+const start = `
+  import { once } from 'node:events';
+  import http from 'node:http';
+  import http2 from 'node:http2';
+  import net from 'node:net';
+  import { setTimeout as sleep } from 'node:timers/promises';
+  const stories = {};
+  const tell = (name, ...words) => (stories[name] ??= []).push(words.join(' '));
+  const closed = (one) => new Promise((done) => one.on('close', done));
+  const wordsOf = (value) =>
+    value instanceof Error ? value.code + ' ' + value.message
+    : value?.[':status'] !== undefined ? value[':status']
+    : typeof value === 'number' ? value
+    : value && Object.getPrototypeOf(value) === null ? JSON.stringify(value) : '';
+  const streamEvents = ['aborted', 'continue', 'end', 'error', 'finish', 'frameError', 'headers', 'ready', 'response', 'timeout', 'trailers', 'close'];
+  const sessionEvents = ['connect', 'error', 'frameError', 'timeout', 'close'];
+  const watch = (name, one, events = streamEvents) => {
+    for (const event of events) one.on(event, (value) => tell(name, event, wordsOf(value)));
+    return one;
+  };
+  const serve = async (options, answer) => {
+    const server = http2.createServer(options, typeof answer === 'function' ? undefined : answer?.request);
+    server.on('session', (session) => watch('server session', session, sessionEvents));
+    if (typeof answer === 'function') server.on('stream', answer);
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    return server;
+  };
+  const connect = (server, options) =>
+    watch('client session', http2.connect('http://127.0.0.1:' + server.address().port, options), sessionEvents);
+  const end = async (client, server) => {
+    client.close();
+    server.close();
+    await closed(client);
+    await sleep(20);
+  };
+  process.on('exit', () => Object.entries(stories).sort().forEach(([name, words]) => console.log(name + ': ' + words.join(', '))));
+`;
+
+const programs = {
+  'headers, bodies and trailers': `
+    const server = await serve({}, async (stream, headers, flags) => {
+      const name = 'server ' + headers[':path'];
+      watch(name, stream);
+      tell(name, JSON.stringify({ ...headers, ':authority': '' }), flags);
+      if (headers[':path'] === '/early') {
+        stream.additionalHeaders({ ':status': 103, link: '</a>' });
+        stream.additionalHeaders({ ':status': 100 });
+        stream.respond({ ':status': 204 }, { endStream: true });
+        return;
+      }
+      let length = 0;
+      for await (const data of stream) length += data.length;
+      stream.respond({ 'x-many': ['a', 'b'], 'set-cookie': ['1', '2'] }, { waitForTrailers: true });
+      stream.on('wantTrailers', () => stream.sendTrailers({ length }));
+      stream.end('got ' + length);
+    });
+    const client = connect(server);
+    const ask = async (headers, ...body) => {
+      const stream = watch('client ' + headers[':path'], client.request(headers));
+      stream.on('response', (got) => tell('client ' + headers[':path'], JSON.stringify({ ...got, date: '' })));
+      stream.on('data', (data) => tell('client ' + headers[':path'], data));
+      for (const part of body) {
+        stream.write(part);
+        await sleep(2);
+      }
+      stream.end();
+      await closed(stream);
+    };
+    await ask({ ':path': '/get', cookie: ['a=1', 'b=2'], 'X-Upper': 'yes', spaces: ' around ' });
+    await ask({ ':path': '/post', ':method': 'POST' }, 'short', 'x'.repeat(200_000), 'end');
+    await ask({ ':path': '/early' });
+    await ask({ ':path': '/with space' });
+    await end(client, server);`,
+  'flow control, and the number of streams': `
+    let written = 0;
+    const running = new Set();
+    let most = 0;
+    const server = await serve({ settings: { maxConcurrentStreams: 2 } }, (stream, headers) => {
+      if (headers[':path'] === '/long') {
+        stream.respond();
+        const go = () => {
+          while (written < 40) {
+            written += 1;
+            if (!stream.write(Buffer.alloc(16_384, 1))) return stream.once('drain', go);
+          }
+          stream.end();
+        };
+        return go();
+      }
+      running.add(stream);
+      most = Math.max(most, running.size);
+      setTimeout(() => {
+        running.delete(stream);
+        if (stream.destroyed) return;
+        stream.respond();
+        stream.end();
+      }, 10);
+    });
+    const client = connect(server);
+    const early = Array.from({ length: 4 }, (_, i) => watch('too early ' + i, client.request()).resume());
+    await Promise.all(early.map(closed));
+    const late = Array.from({ length: 7 }, () => client.request().resume());
+    await Promise.all(late.map(closed));
+    tell('most at once', most);
+    const first = client.request().resume();
+    const second = client.request().resume();
+    const waiting = watch('cancelled while it waits', client.request().resume());
+    await sleep(1);
+    waiting.close(http2.constants.NGHTTP2_CANCEL);
+    await Promise.all([first, second].map(closed));
+    tell('session', client.closed, client.destroyed);
+    const slow = client.request({ ':path': '/long' });
+    await once(slow, 'response');
+    await sleep(100);
+    tell('written before anything is read', written);
+    let read = 0;
+    slow.on('data', ({ length }) => (read += length));
+    await closed(slow);
+    tell('read', read);
+    await end(client, server);`,
+  'streams that are cancelled, reset, or shorter than announced': `
+    const server = await serve({}, (stream, headers) => {
+      const path = headers[':path'].slice(1);
+      watch('server ' + path, stream);
+      if (/^[0-9]+$/.test(path)) stream.close(Number(path));
+      if (path === 'destroyed') stream.destroy(new Error('mine'));
+      if (path === 'short') {
+        stream.respond({ 'content-length': 10 });
+        stream.end('short');
+      }
+      if (path === 'half-open') {
+        stream.respond();
+        stream.end('early');
+      }
+      if (path === 'cancelled') {
+        stream.respond();
+        stream.write('begun');
+      }
+      if (path === 'slow') stream.setTimeout(20, () => stream.close(http2.constants.NGHTTP2_STREAM_CLOSED));
+    });
+    const client = connect(server);
+    const ask = async (path, method = 'GET') => {
+      const stream = watch('client ' + path, client.request({ ':path': '/' + path, ':method': method })).resume();
+      if (path === 'cancelled') stream.on('data', () => stream.close(http2.constants.NGHTTP2_CANCEL));
+      await closed(stream);
+      tell('client ' + path, stream.rstCode, stream.aborted);
+      await sleep(5);
+    };
+    for (const code of [0, 2, 7, 8, 11]) await ask(String(code));
+    for (const path of ['destroyed', 'short', 'slow']) await ask(path);
+    await ask('half-open', 'POST');
+    await ask('cancelled', 'POST');
+    const controller = new AbortController();
+    const aborted = watch('aborted', client.request({ ':path': '/never' }, { signal: controller.signal }));
+    await sleep(5);
+    controller.abort();
+    await closed(aborted);
+    await end(client, server);`,
+  'sessions that close, are destroyed, or lose their socket': `
+    let socket;
+    const server = await serve({}, (stream, headers) => {
+      stream.on('error', ({ message }) => tell('server ' + headers[':path'], message));
+      if (headers[':path'] === '/goaway') return stream.session.goaway(http2.constants.NGHTTP2_ENHANCE_YOUR_CALM);
+      if (headers[':path'] === '/destroy') return stream.session.destroy(http2.constants.NGHTTP2_REFUSED_STREAM);
+      setTimeout(() => {
+        if (headers[':path'] === '/lost') return socket.destroy();
+        if (stream.destroyed) return;
+        stream.respond();
+        stream.end('late');
+      }, 20);
+    });
+    server.on('connection', (one) => (socket = one));
+    const named = (name) => watch(name + ' session', http2.connect('http://127.0.0.1:' + server.address().port), sessionEvents);
+    for (const name of ['closed', 'ended', 'lost', 'goaway', 'destroy']) {
+      const client = named(name);
+      const stream = watch(name, client.request({ ':path': '/' + name })).resume();
+      await once(client, 'connect');
+      await sleep(5);
+      if (name === 'closed') client.close(() => tell(name, 'closed'));
+      if (name === 'ended') client.destroy(new Error('mine'));
+      if (name === 'closed' || name === 'ended') tell(name, client.closed, client.destroyed);
+      await Promise.race([closed(client), sleep(100)]);
+      // On real Node the server may hear of it later.
+      await sleep(100);
+      try { client.ping(() => {}); } catch ({ code }) { tell(name, code); }
+    }
+    await new Promise((done) => server.close(done));
+    // A socket in the program's own folder, which does not exist.
+    const createConnection = () => net.connect('none.sock');
+    const nobody = watch('nobody session', http2.connect('http://nobody', { createConnection }), sessionEvents);
+    watch('nobody', nobody.request());
+    await closed(nobody);
+    await sleep(5);`,
+  'settings, pings and time limits': `
+    const shown = (settings) => Object.values(settings).join(' ');
+    const server = await serve({ settings: { initialWindowSize: 1_000, maxHeaderListSize: 2_000 } }, (stream) => {
+      tell('server', shown(stream.session.remoteSettings), 'own', shown(stream.session.localSettings));
+      stream.respond();
+      stream.end();
+    });
+    const client = connect(server, { settings: { enablePush: false } });
+    tell('client', shown(client.remoteSettings));
+    client.on('remoteSettings', (settings) => tell('client', 'remote', shown(settings)));
+    client.on('localSettings', (settings) => tell('client', 'local', shown(settings)));
+    await closed(client.request().resume());
+    await new Promise((done) => client.settings({ initialWindowSize: 5 }, (error, settings, ms) => {
+      tell('changed', error, settings.initialWindowSize, typeof ms);
+      done();
+    }));
+    await new Promise((done) => client.ping(Buffer.from('12345678'), (error, ms, payload) => {
+      tell('ping', error, typeof ms, payload);
+      done();
+    }));
+    client.setTimeout(20);
+    await once(client, 'timeout');
+    const fields = ['effectiveLocalWindowSize', 'nextStreamID', 'localWindowSize', 'remoteWindowSize', 'outboundQueueSize'];
+    tell('state', ...fields.map((name) => client.state[name]));
+    tell('defaults', shown(http2.getDefaultSettings()), http2.getPackedSettings({ enablePush: false }).toString('hex'));
+    await end(client, server);`,
+  'the interface of node:http, files, and clients and servers of HTTP/1.1': `
+    import { writeFileSync } from 'node:fs';
+    writeFileSync('file.txt', '0123456789'.repeat(10_000));
+    const server = await serve({}, { request(request, response) {
+      const { method, url, httpVersion, headers } = request;
+      tell('server', method, url, httpVersion, headers['x-a']);
+      for (const event of ['finish', 'close']) response.on(event, () => tell('server', event));
+      if (url === '/file') return response.stream.respondWithFile('file.txt', { 'x-file': 'yes' }, { offset: 5, length: 70_000 });
+      if (url === '/none') return response.stream.respondWithFile('none.txt', {}, { onError: ({ code }) => { tell('server', code); response.stream.respond({ ':status': 404 }, { endStream: true }); } });
+      response.writeHead(202, { 'X-B': '1' });
+      response.write('a');
+      response.end('b');
+    } });
+    server.on('sessionError', ({ code, message }) => tell('server', code, message));
+    const client = connect(server);
+    for (const path of ['/x?y', '/file', '/none']) {
+      const stream = watch(path, client.request({ ':path': path, 'x-a': '3' }));
+      let text = '';
+      for await (const data of stream) text += data;
+      tell(path, text.length, text.slice(0, 12));
+    }
+    const old = http.get({ host: '127.0.0.1', port: server.address().port });
+    const [error] = await once(old, 'error').catch((thrown) => [thrown]);
+    tell('HTTP/1.1', error.code);
+    await end(client, server);
+    const other = http.createServer((_, response) => response.end('old')).listen(0, '127.0.0.1');
+    await once(other, 'listening');
+    const wrong = watch('wrong session', http2.connect('http://127.0.0.1:' + other.address().port), sessionEvents);
+    watch('wrong', wrong.request());
+    await closed(wrong);
+    other.close();`,
+  'TLS: the protocol that both ends know': `
+    import https from 'node:https';
+    import tls from 'node:tls';
+    const [ca, cert, key] = [${['ca.pem', 'server.pem', 'server.key'].map(inFile).join(', ')}];
+    for (const allowHTTP1 of [true, false]) {
+      const server = http2.createSecureServer({ cert, key, allowHTTP1 }, ({ httpVersion, socket, stream }, response) => {
+        response.end(httpVersion + ' ' + (stream?.session ?? socket).alpnProtocol);
+      });
+      server.on('tlsClientError', ({ code }) => tell('server ' + allowHTTP1, code));
+      await once(server.listen(0, 'localhost'), 'listening');
+      const { port } = server.address();
+      const client = http2.connect('https://localhost:' + port, { ca });
+      const stream = client.request();
+      for await (const text of stream) tell('HTTP/2 ' + allowHTTP1, text, client.encrypted, client.originSet.length);
+      client.close();
+      const old = https.get({ ca, port, host: 'localhost', agent: false });
+      const text = await once(old, 'response').then(async ([response]) => [response.statusCode, await response.toArray()].join(' '), ({ code }) => code);
+      tell('HTTP/1.1 ' + allowHTTP1, text);
+      const unknown = tls.connect({ ca, port, host: 'localhost', ALPNProtocols: ['unknown'] });
+      tell('unknown ' + allowHTTP1, (await once(unknown, 'secureConnect').catch((error) => [error.code]))[0]);
+      server.close();
+    }`,
+};
+
+test.each(Object.entries(programs))('%s: as on Node', async (_name, text) => {
+  const { node, simulated } = await outputsOf(start + text);
+  expect(node.length).toBeGreaterThan(1);
+  expect(simulated).toEqual(node);
+});

@@ -1,0 +1,168 @@
+/** Locks, time limits, extensions: what a program sees is recorded from PostgreSQL 15. Times are in tenths of a second. */
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { scenario } from '../../../scenarios/index.ts';
+import { inMacrotask } from '../../../scenarios/run/macrotask.ts';
+import { runSeed } from '../../../scenarios/run/run-seed.ts';
+import { postgres } from '../../../scenarios/services/postgres.ts';
+import { services } from '../../../scenarios/services/services.ts';
+
+const begin = `
+  import pg from 'pg';
+  import { setTimeout as sleep } from 'node:timers/promises';
+  const client = async () => { const one = new pg.Client({ host: 'db', user: 'postgres' }); await one.connect(); return one; };
+  const [a, b, c] = [await client(), await client(), await client()];
+  let start = Date.now();
+  const log = (...all) => console.log(Math.floor((Date.now() - start) / 100), ...all);
+  const fails = (error) => log([error.code, error.message, error.detail?.replace(/\\d+/g, 'N'), error.where, error.routine].filter(Boolean).join(' | '));
+  await a.query("CREATE TABLE d (id int PRIMARY KEY, s text); INSERT INTO d VALUES (1, 'x'), (2, 'x')");
+  const set = (one, id, s = 'x') => one.query('UPDATE d SET s = $2 WHERE id = $1', [id, s]);
+  const free = async () => (await c.query('SELECT id FROM d ORDER BY id FOR UPDATE SKIP LOCKED')).rows.map(({ id }) => id);
+`;
+
+const programs: { readonly [what: string]: readonly [text: string, lines: readonly string[]] } = {
+  'the first one that waits fails in a deadlock, and the other goes on at once': [
+    `await a.query('BEGIN'); await b.query('BEGIN'); await set(a, 1); await set(b, 2);
+     start = Date.now();
+     const first = set(a, 2).catch(fails);
+     await sleep(50);
+     const second = set(b, 1).then(() => 'done');
+     await first;
+     log(await second);`,
+    [
+      '10 40P01 | deadlock detected | Process N waits for ShareLock on transaction N; blocked by process N.',
+      'Process N waits for ShareLock on transaction N; blocked by process N. | while updating tuple (0,2) in relation "d" | DeadLockReport',
+      '10 done',
+    ],
+  ],
+  'an error frees the locks of its transaction, except those before a savepoint': [
+    `await a.query('BEGIN'); await set(a, 1);
+     const waiting = set(b, 1).then(() => log('got the row'));
+     await sleep(20);
+     await a.query('SELECT 1/0').catch(fails);
+     await waiting;
+     log(await free());
+     await a.query('SELECT 1').catch(fails);
+     log((await a.query('COMMIT')).command);
+     await a.query('BEGIN'); await set(a, 1, 'kept'); await a.query('SAVEPOINT own'); await set(a, 2);
+     await a.query('nonsense').catch(fails);
+     log(await free());
+     await a.query('ROLLBACK TO own'); await a.query('COMMIT');
+     log((await a.query('SELECT s FROM d ORDER BY id')).rows);`,
+    [
+      '0 22012 | division by zero | int4div',
+      '0 got the row',
+      '0 [ 1, 2 ]',
+      '0 25P02 | current transaction is aborted, commands ignored until end of transaction block | exec_simple_query',
+      '0 ROLLBACK',
+      '0 42601 | syntax error at or near "nonsense" | scanner_yyerror',
+      '0 [ 2 ]',
+      "0 [ { s: 'kept' }, { s: 'x' } ]",
+    ],
+  ],
+  'statements end at their time limits, and so do their transactions': [
+    `await a.query('BEGIN'); await set(a, 1);
+     await b.query("SET lock_timeout = '200ms'"); await b.query('BEGIN'); await set(b, 2);
+     start = Date.now();
+     await set(b, 1).catch(fails);
+     log(await free());
+     await b.query('ROLLBACK'); await b.query("RESET lock_timeout; SET statement_timeout = '300ms'");
+     start = Date.now();
+     await set(b, 1).catch(fails);
+     await b.query('SELECT pg_sleep(2)').catch(fails);
+     await b.query('SELECT pg_sleep(0.1)').then(() => log('in time'));`,
+    [
+      '2 55P03 | canceling statement due to lock timeout | while updating tuple (0,1) in relation "d" | ProcessInterrupts',
+      '2 [ 2 ]',
+      '3 57014 | canceling statement due to statement timeout | while updating tuple (0,1) in relation "d" | ProcessInterrupts',
+      '6 57014 | canceling statement due to statement timeout | ProcessInterrupts',
+      '7 in time',
+    ],
+  ],
+  'extensions work on all connections': [
+    `for (const name of ['pgcrypto', 'uuid-ossp', 'citext', 'pg_trgm', 'hstore', 'ltree', 'unaccent'])
+       await a.query('CREATE EXTENSION "' + name + '"');
+     const show = async (text) => console.log(JSON.stringify((await b.query('SELECT ' + text)).rows[0]));
+     await show("encode(digest('abc', 'md5'), 'hex') AS d, length(gen_random_bytes(9)) AS r, length(gen_salt('bf')) AS s");
+     await show("pgp_sym_decrypt(pgp_sym_encrypt('secret', 'k'), 'k') AS p, crypt('pw', '$2a$06$abcdefghijklmnopqrstuu') AS c");
+     await show("uuid_generate_v5(uuid_ns_url(), 'a') AS u, length(uuid_generate_v4()::text) AS l");
+     await show("'ABC'::citext = 'abc' AS c, similarity('word', 'wort') AS s, 'a=>1,b=>2'::hstore -> 'b' AS h, 'a.b.c'::ltree <@ 'a.b' AS t, unaccent('Hôtel') AS u");`,
+    [
+      '{"d":"900150983cd24fb0d6963f7d28e17f72","r":9,"s":29}',
+      '{"p":"secret","c":"$2a$06$abcdefghijklmnopqrstuuXOw8daVruAKMR3X3ty3bsuEmsp0E2Ba"}',
+      '{"u":"e1407479-3136-56c0-9908-bb02fb0339e2","l":36}',
+      '{"c":true,"s":0.42857143,"h":"2","t":true,"u":"Hotel"}',
+    ],
+  ],
+};
+
+async function linesOf(text: string, seed = 1, schema = ''): Promise<readonly string[]> {
+  const from = mkdtempSync(join(tmpdir(), 'postgres-'));
+  try {
+    symlinkSync(resolve('node_modules'), join(from, 'node_modules'));
+    writeFileSync(join(from, 'program.mjs'), `${begin}${text}\nprocess.exit();`);
+    const lines: string[] = [];
+    writeFileSync(join(from, 'schema.sql'), schema);
+    const db = postgres({ schema: join(from, 'schema.sql') });
+    const process = services({ program: './program.mjs', db }, { from });
+    const world = scenario({ name: 'postgres', nodes: 2, durationMs: 20_000, properties: [], process });
+    const listener = {
+      printed: ({ text: line }: { text?: unknown }, { node }: { node: number }) => {
+        if (node === 0) lines.push(String(line));
+      },
+    };
+    const { findings } = await inMacrotask(() => runSeed(world, seed, { listener }));
+    return [...lines, ...findings.map(({ message }) => message)];
+  } finally {
+    rmSync(from, { recursive: true });
+  }
+}
+
+test.each(Object.entries(programs))('%s', async (_what, [text, lines]) => {
+  expect(await linesOf(text)).toEqual(lines);
+});
+
+test('random values are drawn by the seed', async () => {
+  const text = `await a.query('CREATE EXTENSION pgcrypto; CREATE EXTENSION "uuid-ossp"');
+    for (const call of ['gen_random_uuid()', 'uuidv7()', 'uuid_generate_v4()', 'random()', "encode(gen_random_bytes(8), 'hex')", "gen_salt('bf')"])
+      console.log((await b.query('SELECT ' + call + ' AS x')).rows[0].x);`;
+  const [first, other, again] = [await linesOf(text), await linesOf(text, 2), await linesOf(text)];
+  expect(first).toHaveLength(6);
+  expect(again).toEqual(first);
+  for (const [i, line] of first.entries()) expect(other[i]).not.toBe(line);
+});
+
+test('connections load extensions in any order, also one that the schema uses', async () => {
+  const calls = {
+    hstore: `SELECT 'a=>1'::hstore -> 'a' AS x`,
+    ltree: `SELECT nlevel('a.b'::ltree)::text AS x`,
+    pgcrypto: `SELECT encode(digest('a', 'md5'), 'hex') AS x`,
+    fuzzystrmatch: `SELECT levenshtein('ab', 'cd')::text AS x`,
+  };
+  const schema = `CREATE EXTENSION pgcrypto; CREATE EXTENSION hstore; CREATE EXTENSION ltree;
+    CREATE EXTENSION fuzzystrmatch; CREATE TABLE sums AS ${calls.pgcrypto};`;
+  const program = (names: readonly string[]): string =>
+    `const calls = ${JSON.stringify(calls)};
+     const ask = async (one, name) => console.log(name, (await one.query(calls[name])).rows[0].x);
+     const names = ${JSON.stringify(names)};
+     for (const [i, name] of names.entries()) {
+       await ask([a, b, c][i % 3], name);
+       await ask([b, c, a][i % 3], names.at(-1 - i));
+     }
+     for (const one of [a, b, c]) for (const name of names) await ask(one, name);
+     await ask(a, 'pgcrypto');`;
+  const answers = new Set([
+    'hstore 1',
+    'ltree 2',
+    'pgcrypto 0cc175b9c0f1b6a831c399e269772661',
+    'fuzzystrmatch 2',
+  ]);
+  const names = Object.keys(calls);
+  for (const order of [names, [...names].reverse(), names]) {
+    const lines = await linesOf(program(order), 1, schema);
+    expect(lines).toHaveLength(21);
+    expect(new Set(lines)).toEqual(answers);
+  }
+});
