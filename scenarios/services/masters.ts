@@ -56,7 +56,7 @@ function followsItself(host: number, programs: readonly Program[], names: Names)
 
 /** @returns null for the programs of users */
 function serverOf({ entry }: Program): string | null {
-  return /[\\/]sim[\\/]guest[\\/]servers[\\/]/.test(entry) ? basename(dirname(entry)) : null;
+  return /[\\/]sim[\\/]servers[\\/]/.test(entry) ? basename(dirname(entry)) : null;
 }
 
 function masterOf(program: Program): string | null {
