@@ -18,7 +18,13 @@ import type { Module } from '../load/modules.ts';
 import { Modules } from '../load/modules.ts';
 import { filesOf } from '../load/program-files.ts';
 import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
-import { afterLoading, beforeLoading, noPatches, ranUnseen } from '../monkey-patches/monkey-patches.ts';
+import {
+  afterLoading,
+  beforeLoading,
+  noPatches,
+  ranUnseen,
+  switchTo,
+} from '../monkey-patches/monkey-patches.ts';
 import { hostOfAddress, isLocal } from '../network/addresses.ts';
 import { OwnSockets } from '../network/own-sockets.ts';
 import { completeModuleClass } from '../node/module/module.ts';
@@ -104,6 +110,8 @@ export class RunningProgram implements Started {
     // A blocked thread has started it ahead of the world.
     if (this.life.isAlive) return;
     this.life.boot();
+    // The monkey patches of the program that ran last are still in force.
+    switchTo(noPatches);
     this.#makeEnvironment();
     const names = new Set(Object.keys(globalThis));
     this.run(() => this.#runMain());
