@@ -241,6 +241,7 @@ export default tseslint.config(
       'scenarios/bench/**',
       'scenarios/{golden,real-bugs}/main.ts',
       'scenarios/real-bugs/programs/**',
+      'scenarios/services/found/*/*',
     ],
     rules: { 'no-console': 'off' },
   },

@@ -1,15 +1,19 @@
 import { configDefaults, defineConfig } from 'vitest/config';
 import { compiledSources } from './build/compiled-sources.ts';
 
-/** Tests that change their process: its working directory, its standard output, or the parts of Node that simulated programs see. */
+/** Tests that change their process: its working directory, its standard output, or the library of Node. */
 const changeProcess = [
-  'scenarios/{cli,documents,raft/kill,released,services,testing}/**/*.test.ts',
+  'scenarios/{cli,documents,raft/kill,released,services/correct,testing}/**/*.test.ts',
   // It finds what is left in its process.
   'scenarios/runtimes/leak-detector.test.ts',
   // It needs built-in classes that no program of another test has changed.
   'sim/guest/load/tables.test.ts',
   'sim/guest/names/names.test.ts',
+  'sim/guest/engine/changed-node.test.ts',
 ];
+
+/** Tests that run programs. The first run replaces globals of its process for good, so no other tests share that process. */
+const runPrograms = ['{sim/guest,sim/servers,scenarios/services,scenarios/replay/print}/**/*.test.ts'];
 
 const folders = '{core,sim,properties,reports,scenarios}';
 /** Sweeps that `npm run test:long` runs, and `npm test` does not (.ci/README.md). */
@@ -49,9 +53,19 @@ export default defineConfig({
       {
         extends: true,
         test: {
+          name: 'programs',
+          include: runPrograms,
+          exclude: [...configDefaults.exclude, ...changeProcess, long],
+          // Node's library, npm packages and PostgreSQL are then compiled once in each process.
+          isolate: false,
+        },
+      },
+      {
+        extends: true,
+        test: {
           name: 'together',
           include: [`${folders}/**/*.test.ts`],
-          exclude: [...configDefaults.exclude, ...changeProcess, long],
+          exclude: [...configDefaults.exclude, ...changeProcess, ...runPrograms, long],
           // Modules keep only caches, which change no result. Loading them again for each file took as long as the tests.
           isolate: false,
           globalSetup,

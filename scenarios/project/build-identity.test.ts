@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { folderWith } from '../../sim/guest/harness.test-support.ts';
 import { digestOfBuild, digestsOfParts } from './build-identity.ts';
 
 test('the identity changes with a service, its imports and its packages', () => {
@@ -34,4 +35,18 @@ test('the identity changes with a service, its imports and its packages', () => 
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+test('a checkout with CRLF has the identity of one with LF', () => {
+  const [lf, crlf] = ['\n', '\r\n'].map((end) => {
+    const files = {
+      'package.json': '{}',
+      'main.mjs': `import './b.cjs';${end}read('a.lua', 'a.bin');`,
+      'a.lua': `return${end}1${end}`,
+      'a.bin': '\0\r\n',
+      'b.cjs': `module.exports = () => {${end}};`,
+    };
+    return digestOfBuild(join(folderWith(files), 'main.mjs'));
+  });
+  expect(crlf).toBe(lf);
 });

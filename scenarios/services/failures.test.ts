@@ -182,28 +182,3 @@ test.each([
     rmSync(from, { recursive: true });
   }
 });
-
-test('a program that an error ends still cleans up, and ends because of the error', async () => {
-  const from = mkdtempSync(join(tmpdir(), 'cleans-'));
-  try {
-    const exits = `process.on('exit', (code) => { console.log('cleaned up, ' + code); process.exit(); });`;
-    writeFileSync(
-      join(from, 'cleans.mjs'),
-      `${exits}\nsetTimeout(() => { throw new Error('a mistake'); }, 10);`,
-    );
-    const world = scenario({
-      name: 'cleans',
-      nodes: 1,
-      durationMs: 1_000,
-      properties: [],
-      process: services({ shop: './cleans.mjs' }, { from }),
-    });
-    const printed: string[] = [];
-    const listener = { printed: ({ text }: { text: string }) => void printed.push(text) };
-    const { findings } = await inMacrotask(() => runSeed(world, 1, { listener: listener as never }));
-    expect(printed).toEqual(['Uncaught Error: a mistake', 'cleaned up, 1']);
-    expect(findings.map(({ message }) => message)).toEqual(['shop threw: Error: a mistake']);
-  } finally {
-    rmSync(from, { recursive: true });
-  }
-});

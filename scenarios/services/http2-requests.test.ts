@@ -122,38 +122,6 @@ test('services answer again after crashes and partitions', async () => {
   }
 });
 
-test('a program that exits handles no request after that, although it has arrived', async () => {
-  writeFileSync(
-    join(from, 'exits.ts'),
-    `import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-     import http2 from 'node:http2';
-     if (existsSync('log')) console.log(readFileSync('log', 'utf8'));
-     http2.createServer(({ url }, response) => {
-       appendFileSync('log', url!);
-       if (url === '/2') globalThis.process.exit(0);
-       response.end();
-     }).listen(80);`,
-  );
-  writeFileSync(
-    join(from, 'asks.ts'),
-    `import http2 from 'node:http2';
-     const session = http2.connect('http://exits').on('error', () => {});
-     session.on('connect', () => {
-       for (const path of ['/1', '/2', '/3']) session.request({ ':path': path }).on('error', () => {}).resume();
-     });`,
-  );
-  const exits = scenario({
-    name: 'exits',
-    nodes: 2,
-    durationMs: 1_000,
-    process: services({ exits: { run: './exits.ts', restartMs: 10 }, asks: './asks.ts' }, { from }),
-    properties: [],
-  });
-  const lines: unknown[] = [];
-  await inMacrotask(() => runSeed(exits, 1, { listener: { printed: ({ text }) => void lines.push(text) } }));
-  expect(lines).toEqual(['/1/2']);
-});
-
 test('a request knows that its client cancelled it, but not the end of its connection; also on a high port', async () => {
   writeFileSync(
     join(from, 'slow.ts'),

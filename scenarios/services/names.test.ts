@@ -56,23 +56,3 @@ test('reports use the host names of the programs', async () => {
   expect(text).toMatch(/--focus stock-[12] --dump stock-[12]$/);
   expect(text).not.toMatch(/\b[nc]\d\b/);
 });
-
-test('name servers answer with addresses, and with their time to live for those who ask', async () => {
-  writeFileSync(
-    join(from, 'asks.mjs'),
-    `import { promises } from 'node:dns';
-     for (const options of [{}, { ttl: true }])
-       console.log(JSON.stringify(await promises.resolve4('program', options)));`,
-  );
-  const world = scenario({
-    name: 'names',
-    nodes: 1,
-    durationMs: 1_000,
-    properties: [],
-    process: services({ program: './asks.mjs' }, { from }),
-  });
-  const lines: string[] = [];
-  const listener = { printed: ({ text }: { text?: unknown }) => void lines.push(String(text)) };
-  await inMacrotask(() => runSeed(world, 1, { listener }));
-  expect(lines).toEqual(['["10.0.0.1"]', '[{"address":"10.0.0.1","ttl":600}]']);
-});

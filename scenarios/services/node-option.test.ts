@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { nodeOption } from './node-option.ts';
-import { outputsOf } from './same-as-node.test-support.ts';
 
 test.each([
   [undefined, '20.19.0'],
@@ -22,22 +21,4 @@ test.each([
   ['lts', "node must be a version of Node; got 'lts'"],
 ])('node: %j is refused', (given, message) => {
   expect(() => nodeOption(given, '24.4.0')).toThrow(message);
-});
-
-test('a scenario that names no version sees Node 20.19, with the clock of the world in histograms and readline', async () => {
-  const { simulated } = await outputsOf(`
-    import crypto from 'node:crypto'; import fs from 'node:fs'; import hooks from 'node:perf_hooks'; import util from 'node:util'; import zlib from 'node:zlib';
-    import { createInterface } from 'node:readline'; import { PassThrough } from 'node:stream'; import { setTimeout as sleep } from 'node:timers/promises';
-    const newer = [fs.glob, fs.promises.glob, crypto.randomUUIDv7, util.debounce, zlib.ZipFile, zlib.zstdCompress, ...['WebSocket', 'navigator', 'Temporal', 'localStorage'].map((name) => globalThis[name])];
-    console.log(process.version, [...new Set(newer)], 'WebSocket' in globalThis);
-    const histogram = hooks.createHistogram();
-    const input = new PassThrough();
-    createInterface({ input }).on('line', (line) => console.log(JSON.stringify(line)));
-    histogram.recordDelta();
-    input.write('a\\r');
-    await sleep(200);
-    histogram.recordDelta();
-    input.end('\\nb');
-    console.log(Math.round(histogram.max / 1e8));`);
-  expect(simulated.toSorted()).toEqual(['""', '"a"', '"b"', '2', 'v20.19.0 [ undefined ] false']);
 });

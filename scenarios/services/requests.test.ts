@@ -123,3 +123,26 @@ test('a request has the line of the program that called fetch', async () => {
   rmSync(folder, { recursive: true });
   expect(requestsOf(recorder.record('asks', 1, plan.world))[0]!.place).toMatch(/client\.mjs:2$/);
 });
+
+test('a recorded run follows a request through a thread, and has the same hash', async () => {
+  writeFileSync(
+    join(from, 'threads.mjs'),
+    `import { createServer } from 'node:http';
+     import { Worker, isMainThread, parentPort } from 'node:worker_threads';
+     if (isMainThread) {
+       const worker = new Worker(new URL(import.meta.url));
+       createServer((request, response) => {
+         if (request.url === '/outer') worker.postMessage('/inner');
+         response.end();
+       }).listen(80, () => fetch('http://localhost/outer'));
+     } else parentPort.on('message', (path) => fetch('http://localhost' + path));`,
+  );
+  const process = services({ program: './threads.mjs' }, { from });
+  const world = scenario({ name: 'threads', durationMs: 1_000, properties: [], process });
+  const plan = world.plan(1);
+  const recorder = recorderOf(world, plan);
+  const { hash } = await inMacrotask(() => runSeed(world, 1, { recorder }));
+  const [outer, inner] = requestsOf(recorder.record('threads', 1, plan.world));
+  expect(inner).toMatchObject({ text: 'GET /inner', cause: outer!.id });
+  expect((await inMacrotask(() => runSeed(world, 1))).hash).toBe(hash);
+});

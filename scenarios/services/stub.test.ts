@@ -109,35 +109,3 @@ test('a stub keeps its requests when its power is cut', async () => {
     expect(findings).toEqual([]);
   }
 });
-
-test('a stub in a CommonJS package, as npm init creates it, is found', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'commonjs-'));
-  try {
-    writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }');
-    writeFileSync(join(folder, 'bank.ts'), "export default { 'GET /rate': () => 3 };");
-    writeFileSync(
-      join(folder, 'client.ts'),
-      `export async function rate() {
-         const answer = await fetch('http://bank/rate');
-         if (!answer.ok) throw new Error(await answer.text());
-         const rate = await answer.json();
-         if (rate !== 3) throw new Error('the rate is ' + rate);
-       }`,
-    );
-    const bank = scenario({
-      name: 'bank',
-      clients: 1,
-      durationMs: 500,
-      process: services(
-        { bank: stub(join(folder, 'bank.ts'), { errors: 0, lostAnswers: 0, lateAnswers: 0 }) },
-        { client: './client.ts', from: folder },
-      ),
-      workload: calls({ rate: {} }),
-      properties: [atEnd('rate')],
-    });
-    const { findings } = await inMacrotask(() => runSeed(bank, 1));
-    expect(findings).toEqual([]);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
-});

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { inMacrotask } from '../../run/macrotask.ts';
 import { runSeed } from '../../run/run-seed.ts';
-import { linesOnNode } from '../same-as-node.test-support.ts';
+import { linesOnNode } from '../../../sim/guest/same-as-node.test-support.ts';
 import { folder, names, otherHosts, worldOf } from './worlds.ts';
 
 /** The output of programs that need other hosts, as recorded with real ones. The other programs also run on Node. */
@@ -94,21 +94,23 @@ async function runOf(name: string): Promise<Run> {
   return { hash, lines, violations: findings.map(({ message }) => message) };
 }
 
-const first = new Map<string, Run>();
+const firstRuns = new Map<string, Run>();
+
+async function firstRunOf(name: string): Promise<Run> {
+  if (!firstRuns.has(name)) firstRuns.set(name, await runOf(name));
+  return firstRuns.get(name)!;
+}
 
 test.each(names)('%s does the same as on Node, deterministically', async (name) => {
-  const run = await runOf(name);
-  first.set(name, run);
-  const { hash, lines, violations } = run;
+  const { hash, lines, violations } = await firstRunOf(name);
   expect(violations).toEqual([]);
-  expect(lines).toEqual(name in otherHosts ? printed[name] : linesOnNode(`${name}.mjs`, folder));
+  expect(lines).toEqual(name in otherHosts ? printed[name] : linesOnNode(folder, `${name}.mjs`));
   // If the difference is intended, or a package is newer: `npm run golden -- --renew`.
   expect(committed).toContain(`${name} ${hash}`);
 });
 
-test('no program leaves anything that changes a later one: all do the same again, in the other order and in this one', async () => {
-  const again = [...first.keys()];
-  expect(again).toEqual(names);
-  for (const name of [...again.toReversed(), ...again])
-    expect([name, await runOf(name)]).toEqual([name, first.get(name)]);
+test('no program leaves anything that changes a later one: all do the same again, in the other order', async () => {
+  for (const name of names) await firstRunOf(name);
+  for (const name of names.toReversed())
+    expect([name, await runOf(name)]).toEqual([name, await firstRunOf(name)]);
 });

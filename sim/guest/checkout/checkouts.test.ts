@@ -1,36 +1,24 @@
+/** A run does not depend on where and how its files were checked out. */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { placesIn } from '../errors/stack.ts';
+import { folderWith, runHosts } from '../harness.test-support.ts';
+import type { Files, Host } from '../harness.test-support.ts';
 import { isSpelled } from './spelling.ts';
-import { scenario } from '../../../scenarios/author/define.ts';
-import { digestOfBuild } from '../../../scenarios/project/build-identity.ts';
-import { inMacrotask } from '../../../scenarios/run/macrotask.ts';
-import { runSeed } from '../../../scenarios/run/run-seed.ts';
-import { services } from '../../../scenarios/services/services.ts';
-import type { Service } from '../../../scenarios/services/services.ts';
 
-let top = '';
-beforeEach(() => void (top = realpathSync(mkdtempSync(join(tmpdir(), 'checkouts-')))));
-afterEach(() => rmSync(top, { recursive: true }));
-
-function checkOut(name: string, files: { [path: string]: string }, lineEnd = '\n'): string {
-  for (const [path, text] of Object.entries({ 'package.json': '{}', ...files })) {
-    mkdirSync(dirname(join(top, name, path)), { recursive: true });
-    writeFileSync(join(top, name, path), text.includes('\0') ? text : text.replaceAll('\n', lineEnd));
-  }
-  return join(top, name);
+/** @returns the folder, whose path ends with `name` */
+function checkOut(name: string, files: Files, lineEnd = '\n'): string {
+  const converted = Object.entries({ 'package.json': '{}', ...files }).map(([path, text]) => [
+    join(name, path),
+    text.includes('\0') ? text : text.replaceAll('\n', lineEnd),
+  ]);
+  return join(folderWith(Object.fromEntries(converted)), name);
 }
 
-async function run(from: string, program: Service = { run: './main.mjs' }) {
-  const process = services({ program }, { from });
-  const world = scenario({ name: 'checkout', durationMs: 1_000, properties: [], process });
-  const lines: string[] = [];
-  const listener = { printed: ({ text }: { text?: unknown }) => void lines.push(String(text)) };
-  const { hash, findings } = await inMacrotask(() => runSeed(world, 1, { listener }));
-  return { lines, hash, findings };
-}
+const run = (from: string, settings: Partial<Host> = {}) =>
+  runHosts(from, { program: { file: 'main.mjs', ...settings } });
 
 test('two checkouts in different folders show a program the same paths', async () => {
   const files = {
@@ -59,7 +47,7 @@ test('two checkouts in different folders show a program the same paths', async (
   const runIn = (name: string) => {
     const from = join(checkOut(name, files), 'shop');
     const prices = join(from, 'prices.json');
-    return run(from, { run: './main.mjs', env: { PRICES: prices }, args: [`--prices=${prices}`] });
+    return run(from, { env: { PRICES: prices }, argv: [`--prices=${prices}`] });
   };
   const one = await runIn('a');
   expect(one.lines).toEqual([
@@ -74,15 +62,17 @@ test('two checkouts in different folders show a program the same paths', async (
 });
 
 test('a real path in the code of a program still leads to its file, and reports name real files', async () => {
-  const from = join(top, 'a');
-  checkOut('a', {
-    'b.cjs': `console.log(require('fs').readFileSync(${JSON.stringify(join(from, 'package.json'))}, 'utf8'));\nrequire('./missing');`,
-    'main.cjs': `require(${JSON.stringify(join(from, 'b.cjs'))});`,
-  });
-  const { lines, findings } = await run(from, { run: './main.cjs' });
+  const from = checkOut('a', {});
+  const literal = (file: string): string => JSON.stringify(join(from, file));
+  writeFileSync(
+    join(from, 'b.cjs'),
+    `console.log(require('fs').readFileSync(${literal('package.json')}, 'utf8'));\nrequire('./missing');`,
+  );
+  writeFileSync(join(from, 'main.cjs'), `require(${literal('b.cjs')});`);
+  const { lines, error } = await runHosts(from, { program: 'main.cjs' }, { mayFail: true });
   expect(lines[0]).toBe('{}');
-  expect(findings[0]!.message).toContain(`${from}/b.cjs`);
-  expect(findings[0]!.details![0]).toContain(`${from}/b.cjs:2`);
+  expect(error!.message).toContain(`${from}/b.cjs`);
+  expect(placesIn(error!.stack)[0]).toContain(`${from}/b.cjs:2`);
 });
 
 test('links and permissions do not show how the checkout was made', async () => {
@@ -111,12 +101,11 @@ const texts = {
   'b.cjs': 'module.exports = () => {\n};',
 };
 
-test('a checkout with CRLF runs as one with LF, and has its digest', async () => {
+test('a checkout with CRLF runs as one with LF', async () => {
   const [lf, crlf] = [checkOut('lf', texts), checkOut('crlf', texts, '\r\n')];
   const one = await run(lf);
   expect(one.lines).toEqual([String.raw`"return\n1\n"9 "\u0000\r\n"3 "() => {\n}"`]);
   expect(await run(crlf)).toEqual(one);
-  expect(digestOfBuild(join(crlf, 'main.mjs'))).toBe(digestOfBuild(join(lf, 'main.mjs')));
 });
 
 test.each([

@@ -1,52 +1,18 @@
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+/** Which real files a program sees, and under which paths. */
+import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { folderWith, runHosts } from '../harness.test-support.ts';
 import { projectOf } from './project.ts';
-import { scenario } from '../../../scenarios/author/define.ts';
-import { inMacrotask } from '../../../scenarios/run/macrotask.ts';
-import { runSeed } from '../../../scenarios/run/run-seed.ts';
-import { redis } from '../../../scenarios/services/redis.ts';
-import { services } from '../../../scenarios/services/services.ts';
 
-let top = '';
-beforeEach(() => void (top = realpathSync(mkdtempSync(join(tmpdir(), 'machine-files-')))));
-afterEach(() => rmSync(top, { recursive: true }));
-
-function write(files: { readonly [path: string]: string }): void {
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(top, path)), { recursive: true });
-    writeFileSync(join(top, path), text);
-  }
-}
-
-/** The output of a program that is restarted when it ends. */
-async function printed(run: string, seed = 1): Promise<string[]> {
-  const world = scenario({
-    name: 'files',
-    nodes: 1,
-    durationMs: 1_000,
-    properties: [],
-    process: services({ program: { run, restartMs: 100 } }, { from: top }),
-  });
-  const lines: string[] = [];
-  const listener = { printed: ({ text }: { text?: unknown }) => void lines.push(String(text)) };
-  await inMacrotask(() => runSeed(world, seed, { listener }));
-  return lines;
+/** The output of a program that is restarted when it exits. */
+async function printed(folder: string, file: string): Promise<readonly string[]> {
+  return (await runHosts(folder, { program: { file, restartMs: 100 } }, { durationMs: 1_000 })).lines;
 }
 
 test('a program can read its project, and changes it only on its simulated disk', async () => {
   const files = { 'package.json': '{}', 'data/count.json': '5', 'data/old.txt': 'old', 'page.html': '<p>' };
-  write({
+  const top = folderWith({
     ...files,
     'program.mjs': `
       import { appendFileSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -61,7 +27,7 @@ test('a program can read its project, and changes it only on its simulated disk'
       writeFileSync('new', '');
       process.exit();`,
   });
-  expect(await printed('./program.mjs')).toEqual([
+  expect(await printed(top, 'program.mjs')).toEqual([
     '5 data,package.json,page.html,program.mjs count.json,old.txt <p>',
     '6 data,new,package.json,page.html,program.mjs count.json <p>!',
     '7 data,new,package.json,page.html,program.mjs count.json <p>!!',
@@ -71,7 +37,7 @@ test('a program can read its project, and changes it only on its simulated disk'
 });
 
 test('a program can read the other projects of its workspace, but no other real files', async () => {
-  write({
+  const top = folderWith({
     'mono/package.json': '{"workspaces":["*"]}',
     'mono/shared/prices.json': '{"tea":3}',
     'mono/shop/package.json': '{}',
@@ -80,11 +46,11 @@ test('a program can read the other projects of its workspace, but no other real 
       console.log(readFileSync('../shared/prices.json', 'utf8'), existsSync('../../other'), existsSync('/etc/passwd'), existsSync('/tmp'));`,
     other: '',
   });
-  expect(await printed('./mono/shop/program.mjs')).toEqual(['{"tea":3} false false true']);
+  expect(await printed(top, 'mono/shop/program.mjs')).toEqual(['{"tea":3} false false true']);
 });
 
 test('a package that is a link reads its own files, and its stacks name the same paths on every machine', async () => {
-  write({
+  const top = folderWith({
     'mono/package.json': '{"workspaces":["*"]}',
     'mono/prices/package.json': '{"name":"prices"}',
     'mono/prices/index.js': 'exports.where = () => new Error().stack.split(/[()]/)[1];',
@@ -102,51 +68,18 @@ test('a package that is a link reads its own files, and its stacks name the same
   });
   symlinkSync('../../../elsewhere', join(top, 'mono/node_modules/@me/texts'));
   symlinkSync('../prices', join(top, 'mono/node_modules/prices'));
-  expect(await printed('./mono/shop/program.mjs')).toEqual([
+  expect(await printed(top, 'mono/shop/program.mjs')).toEqual([
     'hello /links/@me/texts/index.js:3 /workspace/prices/index.js:1',
   ]);
 });
 
 test('a simulated server finds packages from the folder of the command, wherever this package is', () => {
-  const before = process.cwd();
+  const [top, before] = [folderWith({}), process.cwd()];
   process.chdir(top);
-  expect(projectOf(redis().run).real).toBe(top);
-  process.chdir(before);
-});
-
-test('the seed decides which of two concurrent writes comes last', async () => {
-  write({
-    'program.mjs': `
-      import { readFileSync, writeFile } from 'node:fs';
-      let ended = 0;
-      const tell = () => (ended += 1) === 2 && console.log(readFileSync('/tmp/a', 'utf8'));
-      writeFile('/tmp/a', 'first', tell);
-      writeFile('/tmp/a', 'other', tell);`,
-  });
-  const outcomes = new Set<string>();
-  for (let seed = 1; seed <= 10; seed += 1) outcomes.add((await printed('./program.mjs', seed)).join());
-  expect([...outcomes].sort()).toEqual(['first', 'other']);
-});
-
-test('the file of a Unix socket outlives a program that does not close it', async () => {
-  write({
-    'program.mjs': `
-      import { existsSync } from 'node:fs';
-      import { createServer } from 'node:net';
-      const server = createServer().on('error', ({ code }) => console.log(code)).listen('/tmp/own.sock');
-      server.on('listening', () => { console.log(existsSync('/tmp/own.sock')); process.exit(1); });
-      setInterval(() => {}, 1000);`,
-  });
-  expect(await printed('./program.mjs')).toEqual(['true', 'EADDRINUSE']);
-});
-
-test('functions that are not simulated are refused by name', async () => {
-  write({
-    'program.cjs': `
-      try { require('worker_threads').moveMessagePortToContext(); } catch (error) { console.log(error.message); }
-      setInterval(() => {}, 1000);`,
-  });
-  expect(await printed('./program.cjs')).toEqual([
-    'GUEST_UNSUPPORTED: node:worker_threads.moveMessagePortToContext cannot be simulated. Send messages through a MessagePort. The call is at /app/program.cjs:2.',
-  ]);
+  try {
+    // No other test runs this file, whose project would then be cached.
+    expect(projectOf(resolve(before, 'sim/servers/new/main.ts')).real).toBe(top);
+  } finally {
+    process.chdir(before);
+  }
 });

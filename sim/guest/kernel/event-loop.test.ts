@@ -1,35 +1,38 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { scenario } from '../../../scenarios/author/define.ts';
-import { inMacrotask } from '../../../scenarios/run/macrotask.ts';
-import { runSeed } from '../../../scenarios/run/run-seed.ts';
-import { services } from '../../../scenarios/services/services.ts';
+import { describe, expect, test } from 'vitest';
+import { folderWith, runHosts } from '../harness.test-support.ts';
+import { expectSameAsNode, isOnNode20, outputsOf } from '../same-as-node.test-support.ts';
 
-let from = '';
-let programs = 0;
-beforeAll(() => void (from = mkdtempSync(join(tmpdir(), 'races-'))));
-afterAll(() => rmSync(from, { recursive: true }));
+test('ticks, promises, immediates and timers', () =>
+  expectSameAsNode(`
+    import { stat } from 'node:fs';
+    // Only after I/O does Node promise this order, however busy its machine is.
+    stat('.', () => {
+      setTimeout(() => console.log('timeout'));
+      setImmediate(() => console.log('immediate'));
+      Promise.resolve().then(() => console.log('promise'));
+      process.nextTick(() => console.log('tick'));
+    });
+    console.log('first');`));
 
-/** The different outputs of a program, with its ending, over many seeds. */
+test('at the top of a module, promises run before ticks, as on Node 20', async () => {
+  const { node, simulated } = await outputsOf(`
+    process.nextTick(() => console.log('tick'));
+    Promise.resolve().then(() => console.log('promise'));`);
+  expect(simulated).toEqual(['promise', 'tick']);
+  if (isOnNode20) expect(simulated).toEqual(node);
+});
+
+/** The output of a program, and its error, for each seed from 1 on. */
 async function runsOf(text: string, seeds = 40): Promise<{ lines: string; error: string | undefined }[]> {
-  // A thread reads each file only once.
-  const file = `program-${(programs += 1)}.mjs`;
-  writeFileSync(join(from, file), text);
-  const world = scenario({
-    name: 'races',
-    nodes: 1,
-    durationMs: 500,
-    properties: [],
-    process: services({ program: `./${file}` }, { from }),
-  });
-  const runs: { lines: string; error: string | undefined }[] = [];
+  const folder = folderWith({ 'program.mjs': text });
+  const runs = [];
   for (let seed = 1; seed <= seeds; seed += 1) {
-    const lines: string[] = [];
-    const listener = { printed: ({ text }: { text?: unknown }) => void lines.push(String(text)) };
-    const { findings } = await inMacrotask(() => runSeed(world, seed, { listener }));
-    runs.push({ lines: lines.join(' '), error: findings[0]?.message });
+    const { lines, error } = await runHosts(
+      folder,
+      { program: 'program.mjs' },
+      { seed, durationMs: 500, mayFail: true },
+    );
+    runs.push({ lines: lines.join(' '), error: error?.toString() });
   }
   return runs;
 }
@@ -74,6 +77,7 @@ describe('callbacks run in every order that Node allows, and in no other:', () =
   };
   test.each(Object.entries(cases))('%s', async (_what, [text, ...orders]) => {
     const runs = await runsOf(text);
+    expect(runs.filter(({ error }) => error !== undefined)).toEqual([]);
     expect([...new Set(runs.map(({ lines }) => lines))].sort()).toEqual(orders);
   });
 });

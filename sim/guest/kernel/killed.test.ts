@@ -1,15 +1,10 @@
 /** The peers of a killed program learn of its death as on a real machine, whose kernel goes on. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { crash } from '../../nemesis/crashes.ts';
-import { scenario } from '../../../scenarios/author/define.ts';
-import { inMacrotask } from '../../../scenarios/run/macrotask.ts';
-import { runSeed } from '../../../scenarios/run/run-seed.ts';
-import { services } from '../../../scenarios/services/services.ts';
+import { folderWith, runHosts } from '../harness.test-support.ts';
 
 const files = {
   // It reads nothing on its second port.
@@ -19,7 +14,9 @@ const files = {
     const ports = (process.env.PORTS ?? '0,0').split(',').map(Number);
     const servers = [createServer((socket) => socket.resume()), createServer({ pauseOnConnect: true }, () => {})];
     for (const [i, server] of servers.entries()) await once(server.listen(ports[i]), 'listening');
-    console.log(servers.map((server) => server.address().port).join(','));`,
+    console.log(servers.map((server) => server.address().port).join(','));
+    let connections = 0;
+    for (const server of servers) server.on('connection', () => (connections += 1) === 3 && console.log('accepted all'));`,
   'client.mjs': `
     import { once } from 'node:events';
     import { connect } from 'node:net';
@@ -40,56 +37,33 @@ const files = {
       setTimeout(() => late.socket.write('later'), 100);
     });
     const unread = await open('had sent what was not read', ignores);
-    unread.socket.write('never read');
-    setTimeout(() => console.log('ready'), 100);
+    unread.socket.write('never read', () => console.log('ready'));
     for (const { closed } of [idle, late, unread]) console.log(await closed);
     connect({ host, port: reads }).on('error', ({ code }) => console.log('again: ' + code));`,
 };
 
 async function onNode(folder: string): Promise<string[]> {
   const server = spawn(process.execPath, [join(folder, 'server.mjs')]);
+  onTestFinished(() => void server.kill('SIGKILL'));
   const [ports] = (await once(server.stdout, 'data')) as [Buffer];
   const client = spawn(process.execPath, [join(folder, 'client.mjs'), '127.0.0.1', String(ports).trim()]);
   let printed = '';
-  client.stdout.on('data', (text) => {
-    printed += String(text);
-    if (printed === 'ready\n') server.kill('SIGKILL');
-  });
+  client.stdout.on('data', (text) => void (printed += String(text)));
+  await Promise.all([once(server.stdout, 'data'), once(client.stdout, 'data')]);
+  server.kill('SIGKILL');
   await once(client, 'close');
   return printed.trim().split('\n');
 }
 
-async function simulated(from: string): Promise<string[]> {
-  const server = { run: './server.mjs', env: { PORTS: '80,81' } };
-  const world = scenario({
-    name: 'killed',
-    durationMs: 10_000,
-    process: services({ server, client: { run: './client.mjs', args: ['server', '80,81'] } }, { from }),
-    faults: [
-      {
-        ...crash,
-        draw: () => [{ when: { atUs: 2_000_000 }, durationUs: 7_000_000, target: { hosts: [0] }, args: {} }],
-      },
-    ],
-    properties: [],
-  });
-  const printed: string[] = [];
-  const listener = {
-    printed: ({ text }: { text?: unknown }, { node }: { node: number }) =>
-      void (node === 1 && printed.push(String(text))),
-  };
-  const { findings } = await inMacrotask(() => runSeed(world, 1, { listener }));
-  return [...printed, ...findings.map(({ message }) => message)];
-}
-
 test('a killed program: its peers are told, and the next connection is refused', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'killed-'));
-  try {
-    for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-    const node = await onNode(folder);
-    expect(node).toHaveLength(5);
-    expect(await simulated(folder)).toEqual(node);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  const folder = folderWith(files);
+  const hosts = {
+    server: { file: 'server.mjs', env: { PORTS: '80,81' } },
+    client: { file: 'client.mjs', argv: ['server', '80,81'] },
+  };
+  const faults = [{ fault: crash, hosts: ['server'], atMs: 2_000, forMs: 7_000 }];
+  const { linesByHost } = await runHosts(folder, hosts, { faults });
+  const node = await onNode(folder);
+  expect(node).toHaveLength(5);
+  expect(linesByHost['client']).toEqual(node);
 });

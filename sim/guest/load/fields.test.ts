@@ -1,7 +1,8 @@
 /** Classes of TypeScript do what they do when its own compiler has translated them, with the settings of the project. */
 import typescript from 'typescript';
 import { expect, test } from 'vitest';
-import { outputsOf } from '../../../scenarios/services/same-as-node.test-support.ts';
+import { folderWith, runHosts } from '../harness.test-support.ts';
+import { linesOnNode } from '../same-as-node.test-support.ts';
 
 const program = `
   const seen: unknown[] = [];
@@ -58,31 +59,26 @@ const types = `
   }
   console.log([...new Set(noted)].sort().join('\\n'), typeof User);`;
 
-test('the types that frameworks read at run time', async () => {
-  const options = {
-    target: 'es2022',
-    module: 'commonjs',
-    experimentalDecorators: true,
-    emitDecoratorMetadata: true,
-  };
+/** @returns the lines that both print */
+async function expectSameAsCompiled(text: string, settings: object): Promise<readonly string[]> {
+  const options = { ...settings, module: 'commonjs', experimentalDecorators: true };
   const { options: compilerOptions } = typescript.convertCompilerOptionsFromJson(options, '.');
-  const compiled = typescript.transpileModule(types, { compilerOptions }).outputText;
-  const { node } = await outputsOf({ 'program.cjs': compiled }, 'program.cjs');
-  const config = JSON.stringify({ compilerOptions: options });
-  const { simulated } = await outputsOf({ 'program.ts': types, 'tsconfig.json': config }, 'program.ts');
-  expect(simulated).toEqual(node);
-});
+  const folder = folderWith({
+    'program.ts': text,
+    'tsconfig.json': JSON.stringify({ compilerOptions: options }),
+    'compiled.cjs': typescript.transpileModule(text, { compilerOptions }).outputText,
+  });
+  const { lines } = await runHosts(folder, { program: 'program.ts' });
+  expect(lines).toEqual(linesOnNode(folder, 'compiled.cjs'));
+  return lines;
+}
+
+test('the types that frameworks read at run time', () =>
+  expectSameAsCompiled(types, { target: 'es2022', emitDecoratorMetadata: true }));
 
 test.each([{ target: 'es2021' }, { target: 'es2022' }, { target: 'es2022', useDefineForClassFields: false }])(
   'fields and decorators with %o',
   async (settings) => {
-    const options = { ...settings, module: 'commonjs', experimentalDecorators: true };
-    const { options: compilerOptions } = typescript.convertCompilerOptionsFromJson(options, '.');
-    const compiled = typescript.transpileModule(program, { compilerOptions }).outputText;
-    const { node } = await outputsOf({ 'program.cjs': compiled }, 'program.cjs');
-    const config = JSON.stringify({ compilerOptions: options });
-    const { simulated } = await outputsOf({ 'program.ts': program, 'tsconfig.json': config }, 'program.ts');
-    expect(node.length).toBeGreaterThan(3);
-    expect(simulated).toEqual(node);
+    expect((await expectSameAsCompiled(program, settings)).length).toBeGreaterThan(3);
   },
 );

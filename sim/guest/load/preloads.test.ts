@@ -1,17 +1,7 @@
 /** `NODE_OPTIONS` names modules that run before the program, as tracing packages want it. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import process from 'node:process';
-import { afterAll, expect, test } from 'vitest';
-import { scenario } from '../../../scenarios/author/define.ts';
-import { inMacrotask } from '../../../scenarios/run/macrotask.ts';
-import { runSeed } from '../../../scenarios/run/run-seed.ts';
-import { services } from '../../../scenarios/services/services.ts';
-
-const from = mkdtempSync(join(tmpdir(), 'preloads-'));
-afterAll(() => rmSync(from, { recursive: true }));
+import { expect, test } from 'vitest';
+import { folderWith, runHosts } from '../harness.test-support.ts';
 
 const files = {
   'first.cjs': `console.log('first', require.main); require('os').hostname = () => 'patched';`,
@@ -34,15 +24,10 @@ test.each([
   ['program.cjs', '--require=./first.cjs --import=./second.mjs'],
   ['program.cjs', '-r ./first.cjs'],
 ])('%s with NODE_OPTIONS=%s', async (file, options) => {
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(from, name), text);
-  const env = { ...process.env, NODE_OPTIONS: options };
-  const { stdout } = spawnSync(process.execPath, [file], { cwd: from, env, encoding: 'utf8' });
-  const lines: string[] = [];
-  const run = services({ program: { run: `./${file}`, env: { NODE_OPTIONS: options } } }, { from });
-  const world = scenario({ name: 'preloads', nodes: 1, durationMs: 1_000, properties: [], process: run });
-  const listener = { printed: ({ text }: { text?: unknown }) => void lines.push(String(text)) };
-  const { findings } = await inMacrotask(() => runSeed(world, 1, { listener }));
+  const folder = folderWith(files);
+  const env = { NODE_OPTIONS: options };
+  const { lines } = await runHosts(folder, { program: { file, env } });
+  const { stdout } = spawnSync(process.execPath, [file], { cwd: folder, env, encoding: 'utf8' });
   // Node runs the first one again in the thread of the hooks.
-  const printed = [...new Set(stdout.trimEnd().split('\n'))];
-  expect([...lines, ...findings.map(({ message }) => message)]).toEqual(printed);
+  expect(lines).toEqual([...new Set(stdout.trimEnd().split('\n'))]);
 });

@@ -1,13 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { Session } from 'node:inspector';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { scenario } from '../../../scenarios/author/define.ts';
-import { inMacrotask } from '../../../scenarios/run/macrotask.ts';
-import { runSeed } from '../../../scenarios/run/run-seed.ts';
-import { services } from '../../../scenarios/services/services.ts';
+import { expect, test } from 'vitest';
+import { folderWith, runHosts, runProgram } from '../harness.test-support.ts';
 
 const files = {
   'program.ts': `
@@ -53,43 +48,20 @@ const files = {
   'config.json': `{ "port": 80 }`,
 };
 
-let from = '';
-beforeAll(() => {
-  from = mkdtempSync(join(tmpdir(), 'typescript-'));
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(from, path)), { recursive: true });
-    writeFileSync(join(from, path), text);
-  }
-});
-afterAll(() => rmSync(from, { recursive: true }));
-
-async function linesOf(file: string): Promise<readonly unknown[]> {
-  const lines: unknown[] = [];
-  const world = scenario({
-    name: 'typescript',
-    nodes: 1,
-    durationMs: 1_000,
-    properties: [],
-    process: services({ program: `./${file}` }, { from }),
-  });
-  const listener = { printed: ({ text }: { text?: unknown }) => void lines.push(text) };
-  const { findings } = await inMacrotask(() => runSeed(world, 1, { listener }));
-  return [...lines, ...findings.map(({ message }) => message)];
-}
-
 test('TypeScript runs unchanged: enums, parameter properties, decorators, JSX, imports of .js files', async () => {
-  expect(await linesOf('program.ts')).toEqual(['name,age 5 true', 'green Red 6 p1text 80 true true']);
+  expect((await runProgram(files, { file: 'program.ts' })).lines).toEqual([
+    'name,age 5 true',
+    'green Red 6 p1text 80 true true',
+  ]);
 });
 
 test('path aliases of the nearest tsconfig.json are followed', async () => {
-  expect(await linesOf('aliased.ts')).toEqual(['green p1text 6 a package']);
+  expect((await runProgram(files, { file: 'aliased.ts' })).lines).toEqual(['green p1text 6 a package']);
 });
 
 test('a breakpoint in a TypeScript file stops on its line', async () => {
-  const file = join(from, 'stops.ts');
-  writeFileSync(
-    file,
-    `interface Order {
+  const folder = folderWith({
+    'stops.ts': `interface Order {
        id: number;
      }
 
@@ -98,7 +70,7 @@ test('a breakpoint in a TypeScript file stops on its line', async () => {
        return paid;
      }
      console.log(pay({ id: 4 }));`,
-  );
+  });
   const session = new Session();
   session.connect();
   const stops: unknown[] = [];
@@ -108,8 +80,11 @@ test('a breakpoint in a TypeScript file stops on its line', async () => {
   });
   try {
     session.post('Debugger.enable');
-    session.post('Debugger.setBreakpointByUrl', { url: pathToFileURL(file).href, lineNumber: 6 });
-    expect(await linesOf('stops.ts')).toEqual(['8']);
+    session.post('Debugger.setBreakpointByUrl', {
+      url: pathToFileURL(join(folder, 'stops.ts')).href,
+      lineNumber: 6,
+    });
+    expect((await runHosts(folder, { program: 'stops.ts' })).lines).toEqual(['8']);
   } finally {
     session.disconnect();
   }

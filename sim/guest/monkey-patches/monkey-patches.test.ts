@@ -1,85 +1,76 @@
-/** What a program leaves on, or changes, in its thread must not reach the next run. */
-import { executionAsyncId } from 'node:async_hooks';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { countLeaks } from '../program/leaks.ts';
-import { scenario } from '../../../scenarios/author/define.ts';
-import type { Scenario } from '../../../scenarios/author/scenario.ts';
-import { inMacrotask } from '../../../scenarios/run/macrotask.ts';
-import { runSeed, verifySeed } from '../../../scenarios/run/run-seed.ts';
-import type { SeedResult } from '../../../scenarios/run/run-contract.ts';
-import { services } from '../../../scenarios/services/services.ts';
+/** What a program changes in the classes and settings of its thread reaches no other host, and no later run. */
+import { inspect } from 'node:util';
+import { expect, test } from 'vitest';
+import { folderWith, runHosts } from '../harness.test-support.ts';
+import type { Run } from '../harness.test-support.ts';
+import { expectSameAsNode } from '../same-as-node.test-support.ts';
 
-let from = '';
-let programs = 0;
-beforeAll(() => void (from = mkdtempSync(join(tmpdir(), 'traces-'))));
-afterAll(() => rmSync(from, { recursive: true }));
-
-interface Run extends SeedResult {
-  readonly lines: readonly string[];
-}
-
-/** A world of hosts with these programs. @param texts in CommonJS */
-function worldOf(...texts: string[]): Scenario {
-  const hosts = texts.map((text) => {
-    // A thread reads each file only once.
-    const file = `./program-${(programs += 1)}.cjs`;
-    writeFileSync(join(from, file), text);
-    return [
-      `host-${programs}`,
-      { run: file, ...(text.includes('process.exit') && { restartMs: 10 }) },
-    ] as const;
+/** Runs each text on a host of its own, as CommonJS. */
+function runOf(...texts: string[]): Promise<Run> {
+  const folder = folderWith(Object.fromEntries(texts.map((text, i) => [`${i}.cjs`, text])));
+  return runHosts(folder, Object.fromEntries(texts.map((_, i) => [`host-${i}`, `${i}.cjs`])), {
+    durationMs: 200,
   });
-  const process = services(Object.fromEntries(hosts), { from });
-  return scenario({ name: 'traces', nodes: hosts.length, durationMs: 200, properties: [], process });
 }
 
-async function runOf(...texts: string[]): Promise<Run> {
-  const world = worldOf(...texts);
+/** Runs `program.mjs` on two hosts, with two seeds. */
+async function linesOfTwoRuns(folder: string): Promise<readonly string[]> {
   const lines: string[] = [];
-  const listener = { printed: ({ text }: { text?: unknown }) => void lines.push(String(text)) };
-  const result = await inMacrotask(() => runSeed(world, 1, { listener, tellStory: false }));
-  return { ...result, lines };
+  for (const seed of [1, 2])
+    lines.push(...(await runHosts(folder, { one: 'program.mjs', other: 'program.mjs' }, { seed })).lines);
+  return lines;
 }
 
-/** Hooks and contexts give each callback of a promise a number. */
-async function areHooksOn(): Promise<boolean> {
-  const before = executionAsyncId();
-  await null;
-  return executionAsyncId() !== before;
-}
+/** Changes all state that programs of one thread could share, and prints the state that it found. */
+const program = `
+  import channels from 'node:diagnostics_channel';
+  import { EventEmitter } from 'node:events';
+  import { inspect } from 'node:util';
+  import './old-code.cjs';
+  const heard = [];
+  channels.subscribe('orders', (order, name) => heard.push(name + ' ' + order));
+  channels.tracingChannel('work').subscribe({ start: () => heard.push('work') });
+  channels.tracingChannel('work').traceSync(() => channels.channel('orders').publish(1));
+  console.log(heard.join(), typeof mark, EventEmitter.defaultMaxListeners, inspect.defaultOptions.depth, Error.stackTraceLimit);
+  globalThis.mark = 1;
+  EventEmitter.defaultMaxListeners = 99;
+  inspect.defaultOptions.depth = 99;
+  Error.stackTraceLimit = 99;
+  setTimeout(() => console.log(Error.stackTraceLimit, undeclared), 10);`;
+const oldCode = `undeclared = typeof undeclared;`;
 
-test('async hooks and contexts end with their program, and with the run', async () => {
-  const before = await areHooksOn();
-  const { lines } = await runOf(`
-    const { AsyncLocalStorage, createHook } = require('node:async_hooks');
-    new AsyncLocalStorage().enterWith('context');
-    let heard = 0;
-    createHook({ init: () => void (heard += 1) }).enable();
-    (async () => { await null; console.log(heard < 20); process.exit(0); })();`);
-  expect(lines.length).toBeGreaterThan(5);
-  expect(new Set(lines)).toEqual(new Set(['true']));
-  expect(countLeaks()).toBe(0);
-  expect(await areHooksOn()).toBe(before);
+test('programs share no state with other hosts or earlier runs', async () => {
+  const folder = folderWith({ 'program.mjs': program, 'old-code.cjs': oldCode });
+  const { stackTraceLimit } = Error;
+  const first = `work,orders 1 undefined 10 ${inspect.defaultOptions.depth} 10`;
+  const lines = await linesOfTwoRuns(folder);
+  expect(lines.filter((line) => line !== '99 undefined')).toEqual([first, first, first, first]);
+  expect(lines.filter((line) => line === '99 undefined')).toHaveLength(4);
+  expect(Error.stackTraceLimit).toBe(stackTraceLimit);
 });
 
-test('a hook hears only its own program, and an error in it ends only that', async () => {
-  const { findings, lines } = await runOf(
-    `let heard = 0;
-     const hook = { init() { if ((heard += 1) > 100) throw new Error('too many'); } };
-     require('node:async_hooks').createHook(hook).enable();
-     setTimeout(() => console.log(heard < 20), 150);`,
-    `(async () => { for (let i = 0; i < 1_000; i += 1) await null; console.log('done'); })();`,
+test.each([
+  ['a new name', 'Array.prototype.last = 1', `'last' in Array.prototype`],
+  [
+    'a new symbol',
+    `Promise.prototype[Symbol('mark')] = 1`,
+    'Object.getOwnPropertySymbols(Promise.prototype).length > 1',
+  ],
+  [
+    'a definition',
+    `Object.defineProperty(Map.prototype, 'last', { value: 1 })`,
+    `Object.hasOwn(Map.prototype, 'last')`,
+  ],
+  ['another method', 'Set.prototype.has = () => true', 'new Set().has(1)'],
+  ['a method less', 'delete Array.prototype.flat', '[].flat === undefined'],
+  ['a getter less', 'delete Object.prototype.__proto__', '({}).__proto__ === undefined'],
+])('no other program sees a change of a shared class: %s', async (_, change, isChanged) => {
+  const print = `console.log(${isChanged})`;
+  const lines = await linesOfTwoRuns(
+    folderWith({ 'program.mjs': `${print}; ${change}; setTimeout(() => ${print}, 10);` }),
   );
-  expect(findings).toEqual([]);
-  expect(lines).toEqual(['done', 'true']);
-  const failing = await runOf(
-    `require('node:async_hooks').createHook({ init() { throw new Error('a mistake'); } }).enable();
-     Promise.resolve().then(() => console.log('goes on'));`,
-  );
-  expect(new Set(failing.lines)).toEqual(new Set(['Uncaught Error: a mistake']));
+  const ofRun = ['false', 'false', 'true', 'true'];
+  expect(lines).toEqual([...ofRun, ...ofRun]);
 });
 
 const changes = `
@@ -101,8 +92,7 @@ const changes = `
 test('each program has its own changes of classes, modules and settings, and later runs have none of them', async () => {
   const asNew = 'undefined,undefined,undefined,undefined,undefined,function 10 false';
   for (let run = 1; run <= 2; run += 1) {
-    const { findings, lines } = await runOf(changes, changes);
-    expect(findings).toEqual([]);
+    const { lines } = await runOf(changes, changes);
     expect(lines).toEqual([asNew, asNew, '2 1 1 77', '2 1 1 77']);
   }
   expect(['last' in Array.prototype, 'first' in Array.prototype, 'big' in String.prototype]).toEqual([
@@ -124,8 +114,7 @@ test('symbols, getters and final properties of classes change as on Node, for on
     setTimeout(() => console.log(Promise.prototype[one], Promise.prototype[two], new Map().size), 10);`;
   const refusal = 'Property description must be an object: undefined';
   for (let run = 1; run <= 2; run += 1) {
-    const { findings, lines } = await runOf(text, text);
-    expect(findings).toEqual([]);
+    const { lines } = await runOf(text, text);
     expect([...lines].sort()).toEqual(['1 2 3', '1 2 3', refusal, refusal, 'false false 0', 'false false 0']);
   }
 });
@@ -142,29 +131,6 @@ test('what other code of the thread has changed stays', async () => {
   }
 });
 
-test('a change that a program makes later is undone after the run; a violation of other hosts is then in doubt', async () => {
-  const late = `setTimeout(() => { Array.prototype.late = 1; }, 10);`;
-  const victim = `setTimeout(() => { if ([].late) throw new Error('too late'); }, 100);`;
-  const disturbed = await runOf(late, victim);
-  expect(disturbed.findings).toEqual([]);
-  expect(disturbed.undecided).toEqual([
-    {
-      property: 'process-alive',
-      message: expect.stringMatching(/a program changed Array\.prototype\.late .*too late/) as string,
-    },
-  ]);
-  expect('late' in Array.prototype).toBe(false);
-  expect((await runOf(victim)).findings).toEqual([]);
-});
-
-test('a violation is not in doubt because a program allowed more listeners while it ran', async () => {
-  const late = `setTimeout(() => { require('node:events').defaultMaxListeners = 50; }, 10);`;
-  const failing = `setTimeout(() => { throw new Error('a mistake'); }, 100);`;
-  const { findings, undecided } = await runOf(late, failing);
-  expect(findings).toHaveLength(1);
-  expect(undecided).toEqual([]);
-});
-
 test('a late change of one program stays, although another program has its own', async () => {
   const early = `Promise.delay = 'early'; setInterval(() => {}, 5);`;
   const late = `
@@ -174,32 +140,23 @@ test('a late change of one program stays, although another program has its own',
   expect('delay' in Promise).toBe(false);
 });
 
-test('a late change does not make a run look as if it depended on more than its seed', async () => {
-  const world = worldOf(`setTimeout(() => {
-    if (![].late) setTimeout(() => {}, 20);
-    Array.prototype.late = 1;
-  }, 10);`);
-  expect(await inMacrotask(() => verifySeed(world, 1))).toEqual({ same: true });
-});
-
-test('each run gets the warnings that Node gives once in a process', async () => {
-  const text = `
-    const old = require('node:util').deprecate(() => {}, 'old() is deprecated', 'OLD');
-    old();
-    old();
-    new Buffer(1);`;
-  const warning = 'DeprecationWarning: old() is deprecated';
-  expect([(await runOf(text)).lines, (await runOf(text)).lines]).toEqual([[warning], [warning]]);
-});
-
-test('memory behind a short buffer has only what the program wrote', async () => {
-  const text = `
-    const [first, second] = ['first', 'second', 'ü'.repeat(5_000)].map((text) => Buffer.from(text));
-    const { buffer, byteOffset } = second;
-    console.log(buffer.byteLength, byteOffset - first.byteOffset, Buffer.from(buffer).toString('latin1').replace(/\\0+/g, ' '));
-    console.log(Buffer.from('Zm9v', 'base64').toString(), Buffer.from('4', 'hex').length, Buffer.from('').length);
-    try { Buffer.from('a', 'wrong'); } catch ({ code }) { console.log(code); }`;
-  const runs = [await runOf(text), await runOf(text)];
-  for (const { lines } of runs)
-    expect(lines).toEqual(['8192 8 first second ', 'foo 0 0', 'ERR_UNKNOWN_ENCODING']);
+test('what one program changes in parts of Node and JavaScript, no later one sees', async () => {
+  const program = `
+    const { SourceMap } = require('node:module');
+    const os = require('node:os');
+    const performance = require('node:perf_hooks');
+    const { getPrototypeOf } = Object;
+    const histogram = getPrototypeOf(performance.createHistogram());
+    const places = {
+      sourceMaps: SourceMap.prototype, os: os.constants, signals: os.constants.signals, features: process.features,
+      constants: require('node:constants'), performance: performance.constants, histogram, histograms: getPrototypeOf(histogram),
+      WebAssembly, memories: WebAssembly.Memory.prototype,
+    };
+    const changed = () => Object.keys(places).filter((name) => places[name].mine !== undefined);
+    console.log('before', changed());
+    for (const place of Object.values(places)) place.mine = 1;
+    console.log('after', changed());`;
+  const lines = await expectSameAsNode(program, 'program.cjs');
+  expect(lines[0]).toBe('before []');
+  expect((await runOf(program)).lines).toEqual(lines);
 });

@@ -1,13 +1,7 @@
 /** Locks, time limits, extensions: what a program sees is recorded from PostgreSQL 15. Times are in tenths of a second. */
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { scenario } from '../../../scenarios/index.ts';
-import { inMacrotask } from '../../../scenarios/run/macrotask.ts';
-import { runSeed } from '../../../scenarios/run/run-seed.ts';
-import { postgres } from '../../../scenarios/services/postgres.ts';
-import { services } from '../../../scenarios/services/services.ts';
+import { projectWith, runHosts } from '../../guest/harness.test-support.ts';
+import { database } from './database.test-support.ts';
 
 const begin = `
   import pg from 'pg';
@@ -99,25 +93,9 @@ const programs: { readonly [what: string]: readonly [text: string, lines: readon
 };
 
 async function linesOf(text: string, seed = 1, schema = ''): Promise<readonly string[]> {
-  const from = mkdtempSync(join(tmpdir(), 'postgres-'));
-  try {
-    symlinkSync(resolve('node_modules'), join(from, 'node_modules'));
-    writeFileSync(join(from, 'program.mjs'), `${begin}${text}\nprocess.exit();`);
-    const lines: string[] = [];
-    writeFileSync(join(from, 'schema.sql'), schema);
-    const db = postgres({ schema: join(from, 'schema.sql') });
-    const process = services({ program: './program.mjs', db }, { from });
-    const world = scenario({ name: 'postgres', nodes: 2, durationMs: 20_000, properties: [], process });
-    const listener = {
-      printed: ({ text: line }: { text?: unknown }, { node }: { node: number }) => {
-        if (node === 0) lines.push(String(line));
-      },
-    };
-    const { findings } = await inMacrotask(() => runSeed(world, seed, { listener }));
-    return [...lines, ...findings.map(({ message }) => message)];
-  } finally {
-    rmSync(from, { recursive: true });
-  }
+  const folder = projectWith({ 'program.mjs': `${begin}${text}\nprocess.exit();` });
+  const { linesByHost } = await runHosts(folder, { program: 'program.mjs', db: database(schema) }, { seed });
+  return linesByHost['program']!;
 }
 
 test.each(Object.entries(programs))('%s', async (_what, [text, lines]) => {

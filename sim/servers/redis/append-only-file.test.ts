@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { listen } from './listen.ts';
 import { requestOf } from './requests.ts';
-import { RedisServer, redisMissing } from '../../../scenarios/recording/redis.test-support.ts';
+import { RedisServer, redisMissing } from './testing/real-redis.test-support.ts';
 import { answersOf } from './testing/raw-client.test-support.ts';
 
 const missing = redisMissing();
@@ -23,6 +23,8 @@ const changes = commands(
   ...[
     'SET a 1 EX 100000',
     'SET gone 1 PX 1',
+    // That key has expired when this wait is over.
+    'BLPOP none 0.005',
     'INCR n',
     'INCRBYFLOAT f 0.1',
     'APPEND text abc',

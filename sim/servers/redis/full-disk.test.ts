@@ -5,9 +5,10 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { Group } from './testing/group.test-support.ts';
 
 let group: Group;
-beforeAll(() => {
+beforeAll(async () => {
   group = new Group();
   vi.spyOn(console, 'log').mockReturnValue();
+  await group.start('redis', 'simulated', ['--appendonly', 'yes']);
 });
 afterAll(async () => {
   vi.restoreAllMocks();
@@ -20,7 +21,6 @@ const block = (server: string, file: string): void =>
 
 test('CONFIG REWRITE and BGREWRITEAOF leave a Redis server alive', async () => {
   const warnings = vi.spyOn(console, 'error').mockReturnValue();
-  await group.start('redis', 'simulated', ['--appendonly', 'yes']);
   block('redis', 'redis.conf');
   block('redis', 'appendonly.aof');
   expect(await group.ask('redis', 'CONFIG', 'REWRITE')).toMatch(/^-ERR Rewriting config file: /);

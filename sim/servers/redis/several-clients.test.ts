@@ -1,13 +1,15 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { bothServers, missing } from './testing/both-servers.test-support.ts';
+import { answersOf } from './testing/raw-client.test-support.ts';
 
 const servers = bothServers();
 
-/** The answers that each client gets. Steps are `client: command`, or a time to wait. */
+const patiently = { timeout: 60_000, interval: 5 };
+
+/** The answers that each client gets. A step is `client: command`, or waits for an answer: `client hears: text`, `until: command → text`. */
 async function heard(port: number, steps: readonly string[]): Promise<{ readonly [client: string]: string }> {
   const sockets = new Map<string, Socket>();
   const texts: { [client: string]: string } = {};
@@ -23,8 +25,13 @@ async function heard(port: number, steps: readonly string[]): Promise<{ readonly
     return socket;
   };
   for (const text of ['z: FLUSHALL', ...steps]) {
-    const [, name, command] = /^(\w+): (.*)$/.exec(text) as unknown as [string, string, string];
-    if (name === 'wait') await sleep(Number(command));
+    const [, name, command] = /^([\w ]+): (.*)$/s.exec(text) as unknown as [string, string, string];
+    if (name === 'until') {
+      const [asked, wanted] = command.split(' → ') as [string, string];
+      const ask = async () => (await answersOf(port, [asked.split(' ')]))[0];
+      await expect.poll(ask, patiently).toContain(wanted);
+    } else if (name.endsWith(' hears'))
+      await vi.waitFor(() => expect(texts[name.split(' ')[0]!]).toContain(command), patiently);
     else socketOf(name).write(`${command}\r\n`);
     // A server may read the first PING before the command of this step, but not the second one.
     for (let i = 0; i < 2; i += 1) {
@@ -90,7 +97,7 @@ const stories: { readonly [story: string]: readonly string[] } = {
       'a: PING',
       'a: EXEC',
     ],
-    ...['b: SET w 1 PX 30', 'a: WATCH w', 'wait: 40', 'a: MULTI', 'a: PING', 'a: EXEC'],
+    ...['a: SET w 1 PX 100\r\nWATCH w', 'until: DBSIZE → :0', 'a: MULTI', 'a: PING', 'a: EXEC'],
   ],
   'messages and keyspace notifications': [
     ...[
@@ -105,7 +112,7 @@ const stories: { readonly [story: string]: readonly string[] } = {
       'c: CONFIG SET notify-keyspace-events KEA',
       'b: PSUBSCRIBE __key*',
       'c: SET e 1 PX 1',
-      'wait: 150',
+      'b hears: __keyevent@0__:expired',
       'c: GET e',
     ],
     ...[
@@ -137,7 +144,7 @@ const stories: { readonly [story: string]: readonly string[] } = {
     ...['a: WATCH k', 'b: SELECT 1', 'b: SET k 1', 'b: SWAPDB 0 1', 'a: MULTI', 'a: PING', 'a: EXEC'],
   ],
   'a key that has ended is removed, even if nobody asks for it': [
-    ...['a: SET a 1 PX 30', 'a: SET b 1', 'wait: 250', 'a: DBSIZE'],
+    ...['a: SET a 1 PX 30', 'a: SET b 1', 'until: DBSIZE → :1', 'a: DBSIZE'],
   ],
   'the order of events, and those that do not happen': [
     ...['a: CONFIG SET notify-keyspace-events KEAn', 'b: PSUBSCRIBE __keyevent*', 'a: SET new 1'],
@@ -146,7 +153,7 @@ const stories: { readonly [story: string]: readonly string[] } = {
     ...['a: XACK s g 1-1', 'a: XGROUP DELCONSUMER s g c', 'a: SORT l STORE sorted'],
     ...['a: CONFIG SET notify-keyspace-events ""'],
   ],
-  'after an error of the protocol, the connection is closed': ['a: SET k "x', 'wait: 20'],
+  'after an error of the protocol, the connection is closed': ['a: SET k "x', 'a hears: (ended)'],
   'inline commands': ['a: set  k "a b\\n\\x41\\""', "a: get 'k'", 'a: ', 'a: get "k', 'a: ping'],
 };
 

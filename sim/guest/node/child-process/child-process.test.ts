@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { outputsOf } from '../../../../scenarios/services/same-as-node.test-support.ts';
+import type { Files } from '../../harness.test-support.ts';
+import { expectSameAsNode } from '../../same-as-node.test-support.ts';
 
 /** Cases run at once, because real processes start slowly. Their results are printed in order. */
 const programOf = (cases: string): string => `
@@ -19,11 +20,10 @@ const programOf = (cases: string): string => `
   Object.keys(cases).forEach((name, i) => console.log(name, results[i]));
   console.log('done');`;
 
-async function expectSame(cases: string, files: { readonly [path: string]: string } = {}): Promise<void> {
-  const { node, simulated } = await outputsOf({ 'program.mjs': programOf(cases), ...files });
-  expect(node.join('\n')).not.toContain('FAILED');
-  expect(node).toContain('done');
-  expect(simulated).toEqual(node);
+async function expectSame(cases: string, files: Files = {}): Promise<void> {
+  const lines = await expectSameAsNode({ 'program.mjs': programOf(cases), ...files });
+  expect(lines.join('\n')).not.toContain('FAILED');
+  expect(lines).toContain('done');
 }
 
 test('children start with their arguments, environment and folder, and end with their codes', () =>

@@ -1,9 +1,11 @@
-/** Programs make keys, sign and encrypt as on Node. All random numbers are the seed's. */
+/** Programs make keys, sign and encrypt as on Node. All random numbers come from the seed. */
 import { expect, test } from 'vitest';
-import { outputsOf } from '../../../../scenarios/services/same-as-node.test-support.ts';
+import { runProgram } from '../../harness.test-support.ts';
+import { printEnd } from '../../kernel/ending.test-support.ts';
+import { expectSameAsNode, outputsOf } from '../../same-as-node.test-support.ts';
 
-const programs: { readonly [what: string]: string } = {
-  'pairs of keys, and their signatures': `
+test('pairs of keys, and their signatures', () =>
+  expectSameAsNode(`
     import crypto from 'node:crypto';
     import { promisify } from 'node:util';
     const data = Buffer.from('hello');
@@ -31,8 +33,10 @@ const programs: { readonly [what: string]: string } = {
     console.log(crypto.publicEncrypt({ key: publicKey, padding: 1 }, data).length);
     console.log(Object.keys(await promisify(crypto.generateKeyPair)('x25519')));
     const wrong = [['rsa', {}], ['rsa', { modulusLength: -1 }], ['ec', { namedCurve: 'none' }], ['none'], ['ec'], ['dh', { group: 'none' }]];
-    for (const given of wrong) try { crypto.generateKeyPairSync(...given); } catch ({ code, message }) { console.log(code, message); }`,
-  'keys with a password, and secret keys': `
+    for (const given of wrong) try { crypto.generateKeyPairSync(...given); } catch ({ code, message }) { console.log(code, message); }`));
+
+test('keys with a password, and secret keys', () =>
+  expectSameAsNode(`
     import crypto from 'node:crypto';
     const encoding = { type: 'pkcs8', cipher: 'aes-256-cbc', passphrase: 'top secret' };
     const { publicKey, privateKey } = crypto.generateKeyPairSync('ec', { namedCurve: 'P-384',
@@ -49,8 +53,10 @@ const programs: { readonly [what: string]: string } = {
     console.log(crypto.generateKeySync('aes', { length: 192 }).symmetricKeySize, crypto.generateKeySync('hmac', { length: 80 }).symmetricKeySize);
     crypto.generateKey('hmac', { length: 64 }, (error, key) => console.log(error, key.export().length));
     console.log(crypto.generatePrimeSync(64, { bigint: true }).toString(2).length, crypto.generatePrimeSync(32, { add: 12n, rem: 11n, bigint: true }) % 12n);
-    console.log(crypto.checkPrimeSync(crypto.generatePrimeSync(64, { safe: true })));`,
-  'the asynchronous context of callbacks': `
+    console.log(crypto.checkPrimeSync(crypto.generatePrimeSync(64, { safe: true })));`));
+
+test('the asynchronous context of callbacks', () =>
+  expectSameAsNode(`
     import crypto from 'node:crypto';
     import { AsyncLocalStorage } from 'node:async_hooks';
     const context = new AsyncLocalStorage();
@@ -64,8 +70,10 @@ const programs: { readonly [what: string]: string } = {
     await within('sign', (done) => crypto.sign(null, Buffer.from('x'), privateKey, done));
     await within('verify', (done) => crypto.verify(null, Buffer.from('x'), privateKey, Buffer.alloc(64), done));
     await within('checkPrime', (done) => crypto.checkPrime(7n, done));
-    await within('digest', (done) => crypto.subtle.digest('SHA-1', new Uint8Array(1)).then(done));`,
-  'wrong arguments of WebCrypto, and buffers that are used again': `
+    await within('digest', (done) => crypto.subtle.digest('SHA-1', new Uint8Array(1)).then(done));`));
+
+test('wrong arguments of WebCrypto, and buffers that are used again', () =>
+  expectSameAsNode(`
     const { subtle } = globalThis.crypto;
     const show = async (call) => { try { console.log(Buffer.from(await call()).toString('hex')); }
       catch ({ name, code, message }) { console.log(name, code, /passed algorithm/.test(message) || message); } };
@@ -97,8 +105,10 @@ const programs: { readonly [what: string]: string } = {
     const wrapping = await subtle.generateKey({ name: 'AES-KW', length: 128 }, false, ['wrapKey', 'unwrapKey']);
     const wrapped = await subtle.wrapKey('jwk', key, wrapping, 'AES-KW');
     console.log((await subtle.unwrapKey('jwk', wrapped, wrapping, 'AES-KW', 'AES-CBC', true, ['encrypt'])).algorithm);
-    await show(() => subtle.generateKey({ name: 'HMAC', hash: 'SHA-256' }, false, []));`,
-  'random numbers, and what is wrong with their arguments': `
+    await show(() => subtle.generateKey({ name: 'HMAC', hash: 'SHA-256' }, false, []));`));
+
+test('random numbers, and what is wrong with their arguments', () =>
+  expectSameAsNode(`
     import crypto from 'node:crypto';
     import { promisify } from 'node:util';
     const show = (call) => { try { const made = call(); console.log(typeof made === 'number' || made?.length); }
@@ -114,8 +124,10 @@ const programs: { readonly [what: string]: string } = {
     for (const name of ['pbkdf2', 'hkdf']) show(() => crypto[name]('a', 'b', 1, 20, 'none', () => {}));
     for (const name of ['scrypt', 'randomBytes']) show(() => crypto[name](1, 2, 3));
     console.log((await promisify(crypto.scrypt)('a', 'b', 8)).toString('hex'), (await promisify(crypto.randomBytes)(3)).length);
-    crypto.randomInt(3, (error, number) => console.log(error, number < 3));`,
-  'secrets of two parties': `
+    crypto.randomInt(3, (error, number) => console.log(error, number < 3));`));
+
+test('secrets of two parties', () =>
+  expectSameAsNode(`
     import crypto from 'node:crypto';
     const group = [crypto.getDiffieHellman('modp14'), new crypto.DiffieHellmanGroup('modp14')];
     const curve = [crypto.createECDH('secp256k1'), new crypto.ECDH('secp256k1')];
@@ -130,8 +142,10 @@ const programs: { readonly [what: string]: string } = {
       const [a, b] = [crypto.generateKeyPairSync(type, options), crypto.generateKeyPairSync(type, options)];
       const [one, two] = [[a, b], [b, a]].map(([{ privateKey }, { publicKey }]) => crypto.diffieHellman({ privateKey, publicKey }));
       console.log(type, one.equals(two), one.length > 30);
-    }`,
-  'signatures and ciphers of WebCrypto': `
+    }`));
+
+test('signatures and ciphers of WebCrypto', () =>
+  expectSameAsNode(`
     const { subtle } = crypto;
     const data = new TextEncoder().encode('hello');
     const text = (bytes) => Buffer.from(bytes).toString();
@@ -164,8 +178,10 @@ const programs: { readonly [what: string]: string } = {
     await show('no use', () => subtle.generateKey(hmac, true, []));
     await show('unknown', () => subtle.digest('MD5', data));
     await show('wrong text', async () => subtle.decrypt({ name: 'AES-GCM', iv: data },
-      await subtle.generateKey({ name: 'AES-GCM', length: 256 }, true, ['decrypt']), new Uint8Array(40)));`,
-  'derived and wrapped keys of WebCrypto': `
+      await subtle.generateKey({ name: 'AES-GCM', length: 256 }, true, ['decrypt']), new Uint8Array(40)));`));
+
+test('derived and wrapped keys of WebCrypto', () =>
+  expectSameAsNode(`
     const { subtle } = crypto;
     const data = new TextEncoder().encode('hello');
     const hex = (bytes) => Buffer.from(bytes).toString('hex');
@@ -185,14 +201,18 @@ const programs: { readonly [what: string]: string } = {
     const unwrapped = await subtle.unwrapKey('raw', wrapped, wrapping, 'AES-KW', hmac, true, ['sign']);
     console.log(wrapped.byteLength, hex(await subtle.exportKey('raw', unwrapped)) === hex(await subtle.exportKey('raw', secret)));
     const jwk = await subtle.importKey('jwk', { kty: 'oct', k: 'AAAA' }, hmac, true, ['sign']);
-    console.log(jwk.type, hex(await subtle.sign('HMAC', jwk, data)), hex(await subtle.digest('sha-256', data)));`,
-};
+    console.log(jwk.type, hex(await subtle.sign('HMAC', jwk, data)), hex(await subtle.digest('sha-256', data)));`));
 
-test.each(Object.entries(programs))('%s', async (_what, text) => {
-  const { node, simulated } = await outputsOf(text);
-  expect(node).not.toEqual([]);
-  expect(simulated).toEqual(node);
-});
+test('contexts reach the callbacks of crypto', () =>
+  expectSameAsNode(
+    printEnd +
+      `
+    import { AsyncLocalStorage } from 'node:async_hooks';
+    import { pbkdf2, randomBytes } from 'node:crypto';
+    const user = new AsyncLocalStorage();
+    const first = new Promise((done) => user.run('Ann', () => randomBytes(8, () => done(console.log(user.getStore())))));
+    user.run('Bob', () => pbkdf2('a', 'b', 1, 8, 'sha1', () => first.then(() => setTimeout(() => console.log(user.getStore())))));`,
+  ));
 
 test('keys and signatures are the same in each run of a seed', async () => {
   const text = `
@@ -204,9 +224,9 @@ test('keys and signatures are the same in each run of a seed', async () => {
       console.log(crypto.sign(type === 'ed25519' ? null : 'sha256', Buffer.from('hello'), key).toString('hex'));
     }
     console.log(crypto.createECDH('secp256k1').generateKeys('hex'), crypto.getDiffieHellman('modp14').generateKeys('hex').slice(0, 400));`;
-  const [first, second] = [await outputsOf(text, 'program.cjs'), await outputsOf(text, 'program.cjs')];
-  expect(first.simulated).toHaveLength(7);
-  expect(second.simulated).toEqual(first.simulated);
+  const { node, simulated } = await outputsOf(text, 'program.cjs');
+  expect(simulated).toHaveLength(7);
+  expect((await runProgram(text, { file: 'program.cjs' })).lines).toEqual(simulated);
   // Node draws its own.
-  expect(first.simulated).not.toEqual(first.node);
+  expect(simulated).not.toEqual(node);
 });

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { isOnNode20, outputsOf } from '../../../../scenarios/services/same-as-node.test-support.ts';
+import { runProgram } from '../../harness.test-support.ts';
+import { expectSameAsNode, isOnNode20, outputsOf } from '../../same-as-node.test-support.ts';
 
-const programs = {
-  'whole files, synchronously': `
+test('whole files, synchronously', () =>
+  expectSameAsNode(`
     import fs from 'node:fs';
     fs.writeFileSync('a.txt', 'one\\n');
     fs.appendFileSync('a.txt', 'two\\n');
@@ -18,8 +19,10 @@ const programs = {
     fs.renameSync('b.txt', 'c.txt');
     console.log(fs.existsSync('b.txt'), fs.existsSync('c.txt'));
     fs.unlinkSync('c.txt');
-    console.log(fs.readdirSync('.').filter((name) => name.endsWith('.txt')));`,
-  'whole files, with callbacks and promises': `
+    console.log(fs.readdirSync('.').filter((name) => name.endsWith('.txt')));`));
+
+test('whole files, with callbacks and promises', () =>
+  expectSameAsNode(`
     import fs from 'node:fs';
     import { promisify } from 'node:util';
     import { readFile, writeFile, appendFile, stat, rm } from 'node:fs/promises';
@@ -34,8 +37,10 @@ const programs = {
         await rm('a.txt');
         fs.exists('a.txt', console.log);
       });
-    });`,
-  'open files': `
+    });`));
+
+test('open files', () =>
+  expectSameAsNode(`
     import fs from 'node:fs';
     import { promisify } from 'node:util';
     const { O_CREAT, O_EXCL, O_RDWR, O_APPEND } = fs.constants;
@@ -59,8 +64,10 @@ const programs = {
       const { bytesRead, buffer: same } = await promisify(fs.read)(log, Buffer.alloc(3), 0, 3, 1);
       console.log(bytesRead, same.toString(), await promisify(fs.write)(log, 'xy'));
       fs.fsync(log, (...args) => { console.log(args); fs.close(log, (...args) => console.log(args)); });
-    });`,
-  'file handles': `
+    });`));
+
+test('file handles', () =>
+  expectSameAsNode(`
     import { open } from 'node:fs/promises';
     const file = await open('a', 'w+');
     console.log(await file.write('one\\ntwo\\n'), (await file.writev([Buffer.from('three')])).bytesWritten);
@@ -81,8 +88,10 @@ const programs = {
     const target = await open('b', 'w');
     const stream = target.createWriteStream();
     stream.on('finish', () => console.log('finish')).on('close', () => console.log('closed', target.fd));
-    stream.end('bytes');`,
-  streams: `
+    stream.end('bytes');`));
+
+test('streams', () =>
+  expectSameAsNode(`
     import fs from 'node:fs';
     import { pipeline } from 'node:stream/promises';
     const out = fs.createWriteStream('a');
@@ -101,8 +110,10 @@ const programs = {
           fs.createWriteStream('.').on('error', (error) => console.log(error.message));
         });
       });
-    });`,
-  folders: `
+    });`));
+
+test('folders', () =>
+  expectSameAsNode(`
     import fs from 'node:fs';
     import { join, relative } from 'node:path';
     console.log(relative('.', fs.mkdirSync('a/b/c', { recursive: true })), fs.mkdirSync('a/b', { recursive: true }), fs.mkdirSync('z'));
@@ -124,8 +135,10 @@ const programs = {
     fs.rmdirSync('a');
     fs.rmSync('none', { force: true });
     const made = fs.mkdtempSync('t-');
-    console.log(fs.existsSync('z'), fs.existsSync('a'), made.length, fs.statSync(made).isDirectory());`,
-  'stats and times': `
+    console.log(fs.existsSync('z'), fs.existsSync('a'), made.length, fs.statSync(made).isDirectory());`));
+
+test('stats and times', () =>
+  expectSameAsNode(`
     import fs from 'node:fs';
     fs.writeFileSync('a', 'abc', { mode: 0o640 });
     const stats = fs.statSync('a');
@@ -137,8 +150,10 @@ const programs = {
     const before = Date.now() - 1000;
     fs.appendFileSync('a', 'd');
     console.log(fs.statSync('a').mtimeMs > before);
-    fs.stat('a', { bigint: true }, (error, { size, ino }) => console.log(error, size, typeof ino));`,
-  links: `
+    fs.stat('a', { bigint: true }, (error, { size, ino }) => console.log(error, size, typeof ino));`));
+
+test('links', () =>
+  expectSameAsNode(`
     import fs from 'node:fs';
     import { basename } from 'node:path';
     fs.mkdirSync('d');
@@ -153,29 +168,10 @@ const programs = {
     fs.unlinkSync('d/a');
     console.log(fs.existsSync('d/to-a'), fs.readFileSync('same', 'utf8'), fs.statSync('same').nlink);
     fs.symlinkSync('loop', 'loop');
-    try { fs.readFileSync('loop'); } catch (error) { console.log(error.message); }`,
-  errors: `
-    import fs from 'node:fs';
-    const say = ({ name, message, code, errno, syscall, path, dest }) => console.log(name, message, code, errno, syscall, path, dest);
-    fs.writeFileSync('file', '1');
-    fs.mkdirSync('full/x', { recursive: true });
-    for (const wrong of [
-      () => fs.readFileSync('none'), () => fs.readFileSync('.'), () => fs.writeFileSync('none/a', ''), () => fs.writeFileSync('.', ''),
-      () => fs.openSync('file', 'wx'), () => fs.openSync('file', 'q'), () => fs.closeSync(999), () => fs.readSync(999, Buffer.alloc(1)),
-      () => fs.mkdirSync('full'), () => fs.mkdirSync('none/a'), () => fs.mkdirSync('file/a', { recursive: true }), () => fs.mkdirSync('file', { recursive: true }),
-      () => fs.rmdirSync('full'), () => fs.rmdirSync('file'), () => fs.unlinkSync('full'), () => fs.unlinkSync('none'), () => fs.rmSync('full'), () => fs.rmSync('none'),
-      () => fs.readdirSync('none'), () => fs.readdirSync('file'), () => fs.renameSync('none', 'a'), () => fs.renameSync('file', 'full'), () => fs.renameSync('full', 'file'),
-      () => fs.renameSync('full', 'full/x/y'), () => fs.copyFileSync('none', 'a'), () => fs.copyFileSync('file', 'file', fs.constants.COPYFILE_EXCL), () => fs.accessSync('none'), () => fs.accessSync('file', fs.constants.X_OK),
-      () => fs.statSync('file/a'), () => fs.lstatSync('none'), () => fs.readlinkSync('file'), () => fs.linkSync('none', 'a'), () => fs.symlinkSync('a', 'file'), () => fs.truncateSync('none'),
-      () => fs.mkdtempSync('none/a-'), () => fs.utimesSync('none', 1, 1), () => fs.chmodSync('none', 0), () => fs.writeSync(fs.openSync('file'), 'a'),
-      () => fs.readFileSync(undefined), () => fs.readFileSync('a\\0b'), () => fs.writeFileSync('a', {}), () => fs.readFile('a'), () => fs.statSync(5),
-    ]) { try { wrong(); console.log('fine', String(wrong)); } catch (error) { say(error); } }
-    for (const wrong of [
-      () => fs.promises.readFile('none'), () => fs.promises.open('none/a', 'w'), () => fs.promises.rm('none'), () => fs.promises.realpath('none'),
-      () => fs.promises.opendir('none'), () => fs.promises.writeFile('a', null),
-    ]) await wrong().then(() => console.log('fine'), say);
-    fs.readFile('none', say);`,
-  'paths that Linux follows': `
+    try { fs.readFileSync('loop'); } catch (error) { console.log(error.message); }`));
+
+test('paths that Linux follows', () =>
+  expectSameAsNode(`
     import fs from 'node:fs';
     const say = (call) => { try { console.log(call()); } catch ({ message }) { console.log(message); } };
     fs.mkdirSync('d/e', { recursive: true });
@@ -195,23 +191,10 @@ const programs = {
     say(() => fs.readdirSync('d', { encoding: 'hex' }));
     const odd = Buffer.from([0x64, 0x2f, 0xff, 0x62]);
     fs.writeFileSync(odd, 'odd');
-    say(() => [fs.readFileSync(odd, 'utf8'), ...fs.readdirSync('d', 'buffer')]);`,
-  'copies of folders': `
-    import fs from 'node:fs';
-    fs.mkdirSync('a/b', { recursive: true });
-    fs.writeFileSync('a/f', '1', { mode: 0o640 });
-    fs.symlinkSync('f', 'a/l');
-    for (const copy of [async (...given) => fs.cpSync(...given), fs.promises.cp]) {
-      for (const [from, to, options] of [
-        ['a', 'n/z', { recursive: true, verbatimSymlinks: true }], ['a', 'n/z', { recursive: true, force: false, errorOnExist: true }],
-        ['a', 'a', { recursive: true }], ['a', 'a/b/c', { recursive: true }], ['a', 'q'], ['a', 'a/f', { recursive: true }], ['a/f', 'a'],
-        ['a', 'w', { recursive: true, filter: (name) => !name.endsWith('f') }], ['none', 'q'],
-      ]) await copy(from, to, options).then(() => console.log('copied'), ({ code, message }) => console.log(code, message));
-      console.log(fs.readdirSync('n', { recursive: true }).sort(), fs.readdirSync('w').sort(), fs.readlinkSync('n/z/l'), fs.statSync('n/z/f').mode);
-      fs.rmSync('n', { recursive: true });
-      fs.rmSync('w', { recursive: true });
-    }`,
-  'folders below others': `
+    say(() => [fs.readFileSync(odd, 'utf8'), ...fs.readdirSync('d', 'buffer')]);`));
+
+test('folders below others', () =>
+  expectSameAsNode(`
     import fs from 'node:fs';
     for (const name of ['a/b/c', 'a/d']) fs.mkdirSync(name, { recursive: true });
     for (const name of ['a/f', 'a/b/c/g', 'a/d/h']) fs.writeFileSync(name, '');
@@ -221,8 +204,10 @@ const programs = {
       show(await fs.promises.readdir('a', options));
       show(await new Promise((done) => fs.readdir('a', options, (error, all) => done(all))));
       await fs.promises.readdir('none', options).catch(({ message }) => console.log(message));
-    }`,
-  'watched files': `
+    }`));
+
+test('watched files', () =>
+  expectSameAsNode(`
     import fs from 'node:fs';
     import { setTimeout as sleep } from 'node:timers/promises';
     // A busy machine may let a long timer end before it tells what happened.
@@ -259,20 +244,73 @@ const programs = {
     for await (const { eventType, filename } of fs.promises.watch('d')) {
       console.log(eventType, filename);
       break;
-    }`,
-  'the operating system': `
+    }`));
+
+test('the operating system', () =>
+  expectSameAsNode(`
     import fs from 'node:fs';
     fs.writeFileSync('/dev/null', 'lost');
     console.log(fs.readFileSync('/dev/null').length, fs.statSync('/dev/null').isCharacterDevice(), fs.readFileSync('/etc/hostname', 'utf8').length > 1);
     console.log(process.umask(0o77), process.umask());
     fs.writeFileSync('a', '');
-    console.log(fs.statSync('a').mode, await (await fs.openAsBlob('a')).text());`,
-};
+    console.log(fs.statSync('a').mode, await (await fs.openAsBlob('a')).text());`));
 
-test.each(Object.entries(programs))('%s: as on Node', async (_name, text) => {
+/** Newer versions of Node have other words for the errors of a copy. */
+async function expectSameErrors(text: string): Promise<void> {
   const { node, simulated } = await outputsOf(text);
-  expect(node).not.toEqual([]);
-  // Newer versions have other words for the errors of a copy.
   const compared = (line: string): string => (isOnNode20 ? line : line.replace(/^(ERR_FS_\w+) .*/, '$1'));
+  expect(node).not.toEqual([]);
   expect(simulated.map(compared)).toEqual(node.map(compared));
+}
+
+test('errors', () =>
+  expectSameErrors(`
+    import fs from 'node:fs';
+    const say = ({ name, message, code, errno, syscall, path, dest }) => console.log(name, message, code, errno, syscall, path, dest);
+    fs.writeFileSync('file', '1');
+    fs.mkdirSync('full/x', { recursive: true });
+    for (const wrong of [
+      () => fs.readFileSync('none'), () => fs.readFileSync('.'), () => fs.writeFileSync('none/a', ''), () => fs.writeFileSync('.', ''),
+      () => fs.openSync('file', 'wx'), () => fs.openSync('file', 'q'), () => fs.closeSync(999), () => fs.readSync(999, Buffer.alloc(1)),
+      () => fs.mkdirSync('full'), () => fs.mkdirSync('none/a'), () => fs.mkdirSync('file/a', { recursive: true }), () => fs.mkdirSync('file', { recursive: true }),
+      () => fs.rmdirSync('full'), () => fs.rmdirSync('file'), () => fs.unlinkSync('full'), () => fs.unlinkSync('none'), () => fs.rmSync('full'), () => fs.rmSync('none'),
+      () => fs.readdirSync('none'), () => fs.readdirSync('file'), () => fs.renameSync('none', 'a'), () => fs.renameSync('file', 'full'), () => fs.renameSync('full', 'file'),
+      () => fs.renameSync('full', 'full/x/y'), () => fs.copyFileSync('none', 'a'), () => fs.copyFileSync('file', 'file', fs.constants.COPYFILE_EXCL), () => fs.accessSync('none'), () => fs.accessSync('file', fs.constants.X_OK),
+      () => fs.statSync('file/a'), () => fs.lstatSync('none'), () => fs.readlinkSync('file'), () => fs.linkSync('none', 'a'), () => fs.symlinkSync('a', 'file'), () => fs.truncateSync('none'),
+      () => fs.mkdtempSync('none/a-'), () => fs.utimesSync('none', 1, 1), () => fs.chmodSync('none', 0), () => fs.writeSync(fs.openSync('file'), 'a'),
+      () => fs.readFileSync(undefined), () => fs.readFileSync('a\\0b'), () => fs.writeFileSync('a', {}), () => fs.readFile('a'), () => fs.statSync(5),
+    ]) { try { wrong(); console.log('fine', String(wrong)); } catch (error) { say(error); } }
+    for (const wrong of [
+      () => fs.promises.readFile('none'), () => fs.promises.open('none/a', 'w'), () => fs.promises.rm('none'), () => fs.promises.realpath('none'),
+      () => fs.promises.opendir('none'), () => fs.promises.writeFile('a', null),
+    ]) await wrong().then(() => console.log('fine'), say);
+    fs.readFile('none', say);`));
+
+test('copies of folders', () =>
+  expectSameErrors(`
+    import fs from 'node:fs';
+    fs.mkdirSync('a/b', { recursive: true });
+    fs.writeFileSync('a/f', '1', { mode: 0o640 });
+    fs.symlinkSync('f', 'a/l');
+    for (const copy of [async (...given) => fs.cpSync(...given), fs.promises.cp]) {
+      for (const [from, to, options] of [
+        ['a', 'n/z', { recursive: true, verbatimSymlinks: true }], ['a', 'n/z', { recursive: true, force: false, errorOnExist: true }],
+        ['a', 'a', { recursive: true }], ['a', 'a/b/c', { recursive: true }], ['a', 'q'], ['a', 'a/f', { recursive: true }], ['a/f', 'a'],
+        ['a', 'w', { recursive: true, filter: (name) => !name.endsWith('f') }], ['none', 'q'],
+      ]) await copy(from, to, options).then(() => console.log('copied'), ({ code, message }) => console.log(code, message));
+      console.log(fs.readdirSync('n', { recursive: true }).sort(), fs.readdirSync('w').sort(), fs.readlinkSync('n/z/l'), fs.statSync('n/z/f').mode);
+      fs.rmSync('n', { recursive: true });
+      fs.rmSync('w', { recursive: true });
+    }`));
+
+test('the seed decides which of two concurrent writes comes last', async () => {
+  const text = `
+    import { readFileSync, writeFile } from 'node:fs';
+    let ended = 0;
+    const tell = () => (ended += 1) === 2 && console.log(readFileSync('/tmp/a', 'utf8'));
+    writeFile('/tmp/a', 'first', tell);
+    writeFile('/tmp/a', 'other', tell);`;
+  const outcomes = new Set<string>();
+  for (let seed = 1; seed <= 10; seed += 1) outcomes.add((await runProgram(text, { seed })).lines.join());
+  expect([...outcomes].sort()).toEqual(['first', 'other']);
 });

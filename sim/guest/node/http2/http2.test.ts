@@ -1,11 +1,9 @@
-/** HTTP/2 behaves as on Node. Events of two streams have no fixed order, so each has an output of its own. */
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { outputsOf } from '../../../../scenarios/services/same-as-node.test-support.ts';
+import { folderWith, runHosts } from '../../harness.test-support.ts';
+import { expectSameAsNode } from '../../same-as-node.test-support.ts';
+import { certificates } from '../tls/certificates.test-support.ts';
 
-const inFile = (name: string): string =>
-  JSON.stringify(readFileSync(new URL(`certificates/${name}`, import.meta.url), 'utf8'));
-
+/** Events of two streams have no fixed order, so the programs print one line for each name. */
 const start = `
   import { once } from 'node:events';
   import http from 'node:http';
@@ -44,8 +42,10 @@ const start = `
   process.on('exit', () => Object.entries(stories).sort().forEach(([name, words]) => console.log(name + ': ' + words.join(', '))));
 `;
 
-const programs = {
-  'headers, bodies and trailers': `
+test('headers, bodies and trailers', () =>
+  expectSameAsNode(
+    start +
+      `
     const server = await serve({}, async (stream, headers, flags) => {
       const name = 'server ' + headers[':path'];
       watch(name, stream);
@@ -79,7 +79,12 @@ const programs = {
     await ask({ ':path': '/early' });
     await ask({ ':path': '/with space' });
     await end(client, server);`,
-  'flow control, and the number of streams': `
+  ));
+
+test('flow control, and the number of streams', () =>
+  expectSameAsNode(
+    start +
+      `
     let written = 0;
     const running = new Set();
     let most = 0;
@@ -126,7 +131,12 @@ const programs = {
     await closed(slow);
     tell('read', read);
     await end(client, server);`,
-  'streams that are cancelled, reset, or shorter than announced': `
+  ));
+
+test('streams that are cancelled, reset, or shorter than announced', () =>
+  expectSameAsNode(
+    start +
+      `
     const server = await serve({}, (stream, headers) => {
       const path = headers[':path'].slice(1);
       watch('server ' + path, stream);
@@ -164,7 +174,12 @@ const programs = {
     controller.abort();
     await closed(aborted);
     await end(client, server);`,
-  'sessions that close, are destroyed, or lose their socket': `
+  ));
+
+test('sessions that close, are destroyed, or lose their socket', () =>
+  expectSameAsNode(
+    start +
+      `
     let socket;
     const server = await serve({}, (stream, headers) => {
       stream.on('error', ({ message }) => tell('server ' + headers[':path'], message));
@@ -199,7 +214,12 @@ const programs = {
     watch('nobody', nobody.request());
     await closed(nobody);
     await sleep(5);`,
-  'settings, pings and time limits': `
+  ));
+
+test('settings, pings and time limits', () =>
+  expectSameAsNode(
+    start +
+      `
     const shown = (settings) => Object.values(settings).join(' ');
     const server = await serve({ settings: { initialWindowSize: 1_000, maxHeaderListSize: 2_000 } }, (stream) => {
       tell('server', shown(stream.session.remoteSettings), 'own', shown(stream.session.localSettings));
@@ -225,7 +245,12 @@ const programs = {
     tell('state', ...fields.map((name) => client.state[name]));
     tell('defaults', shown(http2.getDefaultSettings()), http2.getPackedSettings({ enablePush: false }).toString('hex'));
     await end(client, server);`,
-  'the interface of node:http, files, and clients and servers of HTTP/1.1': `
+  ));
+
+test('the interface of node:http, files, and clients and servers of HTTP/1.1', () =>
+  expectSameAsNode(
+    start +
+      `
     import { writeFileSync } from 'node:fs';
     writeFileSync('file.txt', '0123456789'.repeat(10_000));
     const server = await serve({}, { request(request, response) {
@@ -256,10 +281,15 @@ const programs = {
     watch('wrong', wrong.request());
     await closed(wrong);
     other.close();`,
-  'TLS: the protocol that both ends know': `
+  ));
+
+test('TLS: the protocol that both ends know', () =>
+  expectSameAsNode(
+    start +
+      `
     import https from 'node:https';
     import tls from 'node:tls';
-    const [ca, cert, key] = [${['ca.pem', 'server.pem', 'server.key'].map(inFile).join(', ')}];
+    const [ca, cert, key] = ${certificates('ca.pem', 'server.pem', 'server.key')};
     for (const allowHTTP1 of [true, false]) {
       const server = http2.createSecureServer({ cert, key, allowHTTP1 }, ({ httpVersion, socket, stream }, response) => {
         response.end(httpVersion + ' ' + (stream?.session ?? socket).alpnProtocol);
@@ -278,10 +308,26 @@ const programs = {
       tell('unknown ' + allowHTTP1, (await once(unknown, 'secureConnect').catch((error) => [error.code]))[0]);
       server.close();
     }`,
-};
+  ));
 
-test.each(Object.entries(programs))('%s: as on Node', async (_name, text) => {
-  const { node, simulated } = await outputsOf(start + text);
-  expect(node.length).toBeGreaterThan(1);
-  expect(simulated).toEqual(node);
+test('a program that exits handles no request after that, although it has arrived', async () => {
+  const folder = folderWith({
+    'exits.mjs': `
+      import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+      import http2 from 'node:http2';
+      if (existsSync('log')) console.log(readFileSync('log', 'utf8'));
+      http2.createServer(({ url }, response) => {
+        appendFileSync('log', url);
+        if (url === '/2') process.exit(0);
+        response.end();
+      }).listen(80);`,
+    'asks.mjs': `
+      import http2 from 'node:http2';
+      const session = http2.connect('http://exits').on('error', () => {});
+      session.on('connect', () => {
+        for (const path of ['/1', '/2', '/3']) session.request({ ':path': path }).on('error', () => {}).resume();
+      });`,
+  });
+  const { lines } = await runHosts(folder, { exits: { file: 'exits.mjs', restartMs: 10 }, asks: 'asks.mjs' });
+  expect(lines).toEqual(['/1/2']);
 });

@@ -1,9 +1,8 @@
-/** Programs measure their own work with `node:perf_hooks`, as on Node. */
-import { expect, test } from 'vitest';
-import { outputsOf } from '../../../../scenarios/services/same-as-node.test-support.ts';
+import { test } from 'vitest';
+import { expectSameAsNode } from '../../same-as-node.test-support.ts';
 
-const programs = {
-  'marks, measures and their observers': `
+test('marks, measures and their observers', () =>
+  expectSameAsNode(`
     import { performance, PerformanceEntry, PerformanceObserver as Observer } from 'node:perf_hooks';
     const show = (entries) => entries.map(({ name, entryType, detail }) => [name, entryType, detail]);
     const observer = new Observer((list, self) => console.log('observed', show(list.getEntriesByType('measure')), self === observer));
@@ -19,26 +18,16 @@ const programs = {
       () => observer.observe({}), () => new PerformanceEntry(), () => performance.mark('x', { startTime: -1 })];
     for (const call of wrong) try { call(); } catch ({ name, code, message }) { console.log(name, code, message); }
     const add = performance.timerify(function add(a, b) { return a + b; });
-    console.log(add(1, 2), add.name, add.length);`,
-  histograms: `
+    console.log(add(1, 2), add.name, add.length);`));
+
+test('histograms', () =>
+  expectSameAsNode(
+    `
     const { createHistogram, monitorEventLoopDelay } = require('node:perf_hooks');
     const histogram = createHistogram();
     for (const value of [5, 9]) histogram.record(value);
     console.log(histogram.min, histogram.max, histogram.mean, histogram.percentile(50));
     const delay = monitorEventLoopDelay({ resolution: 10 });
     console.log(delay.enable(), delay.disable());`,
-};
-
-test.each(Object.entries(programs))('%s', async (_what, text) => {
-  const { node, simulated } = await outputsOf(
-    text,
-    text.includes('require(') ? 'program.cjs' : 'program.mjs',
-  );
-  expect(node).not.toEqual([]);
-  expect(simulated).toEqual(node);
-});
-
-test('old packages look at the parser of HTTP, which Node 20 shows', async () => {
-  const text = `console.log(process.binding('http_parser').methods.includes('GET'));`;
-  expect((await outputsOf(text, 'program.cjs')).simulated).toEqual(['true']);
-});
+    'program.cjs',
+  ));

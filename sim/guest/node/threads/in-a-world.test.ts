@@ -1,68 +1,39 @@
-/** Threads in a simulated world: races, faults, refusals and stories. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
-import { requestsOf } from '../../../../properties/run/requests.ts';
+/** Threads where Node cannot be the judge: races, faults and refusals. */
+import { expect, test } from 'vitest';
+import { crash, powerCut } from '../../../nemesis/crashes.ts';
+import { runProgram } from '../../harness.test-support.ts';
+import type { Host, Run, RunOptions } from '../../harness.test-support.ts';
 import { countLeaks } from '../../program/leaks.ts';
-import { crashes } from '../../../nemesis/crashes.ts';
-import { scenario } from '../../../../scenarios/author/define.ts';
-import type { Scenario } from '../../../../scenarios/author/scenario.ts';
-import { inMacrotask } from '../../../../scenarios/run/macrotask.ts';
-import { runSeed } from '../../../../scenarios/run/run-seed.ts';
-import { recorderOf } from '../../../../scenarios/run/what-led-to.ts';
-import { services } from '../../../../scenarios/services/services.ts';
-
-const from = mkdtempSync(join(tmpdir(), 'threads-'));
-afterAll(() => rmSync(from, { recursive: true }));
-let programs = 0;
 
 /** @param text a program that starts its own file as a thread with `start` */
-function worldOf(text: string, more: object = {}, restartMs?: number): Scenario {
-  const file = `program-${(programs += 1)}.mjs`;
+function run(text: string, options: RunOptions & Partial<Host> = {}): Promise<Run> {
   const head = `import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads'; const start = (workerData) => new Worker(new URL(import.meta.url), { workerData }); const shared = workerData ?? new Int32Array(new SharedArrayBuffer(8));`;
-  writeFileSync(join(from, file), head + text);
-  const program = { run: `./${file}`, ...(restartMs !== undefined && { restartMs }) };
-  const process = services({ program }, { from });
-  return scenario({ name: 'threads', nodes: 1, durationMs: 1_000, properties: [], process, ...more });
-}
-
-interface Run {
-  readonly hash: string;
-  readonly lines: readonly string[];
-  readonly violations: readonly string[];
-}
-
-async function runOf(world: Scenario, seed = 1): Promise<Run> {
-  const lines: string[] = [];
-  const listener = { printed: ({ text }: { text?: unknown }) => void lines.push(String(text)) };
-  const { findings, hash } = await inMacrotask(() => runSeed(world, seed, { listener }));
-  return { hash, lines, violations: findings.map(({ message }) => message) };
+  return runProgram(head + text, { durationMs: 1_000, ...options });
 }
 
 // Newer versions of Node throw an error here, so this is not compared with the real one.
 test('the transfer of a short buffer copies it, because other buffers use the same memory', async () => {
-  const world = worldOf(`
+  const text = `
     for (const given of ['abc', [97, 98, 99]]) {
       const [sent, kept] = [Buffer.from(given), Buffer.from(given)];
       new MessageChannel().port1.postMessage(sent, [sent.buffer]);
       console.log(String(sent), String(kept));
-    }`);
-  expect((await runOf(world)).lines).toEqual(['abc abc', 'abc abc']);
+    }`;
+  expect((await run(text)).lines).toEqual(['abc abc', 'abc abc']);
 });
 
 test('some seeds find a lost update between two threads, and none does with an atomic addition', async () => {
   const sumsOf = async (add: string): Promise<readonly string[]> => {
-    const world = worldOf(`
+    const text = `
       if (isMainThread) {
         start(shared); start(shared);
         process.on('exit', () => console.log(shared[0]));
       } else {
         const before = shared[0];
         setTimeout(() => ${add}, 10);
-      }`);
+      }`;
     const sums = new Set<string>();
-    for (let seed = 1; seed <= 12; seed += 1) sums.add((await runOf(world, seed)).lines.join());
+    for (let seed = 1; seed <= 12; seed += 1) sums.add((await run(text, { seed })).lines.join());
     return [...sums].sort();
   };
   expect(await sumsOf('(shared[0] = before + 1)')).toEqual(['1', '2']);
@@ -82,53 +53,39 @@ const beating = (end: string): string => `
   } else setInterval(() => appendFileSync('/tmp/beats', '.'), 20);`;
 
 test('a crash of the host ends the threads, and leaves nothing for the next run', async () => {
-  const faults = [crashes()];
-  const world = worldOf(beating(''), { durationMs: 10_000, faults });
-  const first = await runOf(world);
+  const faults = [crash, powerCut].map((fault, i) => ({
+    fault,
+    hosts: ['program'],
+    atMs: 300 + 400 * i,
+    forMs: 100,
+  }));
+  const first = await run(beating(''), { faults });
   expect(first.lines.length).toBeGreaterThan(1);
   expect([...new Set(first.lines)]).toEqual(['alone 1']);
   expect(countLeaks()).toBe(0);
-  expect(await runOf(world)).toEqual(first);
+  expect(await run(beating(''), { faults })).toEqual(first);
 });
 
 test('the end of a program ends its threads, and it starts again without them', async () => {
-  const { lines } = await runOf(worldOf(beating('setTimeout(() => process.exit(1), 100);'), {}, 50));
+  const { lines } = await run(beating('setTimeout(() => process.exit(1), 100);'), { restartMs: 50 });
   expect(lines.length).toBeGreaterThan(1);
   expect([...new Set(lines)]).toEqual(['alone 1']);
 });
 
-test('an error of a thread that its parent does not hear is a violation', async () => {
-  const { violations } = await runOf(worldOf(`if (isMainThread) start(); else throw new Error('no ink');`));
-  expect(violations).toEqual([expect.stringContaining('no ink')]);
+test('an error of a thread that its parent does not hear is a failure of the program', async () => {
+  await expect(run(`if (isMainThread) start(); else throw new Error('no ink');`)).rejects.toThrow('no ink');
 });
 
 test('the result of a thread that computes for a while comes after that time', async () => {
-  const world = worldOf(`
+  const text = `
     if (isMainThread) {
       start().on('message', console.log);
       setTimeout(() => console.log('meanwhile'), 200);
     } else {
       for (const end = Date.now() + 400; Date.now() < end; );
       parentPort.postMessage('result');
-    }`);
-  expect((await runOf(world)).lines).toEqual(['meanwhile', 'result']);
-});
-
-test('a recorded run follows a request through a thread, and has the same hash', async () => {
-  const world = worldOf(`import { createServer } from 'node:http';
-    if (isMainThread) {
-      const worker = start();
-      createServer((request, response) => {
-        if (request.url === '/outer') worker.postMessage('/inner');
-        response.end();
-      }).listen(80, () => fetch('http://localhost/outer'));
-    } else parentPort.on('message', (path) => fetch('http://localhost' + path));`);
-  const plan = world.plan(1);
-  const recorder = recorderOf(world, plan);
-  const { hash } = await inMacrotask(() => runSeed(world, 1, { recorder }));
-  const [outer, inner] = requestsOf(recorder.record('threads', 1, plan.world));
-  expect(inner).toMatchObject({ text: 'GET /inner', cause: outer!.id });
-  expect((await runOf(world)).hash).toBe(hash);
+    }`;
+  expect((await run(text)).lines).toEqual(['meanwhile', 'result']);
 });
 
 /** The program's reaction to the error must not count as a violation. */
@@ -147,8 +104,8 @@ const refused: { readonly [why: string]: string } = {
 };
 
 test.each(Object.entries(refused))('a wait ends the run without a verdict if %s', async (why, text) => {
-  const place = String.raw`Atomics\.wait in (the main thread|thread 1) of program \(.*program-\d+\.mjs:2\)`;
-  await expect(runOf(worldOf(text))).rejects.toMatchObject({
+  const place = String.raw`Atomics\.wait in (the main thread|thread 1) of program \(.*program\.mjs:2\)`;
+  await expect(run(text)).rejects.toMatchObject({
     code: 'UNSUPPORTED',
     message: expect.stringMatching(new RegExp(`${place} cannot be simulated: ${why}`)) as string,
     next: expect.stringContaining('Atomics.waitAsync') as string,

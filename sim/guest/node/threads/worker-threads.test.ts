@@ -1,7 +1,7 @@
-/** Worker threads, their channels and shared memory behave as on Node. Each program has many cases, because Node starts slowly. */
+/** Threads, their channels and shared memory. Each program has many cases, because Node starts slowly. */
 import { expect, test } from 'vitest';
-import { outputsOf } from '../../../../scenarios/services/same-as-node.test-support.ts';
-import type { Files } from '../../../../scenarios/services/same-as-node.test-support.ts';
+import { runProgram } from '../../harness.test-support.ts';
+import { expectSameAsNode } from '../../same-as-node.test-support.ts';
 
 const start = `
   import { once } from 'node:events';
@@ -26,8 +26,8 @@ const pino = `
   import pino from 'pino';
   const log = pino({ transport: { target: 'pino-pretty', options: { colorize: false, ignore: 'time,pid,hostname' } } });`;
 
-const programs: { readonly [what: string]: Files } = {
-  'a thread starts, gets its options, and ends in each way': {
+test('a thread starts, gets its options, and ends in each way', () =>
+  expectSameAsNode({
     'module.mjs': `
       import { parentPort, workerData, threadId, isMainThread, getEnvironmentData, resourceLimits } from 'node:worker_threads';
       await null;
@@ -73,8 +73,10 @@ const programs: { readonly [what: string]: Files } = {
 
       run('setInterval(() => {}, 5)').unref();
       process.on('exit', (code) => console.log('exit', code));`,
-  },
-  'ports carry copies, move between threads, and keep a program running': {
+  }));
+
+test('ports carry copies, move between threads, and keep a program running', () =>
+  expectSameAsNode({
     'program.mjs': `${start}
       const { port1, port2 } = new MessageChannel();
       console.log(port1 instanceof MessagePort, port1 instanceof EventTarget, MessagePort === threads.MessagePort, port1.hasRef());
@@ -126,8 +128,10 @@ const programs: { readonly [what: string]: Files } = {
         news.close();
         console.log(thrown(() => news.postMessage(1)));
       };`,
-  },
-  'threads wait for each other on shared memory': {
+  }));
+
+test('threads wait for each other on shared memory', () =>
+  expectSameAsNode({
     'sets.mjs': `
       import { workerData } from 'node:worker_threads';
       setTimeout(() => { Atomics.store(workerData, 1, 5); Atomics.notify(workerData, 1); }, 20);`,
@@ -177,13 +181,17 @@ const programs: { readonly [what: string]: Files } = {
       const blocked = run('parentPort.postMessage(1); Atomics.wait(workerData, 0, 0)', { workerData: shared() });
       blocked.on('message', () => blocked.terminate());
       console.log(await once(blocked, 'exit'));`,
-  },
-  'the lines of pino arrive if the program exits before its transport has started': {
+  }));
+
+test('the lines of pino arrive if the program exits before its transport has started', () =>
+  expectSameAsNode({
     'program.mjs': `${pino}
       log.info('only line');
       process.exit(0);`,
-  },
-  'the lines of pino arrive at the natural end, also with transports that need promises and the disk': {
+  }));
+
+test('the lines of pino arrive at the natural end, also with transports that need promises and the disk', () =>
+  expectSameAsNode({
     'upper.mjs': `
       import { writeSync } from 'node:fs';
       import build from 'pino-abstract-transport';
@@ -194,11 +202,13 @@ const programs: { readonly [what: string]: Files } = {
       const log = pino({ transport: { targets: [{ target: './upper.mjs' }, file] } });
       log.info('first');
       setTimeout(() => log.info('last'), 300);`,
-  },
-};
+  }));
 
-test.each(Object.entries(programs))('%s', async (_, files) => {
-  const { node, simulated } = await outputsOf(files);
-  expect(node).not.toEqual([]);
-  expect(simulated).toEqual(node);
+test('functions that are not simulated are refused by name', async () => {
+  const text = `
+    try { require('worker_threads').moveMessagePortToContext(); } catch (error) { console.log(error.message); }
+    setInterval(() => {}, 1000);`;
+  expect((await runProgram(text, { file: 'program.cjs', mayFail: true })).lines).toEqual([
+    'GUEST_UNSUPPORTED: node:worker_threads.moveMessagePortToContext cannot be simulated. Send messages through a MessagePort. The call is at /app/program.cjs:2.',
+  ]);
 });

@@ -67,8 +67,9 @@ const stories: { readonly [story: string]: readonly string[] } = {
   ],
   'a replica hides keys that have ended, and the master removes them': [
     ...[
-      'master: SET short 1 PX 600',
+      'master: SET short 1 PX 600000',
       'replica: GET short → $1',
+      'master: PEXPIRE short 100',
       'replica: GET short → $-1',
       'replica: TTL short',
     ],
@@ -161,7 +162,13 @@ describe('a master with a replica', () => {
   });
 
   /** Everything that a client hears. It sends the first lines while its server is a master, and the last one when it has become a replica. */
-  async function heardBy(group: Group, first: string, answer: string, last: string): Promise<string> {
+  async function heardBy(
+    group: Group,
+    first: string,
+    answer: string,
+    last: string,
+    end: string,
+  ): Promise<string> {
     await group.ask('replica', 'REPLICAOF', 'NO', 'ONE');
     const socket = connect(group.portOf('replica'), '127.0.0.1').setEncoding('latin1');
     let heard = '';
@@ -171,19 +178,24 @@ describe('a master with a replica', () => {
     while (!heard.includes(answer)) await sleep(5);
     await group.ask('replica', 'REPLICAOF', '127.0.0.1', String(group.portOf('master')));
     socket.write(last);
-    while (!heard.includes('replica')) await sleep(5);
-    // The end may come later.
-    await sleep(100);
+    while (!heard.includes(end)) await sleep(5);
     socket.destroy();
     return heard;
   }
 
   test.skipIf(missing !== null).each([
-    ['a transaction does not write', 'MULTI\r\nSET other 1\r\n', 'QUEUED', 'EXEC\r\n', 'READONLY'],
-    ['a client no longer waits for a key', 'PING\r\nBLPOP none 0\r\n', 'PONG', '', 'UNBLOCKED'],
-  ])('%s when its server has become a replica', async (_, first, answer, last, error) => {
+    [
+      'a transaction does not write',
+      'MULTI\r\nSET other 1\r\n',
+      'QUEUED',
+      'EXEC\r\nECHO open\r\n',
+      'open\r\n',
+      'READONLY',
+    ],
+    ['a client no longer waits for a key', 'PING\r\nBLPOP none 0\r\n', 'PONG', '', '(ended)', 'UNBLOCKED'],
+  ])('%s when its server has become a replica', async (_, first, answer, last, end, error) => {
     const [ours, real] = await Promise.all(
-      kinds.map((kind) => heardBy(groups.get(kind)!, first, answer, last)),
+      kinds.map((kind) => heardBy(groups.get(kind)!, first, answer, last, end)),
     );
     expect(ours).toContain(error);
     expect(ours).toBe(real);
@@ -203,8 +215,6 @@ describe('a master with a replica', () => {
     socket.write(first);
     while (!heard.includes('\r\n')) await sleep(5);
     const [answer] = heard.split('\r\n');
-    // The second command may come later.
-    await sleep(50);
     await then(answer!);
     while (!heard.includes(end)) await sleep(5);
     socket.destroy();
@@ -222,7 +232,9 @@ describe('a master with a replica', () => {
 
   test('a client that no longer waits for replicas hears how many there are', async () => {
     for (const group of groups.values()) {
-      const unblock = (id: string): Promise<string> => group.ask('master', 'CLIENT', 'UNBLOCK', id.slice(1));
+      // The answer is 0 as long as the client does not wait.
+      const unblock = (id: string): Promise<void> =>
+        group.until(':1', 'master', 'CLIENT', 'UNBLOCK', id.slice(1));
       const heard = await heardAfter(group, 'master', 'CLIENT ID\r\nWAIT 5 0\r\n', unblock, '\r\n:');
       expect(heard).toMatch(/^\r\n:\d\r\n$/);
     }

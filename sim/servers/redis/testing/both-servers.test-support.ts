@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
 import { listen } from '../listen.ts';
-import { RedisServer, redisMissing } from '../../../../scenarios/recording/redis.test-support.ts';
+import { RedisServer, redisMissing } from './real-redis.test-support.ts';
 
 /** The reason why there is no real Redis; null if it is installed. */
 export const missing = redisMissing();
@@ -17,7 +17,8 @@ export function bothServers(): { real(): RedisServer; ourPort(): number } {
   beforeAll(async () => {
     if (missing !== null) return;
     folder = mkdtempSync(join(tmpdir(), 'both-redis-'));
-    real = await RedisServer.start(folder);
+    // It looks at time limits `hz` times a second. With the default of 10, each `BLOCK 1` would take 100 ms.
+    real = await RedisServer.start(folder, ['--hz', '200']);
     await new Promise<void>((ready) => {
       ours = listen(['--port', '0', '--bind', '127.0.0.1', '--dir', folder], ready);
     });

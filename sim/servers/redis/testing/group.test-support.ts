@@ -9,8 +9,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from '@redis/client';
 import { listen } from '../listen.ts';
 import { listen as listenAsSentinel } from '../../sentinel/listen.ts';
-import { freePorts } from '../../../../scenarios/raft/kill/processes.ts';
-import { RedisServer } from '../../../../scenarios/recording/redis.test-support.ts';
+import { freePort } from './free-port.test-support.ts';
+import { RedisServer } from './real-redis.test-support.ts';
 import { afterOne, answersOf } from './raw-client.test-support.ts';
 
 export type Kind = 'real' | 'simulated';
@@ -24,7 +24,8 @@ export interface SentinelSettings {
   readonly [name: string]: string;
 }
 
-const withinMs = 20_000;
+/** This limit ends a test that hangs. A failover with a second election takes 20 s. */
+const withinMs = 90_000;
 
 export class Group {
   readonly folder = mkdtempSync(join(tmpdir(), 'redis-group-'));
@@ -90,16 +91,13 @@ export class Group {
   }
 
   /** Messages that a server publishes from now on, as `channel message`. */
-  listen(name: string): { readonly heard: readonly string[] } {
+  async listen(name: string): Promise<{ readonly heard: readonly string[] }> {
     const heard: string[] = [];
     const client = createClient({ socket: { host: '127.0.0.1', port: this.portOf(name) } });
     client.on('error', () => undefined);
-    void client
-      .connect()
-      .then(() =>
-        client.pSubscribe('*', (text, channel) => void heard.push(this.named(`${channel} ${text}`))),
-      );
     this.#closes.push(() => client.destroy());
+    await client.connect();
+    await client.pSubscribe('*', (text, channel) => void heard.push(this.named(`${channel} ${text}`)));
     return { heard };
   }
 
@@ -129,7 +127,7 @@ async function real(folder: string, words: readonly string[]): Promise<Running> 
 }
 
 async function simulated(folder: string, words: readonly string[], given?: number): Promise<Running> {
-  const port = given ?? (await freePorts(1))[0]!;
+  const port = given ?? (await freePort());
   const settings = ['--port', `${port}`, '--bind', '127.0.0.1', '--dir', folder];
   return running(
     port,
@@ -158,14 +156,14 @@ async function simulatedSentinel(
   monitor: string,
   settings: SentinelSettings,
 ): Promise<Running> {
-  const [port] = (await freePorts(1)) as [number];
+  const port = await freePort();
   const own = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]);
   const at = ['--port', `${port}`, '--bind', '127.0.0.1', '--dir', folder];
   return running(port, await listenAsSentinel([...at, '--monitor', monitor, ...own]));
 }
 
 async function realSentinel(folder: string, monitor: string, settings: SentinelSettings): Promise<Running> {
-  const [port] = (await freePorts(1)) as [number];
+  const port = await freePort();
   const file = join(folder, 'sentinel.conf');
   const own = Object.entries(settings).map(([name, value]) => `sentinel ${name} mymaster ${value}`);
   const lines = [`port ${port}`, 'bind 127.0.0.1', `dir ${folder}`, `sentinel monitor ${monitor}`, ...own];
