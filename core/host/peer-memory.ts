@@ -3,7 +3,7 @@
  * back from a copy has forgotten entries and votes that others count on, so it is refused.
  *
  * The memory is at most a second old, and a peer that was down all the time knows nothing. So it finds most copies, not all:
- * docs/real-host.md says how to restore a backup.
+ * docs/core/members-and-backups.md says how to restore a backup.
  */
 import { readFileSync } from 'node:fs';
 import { rename, writeFile } from 'node:fs/promises';

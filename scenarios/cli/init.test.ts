@@ -64,6 +64,8 @@ describe('init in an empty project', () => {
     const readme = readFileSync(join(root, 'README.md'), 'utf8');
     for (const path of ['shop.ts', 'payments.scenario.ts'])
       expect(readme).toContain(readFileSync(join(folder, 'stormglass', path), 'utf8'));
+    const [pay] = /^\/\*\* Some people[^]*?^\}/m.exec(readme)!;
+    expect(readFileSync(join(folder, 'stormglass/customer.ts'), 'utf8')).toContain(pay);
     const { code, out } = await stormglass(
       'run',
       '--seeds',

@@ -10,6 +10,7 @@ const project = projectOf(
     'servers/http-stubs',
     'recipes/lock-lost-in-failover',
     'recipes/grpc-retry',
+    'recipes/killed-worker',
   ],
   ['express', 'ioredis', '@grpc'],
 );
@@ -65,4 +66,13 @@ test('a gRPC service loses an answer, and the bank that remembers invoices holds
   await project.expectAsShown(command, 1);
   project.fix('bank-server.ts', 'payments.push(request);');
   await project.expectToHold('invoices.ts', 5);
+});
+
+test('a killed child process pays twice, and the job that checks first holds', async () => {
+  await project.expectAsShown('run --scenario payouts-scenario.ts --seed 1', 1);
+  expect((await project.run('replay stormglass-out/payouts-1.shrunk.json')).out).toContain(
+    'lost its child process',
+  );
+  project.fix('payout-job.ts', /appendFileSync\(.*;/);
+  await project.expectToHold('payouts-scenario.ts', 5);
 });

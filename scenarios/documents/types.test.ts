@@ -22,7 +22,7 @@ const project = projectOf(pages, [
 test('the files of the manual type-check', () => {
   const files = [...project.files.keys()].filter((name) => name.endsWith('.ts'));
   // A page whose files are no longer recognised would pass unseen.
-  expect(files.length).toBeGreaterThanOrEqual(36);
+  expect(files.length).toBeGreaterThanOrEqual(44);
   const compilerOptions = {
     strict: true,
     noUncheckedIndexedAccess: true,

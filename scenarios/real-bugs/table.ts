@@ -1,4 +1,4 @@
-/** The table of results, in Markdown, as docs/real-bugs.md has it. */
+/** The table of results, in Markdown, as docs/about/real-bugs.md has it. */
 import { counted } from '../../reports/words/figures.ts';
 import { type Row, foundAt } from './outcome.ts';
 

@@ -28,7 +28,11 @@ export function checkFunctions(model: AnyModel): void {
   }
   const missing = (['init', 'step'] as const).find((name) => typeof model[name] !== 'function');
   if (missing === undefined) return;
-  throw new BadModel(model, `it has no function ${missing}`, 'docs/histories.md shows a model in ten lines.');
+  throw new BadModel(
+    model,
+    `it has no function ${missing}`,
+    'docs/reference/models.md shows a model in ten lines.',
+  );
 }
 
 /** The initial state. @throws BadModel if there is none */
