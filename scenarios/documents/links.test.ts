@@ -83,3 +83,9 @@ test('output that a page quotes from another one stands there', () => {
   expect(excerpts.length).toBeGreaterThan(0);
   for (const [source, excerpt] of excerpts) expectExcerpt(read(source), excerpt);
 });
+
+test('the commands that install the package name its version', () => {
+  const { version } = JSON.parse(read('package.json')) as { version: string };
+  const text = ['README.md', ...pages].map(read).join('\n');
+  expect(new Set(text.match(/(?<=stormglass[-@])\d+\.\d+\.\d+/g))).toEqual(new Set([version]));
+});
