@@ -2,11 +2,11 @@
  * The spans of a recorded run: leaders and their terms, crashes and pauses, operations of clients, and faults. Spans of one track never overlap, because
  * trace viewers need that within a thread.
  */
-import { operationWords, shortValue } from '../words/observation-words.ts';
 import { hostSpans } from '../../properties/run/host-states.ts';
-import { roleSpans } from '../../properties/run/roles.ts';
 import { askedOperations } from '../../properties/run/operations.ts';
+import { roleSpans } from '../../properties/run/roles.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
+import { formatOperation, shortValue } from '../words/observation-words.ts';
 
 /** One span. Times in virtual microseconds. */
 export interface Span {
@@ -57,7 +57,7 @@ function operationSpans(record: RunRecord): Span[] {
     return {
       host,
       track: { kind: 'operations', number: lane },
-      name: operationWords(op),
+      name: formatOperation(op),
       fromUs,
       toUs: toUs < 0 ? record.untilUs : toUs,
       args: { ...asked, ...(toUs < 0 ? { outcome: 'open' } : { outcome, value: shortValue(value), place }) },

@@ -3,7 +3,7 @@ import type { About, Finding } from '../../properties/finding.ts';
 import { shortValue } from './observation-words.ts';
 
 /** `term 3, entry 118`; empty where the property does not say it. */
-export function aboutWords(about: About = {}): string {
+export function formatAbout(about: About = {}): string {
   return Object.entries(about)
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `${shortValue(name)} ${shortValue(value)}`)
@@ -19,15 +19,15 @@ export function sidesOf({
 }: Finding): [label: string, text: string][] {
   // The history in the details shows a wrong answer already.
   if (expected === undefined || observed === undefined || wrongAnswer !== undefined) return [];
-  const named = aboutWords(about);
+  const named = formatAbout(about);
   return [
-    ['expected', sideWords(expected)],
-    ['observed', sideWords(observed)],
+    ['expected', formatSide(expected)],
+    ['observed', formatSide(observed)],
     ...(named === '' ? [] : [['about', named] as [string, string]]),
   ];
 }
 
 /** An answer may be the message of an error, which has its own full stop. */
-function sideWords({ answer, reason }: { readonly answer: string; readonly reason: string }): string {
+function formatSide({ answer, reason }: { readonly answer: string; readonly reason: string }): string {
   return `${answer.replace(/(?<!\.)\.$/, '')}. ${reason}`;
 }

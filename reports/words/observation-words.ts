@@ -1,7 +1,7 @@
 /** An observation of a host, as the rest of a sentence that begins with its name: `n2` "appended entry 118 (term 3)". */
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
-import { exact } from './figures.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
+import { exact } from './figures.ts';
 
 /** Values and names are cut at this length. */
 const valueMax = 40;
@@ -111,7 +111,7 @@ const barriers = {
 } satisfies Partial<Words>;
 
 const clients = {
-  invoked: (o) => `asked: ${operationWords(o.op)}`,
+  invoked: (o) => `asked: ${formatOperation(o.op)}`,
   queued: (o) => `heard that operation ${o.id} waits`,
   completed: (o) =>
     o.outcome === 'ok'
@@ -188,7 +188,7 @@ export function formatObservation(observation: Observation, run: RunHosts): stri
 }
 
 /** `put k7 = 41`, `acquire l0 with token 5`: an operation of the package's clients, or anybody's as it is. */
-export function operationWords(op: unknown): string {
+export function formatOperation(op: unknown): string {
   if (typeof op !== 'object' || op === null || typeof (op as { f?: unknown }).f !== 'string')
     return shortValue(op);
   const { f, key, value, lock, barrier, token, generation, guard, target, ...rest } = op as Record<

@@ -1,11 +1,11 @@
 /** A step of a recorded run in words, by what its host received, or by what the world did. */
 import type { Observation } from '../../core/observe.ts';
+import { hostName } from '../../properties/run/hosts.ts';
+import type { ObservedStep, RunRecord } from '../../properties/run/run-record.ts';
+import { countWhile, observationsOf } from '../../properties/run/run-record.ts';
 import { deliveryOf } from './event-text.ts';
 import { instant } from './figures.ts';
-import { hostName } from '../../properties/run/hosts.ts';
-import { operationWords, formatObservation } from './observation-words.ts';
-import { countWhile, observationsOf } from '../../properties/run/run-record.ts';
-import type { ObservedStep, RunRecord } from '../../properties/run/run-record.ts';
+import { formatObservation, formatOperation } from './observation-words.ts';
 
 export function messageText({ steps, messages, texts }: RunRecord, step: number): string {
   const text = texts.get(step) ?? '';
@@ -36,7 +36,7 @@ export function observationText(record: RunRecord, step: number, observation: Ob
     ({ observation: one }) => one.kind === 'invoked' && (one as { id?: unknown }).id === id,
   )?.observation as { op?: unknown } | undefined;
   if (asked === undefined) return text;
-  const what = operationWords(asked.op);
+  const what = formatOperation(asked.op);
   return outcome === 'fail'
     ? `heard that this failed: ${what}`
     : `gave up, not knowing whether it took effect: ${what}`;

@@ -1,5 +1,5 @@
 /**
- * Decides whether a worker without a sign of life is stuck. On a busy machine its thread waits for a processor, and so do other
+ * Decides whether a worker without a heartbeat is stuck. On a busy machine its thread waits for a processor, and so do other
  * processes that it waits for. So only processor time counts, and time in which the thread slept: a file may wait for something that never comes.
  */
 import type { Worker } from 'node:worker_threads';
@@ -19,7 +19,7 @@ interface Spent {
   readonly sleptMs: number;
 }
 
-/** Adds up what a worker did since its last sign of life. */
+/** Adds up what a worker did since its last heartbeat. */
 export class Watchdog {
   readonly #life: Int32Array;
   readonly #limitMs: number;

@@ -1,5 +1,5 @@
-/** ARCHITECTURE.md names files that exist, and its example works. */
-import { existsSync, mkdtempSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+/** ARCHITECTURE.md names files that exist, and the example in scenarios/raft/README.md works. */
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -7,7 +7,9 @@ import type { Scenario } from '../author/scenario.ts';
 import { root } from '../cli/installed-package.test-support.ts';
 import { expectHolds } from '../testing/vitest.ts';
 
-const text = readFileSync(join(root, 'ARCHITECTURE.md'), 'utf8');
+const text = ['ARCHITECTURE.md', 'scenarios/raft/README.md']
+  .map((file) => readFileSync(join(root, file), 'utf8'))
+  .join('');
 /** The example's files, by the path in their first line. */
 const example = new Map(
   [...text.matchAll(/```ts\n\/\/ (\S+)\n(.*?)```/gs)].map((match) => [match[1]!, match[2]!] as const),

@@ -11,7 +11,7 @@ export class KeepAlive {
   readonly #ask: () => void;
   readonly #giveUp: () => void;
   #alarm: Alarm;
-  #hasHeard = false;
+  #hasReceived = false;
   #asked = 0;
 
   constructor(
@@ -28,7 +28,7 @@ export class KeepAlive {
   }
 
   heard(): void {
-    this.#hasHeard = true;
+    this.#hasReceived = true;
     this.#asked = 0;
   }
 
@@ -38,8 +38,8 @@ export class KeepAlive {
 
   #look(): void {
     if (this.#asked === QUESTIONS_MAX) return this.#giveUp();
-    const wasIdle = !this.#hasHeard;
-    this.#hasHeard = false;
+    const wasIdle = !this.#hasReceived;
+    this.#hasReceived = false;
     if (wasIdle) {
       this.#asked += 1;
       this.#ask();

@@ -20,7 +20,7 @@ export function formatGrpc(data: Buffer): string | null {
     if (end > data.length) return null;
     const body = data.subarray(at + PREFIX, end);
     // A service may use another encoding, such as JSON.
-    const words = data[at] === 1 ? null : (messageWords(body, 0) ?? textOf(body));
+    const words = data[at] === 1 ? null : (formatMessage(body, 0) ?? textOf(body));
     messages.push(words ?? `(${body.length} bytes)`);
     at = end;
   }
@@ -30,7 +30,7 @@ export function formatGrpc(data: Buffer): string | null {
 /** A part of a message, and where it ends. Null: the bytes hold none. */
 type Read<T> = readonly [value: T, end: number] | null;
 
-function messageWords(bytes: Buffer, depth: number): string | null {
+function formatMessage(bytes: Buffer, depth: number): string | null {
   const values: string[] = [];
   for (let at = 0; at < bytes.length;) {
     const tag = varintAt(bytes, at);
@@ -53,14 +53,14 @@ function valueAt(bytes: Buffer, at: number, type: number, depth: number): Read<s
   const [value, from] = number;
   if (type === VARINT) return [String(BigInt.asIntN(64, value)), from];
   const end = from + Number(value);
-  return end > bytes.length ? null : [innerWords(bytes.subarray(from, end), depth), end];
+  return end > bytes.length ? null : [formatInner(bytes.subarray(from, end), depth), end];
 }
 
 /** A text, a message, or other bytes. */
-function innerWords(bytes: Buffer, depth: number): string {
+function formatInner(bytes: Buffer, depth: number): string {
   const text = textOf(bytes);
   if (text !== null) return `"${text}"`;
-  return (depth < DEPTH_MAX ? messageWords(bytes, depth + 1) : null) ?? `(${bytes.length} bytes)`;
+  return (depth < DEPTH_MAX ? formatMessage(bytes, depth + 1) : null) ?? `(${bytes.length} bytes)`;
 }
 
 function textOf(bytes: Buffer): string | null {

@@ -52,7 +52,7 @@ export function formatHttp2(data: Uint8Array, only?: number): string | null {
     else if (only === undefined || only === id) {
       const words = messages.get(id) ?? [];
       messages.set(id, words);
-      words.push(partWords(frame));
+      words.push(formatPart(frame));
     }
   }
   const texts = [...messages.values()].map((words) => words.join(' ').trim()).filter((text) => text !== '');
@@ -61,7 +61,7 @@ export function formatHttp2(data: Uint8Array, only?: number): string | null {
   return others.length > 0 ? [...new Set(others)].join(', ') : null;
 }
 
-function partWords({ type, payload }: Frame): string {
+function formatPart({ type, payload }: Frame): string {
   if (type === DATA) {
     const text = formatGrpc(payload)?.slice(0, TEXT_MAX) ?? payload.toString('utf8', 0, TEXT_MAX);
     return text.replace(/[^\x20-\x7e\u00a0-\uffff]+/g, ' ').trim();

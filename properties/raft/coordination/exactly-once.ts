@@ -8,9 +8,9 @@
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
-import { namesOf } from '../../words.ts';
 import { int32Table, int32With } from '../../growing-table.ts';
 import type { Property } from '../../property.ts';
+import { namesOf } from '../../words.ts';
 import { seen, type SeenKind } from './seen.ts';
 import { SessionClients } from './session-clients.ts';
 
@@ -54,8 +54,8 @@ class Executions {
 
   /** The first request that was executed although its client never told how it ended; 0: there is none. */
   get unreported(): number {
-    const untold = this.places.findIndex((place, number) => place > 0 && this.reported[number] !== 1);
-    return Math.max(0, untold);
+    const unreported = this.places.findIndex((place, number) => place > 0 && this.reported[number] !== 1);
+    return Math.max(0, unreported);
   }
 
   evidenceOf(number: number, request: string): Evidence {

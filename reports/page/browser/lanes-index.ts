@@ -1,6 +1,6 @@
 /** Indexes for drawing the lanes, made once for a page and a choice of lanes. So a frame only visits visible marks, not the whole run. */
 import { EventIndex } from '../lanes/causal-past.ts';
-import { cutMarks, cutWords, type CutMark } from '../lanes/cut-links.ts';
+import { cutMarks, formatCut, type CutMark } from '../lanes/cut-links.ts';
 import type { LaneChoice } from '../lanes/lane-choice.ts';
 import { operationRow } from '../lanes/lane-layout.ts';
 import { MessageDensity } from '../lanes/message-density.ts';
@@ -41,7 +41,7 @@ function cutSpans({ timeline, about }: RunPage): ReadonlyMap<number, readonly Cu
       ...mark,
       fromUs,
       toUs,
-      words: [cutWords(mark, about), cutWords(mark, about, false)],
+      words: [formatCut(mark, about), formatCut(mark, about, false)],
     })),
   );
   return mapped(

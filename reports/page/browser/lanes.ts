@@ -1,24 +1,24 @@
 /** The lanes: one canvas as wide as its place, scrolled in the causal scale, zoomed in real time, drawn anew at most once a frame. */
 import { counted, instant } from '../../words/figures.ts';
-import { columnsOf, shownOf, type CausalColumns } from '../lanes/causal-columns.ts';
 import { html } from '../html/html.ts';
+import { columnsOf, shownOf, type CausalColumns } from '../lanes/causal-columns.ts';
 import { chooseLanes, sliceTimes, type LaneChoice } from '../lanes/lane-choice.ts';
 import { laneFilter } from '../lanes/lane-filter.ts';
 import { isNarrow, labelsWidth, layOut, type LaneLayout } from '../lanes/lane-layout.ts';
 import { causalScale, timeScale, timeSpan } from '../lanes/lane-scale.ts';
-import { cursorWords, lanesList } from '../lanes/lanes-list.ts';
+import { formatCursor, lanesList } from '../lanes/lanes-list.ts';
+import { eventOfMark } from '../lanes/mark-details.ts';
+import { markOf } from '../lanes/selection.ts';
+import { zoomEvent } from './keys.ts';
 import { LanesDetails, type MarkPlace } from './lanes-details.ts';
 import { drawLanes } from './lanes-draw.ts';
+import { indexOf, type LaneIndex } from './lanes-index.ts';
 import { dragOverview, drawOverview, overviewPx } from './lanes-overview.ts';
 import { readPalette } from './lanes-palette.ts';
 import { Pen } from './lanes-pen.ts';
 import { markAt } from './lanes-pointer.ts';
-import { indexOf, type LaneIndex } from './lanes-index.ts';
 import { dotsOf, focusEvent, focusOf, type Focus, type Scene } from './lanes-scene.ts';
 import { TimeZoom } from './lanes-zoom.ts';
-import { eventOfMark } from '../lanes/mark-details.ts';
-import { markOf } from '../lanes/selection.ts';
-import { zoomEvent } from './keys.ts';
 import './lanes.css';
 import { showAllEvent } from './slice-head.ts';
 import type { View, ViewStore } from './view.ts';
@@ -247,7 +247,7 @@ class Lanes {
     const us = this.#cursorUs();
     this.#at.list.innerHTML = lanesList(page, this.#layout, events, { event: this.#cursorEvent(), us }).text;
     // Screen readers read the first moment in the page. Later moments are announced.
-    if (!first) this.#at.said.textContent = cursorWords(page, events, event, step);
+    if (!first) this.#at.said.textContent = formatCursor(page, events, event, step);
   }
 
   #columnsNow(): CausalColumns {

@@ -2,18 +2,18 @@
  * Expected against observed, in the biggest letters of the page: what the finding says of both. Of a finding that does not say it, as of users' older
  * properties, the first evidence against the last.
  */
-import { hostName } from '../../../properties/run/hosts.ts';
-import { aboutWords } from '../../words/about-words.ts';
-import { operationWords } from '../../words/observation-words.ts';
 import type { Evidence, Finding, Side } from '../../../properties/finding.ts';
-import { oneLine } from '../../words/visible-text.ts';
 import type { EntryAskers } from '../../../properties/run/entry-askers.ts';
 import type { EntryTimes } from '../../../properties/run/entry-times.ts';
-import { lengthOfTime } from '../html/length-of-time.ts';
-import { answerWords } from './operation-table.ts';
+import { hostName } from '../../../properties/run/hosts.ts';
 import type { AskedOperation } from '../../../properties/run/operations.ts';
-import type { PageSources } from './page-sources.ts';
+import { formatAbout } from '../../words/about-words.ts';
+import { formatOperation } from '../../words/observation-words.ts';
+import { oneLine } from '../../words/visible-text.ts';
+import { lengthOfTime } from '../html/length-of-time.ts';
 import type { ConflictPair, ConflictSide, RoleSpan } from '../run-page.ts';
+import { formatAnswer } from './operation-table.ts';
+import type { PageSources } from './page-sources.ts';
 
 /** An answer and a reason are kept so far: where the page has no room for all of one it shows the beginning, and the whole when it is asked for. */
 const keptMax = 2_000;
@@ -42,7 +42,7 @@ function ofWrongAnswer(known: PairSources, finding: Finding): ConflictPair | nul
   const who = server === null ? 'It' : named(known, server, operation.toUs);
   const asker = nameOf(known, operation.host);
   return {
-    subject: operationWords(operation.op),
+    subject: formatOperation(operation.op),
     who: whoAsked(known, operation, server),
     expected: sideOf(
       known,
@@ -79,7 +79,7 @@ export function answeredBefore(
 function earlier(known: PairSources, before: AskedOperation, operation: AskedOperation): string | null {
   const gapUs = operation.fromUs - before.toUs;
   if (gapUs <= 0) return null;
-  return `${nameOf(known, before.host)} had been answered ${answerWords(before.value)} to ${operationWords(before.op)} ${lengthOfTime(gapUs)} before.`;
+  return `${nameOf(known, before.host)} had been answered ${formatAnswer(before.value)} to ${formatOperation(before.op)} ${lengthOfTime(gapUs)} before.`;
 }
 
 function entryOf(operation: AskedOperation | undefined): number | null {
@@ -129,10 +129,10 @@ function placeOf(
 /** The operation that the finding is about; where it is about none, what it names. */
 function subjectOf(known: PairSources, finding: Finding): Pick<ConflictPair, 'subject' | 'who'> {
   const operation = operationAbout(finding, known);
-  if (operation === null) return { subject: aboutWords(finding.about) || null, who: null };
+  if (operation === null) return { subject: formatAbout(finding.about) || null, who: null };
   const last = known.sources.conflict.at(-1);
   const node = last === undefined ? null : known.sources.record.steps.host[last.step]!;
-  return { subject: operationWords(operation.op), who: whoAsked(known, operation, node) };
+  return { subject: formatOperation(operation.op), who: whoAsked(known, operation, node) };
 }
 
 /** The operation that a finding names: by its id, or by a session and the log entry that carries a request of this session. */

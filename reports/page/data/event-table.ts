@@ -1,15 +1,15 @@
 /** The events and messages of a page, as columns, of those steps of the record that are drawn. */
 import type { Observation } from '../../../core/observe.ts';
-import { shortValue, formatObservation } from '../../words/observation-words.ts';
 import { observationsOf } from '../../../properties/run/run-record.ts';
+import { isRoutine } from '../../story/messages.ts';
+import { formatObservation, shortValue } from '../../words/observation-words.ts';
 import { stepText } from '../../words/step-words.ts';
 import { cut } from '../../words/visible-text.ts';
+import type { EventTable, MessageTable } from '../run-page.ts';
 import type { Drawn } from './drawn-steps.ts';
-import { answerWords } from './operation-table.ts';
-import { isRoutine } from '../../story/messages.ts';
+import { formatAnswer } from './operation-table.ts';
 import type { PageSources } from './page-sources.ts';
 import { Places } from './places.ts';
-import type { EventTable, MessageTable } from '../run-page.ts';
 
 /** Events that have words beside those of the slice and the story: the last ones up to the violation, and those after it. */
 const textsMax = 3_000;
@@ -68,10 +68,10 @@ export function messageTable({ record }: PageSources, drawn: Drawn): MessageTabl
 }
 
 /** An observation in words; of an answer what it says, not how it is made. */
-function observedWords(observation: Observation, record: PageSources['record']): string {
+function formatObserved(observation: Observation, record: PageSources['record']): string {
   const { kind, outcome, value } = observation as Record<string, unknown>;
   return kind === 'completed' && outcome === 'ok'
-    ? `was answered: ${answerWords(value)}`
+    ? `was answered: ${formatAnswer(value)}`
     : formatObservation(observation, record);
 }
 
@@ -80,7 +80,7 @@ function wordsOf({ record }: PageSources, step: number): string {
   const observed = observationsOf(record, step);
   const relevant = observed.filter(({ observation }) => !dull.test(observation.kind));
   const received = stepText(record, step);
-  const words = relevant.slice(0, listedMax).map(({ observation }) => observedWords(observation, record));
+  const words = relevant.slice(0, listedMax).map(({ observation }) => formatObserved(observation, record));
   if (relevant.length > listedMax) words.push(`and ${relevant.length - listedMax} more`);
   return cut(words.length === 0 ? received : words.join('; '), textMax);
 }

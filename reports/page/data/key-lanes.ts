@@ -1,12 +1,12 @@
 /** Keys with the values that they took, under which tokens; and with siblings, under their dots. */
-import { shortValue } from '../../words/observation-words.ts';
 import type { EntryAskers } from '../../../properties/run/entry-askers.ts';
 import type { EntryTimes } from '../../../properties/run/entry-times.ts';
-import { answerWords, objectOf, wholeName } from './operation-table.ts';
-import { tokenOf, type AskedOperation } from '../../../properties/run/operations.ts';
-import type { KeyLane, TimeWindow } from '../run-page.ts';
 import { textOf } from '../../../properties/run/fields.ts';
+import { tokenOf, type AskedOperation } from '../../../properties/run/operations.ts';
 import type { Transition } from '../../../properties/run/transitions.ts';
+import { shortValue } from '../../words/observation-words.ts';
+import type { KeyLane, TimeWindow } from '../run-page.ts';
+import { formatAnswer, objectOf, wholeName } from './operation-table.ts';
 
 /** Keys that a page has at most, those of the verdict first, then those that were written most. */
 const lanesMax = 64;
@@ -87,7 +87,7 @@ function isEntry({ violating }: KeySources, group: number, entry: number): boole
 function writtenText(op: unknown): string {
   const { value, f } = op as { value?: unknown; f?: unknown };
   if (f === 'delete') return 'deleted';
-  return typeof value === 'string' ? shortValue(JSON.stringify(value)) : answerWords({ value });
+  return typeof value === 'string' ? shortValue(JSON.stringify(value)) : formatAnswer({ value });
 }
 
 /** Keys with siblings, by what the machine told of them; which those are. */

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { RecordBuilder } from '../../../properties/run/run-record.test-support.ts';
 import { EntryTimes } from '../../../properties/run/entry-times.ts';
-import { answerWords, operationTable } from './operation-table.ts';
 import { askedOperations } from '../../../properties/run/operations.ts';
+import { RecordBuilder } from '../../../properties/run/run-record.test-support.ts';
+import { formatAnswer, operationTable } from './operation-table.ts';
 
 test('an answer is shown as it was given: null is not "ok"', () => {
   const events = [null, undefined, 7, '', 'x', { error: 'STALE_TOKEN' }, { version: 4 }, { value: null }];
-  expect(events.map(answerWords)).toEqual(['null', 'nothing', '7', '', 'x', 'STALE_TOKEN', 'ok', 'null']);
+  expect(events.map(formatAnswer)).toEqual(['null', 'nothing', '7', '', 'x', 'STALE_TOKEN', 'ok', 'null']);
 });
 
 test('an operation of a custom process without an answer has none in the table', () => {

@@ -1,11 +1,11 @@
 /** The operations of clients, their answers, and when they took effect. */
-import { operationWords, shortValue } from '../../words/observation-words.ts';
-import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { cut } from '../../words/visible-text.ts';
-import { tokenOf, type AskedOperation } from '../../../properties/run/operations.ts';
 import type { EntryTimes } from '../../../properties/run/entry-times.ts';
-import { Places } from './places.ts';
+import { tokenOf, type AskedOperation } from '../../../properties/run/operations.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { formatOperation, shortValue } from '../../words/observation-words.ts';
+import { cut } from '../../words/visible-text.ts';
 import type { OperationTable } from '../run-page.ts';
+import { Places } from './places.ts';
 
 export interface OperationObject {
   readonly what: 'lock' | 'barrier' | 'key';
@@ -30,7 +30,7 @@ export function objectOf(op: unknown): OperationObject | null {
 }
 
 /** An answer in a few words: `ok`, `STALE_TOKEN`, `token 45`. Only the process knows the meaning of `null`. */
-export function answerWords(value: unknown): string {
+export function formatAnswer(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return shortValue(value);
   const fields = value as Record<string, unknown>;
@@ -64,11 +64,11 @@ export function operationTable(
     fromUs: column((one) => one.fromUs),
     toUs: column((one) => one.toUs),
     outcome: column((one) => one.outcome),
-    asked: column((one) => words.of(operationWords(one.op))),
+    asked: column((one) => words.of(formatOperation(one.op))),
     answered: column((one) =>
       one.toUs < 0 || one.outcome === 'unknown' || one.value === undefined
         ? -1
-        : words.of(answerWords(one.value)),
+        : words.of(formatAnswer(one.value)),
     ),
     words: words.names,
     pointUs: column((one) => pointUs(run, one, times)),

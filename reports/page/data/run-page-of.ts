@@ -1,29 +1,29 @@
 /** Makes the data of the page of a run, of the run as it was recorded and what it violated. */
-import { counted, exact } from '../../words/figures.ts';
-import { observationsOf, type RunRecord } from '../../../properties/run/run-record.ts';
-import { barrierLanes } from './barrier-lanes.ts';
-import type { Story } from '../../story/step.ts';
 import type { Finding } from '../../../properties/finding.ts';
+import { EntryAskers } from '../../../properties/run/entry-askers.ts';
+import { EntryTimes } from '../../../properties/run/entry-times.ts';
+import { hostSpans } from '../../../properties/run/host-states.ts';
+import { askedOperations } from '../../../properties/run/operations.ts';
+import { roleSpans } from '../../../properties/run/roles.ts';
+import { observationsOf, type RunRecord } from '../../../properties/run/run-record.ts';
+import { transitionsOf } from '../../../properties/run/transitions.ts';
+import type { Story } from '../../story/step.ts';
+import { counted, exact } from '../../words/figures.ts';
+import type { PageVerdict, PlacedHistory, RunAbout, RunPage, Timeline, WhatIf } from '../run-page.ts';
+import { runPageSchemaVersion } from '../run-page.ts';
+import { barrierLanes } from './barrier-lanes.ts';
 import { causalSlice } from './causal-slice.ts';
 import { conflictPair, operationAbout, type PairSources } from './conflict-pair.ts';
 import { drawnMax, drawnSteps, type Drawn, type DrawnMax } from './drawn-steps.ts';
-import { EntryAskers } from '../../../properties/run/entry-askers.ts';
-import { EntryTimes } from '../../../properties/run/entry-times.ts';
 import { eventTable, messageTable } from './event-table.ts';
-import { hostSpans } from '../../../properties/run/host-states.ts';
-import { roleSpans } from '../../../properties/run/roles.ts';
 import { faultSpans } from './fault-spans.ts';
 import { keyLanes } from './key-lanes.ts';
 import { lockLanes } from './lock-lanes.ts';
 import { logTable } from './log-table.ts';
 import { operationTable, wholeName } from './operation-table.ts';
-import { askedOperations } from '../../../properties/run/operations.ts';
-import { serviceWork } from './service-work.ts';
 import { sourcesOf, type PageSources } from './page-sources.ts';
-import { transitionsOf } from '../../../properties/run/transitions.ts';
-import { runPageSchemaVersion } from '../run-page.ts';
+import { serviceWork } from './service-work.ts';
 import { verdictSentence } from './verdict-sentence.ts';
-import type { PageVerdict, PlacedHistory, RunAbout, RunPage, Timeline, WhatIf } from '../run-page.ts';
 
 export interface RunPageInput {
   /** The run, recorded beyond the violation or up to it. */
@@ -88,7 +88,7 @@ function verdictOf({ finding, undecided, rule, judged }: RunPageInput, known: Pa
   if (undecided != null)
     return { ...none, state: 'undecided', property: undecided.property, sentence: undecided.message };
   const details =
-    judged === undefined || judged.switchedOff.length === 0 ? [] : [offWords(judged.switchedOff)];
+    judged === undefined || judged.switchedOff.length === 0 ? [] : [formatOff(judged.switchedOff)];
   return { ...none, state: 'held', property: null, sentence: heldSentence(judged), details };
 }
 
@@ -103,7 +103,7 @@ function heldSentence(judged: RunPageInput['judged']): string {
   return `${exact(properties - off)} of ${all} held; ${exact(off)} ${off === 1 ? 'was' : 'were'} switched off.`;
 }
 
-function offWords(properties: readonly string[]): string {
+function formatOff(properties: readonly string[]): string {
   return `Switched off, since the plan breaks what they assume: ${properties.join(', ')}.`;
 }
 

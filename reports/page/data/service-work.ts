@@ -1,15 +1,15 @@
 /** The work of programs around a violation: their requests as trees, the data that these changed, and what the programs printed. */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { operationWords } from '../../words/observation-words.ts';
 import type { Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { tasksOf, type Task } from '../../../properties/run/tasks.ts';
 import { answerOf, requestWords } from '../../story/programs/causes/words.ts';
 import { toldRequests } from '../../story/programs/told-requests.ts';
 import type { Story } from '../../story/step.ts';
-import { changesOf } from './data-changes.ts';
+import { formatOperation } from '../../words/observation-words.ts';
 import type { ServiceCall, ServiceRequest, ServiceWork } from '../run-page.ts';
+import { changesOf } from './data-changes.ts';
 
 /** Commands with which packages prepare a new connection. */
 const setsUp = /^(CLIENT|HELLO|INFO|AUTH|PING|COMMAND|READONLY|XGROUP CREATE)\b/;
@@ -81,7 +81,7 @@ function callOf(
   const title =
     asked === undefined
       ? `${hostName(first!.host, record)}, ${first!.isCheck ? 'the check' : 'by itself'}`
-      : `${hostName(record.steps.host[asked.step]!, record)}: ${operationWords((asked.observation as ObservationOf<'invoked'>).op)}`;
+      : `${hostName(record.steps.host[asked.step]!, record)}: ${formatOperation((asked.observation as ObservationOf<'invoked'>).op)}`;
   const shown = rows.slice(0, requestsMax);
   return {
     title,

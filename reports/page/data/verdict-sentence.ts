@@ -1,12 +1,12 @@
 /** The verdict of a violation in one sentence of the past tense, which says who did what. */
+import type { Finding } from '../../../properties/finding.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { AskedOperation } from '../../../properties/run/operations.ts';
-import type { Finding } from '../../../properties/finding.ts';
-import { operationWords } from '../../words/observation-words.ts';
+import { formatOperation } from '../../words/observation-words.ts';
 import { oneLine } from '../../words/visible-text.ts';
-import { answeredBefore, operationAbout, type PairSources } from './conflict-pair.ts';
 import { lengthOfTime } from '../html/length-of-time.ts';
-import { answerWords } from './operation-table.ts';
+import { answeredBefore, operationAbout, type PairSources } from './conflict-pair.ts';
+import { formatAnswer } from './operation-table.ts';
 
 /** A sentence is cut at this length: more is not read at a glance. */
 const sentenceMax = 200;
@@ -46,7 +46,7 @@ function ofWrongAnswer(known: PairSources, finding: Finding): string | null {
   if (operation === null) return null;
   const name = (host: number): string => hostName(host, known.sources.record);
   const said = (one: AskedOperation): string =>
-    `answered ${answerWords(one.value)} to ${operationWords(one.op)}`;
+    `answered ${formatAnswer(one.value)} to ${formatOperation(one.op)}`;
   const head = `${name(operation.host)} was ${said(operation)}`;
   const before = answeredBefore(known, finding, operation);
   if (before === undefined) return `${head}, which fits no order of the operations`;

@@ -2,13 +2,13 @@
  * Linearizability in the foot of a page: in two sentences how much of the history fits one order, and what does not; opened, the order itself with
  * the model's state after each operation, and the smaller history that is wrong by itself, as lanes.
  */
-import { counted, exact, instant } from '../../words/figures.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
+import { counted, exact, instant } from '../../words/figures.ts';
 import { oneLine } from '../../words/visible-text.ts';
+import type { PlacedHistory, PlacedOperation, RunPage } from '../run-page.ts';
 import { html, type Html } from './html.ts';
 import { tableHtml } from './parts-html.ts';
 import { placedLanesHtml } from './placed-lanes.ts';
-import type { PlacedHistory, PlacedOperation, RunPage } from '../run-page.ts';
 import { shortHtml } from './whole-text.ts';
 
 /** Letters of an operation, and of the possible states, in the two sentences. */
@@ -45,7 +45,7 @@ function shortForm(placed: PlacedHistory): Html {
       ? html`No order fits the ${counted(operations, 'operation')}${on}.`
       : html`${exact(fit)} of ${counted(fit + 1, 'operation')}${on} fit one order.`;
   return html`${fits} <code>${oneLine(odd.text, operationMax)}</code> has no place:
-    ${possibleWords(possible)}.`;
+    ${formatPossible(possible)}.`;
 }
 
 function onKey({ key }: PlacedHistory): Html | null {
@@ -53,7 +53,7 @@ function onKey({ key }: PlacedHistory): Html | null {
 }
 
 /** `possible were 7 and 8`: as many states as fit. */
-function possibleWords(possible: readonly string[]): string {
+function formatPossible(possible: readonly string[]): string {
   return oneLine(`possible ${possible.length > 1 ? 'were' : 'was'} ${possible.join(' and ')}`, reasonMax);
 }
 

@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { cutMarks, cutWords } from './cut-links.ts';
+import { cutMarks, formatCut } from './cut-links.ts';
 
 const both = (pairs: readonly (readonly [number, number])[]) =>
   pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const]);
 const about = { servers: 5, hosts: 8 };
 const format = (cut: readonly (readonly [number, number])[]) =>
-  cutMarks({ cut }, 5).map((mark) => `n${mark.host} ${cutWords(mark, about)}`);
+  cutMarks({ cut }, 5).map((mark) => `n${mark.host} ${formatCut(mark, about)}`);
 
 test('a mark says what is cut even without room for names', () => {
   const mark = { host: 1, notHeardBy: [0, 2], notHearing: [2, 3] };
-  expect(cutWords(mark, about)).toBe('cut off from n2, not heard by n0, does not hear n3');
-  expect(cutWords(mark, about, false)).toBe('cut off, not heard, does not hear');
+  expect(formatCut(mark, about)).toBe('cut off from n2, not heard by n0, does not hear n3');
+  expect(formatCut(mark, about, false)).toBe('cut off, not heard, does not hear');
 });
 
 describe('cut links', () => {

@@ -34,7 +34,7 @@ export function cutMarks({ cut }: Pick<FaultSpan, 'cut'>, servers: number): read
 }
 
 /** A mark in words: `not heard by n0, n2`; without names where there is no room for them. */
-export function cutWords(
+export function formatCut(
   { notHeardBy, notHearing }: CutMark,
   run: RunHosts & Pick<RunAbout, 'hosts'>,
   named = true,

@@ -1,15 +1,15 @@
 /** The lanes in words, for who does not see them: each lane with what is on it at the cursor, and what the cursor's event received and sent. */
-import { instant } from '../../words/figures.ts';
-import { hostName } from '../../../properties/run/hosts.ts';
-import { oneLine } from '../../words/visible-text.ts';
 import { arrivedBy } from '../../../properties/run/barrier-history.ts';
-import type { EventIndex } from './causal-past.ts';
-import { cutMarks, cutWords } from './cut-links.ts';
+import { hostName } from '../../../properties/run/hosts.ts';
+import { instant } from '../../words/figures.ts';
+import { oneLine } from '../../words/visible-text.ts';
 import { html, type Html } from '../html/html.ts';
+import type { FaultSpan, HostSpan, RunPage } from '../run-page.ts';
+import type { EventIndex } from './causal-past.ts';
+import { cutMarks, formatCut } from './cut-links.ts';
 import type { Lane, LaneLayout } from './lane-layout.ts';
 import { markLine } from './mark-details.ts';
 import { parts } from './node-order.ts';
-import type { FaultSpan, HostSpan, RunPage } from '../run-page.ts';
 import { upperBound } from './span-index.ts';
 
 /** Messages and operations that one line names; texts are cut as in marks. */
@@ -29,15 +29,15 @@ export function lanesList(
   const lanes = layout.lanes.filter((lane) => lane.kind !== 'wall' && lane.kind !== 'cut' && lane.row === 0);
   return html`<p>Lanes at ${instant(us)}</p>
     <ul>
-      <li>event: ${eventWords(page, index, event)}</li>
-      ${lanes.map((lane) => html`<li>${oneLine(laneName(lane), 40)}: ${laneWords(page, layout, lane, us)}</li>`)}
+      <li>event: ${formatEvent(page, index, event)}</li>
+      ${lanes.map((lane) => html`<li>${oneLine(laneName(lane), 40)}: ${formatLane(page, layout, lane, us)}</li>`)}
     </ul>`;
 }
 
 /** The cursor's new position in a line: the step of the story, or else the event. */
-export function cursorWords(page: RunPage, index: EventIndex, event: number, step: number): string {
+export function formatCursor(page: RunPage, index: EventIndex, event: number, step: number): string {
   const story = page.story[step - 1];
-  if (story === undefined) return eventWords(page, index, event);
+  if (story === undefined) return formatEvent(page, index, event);
   const who = story.node === null ? '' : `${hostName(story.node, page.about)} `;
   return `Step ${step} of ${page.story.length}: ${oneLine(`${who}${story.text}`, textMax)}, ${instant(story.at)}`;
 }
@@ -51,7 +51,7 @@ function laneName(lane: Lane): string {
   return `${kinds.get(lane.kind) ?? ''}${lane.label}`;
 }
 
-function eventWords(page: RunPage, index: EventIndex, event: number): string {
+function formatEvent(page: RunPage, index: EventIndex, event: number): string {
   if (event < 0 || event >= page.timeline.events.seq.length) return 'none';
   const line = oneLine(markLine(page, { kind: 'event', place: event }), textMax);
   const sent = index.sentBy(event);
@@ -63,7 +63,7 @@ function eventWords(page: RunPage, index: EventIndex, event: number): string {
   return named.length > 0 ? `${line}; sent ${named.join(', ')}${more}` : line;
 }
 
-function laneWords(page: RunPage, layout: LaneLayout, lane: Lane, us: number): string {
+function formatLane(page: RunPage, layout: LaneLayout, lane: Lane, us: number): string {
   const { timeline } = page;
   const at = (span: { readonly fromUs: number; readonly toUs: number }) =>
     span.fromUs <= us && us < Math.max(span.toUs, span.fromUs + 1);
@@ -130,11 +130,11 @@ function cutFrom({ about }: RunPage, fault: FaultSpan, host: number): readonly s
     const behind = Array.from({ length: servers }, (_, node) => node).filter((node) =>
       parts(sides, host, node),
     );
-    return behind.length === 0 ? [] : [cutWords({ host, notHeardBy: behind, notHearing: behind }, about)];
+    return behind.length === 0 ? [] : [formatCut({ host, notHeardBy: behind, notHearing: behind }, about)];
   }
   return cutMarks(fault, servers)
     .filter((mark) => mark.host === host)
-    .map((mark) => cutWords(mark, about));
+    .map((mark) => formatCut(mark, about));
 }
 
 /** Operations of a client that go on at an instant, what was asked last first: those that never ended stay for the rest of the run. */

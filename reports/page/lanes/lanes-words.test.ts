@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import type { FaultSpan, RunPage } from '../run-page.ts';
 import { EventIndex } from './causal-past.ts';
 import { chooseLanes } from './lane-choice.ts';
 import { findsEvent, findsMessage, findsOperation, laneFilter } from './lane-filter.ts';
 import { layOut } from './lane-layout.ts';
-import { cursorWords, lanesList } from './lanes-list.ts';
+import { formatCursor, lanesList } from './lanes-list.ts';
 import { lanesPage, partition } from './lanes-page.test-support.ts';
 import { markDetails, markLine } from './mark-details.ts';
-import { markOf } from './selection.ts';
 import { MessageDensity } from './message-density.ts';
-import type { FaultSpan, RunPage } from '../run-page.ts';
+import { markOf } from './selection.ts';
 
 const hostile = '</p><script>alert(1)</script>\u0007';
 const page = lanesPage({
@@ -207,9 +207,9 @@ describe('the list', () => {
       text: 'partition of n0 began',
       rule: 'fault',
     } as const;
-    const words = cursorWords({ ...page, story: [reported] }, index, 1, 1);
+    const words = formatCursor({ ...page, story: [reported] }, index, 1, 1);
     expect(words).toBe('Step 1 of 1: partition of n0 began, 0.004 s');
-    expect(cursorWords(page, index, 1, 0)).toContain('n0: deliver append from c0');
+    expect(formatCursor(page, index, 1, 0)).toContain('n0: deliver append from c0');
   });
 });
 

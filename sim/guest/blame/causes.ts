@@ -5,7 +5,7 @@ import { CannotRun } from '../../cannot-run.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
 import { realSite } from '../engine/call-sites.ts';
 import { internalError, noteSimulatorError, simulatorErrorIn } from '../errors/simulator-errors.ts';
-import { placesIn, programStack, realStack } from '../errors/stack.ts';
+import { framesIn, programStack, realStack } from '../errors/stack.ts';
 import { missingOf } from '../load/resolve.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
@@ -53,7 +53,7 @@ function causeInSimulator(guest: Guest, error: unknown): CannotRun | null {
     const cause =
       simulatorErrorIn(text) ?? (one instanceof SyntaxError ? missingIn(guest, text, stack) : null);
     if (cause !== null) return cause;
-    if (ofAddon.test(text) && placesIn(stack)[0]?.includes('/node_modules/') === true)
+    if (ofAddon.test(text) && framesIn(stack)[0]?.includes('/node_modules/') === true)
       return placed(
         guest,
         new CannotRun('UNSUPPORTED', 'A native addon cannot be simulated', 'Use a package without one.'),
@@ -72,7 +72,7 @@ export function blameSimulatorForOutput(guest: Guest, lastLines: readonly string
 
 /** Says which program it happened in. @param cause with a message that has no full stop */
 function placed({ program }: Guest, cause: CannotRun, stack: string): CannotRun {
-  const places = placesIn(stack);
+  const places = framesIn(stack);
   const frame = places.find((one) => !one.includes('/node_modules/')) ?? places[0];
   const place = frame === undefined ? '' : ` (${realStack(frame).replace(/^at (.* \((.*)\)$)?/, '$2')})`;
   return new CannotRun(cause.code, `${program.name}${place}: ${cause.message}.`, cause.next);
@@ -81,7 +81,7 @@ function placed({ program }: Guest, cause: CannotRun, stack: string): CannotRun 
 function missingIn(guest: Guest, message: string, stack: string): CannotRun | null {
   const isFound = (holder: string, name: string): boolean =>
     name in ((holder === 'globalThis' ? guest.globals['globalThis'] : guest.builtin(holder)) as object);
-  const [, file, line] = /\((.+):(\d+)\)$/.exec(realStack(placesIn(stack)[0] ?? '')) ?? [];
+  const [, file, line] = /\((.+):(\d+)\)$/.exec(realStack(framesIn(stack)[0] ?? '')) ?? [];
   const uses = undefinedUses(message, file === undefined ? '' : sourceOf(file), Number(line ?? 0));
   const cause = missingName(uses, seenBy(guest), isFound);
   return cause && placed(guest, cause, stack);
@@ -104,7 +104,7 @@ function crashOfServer(guest: Guest, error: NodeJS.ErrnoException): CannotRun | 
       `${guest.program.name}: ${realStack(error.message)}.`,
       "Write export default { 'POST /charges': ({ body }) => ({ ok: true }) }.",
     );
-  const isUsers = placesIn(error.stack).length > 0 || missingOf(error) !== undefined;
+  const isUsers = framesIn(error.stack).length > 0 || missingOf(error) !== undefined;
   return isUsers ? null : bugIn(guest, error, 'the built-in server');
 }
 

@@ -10,7 +10,7 @@ import { adviceFor, isAssertion, withCauses } from './advice.ts';
 /** Call this during the program's event, because a stack is computed when it is first read. */
 export function failureOf(error: unknown, ending: Ending, situation: Situation): ProgramFailure {
   const stack = isError(error) ? realStack(String(error.stack)) : '';
-  const { name, message: shown } = wordsOf(error);
+  const { name, message: shown } = formatError(error);
   const message = realStack(shown);
   const advice = adviceFor(error, ending, situation);
   const about = valuesOf(error);
@@ -37,7 +37,7 @@ export function valuesOf(error: unknown): NamedValues | undefined {
 }
 
 /** An error with its cause, because `fetch failed` alone says little. */
-export function wordsOf(error: unknown): { readonly name: string; readonly message: string } {
+export function formatError(error: unknown): { readonly name: string; readonly message: string } {
   if (!isError(error)) return { name: 'a value that is not an error', message: String(error) };
   const causes = withCauses(error).slice(1).map(String);
   const because = causes.length === 0 ? '' : `, because of ${causes.join(', because of ')}`;

@@ -22,7 +22,7 @@ export function drainsDone(): number {
   return done;
 }
 
-/** During `work`, each drain calls `other` and nothing else. A blocked thread needs that (`threads/queues.ts`). */
+/** During `work`, each drain calls `other` and nothing else. A blocked thread needs that (`queues.ts`). */
 export function drainInstead(other: () => void, work: () => void): void {
   const before = instead;
   instead = other;

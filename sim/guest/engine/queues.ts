@@ -38,7 +38,7 @@ export function promiseUses(): number {
 }
 
 /** Runs code whose promises do no harm if their callbacks run late, or as another thread. */
-export function unnoted<T>(work: () => T): T {
+export function untracked<T>(work: () => T): T {
   const before = [uses, usedAfter] as const;
   try {
     return work();
@@ -67,7 +67,7 @@ export function canRunPromises(isExiting = false): boolean {
   if (isDrainReplaced() || (usedAfter === drainsDone() && !isExiting)) return false;
   const { runMicrotasks } = internals().internalBinding('task_queue') as { runMicrotasks(): void };
   let hasRun = false;
-  unnoted(() => {
+  untracked(() => {
     void Promise.resolve().then(() => (hasRun = true));
     // The engine does nothing if it is inside a promise.
     runMicrotasks();

@@ -13,13 +13,13 @@ import { minimatch } from '../engine/private-parts.ts';
 import { interceptErrorNumbers } from '../engine/uv-errors.ts';
 import { internalError } from '../errors/simulator-errors.ts';
 import { watchDefinitions } from '../monkey-patches/definitions.ts';
-import { watchShared } from '../monkey-patches/monkey-patches.ts';
+import { watchSharedObjects } from '../monkey-patches/monkey-patches.ts';
 import { hideMembers } from '../names/hide.ts';
 import { interceptBuffers } from '../node/buffer/buffer.ts';
 import { interceptKeyExport } from '../node/crypto/encrypted-key.ts';
 import { interceptFiles } from '../node/fetch/files.ts';
 import { interceptForms } from '../node/fetch/form-data.ts';
-import { simulateLocale } from '../node/intl/locale.ts';
+import { interceptLocale } from '../node/intl/locale.ts';
 import { parseJson } from '../node/language/language.ts';
 import { interceptPerformance } from '../node/performance/perf-hooks.ts';
 import { classNames } from '../node/performance/user-timing.ts';
@@ -34,23 +34,23 @@ import { intercept, interceptProperty } from '../program/intercept.ts';
 import { sharedObjects } from './shared-objects.ts';
 
 /** Objects that belong to the program's environment. */
-const belongings = [
+const ownGlobals = [
   ...['process', 'console', 'performance', 'Performance', 'crypto', 'Atomics', 'WebAssembly'],
   ...classNames,
   ...['WeakRef', 'FinalizationRegistry', 'MessageChannel', 'BroadcastChannel', 'MessagePort'],
 ];
 
-let installed = false;
+let isInstalled = false;
 
 /** Once for each thread, before its first program. */
 export function interceptRealGlobals(): void {
-  if (installed) return;
-  installed = true;
+  if (isInstalled) return;
+  isInstalled = true;
   // Node's private modules cannot be reached for the first time during an event. And this one draws random numbers when it loads.
   minimatch();
   interceptClock();
   interceptPerformance();
-  simulateLocale();
+  interceptLocale();
   const global = globalThis as unknown as Holder;
   for (const name of [
     ...['setTimeout', 'setInterval', 'setImmediate'],
@@ -60,7 +60,7 @@ export function interceptRealGlobals(): void {
   }
   // Node replaces these when they are first read.
   for (const name of classNames) void global[name];
-  for (const name of belongings) interceptProperty(global, name);
+  for (const name of ownGlobals) interceptProperty(global, name);
   interceptZlib();
   intercept(Math as unknown as Holder, 'random', ({ globals }) => (globals['Math'] as Math).random);
   interceptFiles();
@@ -82,7 +82,7 @@ export function interceptRealGlobals(): void {
   // Last, because programs find all of the above when they start.
   const shared = sharedObjects();
   watchDefinitions(shared, () => currentGuest() !== null);
-  watchShared(shared);
+  watchSharedObjects(shared);
 }
 
 function refuse(prototype: object, name: string, what: string): void {

@@ -1,4 +1,4 @@
-/** In recorded runs, `http` tells which request leads to which, and timers tell when they run. */
+/** In recorded runs, `http` notes which request leads to which, and timers note when they run. */
 import type { IncomingMessage, Server } from 'node:http';
 import { sourceOf } from '../engine/own-modules.ts';
 import { callerInProgram, inOwnFolder } from '../errors/stack.ts';
@@ -46,7 +46,7 @@ function traceRequests(guest: Guest, server: Server): void {
   Object.defineProperty(server, 'emit', { value, writable: true, configurable: true });
 }
 
-/** A timer's callback does work of its own. If the run is told, a note says where the program had set it. */
+/** A timer's callback does work of its own. If people will read the run, a note says where the program had set it. */
 function noteTimers(guest: Guest, exports: { Timeout: Timer }): void {
   const { note, isTold } = guest.ports;
   const noted = (callback: Callback, repeats: boolean): Callback => {

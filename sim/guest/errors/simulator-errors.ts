@@ -24,7 +24,7 @@ export function noteSimulatorError(text: string, cause: CannotRun): void {
   if (!isStarting(guest)) serious ??= cause;
 }
 
-/** The trouble that an error or a printed line quotes. */
+/** The one that an error or a printed line quotes. */
 export function simulatorErrorIn(text: string): CannotRun | null {
   for (const [known, cause] of errors) if (text.includes(known)) return cause;
   return null;
@@ -35,7 +35,7 @@ export function notePrinted(text: string): void {
   serious ??= simulatorErrorIn(text);
 }
 
-/** Forgets all troubles. @returns the first one that may have changed the outcome of the run */
+/** Forgets all of them. @returns the first one that may have changed the outcome of the run */
 export function takeSimulatorError(): CannotRun | null {
   const first = serious;
   errors.clear();

@@ -54,23 +54,16 @@ function framesOfProgram(sites: readonly NodeJS.CallSite[]): Frame[] {
 
 /** `util.getCallSites` */
 export function callSites(count: number): readonly object[] {
-  const { prepareStackTrace } = Error;
-  Error.prepareStackTrace = (_, frames) =>
-    framesOfProgram(frames)
-      .slice(0, count)
-      .map(({ file, line, name }) => ({
-        functionName: name ?? '',
-        scriptId: '0',
-        scriptName: currentProject().mounts.shown(file),
-        lineNumber: line,
-        column: 1,
-        columnNumber: 1,
-      }));
-  try {
-    return withStackOf(FRAMES + count, () => new Error().stack as unknown as readonly object[]);
-  } finally {
-    Error.prepareStackTrace = prepareStackTrace!;
-  }
+  return withStackOf(FRAMES + count, currentFrames)
+    .slice(0, count)
+    .map(({ file, line, name }) => ({
+      functionName: name ?? '',
+      scriptId: '0',
+      scriptName: currentProject().mounts.shown(file),
+      lineNumber: line,
+      column: 1,
+      columnNumber: 1,
+    }));
 }
 
 function currentProject(): Project {
@@ -103,7 +96,7 @@ export function inOwnFolder({ machine }: Guest, place: string): string {
 }
 
 /** The frames of such a stack: `at read (/home/me/shop.ts:3)`. */
-export function placesIn(stack = ''): readonly string[] {
+export function framesIn(stack = ''): readonly string[] {
   return stack
     .split('\n')
     .map((line) => line.trim())
@@ -112,28 +105,22 @@ export function placesIn(stack = ''): readonly string[] {
 
 /** The current position in the program's own files: `/home/me/shop.ts:3`; null: in a package. */
 export function callerInProgram(): string | null {
-  const [caller] = placesAbove((frames) => frames.slice(0, 1));
-  return caller ?? null;
+  const [caller] = currentFrames();
+  return caller !== undefined && isInOwnFile(caller) ? `${caller.file}:${caller.line}` : null;
 }
 
 /** The line of the program's own files that called a package; null: none did. */
 export function lineInProgram(): string | null {
-  return withStackOf(FRAMES, () => placesAbove((frames) => frames)[0] ?? null);
+  const frame = withStackOf(FRAMES, currentFrames).find(isInOwnFile);
+  return frame === undefined ? null : `${frame.file}:${frame.line}`;
 }
 
 /** The line that called, with the path that programs see: one of the program's own files, or else of a package. Null: no program did. */
 export function shownCaller(): string | null {
-  const { prepareStackTrace } = Error;
-  Error.prepareStackTrace = (_, all) => {
-    const frames = framesOfProgram(all);
-    const frame = frames.find(({ file }) => !file.includes('/node_modules/')) ?? frames[0];
-    return frame === undefined ? null : `${shown(frame.file)}:${frame.line}`;
-  };
-  try {
-    return currentGuest() === null ? null : withStackOf(FRAMES, () => new Error().stack as string | null);
-  } finally {
-    Error.prepareStackTrace = prepareStackTrace!;
-  }
+  if (currentGuest() === null) return null;
+  const frames = withStackOf(FRAMES, currentFrames);
+  const frame = frames.find(isInOwnFile) ?? frames[0];
+  return frame === undefined ? null : `${shown(frame.file)}:${frame.line}`;
 }
 
 /** Packages have many functions between the program's call and the socket. */
@@ -150,16 +137,16 @@ export function withStackOf<T>(frames: number, make: () => T): T {
   }
 }
 
-/** Positions in the program's own files. @param choose the frames to look at */
-function placesAbove(choose: (frames: Frame[]) => Frame[]): readonly string[] {
+function currentFrames(): readonly Frame[] {
   const { prepareStackTrace } = Error;
-  Error.prepareStackTrace = (_, frames) =>
-    choose(framesOfProgram(frames))
-      .filter(({ file }) => !file.includes('/node_modules/'))
-      .map(({ file, line }) => `${file}:${line}`);
+  Error.prepareStackTrace = (_, sites) => framesOfProgram(sites);
   try {
-    return new Error().stack as unknown as readonly string[];
+    return new Error().stack as unknown as readonly Frame[];
   } finally {
     Error.prepareStackTrace = prepareStackTrace!;
   }
+}
+
+function isInOwnFile({ file }: Frame): boolean {
+  return !file.includes('/node_modules/');
 }

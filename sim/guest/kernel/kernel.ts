@@ -15,7 +15,7 @@ import type { Endpoints } from '../../streams/endpoints.ts';
 import { noHost } from '../blame/advice.ts';
 import { projectOf } from '../checkout/project.ts';
 import { interceptRealGlobals } from '../environment/real-globals.ts';
-import { placesIn } from '../errors/stack.ts';
+import { framesIn } from '../errors/stack.ts';
 import { addressOf } from '../network/addresses.ts';
 import { MachineNetwork } from '../network/machine-network.ts';
 import { signalFirst } from '../node/process/signals.ts';
@@ -60,7 +60,7 @@ export interface MachineState {
 
 export class Kernel implements Process, ProgramHost {
   readonly ports: Ports;
-  readonly stack: MachineNetwork;
+  readonly networkStack: MachineNetwork;
   readonly network: Endpoints;
   readonly unknownHosts = new Set<string>();
   /** The program of the service. */
@@ -84,8 +84,8 @@ export class Kernel implements Process, ProgramHost {
 
   constructor(ports: Ports, program: Program) {
     this.ports = ports;
-    this.stack = MachineNetwork.of(ports, TIMER);
-    this.network = this.stack.endpoints;
+    this.networkStack = MachineNetwork.of(ports, TIMER);
+    this.network = this.networkStack.endpoints;
     this.#main = mainOf(program);
     const own = inProject(program, projectOf(this.#main));
     this.first = new RunningProgram(this, own, (end) => this.#firstEnded(end));
@@ -102,13 +102,13 @@ export class Kernel implements Process, ProgramHost {
   }
 
   receive(from: number, message: unknown): void {
-    this.stack.receive(from, message);
+    this.networkStack.receive(from, message);
     this.#endEvent();
   }
 
   wake(): void {
     this.#armedAt = Infinity;
-    this.stack.ring();
+    this.networkStack.ring();
     this.#endEvent();
   }
 
@@ -121,7 +121,7 @@ export class Kernel implements Process, ProgramHost {
 
   killed(): Process {
     this.#stop();
-    return this.stack;
+    return this.networkStack;
   }
 
   killChild(random: Random): boolean {
@@ -149,7 +149,7 @@ export class Kernel implements Process, ProgramHost {
     const missed = isStarting ? [] : this.network.missed;
     const ending = this.#ending;
     const hosts = [...this.first.program.names.keys()];
-    const strangers = [...this.unknownHosts].map((name) => noHost(name, hosts));
+    const unknownHosts = [...this.unknownHosts].map((name) => noHost(name, hosts));
     const { exitCode } = this.first.life;
     const { listData } = this.machine;
     return {
@@ -166,7 +166,7 @@ export class Kernel implements Process, ProgramHost {
       listening,
       missed,
       connections,
-      strangers,
+      strangers: unknownHosts,
     };
   }
 
@@ -195,7 +195,7 @@ export class Kernel implements Process, ProgramHost {
     const cause = currentCause(this.first);
     const boot = (): void => (cause === undefined ? other.boot() : workOn(other, cause, () => other.boot()));
     // Not at once: the promises of two programs cannot be told apart.
-    this.stack.alarm(afterUs, () => this.#others.includes(other) && boot());
+    this.networkStack.alarm(afterUs, () => this.#others.includes(other) && boot());
     return other;
   }
 
@@ -206,7 +206,7 @@ export class Kernel implements Process, ProgramHost {
   #boot(): void {
     closeLeaksOfHost(this.first);
     this.#ending = null;
-    this.stack.hasSent = false;
+    this.networkStack.hasSent = false;
     this.network.forgetMissed();
     this.first.boot();
   }
@@ -230,13 +230,13 @@ export class Kernel implements Process, ProgramHost {
       listData: null,
       socketPorts: new Map(),
       addresses: new Map(),
-      later: (us, callback) => this.stack.alarm(us, () => stops === this.#stops && callback()),
+      later: (us, callback) => this.networkStack.alarm(us, () => stops === this.#stops && callback()),
     };
   }
 
   #firstEnded({ code, failure, isInOrder }: ProgramEnd): void {
     if (failure !== null)
-      this.#ending = [`${failure.name}: ${failure.message}`, ...placesIn(failure.stack).slice(0, 1)].join(
+      this.#ending = [`${failure.name}: ${failure.message}`, ...framesIn(failure.stack).slice(0, 1)].join(
         ', ',
       );
     this.ports.emit({ kind: 'exited', code, message: isInOrder ? '' : (failure?.message ?? '') });
@@ -244,7 +244,7 @@ export class Kernel implements Process, ProgramHost {
     // A supervisor does not start a program again that has done its work.
     if (failure === null) return;
     const { restartMs } = this.first.program;
-    if (restartMs !== null) this.#restart = this.stack.alarm(restartMs * 1000, () => this.#boot());
+    if (restartMs !== null) this.#restart = this.networkStack.alarm(restartMs * 1000, () => this.#boot());
     else if (!isInOrder) this.#failure ??= failure;
   }
 
@@ -255,7 +255,7 @@ export class Kernel implements Process, ProgramHost {
     this.#others = [];
     this.#stops += 1;
     this.machine = this.#newMachine();
-    this.stack.closeAll();
+    this.networkStack.closeAll();
   }
 
   /** Promises of a program go on after `process.exit`, and may have opened more. */
@@ -278,7 +278,7 @@ export class Kernel implements Process, ProgramHost {
     for (const other of this.#others) other.turn();
     if (this.#justEnded.length > 0) this.#cleanUp();
     this.network.flush();
-    let nextAt = Math.min(this.first.nextAtUs, this.stack.alarms.nextAtUs);
+    let nextAt = Math.min(this.first.nextAtUs, this.networkStack.alarms.nextAtUs);
     for (const other of this.#others) nextAt = Math.min(nextAt, other.nextAtUs);
     this.#arm(nextAt);
     runWaiting();

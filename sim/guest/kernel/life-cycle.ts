@@ -28,9 +28,9 @@ type State =
   | { readonly name: 'exiting'; readonly call: Error }
   /** Its listeners of `exit` run after an error. They cannot change why it ends. */
   | { readonly name: 'failing' }
-  /** Its parent has heard of it. None of its callbacks runs. */
+  /** Its parent has been notified. None of its callbacks runs. */
   | { readonly name: 'ended'; readonly code: number }
-  /** Its machine has stopped, so nobody hears of it. */
+  /** Its machine has stopped, so nobody is notified. */
   | { readonly name: 'killed' };
 
 /** What the life cycle needs of the running program. */

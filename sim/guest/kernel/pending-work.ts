@@ -53,7 +53,7 @@ export class PendingWork {
       if (!this.#isDropped) this.io(job, callback);
     };
     const job = { atUs: nowUs + us, finish };
-    const alarm = this.#host.stack.alarm(us, finish);
+    const alarm = this.#host.networkStack.alarm(us, finish);
     this.#jobs.add(job);
     return { cancel };
   }

@@ -14,7 +14,7 @@ export class ProgramClock {
   /** Until then, the program is blocked. */
   #waitsUntilUs = 0;
 
-  /** @param blocks told until when the program is blocked */
+  /** @param blocks gets the time until which the program is blocked */
   constructor(clock: Ports['clock'], blocks: (untilUs: number) => void) {
     this.#clock = clock;
     this.#blocks = blocks;

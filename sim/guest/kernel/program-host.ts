@@ -9,7 +9,7 @@ import type { Program } from '../program/program.ts';
 
 export interface ProgramHost {
   readonly ports: Ports;
-  readonly stack: MachineNetwork;
+  readonly networkStack: MachineNetwork;
   /** Names that programs looked up, and that no host has. */
   readonly unknownHosts: Set<string>;
   readonly machine: Machine;

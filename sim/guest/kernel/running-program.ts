@@ -90,7 +90,7 @@ export class RunningProgram implements Started {
     this.#host = host;
     this.program = program;
     this.ports = host.ports;
-    this.network = new OwnSockets(host.stack);
+    this.network = new OwnSockets(host.networkStack);
     this.#pending = new PendingWork(host);
     this.#clock = new ProgramClock(this.ports.clock, (untilUs) => this.#pending.loop.hold(untilUs));
     this.life = new LifeCycle(this, {
@@ -268,7 +268,7 @@ export class RunningProgram implements Started {
   }
 
   #makeEnvironment(): void {
-    this.network = new OwnSockets(this.#host.stack);
+    this.network = new OwnSockets(this.#host.networkStack);
     this.activeResources = new ActiveResources();
     this.cache = new Map();
     this.monkeyPatches = noPatches;
@@ -327,7 +327,7 @@ export class RunningProgram implements Started {
       hosts: [...this.program.names.keys()],
       env: (this.globals['process'] as NodeJS.Process).env,
       lastLines,
-      usedNetwork: this.#host.stack.hasSent || this.network.listening.length > 0,
+      usedNetwork: this.#host.networkStack.hasSent || this.network.listening.length > 0,
     });
   }
 }

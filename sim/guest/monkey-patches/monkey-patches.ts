@@ -1,9 +1,9 @@
 /**
- * Programs change classes and settings that all programs of their thread share: `Promise.delay ??= …`, a wrapped
- * `EventEmitter.prototype.emit`. On real machines each would have its own. So a change is in force only while its program runs, as an
+ * Programs monkey-patch classes and settings that all programs of their thread share: `Promise.delay ??= …`, a wrapped
+ * `EventEmitter.prototype.emit`. On real machines each would have its own. So a patch is applied only while its program runs, as an
  * operating system switches the registers of a processor.
  *
- * Changes are looked for after a program has loaded modules, because packages make them then. One that is made later stays in force for
+ * Patches are looked for after a program has loaded modules, because packages make them then. One that is made later stays applied for
  * all programs of the run, and is undone when the run ends.
  */
 import { ofWarnings, settings, settleSettings, unsettleSettings } from './settings.ts';
@@ -53,15 +53,15 @@ let classNames: readonly string[] = [];
 let snapshots: Snapshot[] = [];
 /** Objects in which a program has defined a property, which may have replaced a getter. */
 const defined = new Set<object>();
-/** The changes that are in force. */
+/** The patches that are applied now. */
 let applied: MonkeyPatches = noPatches;
-/** Changes that programs made after they had loaded their modules. */
+/** Patches that programs made after they had loaded their modules. */
 let late: MonkeyPatches = noPatches;
 /** Whether programs have run since anybody looked for changes. */
 let isUnseen = false;
 
 /** Call it once, when the thread is ready for its first program. */
-export function watchShared(objects: readonly SharedObject[]): void {
+export function watchSharedObjects(objects: readonly SharedObject[]): void {
   classNames = Object.getOwnPropertyNames(globalThis).filter((name) => {
     const { value } = Object.getOwnPropertyDescriptor(globalThis, name)!;
     return typeof value === 'function' && /^[A-Z]/.test(name);
@@ -94,7 +94,7 @@ export function endRun(): void {
   unsettleSettings();
 }
 
-/** Puts the changes of a program in force, instead of those of another. */
+/** Applies the patches of a program, and undoes those of the one before. */
 export function switchTo(changes: MonkeyPatches): void {
   if (changes === applied) return;
   for (const change of applied) {
@@ -120,7 +120,7 @@ export function beforeLoading(): void {
   late = [...late, ...found().filter((one) => !isIn(applied, one) && !isIn(late, one))];
 }
 
-/** The changes of the current program, which has loaded modules. */
+/** The patches of the current program, which has loaded modules. */
 export function afterLoading(): MonkeyPatches {
   const changes = found().filter((one) => !isIn(late, one));
   applied = changes.length === 0 ? noPatches : changes;

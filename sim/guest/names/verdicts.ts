@@ -7,7 +7,7 @@ import { aliases, modules, refusedModules, streamClasses } from './modules.ts';
 interface Names {
   /** They touch no clock, random numbers, disk, network or thread. */
   readonly pure?: string;
-  /** They reach such things only through the program's machine. */
+  /** They reach such things only through its `Guest`. */
   readonly simulated?: string;
   /** A call is refused by name. */
   readonly refused?: string;

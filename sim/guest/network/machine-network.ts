@@ -61,8 +61,8 @@ export class MachineNetwork extends NetworkStack {
   override receive(from: number, message: unknown): void {
     if (isSegment(message)) return this.endpoints.receive(from, message);
     const datagram = message as Datagram;
-    const hear = this.#datagrams.get(datagram.to);
-    if (hear !== undefined) hear(from, datagram);
+    const listener = this.#datagrams.get(datagram.to);
+    if (listener !== undefined) listener(from, datagram);
     // As ICMP does ("port unreachable").
     else if (datagram.isRefusal !== true)
       this.send(from, { udp: true, isRefusal: true, from: datagram.to, to: datagram.from, data: nothing });

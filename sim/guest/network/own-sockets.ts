@@ -4,38 +4,38 @@ import type { Accept } from '../../streams/endpoints.ts';
 import type { Datagram, MachineNetwork, ReceiveDatagram } from './machine-network.ts';
 
 export class OwnSockets {
-  readonly #stack: MachineNetwork;
+  readonly #networkStack: MachineNetwork;
   readonly #listeners = new Set<number>();
   readonly #datagramPorts = new Set<number>();
   readonly #connections = new WeakSet<Connection>();
   readonly #releases = new Set<() => void>();
 
   constructor(stack: MachineNetwork) {
-    this.#stack = stack;
+    this.#networkStack = stack;
   }
 
   /** The ports on which any program of the machine listens. */
   get listening(): readonly number[] {
-    return this.#stack.endpoints.listening;
+    return this.#networkStack.endpoints.listening;
   }
   /** The ports on which this program listens. */
   get ownPorts(): readonly number[] {
     return [...this.#listeners];
   }
   freePort(): number {
-    return this.#stack.endpoints.freePort();
+    return this.#networkStack.endpoints.freePort();
   }
 
   /** @param ownPort undefined: any free one */
   connect(peer: number, peerPort: number, events: ConnectionEvents, ownPort?: number): Connection {
-    const connection = this.#stack.endpoints.connect(peer, peerPort, events, ownPort);
+    const connection = this.#networkStack.endpoints.connect(peer, peerPort, events, ownPort);
     this.#connections.add(connection);
     return connection;
   }
 
   /** @returns whether the port was free */
   listen(port: number, accept: Accept): boolean {
-    const isFree = this.#stack.endpoints.listen(port, (connection) => {
+    const isFree = this.#networkStack.endpoints.listen(port, (connection) => {
       this.#connections.add(connection);
       return accept(connection);
     });
@@ -43,7 +43,7 @@ export class OwnSockets {
     return isFree;
   }
   unlisten(port: number): void {
-    if (this.#listeners.delete(port)) this.#stack.endpoints.unlisten(port);
+    if (this.#listeners.delete(port)) this.#networkStack.endpoints.unlisten(port);
   }
 
   /** Other processes use this connection, too. So it does not close with this program. */
@@ -62,17 +62,17 @@ export class OwnSockets {
 
   /** It is lost if no host has the address. */
   send(to: number, datagram: Datagram): void {
-    this.#stack.send(to, datagram);
+    this.#networkStack.send(to, datagram);
   }
   /** Whether another program of the machine receives the datagrams of this port. */
   isBoundByOther(port: number): boolean {
-    return this.#stack.isBound(port) && !this.#datagramPorts.has(port);
+    return this.#networkStack.isBound(port) && !this.#datagramPorts.has(port);
   }
   /** Receives datagrams (UDP) on a port; null: stops that. */
   bindDatagrams(port: number, receive: ReceiveDatagram | null): void {
     if (receive === null) this.#datagramPorts.delete(port);
     else this.#datagramPorts.add(port);
-    this.#stack.bindDatagrams(port, receive);
+    this.#networkStack.bindDatagrams(port, receive);
   }
 
   /** Written data is still sent, then the connections end. */
@@ -80,7 +80,7 @@ export class OwnSockets {
     for (const release of this.#releases) release();
     for (const port of this.#listeners) this.unlisten(port);
     for (const port of this.#datagramPorts) this.bindDatagrams(port, null);
-    for (const connection of this.#stack.endpoints.connections)
+    for (const connection of this.#networkStack.endpoints.connections)
       if (this.#connections.has(connection)) connection.close();
   }
 }

@@ -1,4 +1,4 @@
-/** Functions that all programs of a thread share, but that act for the program whose event is being handled. */
+/** Intercepts functions, classes and properties of the real thread. During an event they act for the current guest; otherwise they work as before. */
 import { currentGuest } from './current.ts';
 import type { Guest } from './guest.ts';
 
@@ -12,15 +12,15 @@ export function intercept(
   own: (guest: Guest, real: Call) => Call,
 ): void {
   const real = holder[name] as Call;
-  const shared: Call = function (...args) {
+  const wrapper: Call = function (...args) {
     const guest = currentGuest();
     return Reflect.apply(guest === null ? real : own(guest, real), this, args);
   };
   // Such as the promise version of setTimeout.
   for (const key of Object.getOwnPropertySymbols(real)) {
-    Object.defineProperty(shared, key, Object.getOwnPropertyDescriptor(real, key)!);
+    Object.defineProperty(wrapper, key, Object.getOwnPropertyDescriptor(real, key)!);
   }
-  holder[name] = shared;
+  holder[name] = wrapper;
 }
 
 type Class = abstract new (...args: never[]) => object;

@@ -1,7 +1,6 @@
 /**
- * Ends what programs leave on in their thread, such as async hooks and Node's HTTP parsers. These live until they are ended. They
- * would slow down later runs, and keep a whole world in memory. Programs that were killed do not end them, nor do those that run when a
- * world ends.
+ * Closes the resources that programs leak in their thread, such as async hooks and Node's HTTP parsers. A leak slows down later runs, and keeps a
+ * whole world in memory. Programs that were killed close nothing, nor do those that still run when a world ends.
  */
 import type { Random } from '../../../core/ports.ts';
 import type { Guest } from './guest.ts';
@@ -21,18 +20,18 @@ export function trackResource(guest: Guest, one: Resource): void {
   else ofHost.set(one, guest);
 }
 
-/** The program has ended it itself. */
+/** The program has closed it itself. */
 export function untrackResource({ ports }: Guest, one: Resource): void {
   hosts.get(ports.random)?.delete(one);
 }
 
-/** Ends what earlier programs of this host have left on. */
+/** For the earlier programs of this host. */
 export function closeLeaksOfHost({ ports }: Guest): void {
   for (const one of hosts.get(ports.random)?.keys() ?? []) one.close();
   hosts.delete(ports.random);
 }
 
-/** Ends what one child process or thread has left on. A host may start thousands of them. */
+/** For one child process or thread. A host may start thousands of them. */
 export function closeLeaksOf(guest: Guest): void {
   for (const [one, user] of hosts.get(guest.ports.random) ?? []) {
     if (user !== guest) continue;
@@ -41,13 +40,13 @@ export function closeLeaksOf(guest: Guest): void {
   }
 }
 
-/** Ends what all programs of this thread have left on. Call it only when no world is running. */
+/** For all programs of this thread. Call it only when no world is running. */
 export function closeAllLeaks(): void {
   for (const ofHost of hosts.values()) for (const one of ofHost.keys()) one.close();
   hosts.clear();
 }
 
-/** @forTests How many resources programs have left on. */
+/** @forTests */
 export function countLeaks(): number {
   return [...hosts.values()].reduce((sum, { size }) => sum + size, 0);
 }

@@ -101,7 +101,7 @@ function currentPlace({ ports: { isTold } }: Guest): string | null {
   return isTold === true ? (lineInProgram() ?? current.getStore()?.place ?? null) : null;
 }
 
-function placeOf(guest: Guest): string {
+function shownPlace(guest: Guest): string {
   return inOwnFolder(guest, currentPlace(guest) ?? '');
 }
 
@@ -134,7 +134,7 @@ export function follow(guest: Guest, socket: object): Trail | null {
   trails.set(socket, trail);
   const traced = (...args: unknown[]): boolean => {
     const request = currentRequest(guest);
-    trail.own.push({ from: followed.bytesWritten, request, place: placeOf(guest) });
+    trail.own.push({ from: followed.bytesWritten, request, place: shownPlace(guest) });
     if (trail.answers !== null) {
       noteAnswer(guest, trail.answers);
       trail.answers = null;
@@ -167,7 +167,7 @@ export function serve<T>(guest: Guest, socket: object, work: () => T): T {
 /** In a recorded run, the program sends a request on this stream of HTTP/2. */
 export function sendsOnStream(guest: Guest, socket: object, stream: number): void {
   const from = stream;
-  trails.get(socket)?.own.push({ from, request: currentRequest(guest), place: placeOf(guest) });
+  trails.get(socket)?.own.push({ from, request: currentRequest(guest), place: shownPlace(guest) });
 }
 /** In a recorded run, the program cancels its request on this stream. */
 export function cancelsOnStream(guest: Guest, socket: object, stream: number): void {
@@ -207,7 +207,7 @@ function taken(
   return takenAt(guest, socket, at, { protocol, text, values });
 }
 
-/** @param at the place on the connection, as marks tell it */
+/** @param at the place on the connection, as marks count it */
 function takenAt(guest: Guest, socket: object, at: number, asked: Asked): string {
   const { peers, peer } = trails.get(socket)!;
   const request = numberOf(guest);
@@ -239,7 +239,7 @@ export interface DataUse {
   readonly isTemporary?: true;
 }
 
-/** What the program of a built-in server tells of its work. */
+/** What the program of a built-in server reports of its work. */
 export interface Tracer {
   /** @param left the number of bytes that have arrived after the beginning of the request. @returns the request's id */
   take(
@@ -270,7 +270,7 @@ export function makeTracer(guest: Guest): Tracer | null {
   };
 }
 
-/** Before a program prints: a recorded run also tells for which request. */
+/** Before a program prints: a recorded run also notes for which request. */
 export function printsFor(guest: Guest): void {
   const work = current.getStore();
   if (work !== undefined && isTraced(guest)) note(guest, { kind: 'workedOn', request: work.request });

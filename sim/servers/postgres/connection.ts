@@ -23,7 +23,7 @@ const SAVEPOINT = 'stormglass_statement';
 /** How long a transaction waits for its turn in a trial. */
 const TURN_MS = 1_000;
 
-export interface Shared {
+export interface ServerState {
   readonly server: Server;
   readonly locks: LockWaits;
   readonly connections: Set<Connection>;
@@ -32,7 +32,7 @@ export interface Shared {
 }
 
 export class Connection {
-  readonly #shared: Shared;
+  readonly #server: ServerState;
   readonly #socket: Socket;
   readonly #backend: number;
   readonly #reader = new protocol.MessageReader();
@@ -46,25 +46,25 @@ export class Connection {
   readonly #isolation: HigherIsolation;
 
   /** @param release called when its backend is free again */
-  constructor(shared: Shared, socket: Socket, backend: number, release: () => void) {
-    this.#shared = shared;
+  constructor(state: ServerState, socket: Socket, backend: number, release: () => void) {
+    this.#server = state;
     this.#socket = socket;
     this.#backend = backend;
-    this.#isolation = new HigherIsolation(shared.server.trial, (bytes) => void this.#run(bytes));
-    shared.connections.add(this);
+    this.#isolation = new HigherIsolation(state.server.trial, (bytes) => void this.#run(bytes));
+    state.connections.add(this);
     socket.setNoDelay(true);
-    socket.on('data', (data) => this.#hear(data));
+    socket.on('data', (data) => this.#onData(data));
     socket.on('error', () => undefined);
     socket.on('close', () => {
       this.#isGone = true;
-      shared.locks.forget(backend);
+      state.locks.forget(backend);
       if (!this.#isAnswering) this.#end();
     });
     this.#release = release;
   }
   readonly #release: () => void;
 
-  #hear(data: Buffer): void {
+  #onData(data: Buffer): void {
     for (const one of this.#reader.read(data)) {
       if (one.type === 'X') {
         this.#socket.end();
@@ -102,7 +102,7 @@ export class Connection {
       this.#socket.end(protocol.refusal('28000', 'no PostgreSQL user name specified in startup packet'));
       return new Uint8Array();
     }
-    const { bytes } = this.#shared.server.run(this.#backend, start);
+    const { bytes } = this.#server.server.run(this.#backend, start);
     for (const [name, value] of settings)
       if (!fixed.includes(name))
         this.#run(protocol.query(`SELECT set_config(${quoted(name)}, ${quoted(value)}, false)`));
@@ -129,14 +129,14 @@ export class Connection {
     }
     // The statement must follow the last look at once: another transaction may begin whenever this one waits.
     for (let open = this.#mustEndBefore(batch); open.size > 0; open = this.#mustEndBefore(batch)) {
-      const outcome = await this.#shared.locks.wait(this.#backend, open, { lockMs: TURN_MS });
+      const outcome = await this.#server.locks.wait(this.#backend, open, { lockMs: TURN_MS });
       if (this.#isGone) return new Uint8Array();
       if (outcome !== 'free') break;
     }
     // Only other connections can hold locks that block this one.
     const isGuarded =
       this.#state === 'T' &&
-      this.#shared.connections.size > 1 &&
+      this.#server.connections.size > 1 &&
       !/^.{0,40}\b(savepoint|release|rollback|commit|end|abort|set\s+transaction)\b/is.test(text);
     for (;;) {
       // A statement that meets a lock is undone alone, and tried again.
@@ -149,7 +149,7 @@ export class Connection {
         if (isGuarded && this.#state === 'T') this.#run(protocol.statement(`RELEASE ${SAVEPOINT}`));
         if (isGuarded && this.#state === 'E') this.#failTransaction();
         if (answer.waitedMs > 0) await sleep(answer.waitedMs);
-        if (answer.isDurable) await this.#shared.commit();
+        if (answer.isDurable) await this.#server.commit();
         if (this.#state === 'I') this.#notifyOthers(true);
         else if (this.#state === 'E') this.#notifyOthersLater();
         return answer.bytes;
@@ -174,7 +174,7 @@ export class Connection {
   /** The backends whose transactions have to end before this one begins. None, except in a trial. */
   #mustEndBefore(batch: readonly Message[]): ReadonlySet<number> {
     if (!this.#isolation.beginsAlone(this.#trace?.statementOf(batch), this.#state)) return new Set();
-    const others = [...this.#shared.connections].filter((one) => one !== this && one.#state !== 'I');
+    const others = [...this.#server.connections].filter((one) => one !== this && one.#state !== 'I');
     return new Set(others.map((one) => one.#backend));
   }
 
@@ -208,11 +208,11 @@ export class Connection {
     if (backends.size === 0) return Promise.resolve('free');
     const leftMs = Number(statementMs) > 0 ? Math.max(1, startedAtMs + Number(statementMs) - Date.now()) : 0;
     const limits = { lockMs: Number(lockMs), statementMs: leftMs };
-    return this.#shared.locks.wait(this.#backend, backends, limits, waitIn(context));
+    return this.#server.locks.wait(this.#backend, backends, limits, waitIn(context));
   }
 
   #run(bytes: Uint8Array) {
-    const answer = this.#shared.server.run(this.#backend, bytes);
+    const answer = this.#server.server.run(this.#backend, bytes);
     const messages = protocol.messagesOf(answer.bytes);
     this.#state = protocol.stateAfter(messages, this.#state);
     return { ...answer, messages };
@@ -220,8 +220,8 @@ export class Connection {
 
   /** After a transaction: its locks are free, and others may have notifications. A transaction can notify without writing anything. */
   #notifyOthers(mayHaveNotified: boolean): void {
-    this.#shared.locks.released(this.#backend);
-    if (mayHaveNotified) for (const other of this.#shared.connections) if (other !== this) other.#notice();
+    this.#server.locks.released(this.#backend);
+    if (mayHaveNotified) for (const other of this.#server.connections) if (other !== this) other.#notice();
   }
 
   /** An error frees the locks although the client has not rolled back yet. It gets its answer first. */
@@ -237,7 +237,7 @@ export class Connection {
 
   /** Ends the session, so that nothing of the connection is left. */
   #end(): void {
-    this.#shared.connections.delete(this);
+    this.#server.connections.delete(this);
     this.#run(protocol.query('ROLLBACK'));
     this.#run(protocol.query('DISCARD ALL'));
     this.#notifyOthers(false);

@@ -3,7 +3,7 @@ import { mkdir, open } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import process from 'node:process';
 import { simulator } from '../simulator.ts';
-import type { Shared } from './connection.ts';
+import type { ServerState } from './connection.ts';
 import { Connection } from './connection.ts';
 import { LockWaits } from './locks.ts';
 import { query, refusal } from './protocol.ts';
@@ -17,9 +17,9 @@ const free: number[] = [];
 // Listen at once. Clients that connect early wait until the database is open.
 const starting = start();
 createServer((socket) => {
-  void starting.then((shared) => {
+  void starting.then((state) => {
     const backend = free.shift();
-    if (backend !== undefined) new Connection(shared, socket, backend, () => void free.push(backend));
+    if (backend !== undefined) new Connection(state, socket, backend, () => void free.push(backend));
     else socket.on('error', () => undefined).end(refusal('53300', 'sorry, too many clients already'));
   });
 }).listen(PORT);
@@ -27,7 +27,7 @@ await starting;
 // eslint-disable-next-line no-console
 console.log('database system is ready to accept connections');
 
-async function start(): Promise<Shared> {
+async function start(): Promise<ServerState> {
   const host = simulator()!.postgres;
   const { SCHEMA: text = '', SCHEMA_FILE: file = '' } = process.env;
   const server = await host.open({ text, file });

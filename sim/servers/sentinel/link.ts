@@ -6,12 +6,12 @@ import type { Address } from './instance.ts';
 import type { Answer } from './replies.ts';
 import { Replies } from './replies.ts';
 
-export type Heard = (answer: Answer) => void;
+export type Received = (answer: Answer) => void;
 
 /** One connection. Answers come in the order of the commands. */
 export class Connection {
   readonly #socket: Socket;
-  readonly #waiting: Heard[] = [];
+  readonly #waiting: Received[] = [];
   readonly #replies = new Replies();
   readonly openedAtMs = Date.now();
   readonly #ended: () => void;
@@ -24,7 +24,7 @@ export class Connection {
     { host, port }: Address,
     ended: () => void,
     handled: () => void,
-    otherwise: Heard = () => undefined,
+    otherwise: Received = () => undefined,
   ) {
     this.#ended = ended;
     this.#socket = connect({ host, port, noDelay: true });
@@ -47,7 +47,7 @@ export class Connection {
     return this.#waiting.length;
   }
 
-  send(words: readonly string[], heard: Heard = () => undefined): void {
+  send(words: readonly string[], heard: Received = () => undefined): void {
     this.#waiting.push(heard);
     this.#socket.write(requestOf(words), 'latin1');
   }

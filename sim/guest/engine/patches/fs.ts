@@ -1,4 +1,4 @@
-/** What newer versions of Node changed in their modules for files, and how to undo it: see `even-out.ts`. */
+/** What newer versions of Node changed in their modules for files, and how to undo it: see `apply.ts`. */
 import type { Patch } from './patch.ts';
 import { always, since } from './patch.ts';
 

@@ -1,4 +1,4 @@
-/** What other versions of Node do differently in their modules for HTTP/2, and how to undo it: see `even-out.ts`. */
+/** What other versions of Node do differently in their modules for HTTP/2, and how to undo it: see `apply.ts`. */
 import type { Patch } from './patch.ts';
 import { since } from './patch.ts';
 

@@ -1,4 +1,4 @@
-/** What other versions of Node do differently in their modules for timers, sockets and HTTP, and how to undo it: see `even-out.ts`. */
+/** What other versions of Node do differently in their modules for timers, sockets and HTTP, and how to undo it: see `apply.ts`. */
 import type { Patch } from './patch.ts';
 import { since } from './patch.ts';
 
@@ -31,7 +31,7 @@ export const networkPatches: readonly Patch[] = [
     /if \(nread === 0\) return;(?=\s*debug\('READ on FREE)/,
     'if (nread <= 0) return onStreamRead.call(this);',
   ],
-  // Newer versions tell an error to the callback of a write whose socket was destroyed meanwhile.
+  // Newer versions pass an error to the callback of a write whose socket was destroyed meanwhile.
   [
     'internal/stream_base_commons',
     'write to a destroyed socket',

@@ -14,7 +14,7 @@ import { processOf } from '../../program/process-table.ts';
 import type { Surroundings } from '../handles/handle.ts';
 import { Handle } from '../handles/handle.ts';
 import type { Connected } from '../net/connected.ts';
-import { checkSignal, emitSignal, hearsSignal, nameOfSignal } from '../process/signals.ts';
+import { checkSignal, emitSignal, listensForSignal, nameOfSignal } from '../process/signals.ts';
 import type { Child } from './child.ts';
 import type { Command } from './command.ts';
 import { commandOf, titleOf } from './command.ts';
@@ -131,7 +131,7 @@ export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Bin
     #ended(status: number, signal: string): void {
       const reap = (): void => processes.remove(this.pid!);
       if (guest.hasEnded) return reap();
-      if (hearsSignal(guest, 'SIGCHLD')) emitSignal(guest, 'SIGCHLD');
+      if (listensForSignal(guest, 'SIGCHLD')) emitSignal(guest, 'SIGCHLD');
       const stop = guest.network.own(reap);
       const notify = (): void => {
         stop();

@@ -3,7 +3,7 @@ import { builtinModules } from 'node:module';
 import { filesOf } from '../../load/program-files.ts';
 import type { Guest, Started } from '../../program/guest.ts';
 import { processOf } from '../../program/process-table.ts';
-import { emitSignal, hearsSignal, isHarmless } from '../process/signals.ts';
+import { emitSignal, isHarmless, listensForSignal } from '../process/signals.ts';
 import type { Launch } from './child.ts';
 import { Child } from './child.ts';
 import type { NodeCommand } from './command.ts';
@@ -43,7 +43,7 @@ export class NodeProcess extends Child {
 
   override signal(name: string): void {
     if (this.hasEnded) return;
-    if (this.#isPrepared && hearsSignal(this.#started, name)) emitSignal(this.#started, name);
+    if (this.#isPrepared && listensForSignal(this.#started, name)) emitSignal(this.#started, name);
     else if (!isHarmless(name)) {
       this.#killedBy = name;
       this.#started.life.end({ code: 0, failure: null, isInOrder: true });

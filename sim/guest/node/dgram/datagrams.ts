@@ -24,7 +24,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
   const { guest, code } = around;
   const { node } = guest.ports;
   const { UV_UDP_REUSEADDR: reuses } = real['constants'] as { UV_UDP_REUSEADDR: number };
-  /** The sockets at each port, the newest first. As on Linux, that one hears. */
+  /** The sockets at each port, the newest first. As on Linux, that one receives. */
   const bound = new Map<number, UDP[]>();
 
   class UDP extends Handle implements ActiveHandle {
@@ -60,7 +60,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       this.#local = { address, port, family };
       guest.network.bindDatagrams(port, (host, datagram) => {
         const newest = bound.get(port)![0]!;
-        newest.soon(() => newest.#hears(host, datagram));
+        newest.soon(() => newest.#receive(host, datagram));
       });
       return 0;
     }
@@ -112,7 +112,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       if (hasCallback) this.soon(() => request.oncomplete(0, data.length));
       return 0;
     }
-    #hears(host: number, { from, data, isRefusal }: Datagram): void {
+    #receive(host: number, { from, data, isRefusal }: Datagram): void {
       if (this.isClosed || !this.#isReceiving) return;
       const address = host === node ? '127.0.0.1' : addressOf(host);
       const peer = this.#peer;
@@ -125,7 +125,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
           port: from,
           size: data.length,
         });
-      // Only connected sockets are told.
+      // Only connected sockets get this error.
       else if (isPeer) this.onmessage(code('ECONNREFUSED'), this);
     }
     recvStart(): number {

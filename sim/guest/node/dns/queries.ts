@@ -1,7 +1,7 @@
 /** Name lookups, as Node's library asks the operating system and name servers for them. They know the names that the scenario gives its hosts. */
 import { isIP, isIPv4 } from 'node:net';
 import type { Binding } from '../../engine/binding.ts';
-import { placesIn, withStackOf } from '../../errors/stack.ts';
+import { framesIn, withStackOf } from '../../errors/stack.ts';
 import { addressOf, isLocal } from '../../network/addresses.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Surroundings } from '../handles/handle.ts';
@@ -133,7 +133,7 @@ export function makeNameQueries({ guest, code }: Surroundings): Binding {
   return { ...wraps, getaddrinfo, getnameinfo };
 }
 
-/** Tells Node's library the result, in the context of the query. */
+/** Gives Node's library the result, in the context of the query. */
 function completes(guest: Guest, request: Query, ...result: Parameters<Query['oncomplete']>): void {
   guest.io(
     request,
@@ -143,7 +143,7 @@ function completes(guest: Guest, request: Query, ...result: Parameters<Query['on
 
 /** Node makes the error when the answer comes, so its stack would not show who asked. */
 function nameCaller(request: Query): void {
-  const places = withStackOf(FRAMES, () => placesIn(new Error().stack));
+  const places = withStackOf(FRAMES, () => framesIn(new Error().stack));
   for (const name of ['callback', 'reject'] as const) {
     const notify = request[name];
     if (notify === undefined) continue;

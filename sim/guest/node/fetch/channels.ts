@@ -1,4 +1,4 @@
-/** Tells tracing tools of the requests of `fetch`, on the channels that Node's `fetch` has for them. They may add headers. */
+/** Publishes the requests of `fetch` to tracing tools, on the channels that Node's `fetch` has for them. They may add headers. */
 import { Buffer } from 'node:buffer';
 import type { Channel } from 'node:diagnostics_channel';
 import type { ClientRequest, IncomingMessage } from 'node:http';
@@ -19,7 +19,7 @@ interface TracedRequest {
 /** Requests of `fetch`. On Node, it does not use `node:http`. */
 const ofFetch = new WeakSet<object>();
 
-/** The channels of `node:http`, which must not tell of these requests. */
+/** The channels of `node:http`, which must not publish these requests. */
 export function withoutFetch(module: object): object {
   const { channel } = module as { channel: (name: string) => Channel };
   return {

@@ -76,7 +76,7 @@ export function makeFileBindings(guest: Guest, streams: Surroundings, real: Bind
     },
     statValues: new Float64Array(36),
     internalModuleStat: names.internalModuleStat,
-    /** Not a function of Node's binding: see `differences.ts`. */
+    /** Not a function of Node's binding: see `engine/patches/fs.ts`. */
     copying: forms.copying,
   };
   const add = (name: string, start: Start): void =>

@@ -38,7 +38,7 @@ export function makeFolders(
     }
   }
 
-  /** @param path what an error tells; undefined: nothing */
+  /** @param path the one that an error names; undefined: nothing */
   const open = (path: Path, text?: string): Steps<DirHandle> => {
     const full = at(textOf(path));
     const act = (): DirHandle => {

@@ -1,8 +1,8 @@
-/** Tells the changes that one program makes to the watches of all programs of its machine. */
+/** Emits the changes that one program makes to the watches of all programs of its machine. */
 import type { Guest } from '../../program/guest.ts';
 import type { Machine } from '../../program/machine.ts';
 import type { Kind } from './notes.ts';
-import type { Hear } from './watches.ts';
+import type { WatchListener } from './watches.ts';
 import { Watches } from './watches.ts';
 
 /** One for each program of the machine that uses files. */
@@ -20,8 +20,8 @@ export class HostWatches {
   }
 
   /** @returns a function that ends the watch */
-  add(path: string, hear: Hear): () => void {
-    return this.#own.add(path, hear);
+  add(path: string, listener: WatchListener): () => void {
+    return this.#own.add(path, listener);
   }
   created(path: string): void {
     for (const watches of this.#all) watches.created(path);

@@ -35,7 +35,7 @@ export function makeSocketFiles(volume: Volume, at: (path: string) => string): S
         return null;
       } catch (error) {
         if (!(error instanceof Problem)) throw error;
-        // libuv tells these two as on Windows.
+        // libuv reports these two as on Windows.
         return error.code === 'EEXIST' ? 'EADDRINUSE' : error.code === 'ENOENT' ? 'EACCES' : error.code;
       }
     },

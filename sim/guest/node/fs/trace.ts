@@ -1,4 +1,4 @@
-/** In a recorded run: tells which files a program reads and changes, and for which request. Only those that it has ever written. */
+/** In a recorded run: notes which files a program reads and changes, and for which request. Only those that it has ever written. */
 import { resolve } from 'node:path/posix';
 import { isOwnCode } from '../../checkout/own-code.ts';
 import type { Guest } from '../../program/guest.ts';

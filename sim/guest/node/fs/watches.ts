@@ -1,5 +1,5 @@
 /**
- * Tells changes of files and folders as inotify does, in the order and number of Linux' events. A watch belongs to the file that its path led to, also after the file
+ * Emits changes of files and folders as inotify does, in the order and number of Linux' events. A watch belongs to the file that its path led to, also after the file
  * was renamed.
  */
 import { basename, dirname } from 'node:path/posix';
@@ -11,13 +11,13 @@ type Event = 'change' | 'rename';
 type What = 'written' | 'changed' | 'created' | 'removed' | 'moved' | 'folder' | 'deleted' | 'ignored';
 
 /** @param name within a watched folder; empty: the event is about the watched file itself */
-export type Hear = (event: Event, name: string) => void;
+export type WatchListener = (event: Event, name: string) => void;
 
 /** A watched file or folder. All who watch it hear its events, also those that were not read when they began. */
 interface Watched {
   /** Where it is now; null: it is gone. */
   path: string | null;
-  readonly hearers: Set<Hear>;
+  readonly hearers: Set<WatchListener>;
 }
 
 interface WatchEvent {
@@ -38,13 +38,13 @@ export class Watches {
   }
 
   /** @returns a function that ends the watch */
-  add(path: string, hear: Hear): () => void {
+  add(path: string, listener: WatchListener): () => void {
     let watched = this.#all.find((one) => one.path === path);
     if (watched === undefined) this.#all.push((watched = { path, hearers: new Set() }));
     const { hearers } = watched;
-    hearers.add(hear);
+    hearers.add(listener);
     return () => {
-      hearers.delete(hear);
+      hearers.delete(listener);
       this.#all = this.#all.filter((one) => one.hearers.size > 0);
     };
   }
@@ -114,6 +114,6 @@ export class Watches {
   #read(): void {
     const { watched, what, name } = this.#unread.shift()!;
     const event = what === 'written' || what === 'changed' ? 'change' : 'rename';
-    for (const hear of [...watched.hearers]) if (watched.hearers.has(hear)) hear(event, name);
+    for (const listener of [...watched.hearers]) if (watched.hearers.has(listener)) listener(event, name);
   }
 }

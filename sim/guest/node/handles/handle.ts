@@ -18,7 +18,7 @@ export interface Surroundings {
   readonly code: (name: string) => number;
   /** The results of reads and writes go through this array, which Node's library reads. */
   readonly state: Int32Array;
-  readonly places: StreamFields;
+  readonly fields: StreamFields;
   readonly newAsyncId: () => number;
   /** The property in which Node's library keeps the socket of a handle. */
   readonly owner: symbol;
@@ -90,11 +90,11 @@ export function surroundingsOf(guest: Guest, state: Int32Array): Surroundings {
     owner: handleProperty('owner_symbol'),
     code: (name) => uv[`UV_${name}`] as number,
     state,
-    places: streamFields(),
+    fields: streamFields(),
   };
 }
 
-/** Calls `tell` when Node's library has made a socket for a handle, of which it only sets a property. */
+/** Calls `notify` when Node's library has made a socket for a handle, of which it only sets a property. */
 export function watchOwner<H extends Handle>(
   { prototype }: { readonly prototype: H },
   { owner }: Surroundings,

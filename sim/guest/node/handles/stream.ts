@@ -45,8 +45,8 @@ export abstract class Stream extends Handle {
   /* Reading. */
 
   /** TLS takes over this stream. */
-  protected static takeOver(from: Stream, to: Stream, hear: (what: Arrival) => void): void {
-    from.#heir = hear;
+  protected static takeOver(from: Stream, to: Stream, listener: (what: Arrival) => void): void {
+    from.#heir = listener;
     to.isReading = from.isReading;
   }
   /** HTTP/2 reads the data of this stream. The program still learns of its end, and of errors. Null: the program reads again. */
@@ -102,9 +102,9 @@ export abstract class Stream extends Handle {
   }
   /** Calls the program. @param result the length of the data, or the number of an error */
   protected notifyRead(result: number, bytes?: ArrayBuffer): Uint8Array | undefined {
-    const { state, places } = this.around;
-    state[places.kArrayBufferOffset] = 0;
-    state[places.kReadBytesOrError] = result;
+    const { state, fields } = this.around;
+    state[fields.kArrayBufferOffset] = 0;
+    state[fields.kReadBytesOrError] = result;
     return this.onread?.(bytes);
   }
   readStart(): number {
@@ -129,9 +129,9 @@ export abstract class Stream extends Handle {
     const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
     this.bytesWritten += length;
     const error = this.put(request, chunks, sent);
-    const { state, places } = this.around;
-    state[places.kBytesWritten] = length;
-    state[places.kLastWriteWasAsync] = error === null ? 1 : 0;
+    const { state, fields } = this.around;
+    state[fields.kBytesWritten] = length;
+    state[fields.kLastWriteWasAsync] = error === null ? 1 : 0;
     return error ?? 0;
   }
   /** A write of newer versions of Node, which bring no request. @returns the request; 0: the write has succeeded */
@@ -141,9 +141,9 @@ export abstract class Stream extends Handle {
       oncomplete: (status) => void (request.writeStatus = status),
     };
     const error = this[method](request, ...args);
-    const { state, places } = this.around;
-    state[places.kLastWriteErr] = error;
-    return error !== 0 || state[places.kLastWriteWasAsync] === 1 ? request : 0;
+    const { state, fields } = this.around;
+    state[fields.kLastWriteErr] = error;
+    return error !== 0 || state[fields.kLastWriteWasAsync] === 1 ? request : 0;
   }
   writeBuffer(request: Request, chunk: Uint8Array, sent?: object | null): number {
     if (!ArrayBuffer.isView(chunk))

@@ -23,10 +23,10 @@ import { Transport } from './transport.ts';
 /** The type of a session in Node's library. */
 const SERVER = 0;
 /** Bits of the first field: which events the program listens to, and whether it knows the settings of the other end. */
-const HEARS_SETTINGS = 1 << 0;
+const LISTENS_TO_SETTINGS = 1 << 0;
 const KNOWS_SETTINGS = 1 << 1;
-const HEARS_PINGS = 1 << 2;
-const HEARS_ALTSVC = 1 << 3;
+const LISTENS_TO_PINGS = 1 << 2;
+const LISTENS_TO_ALTSVC = 1 << 3;
 const FIELDS = 12;
 
 /** Something that the other end has to acknowledge. */
@@ -83,7 +83,7 @@ export class Http2Session extends Handle {
   #call(callback: () => void): void {
     this.#inContext(() => void this.calls.call(callback));
   }
-  #hears(bit: number): boolean {
+  #hasListener(bit: number): boolean {
     return (this.fields[0]! & bit) !== 0;
   }
 
@@ -103,12 +103,14 @@ export class Http2Session extends Handle {
       settings: (changes) => (changes === null ? this.#answered(this.#settings) : this.#gotSettings(changes)),
       ping: (isAnswer, payload) => {
         if (isAnswer) this.#answered(this.#pings, payload);
-        else if (this.#hears(HEARS_PINGS)) this.#call(() => library.ping.call(this, copyOf(payload)));
+        else if (this.#hasListener(LISTENS_TO_PINGS))
+          this.#call(() => library.ping.call(this, copyOf(payload)));
       },
       goaway: (code, lastId, data) =>
         this.#call(() => library.goaway.call(this, code, lastId, data.length > 0 ? copyOf(data) : undefined)),
       altsvc: (id, origin, service) => {
-        if (this.#hears(HEARS_ALTSVC)) this.#call(() => library.altsvc.call(this, id, origin, service));
+        if (this.#hasListener(LISTENS_TO_ALTSVC))
+          this.#call(() => library.altsvc.call(this, id, origin, service));
       },
       origin: (origins) => this.#call(() => library.origin.call(this, origins)),
       notSent: (id, type, error) => {
@@ -154,7 +156,7 @@ export class Http2Session extends Handle {
   #gotSettings(changes: readonly Change[]): void {
     for (const [id, value] of changes) if (this.#custom.has(id)) this.#custom.set(id, value);
     this.fields[0]! &= ~KNOWS_SETTINGS;
-    if (this.#hears(HEARS_SETTINGS)) this.#call(() => this.library.settings.call(this));
+    if (this.#hasListener(LISTENS_TO_SETTINGS)) this.#call(() => this.library.settings.call(this));
   }
   #answered(asked: Asked[], payload?: Uint8Array): void {
     const first = asked.shift();

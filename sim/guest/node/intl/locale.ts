@@ -29,7 +29,7 @@ const methods: readonly (readonly [holder: object, at: number, ...names: string[
 ];
 
 /** Once for each thread. */
-export function simulateLocale(): void {
+export function interceptLocale(): void {
   if (new Intl.Collator().resolvedOptions().locale === LANGUAGE) return;
   for (const [holder, at, ...names] of methods)
     for (const name of names) adaptArguments(holder as Holder, name, (args) => withLanguage(args, at));

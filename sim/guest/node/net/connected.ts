@@ -66,7 +66,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
     this.#isConnecting = true;
     return connection;
   }
-  /** Tells Node's library whether it is connected. */
+  /** Completes the request to connect. */
   protected complete(request: Request, status: number): void {
     this.#isConnecting = false;
     this.soon(() => this.isClosed || request.oncomplete(status, this, request, true, true));
@@ -89,9 +89,9 @@ export abstract class Connected extends Stream implements ActiveHandle {
   };
   #soonArrives(what: Arrival): void {
     this.#coming.push(what);
-    this.soon(() => this.#coming.length > 0 && this.hear(this.#coming.shift()!));
+    this.soon(() => this.#coming.length > 0 && this.receive(this.#coming.shift()!));
   }
-  protected hear(what: Arrival): void {
+  protected receive(what: Arrival): void {
     if (this.trail !== null && typeof what !== 'number') this.trail.data = what;
     this.arrives(what);
   }
@@ -182,8 +182,8 @@ export abstract class Connected extends Stream implements ActiveHandle {
   useShared(socket: SharedSocket): void {
     this.#transfer = new Transfer(this.around, socket, {
       wantsData: () => this.isReading && !this.isClosed,
-      hear: (parcels) => this.hearParcels(parcels),
-      hearEnd: (status) => this.hear(status),
+      receive: (parcels) => this.receiveParcels(parcels),
+      receiveEnd: (status) => this.receive(status),
       soon: (callback) => this.soon(callback),
     });
     if (socket instanceof SharedConnection) this.#uses(socket.connection, socket.isAccepted);
@@ -191,11 +191,11 @@ export abstract class Connected extends Stream implements ActiveHandle {
     this.#transfer.wake();
   }
   /** In a recorded run, the reader works on the request of the writer. */
-  protected hearParcels(parcels: readonly Parcel[]): void {
+  protected receiveParcels(parcels: readonly Parcel[]): void {
     const { request } = parcels[0]!;
-    const hear = (): void => this.hear(Buffer.concat(parcels.map(({ data }) => data)));
-    if (request === undefined) hear();
-    else workOn(this.around.guest, request, hear);
+    const listener = (): void => this.receive(Buffer.concat(parcels.map(({ data }) => data)));
+    if (request === undefined) listener();
+    else workOn(this.around.guest, request, listener);
   }
 
   /** Lets other processes hold its socket, too. The one that reads gets the data. */

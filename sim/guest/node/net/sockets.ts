@@ -149,11 +149,11 @@ export function makePipe(
       this.#isChannel = type === IPC;
     }
     /** Each message has its own request, and may bring a socket. */
-    protected override hearParcels(parcels: readonly Parcel[]): void {
-      if (!this.#isChannel) return super.hearParcels(parcels);
+    protected override receiveParcels(parcels: readonly Parcel[]): void {
+      if (!this.#isChannel) return super.receiveParcels(parcels);
       for (const parcel of parcels) {
         if (parcel.passed !== undefined) this.pendingHandle = handleOf(parcel.passed);
-        super.hearParcels([parcel]);
+        super.receiveParcels([parcel]);
       }
     }
     bind(path: string): number {

@@ -9,9 +9,9 @@ const READ_BYTES = 65_536;
 export interface Reader {
   wantsData(): boolean;
   /** The result of one read. */
-  hear(parcels: readonly Parcel[]): void;
+  receive(parcels: readonly Parcel[]): void;
   /** @param status the number of the end, or of an error */
-  hearEnd(status: number): void;
+  receiveEnd(status: number): void;
   soon(callback: () => void): void;
 }
 
@@ -80,7 +80,8 @@ export class Transfer {
 
   #moveData(): void {
     this.#isAwake = false;
-    while (this.#reader.wantsData() && this.socket.hasData) this.#reader.hear(this.socket.read(READ_BYTES));
+    while (this.#reader.wantsData() && this.socket.hasData)
+      this.#reader.receive(this.socket.read(READ_BYTES));
     while (this.#writes.length > 0) {
       const status = this.#try(this.#writes[0]!);
       if (status === null) return;
@@ -90,7 +91,7 @@ export class Transfer {
 
   #emitEnd(): void {
     const { hasData, ending } = this.socket;
-    if (this.#canRead && !hasData) this.#reader.hearEnd(this.#around.code(ending!));
+    if (this.#canRead && !hasData) this.#reader.receiveEnd(this.#around.code(ending!));
   }
 
   /** @returns as `write` does */

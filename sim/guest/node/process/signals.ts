@@ -44,7 +44,7 @@ export function checkSignal(name: string): string {
 }
 
 /** Whether the program has a listener that gets this signal. */
-export function hearsSignal(guest: Guest, name: string): boolean {
+export function listensForSignal(guest: Guest, name: string): boolean {
   return name !== 'SIGKILL' && listenerCount.call(emitterOf(guest), name) > 0;
 }
 
@@ -58,7 +58,7 @@ export function signalFirst(guest: Guest, name: string): void {
   const process = emitterOf(guest);
   const number = numbers[name]!;
   guest.io(process, () => {
-    const isHeard = name !== 'SIGKILL' && process.emit(name, name, number);
-    if (!isHeard && !isHarmless(name)) guest.life.exit(KILLED + number);
+    const isHandled = name !== 'SIGKILL' && process.emit(name, name, number);
+    if (!isHandled && !isHarmless(name)) guest.life.exit(KILLED + number);
   });
 }

@@ -1,7 +1,7 @@
 /** `Atomics` of one program. Threads wait on virtual time. */
 import { AsyncResource } from 'node:async_hooks';
 import { types } from 'node:util';
-import { unnoted } from '../../engine/queues.ts';
+import { untracked } from '../../engine/queues.ts';
 import { unsupported } from '../../errors/errors.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Reason } from './blocking.ts';
@@ -90,7 +90,7 @@ function block(thread: Thread, untilUs: number): Reason | null {
 /** As on Node, the program does not keep running for it. */
 function waitAsync(thread: Thread, place: Place, us: number): Promise<Outcome> {
   const { guest, process } = thread;
-  const { promise, settle } = unnoted(newOutcome);
+  const { promise, settle } = untracked(newOutcome);
   const waiter: Waiter = {
     thread,
     ...place,
@@ -123,13 +123,13 @@ function newOutcome(): { readonly promise: Promise<Outcome>; readonly settle: (o
       listeners!.push((outcome) => {
         try {
           const value = context.runInAsyncScope(call, undefined, outcome);
-          unnoted(() => done(value));
+          untracked(() => done(value));
         } catch (error) {
           failed(error);
         }
       });
     };
-    return unnoted(() => new Promise(listen));
+    return untracked(() => new Promise(listen));
   };
   Object.defineProperty(promise, 'then', { value: then, writable: true, configurable: true });
   const settle = (outcome: Outcome): void => {
@@ -137,7 +137,7 @@ function newOutcome(): { readonly promise: Promise<Outcome>; readonly settle: (o
     listeners = null;
     // Without a listener, the program may `await` it, which does not call `then`.
     if (own.length === 0) return resolve(outcome);
-    unnoted(() => resolve(outcome));
+    untracked(() => resolve(outcome));
     for (const listener of own) listener(outcome);
   };
   return { promise, settle };

@@ -5,7 +5,7 @@
 import { CannotRun } from '../../../cannot-run.ts';
 import { drainsDone } from '../../engine/drain.ts';
 import { canRunPromises, promiseUses, withoutPromises, withPromises } from '../../engine/queues.ts';
-import { lineInProgram, placesIn, realStack, withStackOf } from '../../errors/stack.ts';
+import { framesIn, lineInProgram, realStack, withStackOf } from '../../errors/stack.ts';
 import { currentGuest } from '../../program/current.ts';
 import { Exit } from '../../program/exit.ts';
 import type { Thread } from './thread.ts';
@@ -68,7 +68,7 @@ export function refuse(thread: Thread, what: string, reason: Reason): never {
 
 /** A package may wait in a callback of its own, such as a listener of `exit`. */
 function lineInPackage(): string | null {
-  const [first = ''] = placesIn(realStack(withStackOf(FRAMES, () => new Error().stack ?? '')));
+  const [first = ''] = framesIn(realStack(withStackOf(FRAMES, () => new Error().stack ?? '')));
   return /\((.*)\)$/.exec(first)?.[1] ?? null;
 }
 

@@ -18,7 +18,7 @@ let isReplaced = false;
 let isInUtc = false;
 
 /** Call it before the first program of a thread runs. */
-export function simulateZones(): void {
+export function interceptTimeZones(): void {
   if (isReplaced) return;
   isReplaced = true;
   replaceDates(currentZone);
@@ -31,7 +31,7 @@ export function inUtc<T>(work: () => T): T {
   const { TZ: before } = process.env;
   // The variable works only in the main thread. There it also reaches other realms, such as that of a test of Jest.
   if (isMainThread) process.env['TZ'] = 'UTC';
-  else simulateZones();
+  else interceptTimeZones();
   isInUtc = true;
   try {
     return work();

@@ -1,4 +1,4 @@
-/** Makes `Date` use the time zone that is in force, instead of that of the thread. */
+/** Makes `Date` use the current time zone, instead of that of the thread. */
 import { isDate } from 'node:util/types';
 import { currentGuest } from '../../program/current.ts';
 import type { Call, Holder } from '../../program/intercept.ts';
@@ -89,15 +89,15 @@ function replaceConstructor(currentZone: CurrentZone): void {
     const zone = currentZone();
     return zone === null ? args : [instantOf(zone, Real.UTC(...(args as [number])))];
   };
-  function Shared(...args: unknown[]): unknown {
+  function Original(...args: unknown[]): unknown {
     if (!new.target) return new Real(now()).toString();
     return Reflect.construct(
       Real,
       argumentsFor(args),
-      new.target === (Shared as unknown) ? Real : new.target,
+      new.target === (Original as unknown) ? Real : new.target,
     );
   }
-  Object.defineProperties(Shared, {
+  Object.defineProperties(Original, {
     name: { value: 'Date' },
     length: { value: 7 },
     prototype: { value: Real.prototype },
@@ -105,8 +105,8 @@ function replaceConstructor(currentZone: CurrentZone): void {
     parse: { value: parse, writable: true, configurable: true },
     UTC: { value: Real.UTC, writable: true, configurable: true },
   });
-  Real.prototype.constructor = Shared;
-  (globalThis as unknown as Holder)['Date'] = Shared;
+  Real.prototype.constructor = Original;
+  (globalThis as unknown as Holder)['Date'] = Original;
 }
 
 /** As the constructor converts an object (ECMA-262, `ToPrimitive`). */

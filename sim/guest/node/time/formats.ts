@@ -1,4 +1,4 @@
-/** Gives the time zone that is in force to the functions that format a date for a locale. */
+/** Gives the current time zone to the functions that format a date for a locale. */
 import type { Holder } from '../../program/intercept.ts';
 import { adaptArguments } from '../../program/intercept.ts';
 import type { CurrentZone } from './dates.ts';

@@ -4,14 +4,14 @@ import { currentGuest } from '../../program/current.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Call, Holder } from '../../program/intercept.ts';
 import { intercept } from '../../program/intercept.ts';
-import { simulateZones, zoneOf } from './current-zone.ts';
+import { interceptTimeZones, zoneOf } from './current-zone.ts';
 import { interceptTemporal } from './temporal.ts';
 
 export const sinceStartMs = (guest: Guest): number => guest.uptimeUs() / 1000;
 
 export function interceptClock(): void {
   // It replaces `Date`.
-  simulateZones();
+  interceptTimeZones();
   interceptTemporal(zoneOf);
   interceptFormats();
   interceptTimeStamps();

@@ -1,4 +1,4 @@
-/** Node's own settings of TLS, which also tell their certificates. */
+/** Node's own settings of TLS, which also expose their certificates. */
 import type { Buffer } from 'node:buffer';
 import { X509Certificate } from 'node:crypto';
 import type { Binding } from '../../engine/binding.ts';

@@ -111,7 +111,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
       this.#parent = parent;
       this.#context = context;
       this.#isServer = isServer;
-      Stream.takeOver(parent, this, (what) => this.#hears(what));
+      Stream.takeOver(parent, this, (what) => this.#receive(what));
     }
 
     /* The handshake. */
@@ -145,9 +145,9 @@ export function makeTlsWrap(around: Surroundings): Binding {
 
     /** Data that had arrived before there was TLS. */
     receive(data: Uint8Array): void {
-      this.#hears(data);
+      this.#receive(data);
     }
-    #hears(what: Arrival): void {
+    #receive(what: Arrival): void {
       if (typeof what === 'number' || this.#isOpen) return this.arrives(what);
       this.#received = Buffer.concat([this.#received, what]);
       if (this.#received[0] !== HANDSHAKE) {
