@@ -31,6 +31,7 @@ export default defineConfig({
     // Seeds are deterministic, so a slow machine only needs more time. These limits end tests and hooks that hang.
     testTimeout: 240_000,
     hookTimeout: 240_000,
+    expect: { poll: { timeout: 60_000, interval: 10 } },
     pool: 'forks',
     server: { deps: { external: [/\/dist-test\//] } },
     // Node has four threads a process for garbage collection and compilation. Where all cores are busy, they cost more than they save: 15 % of a campaign.

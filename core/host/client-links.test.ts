@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import type { Address } from './address.ts';
 import { ClientLinks } from './client-links.ts';
 import { showMemberList } from './member-list.ts';
@@ -34,10 +34,10 @@ test('a client that reaches no member tries the given addresses too, and keeps t
   try {
     const hosts = showMemberList({ next: 4, addresses: new Map([[3, member]]) });
     links.learn({ voters: [3], learners: [], since: 9, hosts });
-    await vi.waitUntil(() => followed.length > 1, { timeout: 10_000 });
+    await expect.poll(() => followed.length).toBeGreaterThan(1);
     expect(followed[1]).toContain(3);
     const before = calls;
-    await vi.waitUntil(() => calls > before, { timeout: 10_000 });
+    await expect.poll(() => calls).toBeGreaterThan(before);
   } finally {
     links.close();
   }

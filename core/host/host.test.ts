@@ -1,5 +1,5 @@
 /** Three replicas in one process, over real files and sockets; and what strangers may try. */
-import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -9,6 +9,9 @@ import { FileDisk } from './file-disk.ts';
 import { decodeHandshake, encodeHandshake, protocolVersion } from './handshake.ts';
 import type { Greeting } from './handshake.ts';
 import { RealGroup } from './real-group.test-support.ts';
+
+/** A client waits for much less than a lease, so it cannot get a lock that was not given back. */
+const [waitMs, ttlMs] = [15_000, 30_000];
 
 let group: RealGroup;
 beforeEach(async () => {
@@ -68,7 +71,8 @@ describe('a group on real files and sockets', () => {
       await expect(other.withLock('red', () => Promise.resolve(), { waitMs: 0 })).rejects.toThrow('BUSY');
       const stop = new AbortController();
       const waiting = other.withLock('red', () => Promise.resolve(), { signal: stop.signal });
-      setTimeout(() => stop.abort(), 50);
+      await group.observes(group.running[0]!, 'lockQueued');
+      stop.abort();
       await expect(waiting).rejects.toThrow('CANCELLED');
       expect(signal.aborted).toBe(false);
       throw new Error('the work failed');
@@ -82,7 +86,6 @@ describe('a group on real files and sockets', () => {
     async (how) => {
       await group.startAll();
       const [holder, leaving, next] = [group.client(), group.client(), group.client()];
-      const ttlMs = 20_000;
       await holder.withLock('red', async () => {
         const waiting =
           how === 'withLock'
@@ -99,7 +102,7 @@ describe('a group on real files and sockets', () => {
         if (how === 'withLock') await expect(waiting).rejects.toThrow('UNKNOWN: the client was closed while');
         else expect(await waiting).toMatchObject({ outcome: 'info' });
       });
-      expect(await next.withLock('red', () => Promise.resolve('mine'), { waitMs: 1_000 })).toBe('mine');
+      expect(await next.withLock('red', () => Promise.resolve('mine'), { waitMs })).toBe('mine');
     },
   );
 
@@ -107,14 +110,14 @@ describe('a group on real files and sockets', () => {
     await group.startAll();
     const [leaving, next] = [group.client(), group.client()];
     await leaving.put('a', 1);
-    const acquire = { f: 'acquire', lock: 'red', waitUs: 0, ttlUs: 20_000_000 } as const;
+    const acquire = { f: 'acquire', lock: 'red', waitUs: 0, ttlUs: ttlMs * 1_000 } as const;
     void leaving.execute({ ...acquire, holder: 'h' });
-    const waiting = leaving.withLock('blue', () => Promise.resolve('worked'), { ttlMs: 20_000 });
+    const waiting = leaving.withLock('blue', () => Promise.resolve('worked'), { ttlMs });
     // Both requests are on their way, and come before any cancel.
     leaving.close();
     await expect(waiting).rejects.toThrow('UNKNOWN');
     for (const lock of ['red', 'blue']) {
-      expect(await next.withLock(lock, () => Promise.resolve('mine'), { waitMs: 1_000 })).toBe('mine');
+      expect(await next.withLock(lock, () => Promise.resolve('mine'), { waitMs })).toBe('mine');
     }
     expect(group.observed).toContain('n0: lockFreed');
   });
@@ -124,17 +127,19 @@ describe('a group on real files and sockets', () => {
     async (then) => {
       const all = await group.startAll();
       const [holder, leaving] = [group.client(), group.client({ giveUpUs: 2_000_000 })];
-      const acquire = { f: 'acquire', lock: 'red', waitUs: 0, ttlUs: 20_000_000 } as const;
+      const acquire = { f: 'acquire', lock: 'red', waitUs: 0, ttlUs: ttlMs * 1_000 } as const;
+      await holder.put('a', 0);
       await leaving.put('a', 1);
-      const leader = all.find(({ id, leader }) => id === leader)!;
+      const leader = await group.leader();
       const followers = all.filter((one) => one !== leader);
-      // The leader appends the request, and cannot commit it.
-      await Promise.all(followers.map((one) => group.stop(one)));
+      // The leader appends the request before it notices the outage, and cannot commit it.
+      const stopped = Promise.all(followers.map((one) => group.stop(one)));
       expect(await leaving.execute({ ...acquire, holder: 'h' })).toMatchObject({ outcome: 'info' });
+      await stopped;
       await group.start(followers[0]!.id);
       await group.observes(leader, 'lockGranted');
       if (then === 'is closed') leaving.close();
-      expect(await holder.withLock('red', () => Promise.resolve('mine'), { waitMs: 5_000 })).toBe('mine');
+      expect(await holder.withLock('red', () => Promise.resolve('mine'), { waitMs })).toBe('mine');
     },
   );
 
@@ -200,7 +205,7 @@ describe('a group on real files and sockets', () => {
     const all = await group.startAll();
     const one = group.client();
     await one.put('a', 1);
-    const leader = all.find((replica) => replica.leader === replica.id)!;
+    const leader = await group.leader();
     const target = (leader.id + 1) % 3;
     await one.transfer(target);
     expect(all[target]!.leader).toBe(target);
@@ -312,9 +317,10 @@ describe('an unexpected connection is refused with one line, and the group conti
 
   beforeEach(async () => {
     await group.startAll();
-    // All have met all.
     await group.client().put('a', 1);
-    await new Promise((resolve) => setTimeout(resolve, 200));
+    const metBy = (id: number) =>
+      Object.keys(JSON.parse(readFileSync(join(group.root, `n${id}`, 'peers.json'), 'utf8')));
+    for (const id of [0, 1, 2]) await expect.poll(() => metBy(id)).toHaveLength(2);
   });
   afterEach(async () => {
     await group.client().put('b', 1);

@@ -1,7 +1,8 @@
 /** A group of real replicas whose members change, and folders that must not take part. */
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { ClientLinks } from './client-links.ts';
 import { joinGroup, restoreGroup } from './index.ts';
 import { freePorts, RealGroup } from './real-group.test-support.ts';
 
@@ -85,19 +86,23 @@ describe('the members of a real group', () => {
   });
 
   test('are found by clients that know old ones only, also while a removed replica tells members of long ago', async () => {
-    const [first, ...others] = await group.startAll();
+    const learn = vi.spyOn(ClientLinks.prototype, 'learn');
+    onTestFinished(() => learn.mockRestore());
+    const [first, second, last] = await group.startAll();
     const idle = group.client();
     await idle.put('a', 1);
+    // A client asks for the members whenever it loses a replica.
     await group.stop(first!);
+    await expect.poll(() => learn).toHaveBeenCalled();
+    const [idleLinks] = learn.mock.contexts;
     const next = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
     const joining = next.map((address, i) => group.join(address, `next-${i}`));
     await group.client().changeMembers({ remove: [0, 1, 2], add: next });
     await Promise.all(joining);
-    for (const replica of others) {
-      await group.stop(replica);
-      // Time for the client to ask the last one that it knows.
-      await new Promise((resolve) => setTimeout(resolve, 300));
-    }
+    await group.stop(second!);
+    const learned = () => learn.mock.calls.findLast((_, i) => learn.mock.contexts[i] === idleLinks)![0];
+    await expect.poll(() => learned().voters).toContain(3);
+    await group.stop(last!);
     expect((await idle.get('a')).value).toBe(1);
     await group.start(0);
     for (const peers of [
@@ -185,7 +190,7 @@ describe('a folder that was put back from a copy', () => {
     copy('n2', 'backup');
     rmSync(join(group.root, 'backup', 'lock'), { force: true });
     for (let i = 0; i < 20; i += 1) await group.client().put('a', i);
-    await new Promise((resolve) => setTimeout(resolve, 1_500));
+    await group.peersRemember(2, ({ reached }) => reached > 20);
     await group.stop(all[2]!);
     copy('backup', 'n2');
     const old = await group.start(2);

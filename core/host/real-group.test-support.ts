@@ -1,10 +1,10 @@
 /** A group of replicas in one process, over real files and sockets of loopback. */
 import { randomInt } from 'node:crypto';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import type { KnownObservation } from '../observe.ts';
 import { GroupClient, joinGroup, startReplica } from './index.ts';
 import type { ConnectOptions, HostOptions, RunningReplica } from './index.ts';
@@ -64,8 +64,24 @@ export class RealGroup {
   /** Starts a replica, and waits until its peers have written down that they met it. */
   async startAndMeet(id: number): Promise<RunningReplica> {
     const replica = await this.start(id);
-    await new Promise((resolve) => setTimeout(resolve, 1_200));
+    await this.peersRemember(id, ({ boot }) => boot === replica.boot);
     return replica;
+  }
+
+  /** Waits until what each running peer has written down about a replica meets a condition. */
+  async peersRemember(
+    id: number,
+    holds: (known: { boot: number; reached: number }) => boolean,
+  ): Promise<void> {
+    for (const peer of this.running.filter((one) => one.id !== id)) {
+      const file = join(this.root, `n${peer.id}`, 'known.json');
+      await expect.poll(() => new Map(JSON.parse(readFileSync(file, 'utf8'))).get(id)).toSatisfy(holds);
+    }
+  }
+
+  /** Waits until a running replica leads. On a busy machine an election can begin at any time. */
+  leader(): Promise<RunningReplica> {
+    return vi.waitUntil(() => this.running.find(({ id, leader }) => leader === id), { timeout: 60_000 });
   }
 
   async start(id: number, options: Partial<HostOptions> = {}): Promise<RunningReplica> {
@@ -97,27 +113,19 @@ export class RealGroup {
     return client;
   }
 
-  /** Waits at most 5 s for a notice. */
+  /** Waits for a notice. */
   async noticed(pattern: RegExp): Promise<void> {
-    await until(() => this.notices.some((line) => pattern.test(line)));
-    expect(this.notices.join('\n')).toMatch(pattern);
+    await expect.poll(() => this.notices.join('\n')).toMatch(pattern);
   }
 
-  /** Waits at most 5 s for an observation. */
+  /** Waits for an observation. */
   async observes({ id }: RunningReplica, kind: KnownObservation['kind']): Promise<void> {
-    await until(() => this.observed.includes(`n${id}: ${kind}`));
-    expect(this.observed).toContain(`n${id}: ${kind}`);
+    await expect.poll(() => this.observed).toContain(`n${id}: ${kind}`);
   }
 
   async end(): Promise<void> {
     for (const client of this.#clients) client.close();
     await Promise.all(this.running.splice(0).map((replica) => replica.stop()));
     rmSync(this.root, { recursive: true, force: true });
-  }
-}
-
-async function until(holds: () => boolean): Promise<void> {
-  for (let waited = 0; waited < 5_000 && !holds(); waited += 10) {
-    await new Promise((resolve) => setTimeout(resolve, 10));
   }
 }

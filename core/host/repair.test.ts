@@ -16,7 +16,7 @@ async function working(size: number): Promise<{ leader: RunningReplica; follower
   const all = await group.startAll({ replica });
   const client = group.client();
   for (let i = 0; i < 50; i += 1) await client.put(`k${i}`, i);
-  const leader = all.find(({ id, leader }) => leader === id)!;
+  const leader = await group.leader();
   return { leader, followers: all.filter((one) => one !== leader) };
 }
 

@@ -157,7 +157,7 @@ describe('a group on a real disk', () => {
     const group = await HostGroup.start(mkdtempSync(join(folder, 'group-')));
     try {
       const measured = async (): Promise<number> => (await group.measure(1, 100, 50)).fsyncsASecond;
-      await expect.poll(measured, { timeout: 50_000 }).toBeGreaterThan(0);
+      await expect.poll(measured).toBeGreaterThan(0);
     } finally {
       await group.stop();
     }

@@ -68,6 +68,8 @@ export async function runSections(
     );
   const repeats = numberOf('repeats', repeatsMax, usualRepeats);
   const seeds = numberOf('seeds', seedsMax, settings.seeds);
+  // Before the folder is made, so that no signal leaves it behind.
+  const stop = stopOnSignal();
   const temporary = wanted.some(({ needsFolder }) => needsFolder === true) ? makeTemporaryFolder() : null;
   const outlet = new Outlet(color, false);
   const progress = new Outlet(color, true);
@@ -75,7 +77,6 @@ export async function runSections(
   const facts: RunFacts = { identity: buildIdentity(), cpu, cores: availableParallelism(), repeats, seeds };
   if (!json) outlet.say([...headOf(facts), '']);
   const results = new Map<Section, Measured>();
-  const stop = stopOnSignal();
   try {
     for (const section of wanted) {
       const { name, nodeFlags } = section;

@@ -218,8 +218,6 @@ describe('run', () => {
         // Two hosts start in each run: the first run has ended.
         if (interrupted || err.split('started').length <= 3) return;
         interrupted = true;
-        // Twice, as npm does. Later signals could reach a process that is ending and no longer handles them.
-        child.kill(signal);
         child.kill(signal);
       });
       const code = await new Promise((resolve) => child.on('close', resolve));

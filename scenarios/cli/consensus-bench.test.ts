@@ -82,10 +82,7 @@ describe('consensus-bench', () => {
     child.stdout.setEncoding('utf8').on('data', (text: string) => (out += text));
     const ended = new Promise<number | null>((resolve) => child.on('close', resolve));
     const ours = (): string[] => readdirSync(folder).filter((name) => name.startsWith('stormglass-bench-'));
-    while (ours().length === 0) await new Promise((resolve) => setTimeout(resolve, 20));
-    // It creates the folder before it handles signals.
-    await new Promise((resolve) => setTimeout(resolve, 1_000));
-    expect(ours()).toHaveLength(1);
+    await expect.poll(ours).toHaveLength(1);
     child.kill('SIGINT');
     expect(await ended).toBe(130);
     expect(out).toBe('');

@@ -4,7 +4,7 @@ import type { ChildProcess } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { freePorts } from '../raft/kill/processes.ts';
 import { program } from './installed-package.test-support.ts';
 
@@ -54,12 +54,11 @@ describe('a replica that npm started', () => {
     await says(npm, 'leads');
     const { pid } = JSON.parse(readFileSync(join(folder, 'r0/lock'), 'utf8')) as { pid: number };
     // The replica has the same standard output, which is closed when both have ended.
-    const closed = new Promise<boolean>((resolve) => npm.once('close', () => resolve(true)));
+    let hasEnded = false;
+    npm.once('close', () => (hasEnded = true));
+    onTestFinished(() => void (hasEnded || process.kill(pid, 'SIGKILL')));
     npm.kill(signal);
-    const late = new Promise<boolean>((resolve) => setTimeout(() => resolve(false), 10_000));
-    const hasEnded = await Promise.race([closed, late]);
-    if (!hasEnded) process.kill(pid, 'SIGKILL');
-    expect(hasEnded).toBe(true);
+    await expect.poll(() => hasEnded).toBe(true);
     expect(readdirSync(join(folder, 'r0'))).not.toContain('lock');
   });
 });

@@ -1,11 +1,16 @@
 /** Report pages as the command line of the built package writes, links and replays them. `npm test` builds first. */
-import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readPageRepro } from '../../reports/page/embedded-repro.ts';
 import { InputError } from '../input/input-error.ts';
-import { installPackage, program, runCommand, runOnFullDisk } from './installed-package.test-support.ts';
+import {
+  installPackage,
+  program,
+  runCommand,
+  runNode,
+  runOnFullDisk,
+} from './installed-package.test-support.ts';
 import type { Ran } from './installed-package.test-support.ts';
 import { openRepro } from '../replay/open-repro.ts';
 import { layOut } from './own-scenarios.test-support.ts';
@@ -355,17 +360,15 @@ describe('pages that cannot be made', () => {
   test('an interruption while pages are made keeps the old page, and leaves no partial file', async () => {
     mkdirSync(at('stopped'));
     writeFileSync(at('stopped/report.html'), 'old');
-    const words = [...violating, '--seeds', '2', '--out', 'stopped'];
-    const child = spawn(process.execPath, [program, ...words], { cwd: folder });
-    let out = '';
-    child.stdout.on('data', (chunk: Uint8Array) => (out += String(chunk)));
-    // The result is written just before the pages.
-    const watch = setInterval(() => {
-      if (!existsSync(at('stopped/result.json'))) return;
-      clearInterval(watch);
-      child.kill('SIGINT');
-    }, 5);
-    const code = await new Promise((resolve) => child.on('exit', resolve));
+    // The result is written just before the pages, which load the scenario again.
+    const interrupt = `import { existsSync } from 'node:fs';
+      if (existsSync('stopped/result.json')) {
+        process.kill(process.pid, 'SIGINT');
+        await new Promise((resolve) => setTimeout(resolve, 60_000));
+      }\n`;
+    writeFileSync(at('own/stopped.mjs'), interrupt + read('own/violates.mjs'));
+    const words = [...violating.with(2, 'own/stopped.mjs'), '--seeds', '2', '--out', 'stopped'];
+    const { code, out } = runNode(folder, [program, ...words]);
     expect(code).toBe(130);
     expect(out).toContain('Violated: 1 kind of violation in 2 of 2 runs');
     expect(read('stopped/report.html')).toBe('old');

@@ -13,7 +13,7 @@ import {
 } from '../../reports/page/state/states.test-support.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
 import { colourRules, violationsOf } from './axe.test-support.ts';
-import { testBrowser, whySkipped } from './chromium.test-support.ts';
+import { stopTimers, testBrowser, whySkipped } from './chromium.test-support.ts';
 import { pageAssets } from './write-page.ts';
 
 const browser = testBrowser();
@@ -157,6 +157,7 @@ describe.skipIf(whySkipped !== '')(`the page of a campaign in Chromium${whySkipp
   test('a button copies its command, and y copies the command of the campaign; if the browser refuses, the command is selected', async () => {
     const { page } = await browser.openPage(files.get('failing')!);
     const clipboard = (): Promise<string> => page.evaluate('navigator.clipboard.readText()');
+    await stopTimers(page);
     const button = page.locator('.kinds button').first();
     await button.click();
     await expect.poll(() => button.textContent()).toContain('Copied');

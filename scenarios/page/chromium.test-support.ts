@@ -131,3 +131,18 @@ export function testBrowser(): TestBrowser {
   });
   return browser;
 }
+
+/** Waits for two frames: a change is drawn in the next one. */
+export async function drawn(page: Page): Promise<void> {
+  await page.evaluate(
+    `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(0))))`,
+  );
+}
+
+/** The fragment of the address, including `#`. `page.url()` learns of a change later. */
+export const fragmentOf = (page: Page): Promise<string> => page.evaluate('location.hash');
+
+/** A page takes back its "Copied" after a short time. This keeps the word there until a slow test has seen it. */
+export async function stopTimers(page: Page): Promise<void> {
+  await page.evaluate('globalThis.setTimeout = () => 0; 0');
+}

@@ -10,7 +10,7 @@ import type { HistoryPage } from '../../reports/page/history/history-page.ts';
 import { cell } from '../recording/cell.test-support.ts';
 import type { CellOp, CellValue } from '../recording/cell.test-support.ts';
 import { violationsOf } from './axe.test-support.ts';
-import { testBrowser, whySkipped } from './chromium.test-support.ts';
+import { stopTimers, testBrowser, whySkipped } from './chromium.test-support.ts';
 import { historyViolation } from './history-violation.ts';
 import { pageAssets } from './write-page.ts';
 
@@ -65,6 +65,7 @@ describe.skipIf(whySkipped !== '')(`the page of a history in Chromium${whySkippe
 
   test('y copies the command', async () => {
     const { page } = await browser.openPage(staleRead());
+    await stopTimers(page);
     await page.keyboard.press('y');
     await expect.poll(() => page.textContent('#said')).toBe('Copied.');
     expect(await page.evaluate('navigator.clipboard.readText()')).toBe('npx stormglass check run.edn');

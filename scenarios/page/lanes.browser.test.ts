@@ -8,7 +8,7 @@ import { chooseLanes } from '../../reports/page/lanes/lane-choice.ts';
 import { labelsWidth, layOut, laneOfHost } from '../../reports/page/lanes/lane-layout.ts';
 import { lanesPage, partition } from '../../reports/page/lanes/lanes-page.test-support.ts';
 import type { RunPage } from '../../reports/page/run-page.ts';
-import { testBrowser, whySkipped } from './chromium.test-support.ts';
+import { drawn, fragmentOf, testBrowser, whySkipped } from './chromium.test-support.ts';
 import type { Opening } from './chromium.test-support.ts';
 import { runPageText } from './write-page.ts';
 
@@ -255,11 +255,8 @@ class LanesOf {
     return this.page.evaluate<number>(`document.querySelector('.lanes-stick').clientWidth`);
   }
 
-  /** Two frames: a change is drawn in the next one. */
-  async frame(): Promise<void> {
-    await this.page.evaluate(
-      `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(0))))`,
-    );
+  frame(): Promise<void> {
+    return drawn(this.page);
   }
 
   /** The texts of the next drawing, with the middle and the half width of each; px of the canvas. */
@@ -285,8 +282,8 @@ class LanesOf {
     return this.page.evaluate('globalThis.texts');
   }
 
-  hash(): string {
-    return decodeURIComponent(new URL(this.page.url()).hash);
+  async hash(): Promise<string> {
+    return decodeURIComponent(await fragmentOf(this.page));
   }
 
   /** What the overview says is in view, in seconds. */
@@ -315,12 +312,12 @@ describe(`the lanes${whySkipped}`, () => {
     const at = await lanes.event(2);
     await lanes.page.mouse.click(at.pageX, at.pageY);
     await lanes.frame();
-    expect(lanes.hash()).toMatch(/t=0\.005.*sel=e:2/);
+    expect(await lanes.hash()).toMatch(/t=0\.005.*sel=e:2/);
     const details = lanes.page.locator('.lanes-details');
     expect(await details.innerText()).toContain('n1: deliver append from n0');
     await details.getByRole('button', { name: 'step 3' }).click();
     await lanes.frame();
-    expect(lanes.hash()).toMatch(/t=0\.008.*sel=e:4/);
+    expect(await lanes.hash()).toMatch(/t=0\.008.*sel=e:4/);
     await lanes.page.keyboard.press('Escape');
     await lanes.frame();
     expect(await details.isVisible()).toBe(false);
@@ -351,7 +348,7 @@ describe(`the lanes${whySkipped}`, () => {
     const to = await lanes.event(1);
     await lanes.page.mouse.click((from.pageX + to.pageX) / 2, (from.pageY + to.pageY) / 2);
     await lanes.frame();
-    expect(lanes.hash()).toContain('sel=m:0');
+    expect(await lanes.hash()).toContain('sel=m:0');
     expect(await lanes.page.locator('.lanes-details').innerText()).toContain('c0 → n0');
   });
 
@@ -361,7 +358,7 @@ describe(`the lanes${whySkipped}`, () => {
     const client = await lanes.event(0);
     await lanes.page.mouse.click(at.pageX + 20, client.pageY);
     await lanes.frame();
-    expect(lanes.hash()).toContain('sel=o:0');
+    expect(await lanes.hash()).toContain('sel=o:0');
     expect(await lanes.page.locator('.lanes-details').innerText()).toContain(hostile);
     expect(await lanes.page.evaluate('window.ran')).toBeUndefined();
     expect(await lanes.page.locator('#lanes img').count()).toBe(0);
@@ -402,7 +399,7 @@ describe(`the lanes${whySkipped}`, () => {
     await lanes.page.mouse.wheel(0, -400);
     // The browser hands a turn of the wheel on when it likes.
     const length = async () => ((seen) => seen[1]! - seen[0]!)(await lanes.inView());
-    await expect.poll(length, { timeout: 4000 }).toBeLessThan(panned[1]! - panned[0]! - 0.1);
+    await expect.poll(length).toBeLessThan(panned[1]! - panned[0]! - 0.1);
     await lanes.page.getByRole('button', { name: 'Whole run' }).click();
     expect(await lanes.inView()).toEqual([0, 2.05]);
     expect(lanes.complaints).toEqual([]);
@@ -522,9 +519,9 @@ describe(`the lanes${whySkipped}`, () => {
       const seen = [];
       new ResizeObserver(() => {
         seen.push(canvas.width, canvas.getContext('2d').getImageData(2, 2, 1, 1).data[0]);
+        if (seen.length === 2) requestAnimationFrame(() => { root.style.maxWidth = '700px'; });
         if (seen.length === 4) done(seen);
       }).observe(root);
-      setTimeout(() => { root.style.maxWidth = '700px'; }, 60);
     })`);
     expect(seen[2]).toBeLessThan(seen[0]!);
     expect([seen[1], seen[3]]).toEqual([255, 255]);

@@ -64,16 +64,19 @@ test('the state at a step of the story is the same, however much is drawn', () =
   });
 });
 
-test('the state of any event takes a few milliseconds', () => {
-  const { length } = whole.timeline.events.seq;
-  stateAt(whole, 0);
-  const times = Array.from({ length: 100 }, (_, i) => {
-    const from = performance.now();
-    stateAt(whole, Math.floor((i * length) / 100));
-    return performance.now() - from;
-  }).sort((a, b) => a - b);
-  // The median: what else the machine does is not what is judged.
-  expect(times[50]).toBeLessThan(5);
+test('the state of an event reads a small part of the changes of the logs', () => {
+  const { log, events } = whole.timeline;
+  let reads = 0;
+  const change = new Proxy(log.change, { get: (all, row) => ((reads += 1), Reflect.get(all, row)) });
+  const page = { ...whole, timeline: { ...whole.timeline, log: { ...log, change } } };
+  // The first call builds the index.
+  stateAt(page, 0);
+  expect(reads).toBeGreaterThan(10_000);
+  for (let i = 0; i < 100; i += 1) {
+    reads = 0;
+    stateAt(page, Math.floor((i * events.seq.length) / 100));
+    expect(reads).toBeLessThan(600);
+  }
 });
 
 test('an operation takes less than 30 bytes of the page, a drawn message less than 15: an hour of 100,000 is 5 MB', async () => {

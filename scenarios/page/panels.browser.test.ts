@@ -10,7 +10,7 @@ import { plant } from '../raft/bugs/bug.ts';
 import { catalogued } from '../raft/bugs/catch.ts';
 import { bugs } from '../raft/bugs/all.ts';
 import { colourRules, violationsOf } from './axe.test-support.ts';
-import { testBrowser, whySkipped } from './chromium.test-support.ts';
+import { fragmentOf, testBrowser, whySkipped } from './chromium.test-support.ts';
 import { placedHistory } from '../replay/placed-history.ts';
 import { plantedPage } from './planted-page.test-support.ts';
 import { runPageText } from './write-page.ts';
@@ -76,7 +76,7 @@ describe.skipIf(whySkipped !== '')(`panels in Chromium${whySkipped}`, () => {
     await page.locator('.state-scroll').focus();
     await page.keyboard.press('ArrowLeft');
     await expect.poll(scrolled).toBeLessThan(before);
-    expect(new URL(page.url()).hash).toBe('');
+    expect(await fragmentOf(page)).toBe('');
     // Down it has nothing to scroll: there the story moves.
     await page.keyboard.press('ArrowUp');
     expect(await page.locator('.step.current').getAttribute('data-step')).toBe('11');
@@ -126,7 +126,7 @@ describe.skipIf(whySkipped !== '')(`panels in Chromium${whySkipped}`, () => {
     await page.keyboard.press('Enter');
     expect(await said(page, '#object')).toMatch(/^Key g0 the verdict is about it value 3000012/);
     expect(await page.evaluate('document.activeElement.dataset.select')).toBe('l:l0');
-    expect(page.url()).toContain('sel=k%3Ag0');
+    expect(await fragmentOf(page)).toContain('sel=k%3Ag0');
     await page.keyboard.press('Enter');
     expect(await said(page, '#object')).toMatch(/^Lock l0/);
   });

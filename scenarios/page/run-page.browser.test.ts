@@ -7,7 +7,7 @@ import { picturePage } from '../../reports/page/html/picture-page.test-support.t
 import type { RunPage } from '../../reports/page/run-page.ts';
 import { hostilePage } from '../../reports/page/html/hostile-page.test-support.ts';
 import { colourRules, violationsOf } from './axe.test-support.ts';
-import { testBrowser, whySkipped } from './chromium.test-support.ts';
+import { drawn, fragmentOf, stopTimers, testBrowser, whySkipped } from './chromium.test-support.ts';
 import { plantedPage } from './planted-page.test-support.ts';
 import { runPageText } from './write-page.ts';
 
@@ -32,7 +32,7 @@ beforeAll(() => {
 async function shown(page: Page): Promise<{ step: string | null; hash: string }> {
   const current = page.locator('.step.current');
   const step = (await current.count()) === 0 ? null : await current.getAttribute('data-step');
-  return { step, hash: new URL(page.url()).hash };
+  return { step, hash: await fragmentOf(page) };
 }
 
 /** How many pixels the page needs, across or down. */
@@ -87,7 +87,7 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
     const { page, requests, complaints } = await browser.openPage(files.get('zombie')!);
     for (const key of ['ArrowUp', 'ArrowLeft', 't', '+', 't', 'c', 'Escape', 'Home', 'End', 'Enter', '?'])
       await page.keyboard.press(key);
-    await page.waitForTimeout(100);
+    await drawn(page);
     expect(requests).toHaveLength(1);
     expect(requests[0]).toMatch(/^file:.*zombie\.html$/);
     expect(complaints).toEqual([]);
@@ -141,7 +141,7 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
       return count;
     })()`);
     expect(written).toBeLessThan(30);
-    await expect.poll(() => new URL(page.url()).hash).toBe('#t=3.219');
+    await expect.poll(() => fragmentOf(page)).toBe('#t=3.219');
   });
 
   test('the cursor stays where there is no earlier or later step', async () => {
@@ -215,6 +215,7 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
     const { about } = picturePage();
     for (const noClipboard of [false, true]) {
       const { page } = await browser.openPage(files.get('picture')!);
+      await stopTimers(page);
       if (noClipboard)
         await page.evaluate("navigator.clipboard.writeText = () => Promise.reject(new Error('refused'))");
       await page.keyboard.press('y');
@@ -339,7 +340,7 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
   test('hostile names, keys, values and messages are shown as text and run nothing', async () => {
     const { page, complaints, requests } = await browser.openPage(fileOf('hostile', hostilePage()));
     for (const key of ['Home', 'ArrowDown', 'ArrowDown', 'Enter', 't', 'End']) await page.keyboard.press(key);
-    await page.waitForTimeout(100);
+    await drawn(page);
     expect(await page.evaluate("'hacked' in globalThis")).toBe(false);
     expect(await page.locator('img, iframe, object, embed, marquee').count()).toBe(0);
     expect(await page.locator('h1').textContent()).toContain('<img src=x onerror=');

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { FaultProxy } from './fault-proxy.ts';
 import type { FaultProxyOptions } from './fault-proxy.ts';
 
@@ -57,7 +57,7 @@ function asked(socket: Socket, text: string): Promise<boolean> {
 
 /** Waits until the server has received exactly this text. */
 async function reached(text: string): Promise<void> {
-  await vi.waitFor(() => expect(heard).toBe(text), { timeout: 5_000, interval: 1 });
+  await expect.poll(() => heard, { interval: 1 }).toBe(text);
 }
 
 /** Sends requests one after the other, and returns a sign for each: `.` answered, `?` received but not answered, `x` not received. */
@@ -147,16 +147,18 @@ describe('the proxy', () => {
   });
 
   test('closes at once even if bytes are held or delayed, and may be closed twice', async () => {
-    const through = await proxy({ stallOneIn: 1, stallMs: 600_000 });
+    const through = await proxy();
     const socket = await connected(through);
-    const answer = asked(socket, 'a');
-    await new Promise((resolve) => setTimeout(resolve, 20));
+    expect(await asked(socket, 'a')).toBe(true);
+    // A proxy that waited for this would outlast the test.
+    through.setFaults({ stallOneIn: 1, stallMs: 600_000 });
+    const answer = asked(socket, 'b');
+    // When a later request has passed another proxy, this one has read its bytes too.
+    await asked(await connected(await proxy()), 'c');
     through.hold('requests');
-    const before = performance.now();
     await through.close();
     await through.close();
     expect(await answer).toBe(false);
-    expect(performance.now() - before).toBeLessThan(60_000);
   });
 
   test('closes the connection of a client if the server cannot be reached', async () => {

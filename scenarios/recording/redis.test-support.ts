@@ -6,7 +6,7 @@ import { createClient } from '@redis/client';
  */
 export async function redisClient(port: number) {
   const client = createClient({
-    socket: { host: '127.0.0.1', port, reconnectStrategy: 2, connectTimeout: 1_000 },
+    socket: { host: '127.0.0.1', port, reconnectStrategy: 2, connectTimeout: 30_000 },
     disableOfflineQueue: true,
   });
   // Each command reports the error, too.

@@ -100,7 +100,7 @@ function ask(client: Cells, redis: Redis, op: CellOp): Promise<unknown> {
 /** An offline client has certainly sent nothing. */
 const recording: RecordOptions<CellOp, CellValue> = {
   model: cell,
-  timeoutMs: 30,
+  timeoutMs: 60_000,
   failed: (error) => error instanceof ClientOfflineError,
 };
 
@@ -133,7 +133,7 @@ async function work(client: Cells, redis: Redis, draws: Stream, count: number): 
 
 /** Waits until a condition holds, with a time limit. */
 async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
-  await vi.waitFor(async () => expect(await holds()).toBe(true), { timeout: 10_000, interval: 2 });
+  await expect.poll(holds, { interval: 2 }).toBe(true);
 }
 
 /** The number of operations with this outcome. */
@@ -155,7 +155,7 @@ function violationOf(act: () => void): { message: string; result: NotLinearizabl
 
 describe('one Redis, two clients', () => {
   test('without faults, every operation is answered, and the history is linearizable', async () => {
-    const history = recordHistory({ ...recording, timeoutMs: 5_000 });
+    const history = recordHistory(recording);
     const proxy = await proxyOf(primary.port);
     const clients = [await redisAt(proxy.port), await redisAt(proxy.port)];
     await clients[0]!.flushAll();
@@ -179,14 +179,19 @@ describe('one Redis, two clients', () => {
   test.for([1, 2, 3])(
     'with delays, timeouts and cuts, seed %i: many outcomes are unknown, and the history is linearizable',
     async (seed) => {
-      const history = recordHistory(recording);
+      const history = recordHistory({ ...recording, timeoutMs: 30 });
       const proxy = await proxyOf(primary.port, seed);
       const clients = [await redisAt(proxy.port), await redisAt(proxy.port)];
       await clients[0]!.flushAll();
       proxy.setFaults({ delayMsMax: 2, stallOneIn: 40, stallMs: 60, cutOneIn: 15 });
-      await Promise.all(
-        clients.map((redis, n) => work(history.client(), redis, streamOf(seed, `client/${n}`), 120)),
+      const workers = clients.map(
+        (redis, n) => [history.client(), redis, streamOf(seed, `client/${n}`)] as const,
       );
+      const isEnough = (): boolean =>
+        ended(history.operations(), 'ok') >= 80 && proxy.cuts.requests > 0 && proxy.cuts.replies > 0;
+      // On a busy machine more calls time out, so it may take several rounds.
+      for (let round = 0; round < 20 && !isEnough(); round += 1)
+        await Promise.all(workers.map((worker) => work(...worker, 120)));
       const operations = history.operations();
       expectLinearizable(history, cell, { minAnswered: 80 });
       // Both kinds of cuts happened, and some outcomes are unknown.
@@ -206,13 +211,15 @@ describe('a wrong recording is refused', () => {
     const proxy = await proxyOf(primary.port);
     const [impatient, other] = [await redisAt(proxy.port), await redisAt(primary.port)];
     await other.flushAll();
-    const history = recordHistory({ ...recording, timeoutMs: 250 });
+    const history = recordHistory(recording);
     const [writer, reader] = [history.client(), history.client()];
     await ask(writer, impatient, { f: 'write', key: 'x', value: 1 });
     proxy.hold('replies');
-    await expect(ask(writer, impatient, { f: 'write', key: 'x', value: 2 })).rejects.toMatchObject({
-      code: 'TIMED_OUT',
-    });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const writing = ask(writer, impatient, { f: 'write', key: 'x', value: 2 });
+    vi.advanceTimersByTime(recording.timeoutMs!).useRealTimers();
+    await expect(writing).rejects.toMatchObject({ code: 'TIMED_OUT' });
+    await until(async () => (await other.get('x')) === '2');
     expect(await ask(reader, other, { f: 'read', key: 'x' })).toBe('2');
     proxy.release();
     // The late answer arrives before this one on the same connection, and changes nothing.
@@ -237,7 +244,7 @@ describe('a wrong recording is refused', () => {
     for (const declared of [false, true]) {
       await other.flushAll();
       const failed = declared ? (): boolean => true : recording.failed!;
-      const history = recordHistory({ ...recording, timeoutMs: 5_000, failed });
+      const history = recordHistory({ ...recording, failed });
       const [writer, reader] = [history.client(), history.client()];
       proxy.hold('replies');
       const writing = ask(writer, unlucky, { f: 'write', key: 'x', value: 1 });
@@ -258,7 +265,7 @@ describe('a client that retries', () => {
     const proxy = await proxyOf(primary.port);
     const [unlucky, other] = [await redisAt(proxy.port), await redisAt(primary.port)];
     await other.flushAll();
-    const history = recordHistory({ ...recording, timeoutMs: 10_000 });
+    const history = recordHistory(recording);
     const [writer, reader] = [history.client(), history.client()];
     let sendAgain!: () => void;
     const meanwhile = new Promise<void>((resolve) => (sendAgain = resolve));
@@ -302,7 +309,7 @@ describe('a replica behind a slow link', () => {
     const caughtUp = (value: number): Promise<void> =>
       until(async () => (await atReplica.get('x')) === `${value}`);
     await atPrimary.flushAll();
-    const history = recordHistory({ ...recording, timeoutMs: 5_000 });
+    const history = recordHistory(recording);
     const [writer, reader] = [history.client(), history.client()];
     await ask(writer, atPrimary, { f: 'write', key: 'x', value: 1 });
     await caughtUp(1);
@@ -321,7 +328,7 @@ describe('a replica behind a slow link', () => {
 
     link.release();
     await caughtUp(2);
-    const after = recordHistory({ ...recording, timeoutMs: 5_000 });
+    const after = recordHistory(recording);
     const later = after.client();
     await ask(later, atPrimary, { f: 'write', key: 'x', value: 3 });
     await caughtUp(3);

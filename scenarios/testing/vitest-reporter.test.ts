@@ -271,7 +271,7 @@ test('after a signal, it reports what was done as interrupted, with the page of 
   expect(code).toBe(130);
   // Vitest does not stop its workers. Those that run seeds notice that it has ended.
   const ended = join(folder, 'ended');
-  await expect.poll(() => existsSync(ended), { timeout: 30_000 }).toBe(true);
+  await expect.poll(() => existsSync(ended)).toBe(true);
   expect(readFileSync(ended, 'utf8')).toBe('the test runner has gone');
   const files = ['junit.xml', 'report.html', 'result.json', 'runs', pageFile, 'summary.md'];
   expect(written('cut')).toEqual(files);

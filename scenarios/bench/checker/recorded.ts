@@ -7,7 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sum } from 'd3-array';
-import { parseHistory } from '../../../properties/index.ts';
+import { checkLinearizable, parseHistory, writeHistory } from '../../../properties/index.ts';
 import type { Operation } from '../../../properties/index.ts';
 import { componentsOf } from '../../../properties/history/linearizability/components.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
@@ -19,6 +19,7 @@ import type { Techniques } from '../../../properties/history/linearizability/tec
 /** A history with its known verdict. */
 interface Recorded {
   readonly file: string;
+  readonly format: string;
   readonly model: AnyModel;
   readonly operations: readonly Operation[];
   readonly isLinearizable: boolean;
@@ -58,6 +59,7 @@ export function measure({
   readonly once: boolean;
 }): RecordedFigures {
   const all = recordedIn(folder);
+  if (!once) for (const one of all) verify(folder, one);
   const rounds = once ? 1 : ROUNDS;
   if (!once) for (let i = 0; i < rounds; i += 1) for (const one of all) judge(one);
   const us = all.map(() => [] as number[]);
@@ -73,9 +75,10 @@ function recordedIn(folder: string): readonly Recorded[] {
   const lines = readFileSync(join(folder, 'verdicts.tsv'), 'utf8').trim().split('\n').slice(1);
   return lines.map((line) => {
     const [file, verdict, us] = line.split('\t') as [string, string, string];
-    const { operations, model } = parseHistory(readFileSync(join(folder, file)), { name: file });
+    const { operations, model, format } = parseHistory(readFileSync(join(folder, file)), { name: file });
     return {
       file,
+      format,
       model: modelNamed(model ?? ''),
       operations,
       isLinearizable: verdict === 'true',
@@ -83,6 +86,20 @@ function recordedIn(folder: string): readonly Recorded[] {
     };
   });
 }
+
+/**
+ * The repository has no histories of others, so its tests cannot check these.
+ * @throws Error if the public checker gives another verdict, or Porcupine's text is not written as it was read
+ */
+function verify(folder: string, { file, format, model, operations, isLinearizable }: Recorded): void {
+  const { verdict } = checkLinearizable(model, operations);
+  if (verdict !== (isLinearizable ? 'ok' : 'violation')) throw wrongVerdict(file, verdict, isLinearizable);
+  if (format === 'porcupine' && writeHistory(operations, format) !== readFileSync(join(folder, file), 'utf8'))
+    throw new Error(`${file} is not written as it was read.`);
+}
+
+const wrongVerdict = (file: string, verdict: string, isLinearizable: boolean): Error =>
+  new Error(`${file}: judged ${verdict}, but it is ${isLinearizable ? '' : 'not '}linearizable.`);
 
 function judgeWithout(all: readonly Recorded[], technique: keyof Techniques | null): Judged {
   const round = () => all.map((one) => judge(one, technique === null ? {} : { [technique]: false }));
@@ -112,7 +129,6 @@ function judge(
   }
   const us = (performance.now() - beganMs) * 1e3;
   const isDecided = verdict !== 'undecided';
-  if (isDecided && (verdict === 'ok') !== isLinearizable)
-    throw new Error(`${file}: judged ${verdict}, but it is ${isLinearizable ? '' : 'not '}linearizable.`);
+  if (isDecided && (verdict === 'ok') !== isLinearizable) throw wrongVerdict(file, verdict, isLinearizable);
   return { us, states, isDecided };
 }

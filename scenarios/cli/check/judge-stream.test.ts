@@ -35,18 +35,18 @@ function lines(...operations: readonly string[]): string[] {
 const going = new AbortController().signal;
 const utf8 = new TextEncoder();
 
-/** A source that gives these lines one by one and then, unless `ends`, waits for ever. */
-async function* source(all: readonly string[], ends: boolean): AsyncIterable<Uint8Array> {
+/** A source that gives these lines one by one and then, unless `ends`, calls `onWait` and waits for ever. */
+async function* source(all: readonly string[], ends: boolean, onWait: () => void): AsyncIterable<Uint8Array> {
   for (const line of all) yield await Promise.resolve(utf8.encode(`${line}\n`));
-  if (!ends) await new Promise(() => {});
+  if (!ends) await new Promise(() => setImmediate(onWait));
 }
 
 function streamed(
   all: readonly string[],
   options = registers,
-  { ends = true, keepMax = 100, stop = going } = {},
+  { ends = true, keepMax = 100, stop = going, onWait = () => {} } = {},
 ): Promise<JudgedHistory> {
-  return judgeStream('-', source(all, ends), options, () => {}, stop, keepMax);
+  return judgeStream('-', source(all, ends, onWait), options, () => {}, stop, keepMax);
 }
 
 describe('a history that comes in', () => {
@@ -85,12 +85,15 @@ describe('a history that comes in', () => {
 
   test('is judged up to where it is interrupted, in the middle of a line too', async () => {
     const stop = new AbortController();
-    setTimeout(() => stop.abort(), 50);
     const output = [
       ...lines('w x 1', 'r x 1'),
       '{"type":"invoke","process":0,"f":"write","key":"x","value":2}',
     ];
-    const judged = await streamed(output, registers, { ends: false, stop: stop.signal });
+    const judged = await streamed(output, registers, {
+      ends: false,
+      stop: stop.signal,
+      onWait: () => stop.abort(),
+    });
     expect(judged).toMatchObject({
       cut: 'interrupted',
       result: { verdict: 'ok' },
