@@ -28,11 +28,11 @@ export function planHashes(): string {
   return `${[`seedEpoch ${seedEpoch}`, ...lines].join('\n')}\n`;
 }
 
-export const hashedRuns = (scenario: Scenario): readonly SeedResult[] =>
+const hashedRuns = (scenario: Scenario): readonly SeedResult[] =>
   runSeeds.map((seed) => runSeed(scenario, seed));
 
 /** The trace hashes of a scenario's runs in one line. */
-export const runLine = (name: string, runs: readonly SeedResult[]): string =>
+const runLine = (name: string, runs: readonly SeedResult[]): string =>
   `${name} ${runs.map(({ hash }) => hash).join(' ')}`;
 
 export function runHashes(): string {

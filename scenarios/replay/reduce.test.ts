@@ -1,46 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { plant } from '../raft/bugs/bug.ts';
-import { voteNotPersisted } from '../raft/bugs/elections.ts';
-import { catalogue } from '../raft/catalogue/index.ts';
 import { scenario } from '../author/define.ts';
 import { reduce, sizeOf } from './reduce.ts';
 import { replica } from '../raft/replica/replica-system.ts';
-import { runSeed } from '../run/run-seed.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import { catalogued } from '../raft/bugs/catch.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { kindsOfSteps, shrink, smallerByKind } from './reduce.test-support.ts';
 
 const corruptMinority = catalogued('corrupt-minority');
 const crashDuringFsync = catalogued('crash-during-fsync');
-
-/** Continues with the first smaller plan that still fails, until none does. */
-function shrink(plan: ScenarioPlan, fails: (plan: ScenarioPlan) => boolean, triesMax: number): ScenarioPlan {
-  let smallest = plan;
-  let tries = 0;
-  for (let moved = true; moved;) {
-    moved = false;
-    for (const one of reduce(smallest)) {
-      if ((tries += 1) > triesMax) return smallest;
-      if (!fails(one)) continue;
-      smallest = one;
-      moved = true;
-      break;
-    }
-  }
-  return smallest;
-}
 
 function* some(plans: Iterable<ScenarioPlan>, count: number): Generator<ScenarioPlan> {
   for (const plan of plans) {
     if ((count -= 1) < 0) return;
     yield plan;
   }
-}
-
-/** Which numbers of `sizeOf` a step makes smaller, which tells one kind of step from another. */
-function removed(plan: ScenarioPlan, smaller: ScenarioPlan): string {
-  const [before, after] = [sizeOf(plan), sizeOf(smaller)];
-  const keys = Object.keys(before) as (keyof typeof before)[];
-  return keys.filter((key) => after[key] < before[key]).join(' ');
 }
 
 describe('reduce', () => {
@@ -87,30 +61,10 @@ describe('reduce', () => {
     expect(hosts(reduce(plan, { nodes: 4, clients: [0, 2] }))).toEqual(new Set(['4+2', '4+1']));
   });
 
-  test('returns plans that can run, and hold', () => {
-    const tried = new Set<string>();
-    for (const [i, { scenario }] of catalogue.entries()) {
-      if (scenario.name === 'standard-chaos') continue;
-      // One step for each scenario, of each kind in turn: the kinds need not be tried with every scenario.
-      const plan = scenario.plan(1);
-      const kinds = new Map([...reduce(plan)].map((smaller) => [removed(plan, smaller), smaller]));
-      const [kind, smaller] = [...kinds][i % kinds.size]!;
-      tried.add(kind);
-      expect(runSeed(scenario, 1, { plan: smaller }).findings, `${scenario.name}, ${kind}`).toEqual([]);
-    }
-    for (const kind of ['', 'clients operations', 'episodes', 'operations', 'servers', 'virtualUs'])
-      expect(tried).toContain(kind);
-  });
-
-  test('reduces a violating run to a small part', () => {
-    const planted = plant(crashDuringFsync, voteNotPersisted);
-    const fails = (plan: ScenarioPlan): boolean =>
-      runSeed(planted, 1, { plan, judgeHistory: false }).findings.some((one) => one.property === 'vote-once');
-    const plan = planted.plan(1);
-    expect(fails(plan)).toBe(true);
-    const smallest = sizeOf(shrink(plan, fails, 400));
-    const size = sizeOf(plan);
-    expect(smallest.episodes).toBeLessThanOrEqual(3);
-    expect(smallest.operations).toBeLessThan(size.operations / 10);
+  test('returns plans of each kind that can run, and hold', () => {
+    const tried = catalogued('leader-crash');
+    const kinds = smallerByKind(tried.plan(1));
+    expect([...kinds.keys()]).toEqual(expect.arrayContaining(kindsOfSteps));
+    for (const [kind, plan] of kinds) expect(runSeed(tried, 1, { plan }).findings, kind).toEqual([]);
   });
 });

@@ -1,13 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { GroupHostOptions } from '../../../core/groups/host.ts';
 import { JournalHost } from './journal-host.test-support.ts';
+import { repairing, sampledSteps, small, testTroubleAt } from './journal-trouble.test-support.ts';
 
-const small = { shares: true, journalBytes: 1_500 };
 const firstSegment = (group: number): string => `${group}/segment-0000000000000001`;
 const indexes = (under: JournalHost): (number | undefined)[] =>
   under.ids.map((id) => under.acknowledged.get(id)?.index);
-const repairing = (under: JournalHost): (boolean | undefined)[] =>
-  under.members.map(({ recovered }) => recovered?.repairing);
 
 describe('the disk sees one fsync', () => {
   test('when a thousand groups write at once', () => {
@@ -39,59 +37,7 @@ describe('the disk sees one fsync', () => {
 });
 
 describe('no acknowledged write is lost', () => {
-  const steps = 70;
-  /** Passes through writes, new terms, checkpoints and compactions. */
-  function work(under: JournalHost, count: number): void {
-    for (let step = 0; step < count; step += 1) {
-      if (step % 19 === 18) under.members[step % 3]!.rewrite();
-      if (step % 2 === 0) under.write(Math.floor(step / 25));
-      under.step();
-    }
-  }
-  const troubles: { readonly [name: string]: (under: JournalHost) => void } = {
-    'a power cut': (under) => under.restart(true),
-    'a crash of the process': (under) => under.restart(false),
-    'a failed fsync': (under) => {
-      under.failStep();
-      work(under, 6);
-      under.restart(false);
-    },
-    'a full disk': (under) => {
-      under.bench.disk.fill(400);
-      work(under, 6);
-      under.restart(false);
-      work(under, 3);
-      under.bench.disk.freeSpace();
-      under.restart(false);
-    },
-  };
-
-  test.each(Object.keys(troubles))(
-    'by %s at any step, and more trouble at any step of the next start',
-    (name) => {
-      let restored = 0;
-      for (let first = 0; first < steps; first += 1) {
-        for (let second = 0; second < 20; second += 1) {
-          const under = new JournalHost(3, small, first * 20 + second + 1);
-          const check = (): void => {
-            const found = [under.losers, repairing(under)];
-            expect(found, `steps ${first} and ${second}`).toEqual([[], [false, false, false]]);
-            if (under.observed.some((one) => 'restored' in one && one.restored !== 0)) restored += 1;
-          };
-          work(under, first);
-          troubles[name]!(under);
-          check();
-          work(under, second);
-          Object.values(troubles)[(first + second) % 4]!(under);
-          check();
-          work(under, first % 25);
-          under.restart(true);
-          check();
-        }
-      }
-      expect(restored).toBeGreaterThan(100);
-    },
-  );
+  testTroubleAt(sampledSteps);
 
   test('in a folder of a host without a journal, or when the host no longer asks to share', () => {
     const under = new JournalHost(3, {}).finish();

@@ -1,55 +1,21 @@
 /** Compares the search with a slow, obviously correct checker on the same random histories. */
 import { describe, expect, test } from 'vitest';
-import type { Operation } from '../../history.ts';
-import { isLinearizableByBruteForce } from '../brute-force.test-support.ts';
 import { checkLinearizable } from '../check.ts';
 import { componentsOf } from '../components.ts';
-import type { AnyModel } from '../model.ts';
 import { Draws } from '../random-history.test-support.ts';
-import type { Techniques } from '../search.ts';
-import { search } from '../search.ts';
 import { isWitnessed } from '../witness.ts';
-import { lock } from './lock.ts';
-import type { Answer, Asked, Fault } from './lock.test-support.ts';
-import { concreteLock, flipped, lockHistory } from './lock.test-support.ts';
-
-type History = readonly Operation<Asked, Answer>[];
-
-const model = lock as unknown as AnyModel;
-
-function isRight(history: History): boolean {
-  const events = history.map((o) => Math.max(o.value?.token ?? 0, o.op.token ?? 0, o.op.guard?.token ?? 0));
-  const tokenMax = Math.max(0, ...events) + history.filter((o) => o.outcome === 'info').length + 1;
-  return isLinearizableByBruteForce(concreteLock(history, tokenMax), history);
-}
-
-const faults: readonly Fault[] = ['unfair', 'early', 'barging', 'tokens'];
-
-/** A small history, maybe of an incorrect lock, maybe with one changed answer. */
-function draw(seed: number, wrongPercent: number, faultPercent = 0): History {
-  const draws = new Draws(seed);
-  const fault = draws.chance(faultPercent) ? faults[draws.below(faults.length)] : undefined;
-  const infoPercent = [0, 20, 20, 50][draws.below(4)]!;
-  const history = lockHistory(draws, {
-    operations: 4 + draws.below(5),
-    concurrency: 4,
-    infoPercent,
-    // Leases last 3 to 8 of them, sessions 30 seconds.
-    tickUs: draws.chance(70) ? 1_000_000 : 5_000_000,
-    fault,
-  });
-  return draws.chance(wrongPercent) ? flipped(draws, history) : history;
-}
-
-/** The input of the search; `undefined` if no operation is on the lock. */
-function partOf(history: History): readonly Operation[] | undefined {
-  return componentsOf(model, model.prepare!(history))[0]?.operations;
-}
-
-/** The verdict of the search. A history without such an operation is right. */
-function searched(part: readonly Operation[] | undefined, without: Partial<Techniques> = {}): string {
-  return part === undefined ? 'ok' : search(model, part, 1_000_000, without).verdict;
-}
+import type { Answer, Asked } from './lock.test-support.ts';
+import { flipped, lockHistory } from './lock.test-support.ts';
+import {
+  draw,
+  isRight,
+  model,
+  partOf,
+  searched,
+  testAgainstBruteForce,
+  withoutOne,
+} from './lock-search.test-support.ts';
+import type { History } from './lock-search.test-support.ts';
 
 /** One operation of a session with its place. Times are readings of a clock with steps of 5 seconds. */
 type Step = readonly [
@@ -78,48 +44,8 @@ function historyOf(steps: readonly Step[]): History {
   }));
 }
 
-const withoutOne: readonly Partial<Techniques>[] = [
-  {},
-  { absorption: false },
-  { rank: false },
-  { symmetry: false },
-  { hindsight: false },
-  { goals: false },
-  { dominance: false },
-];
-
 describe('the search with locks', () => {
-  test('agrees with brute force on 2,000 small histories, and with each of its techniques off', async ({
-    annotate,
-  }) => {
-    let wrong = 0;
-    let withInfo = 0;
-    let queued = 0;
-    const histories = 2_000;
-    for (let seed = 1; seed <= histories; seed += 1) {
-      const history = draw(seed, 60, 50);
-      const right = isRight(history);
-      if (!right) wrong += 1;
-      if (history.some((o) => o.outcome === 'info')) withInfo += 1;
-      if (history.some((o) => o.op.phase === 'enqueue')) queued += 1;
-      const part = partOf(history);
-      for (const without of withoutOne) {
-        const verdict = searched(part, without);
-        if ((verdict === 'ok') !== right) {
-          expect.fail(
-            `seed ${seed}, without ${JSON.stringify(without)}: ${verdict}\n${history.map((o) => JSON.stringify(o)).join('\n')}`,
-          );
-        }
-      }
-    }
-    await annotate(
-      `of ${histories} histories ${wrong} wrong, ${withInfo} with unknown results, ${queued} with waiters`,
-    );
-    expect(wrong / histories).toBeGreaterThan(0.3);
-    expect(wrong / histories).toBeLessThan(0.7);
-    expect(withInfo / histories).toBeGreaterThan(0.2);
-    expect(queued / histories).toBeGreaterThan(0.2);
-  });
+  testAgainstBruteForce(1, 200);
 
   test('keeps the tokens of unanswered grants apart (found by 12,000 random histories)', () => {
     const second = 1_000_000;
@@ -162,20 +88,6 @@ describe('the search with locks', () => {
     expect(isRight(history)).toBe(true);
     const part = partOf(history);
     for (const without of withoutOne) expect(searched(part, without), JSON.stringify(without)).toBe('ok');
-  });
-
-  test('agrees with brute force on 1,000 right histories with one changed answer, and refuses at least 30 % of them', async ({
-    annotate,
-  }) => {
-    let refused = 0;
-    for (let seed = 10_001; seed <= 11_000; seed += 1) {
-      const history = draw(seed, 100);
-      const verdict = searched(partOf(history));
-      expect(verdict === 'ok', `seed ${seed}`).toBe(isRight(history));
-      if (verdict === 'violation') refused += 1;
-    }
-    await annotate(`of 1,000 histories with one answer changed ${refused} refused`);
-    expect(refused).toBeGreaterThan(300);
   });
 
   test('agrees with brute force on 500 histories of an unfair lock, with and without tokens that show the order', async ({

@@ -1,0 +1,3 @@
+import { testCommittedRuns } from './hashes.test-support.ts';
+
+testCommittedRuns([2, 3, 4]);
