@@ -6,7 +6,7 @@ const later = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 
 test('alone', () => {
   expect(currentTest()).toEqual({
-    test: { file: 'scenarios/testing/test-at-work.test.ts', name: 'alone' },
+    test: { file: 'scenarios/testing/current-test.test.ts', name: 'alone' },
     fullName: 'alone',
   });
 });
