@@ -115,7 +115,10 @@ describe('a story', () => {
     });
     const faults = buildStory(run.record(), { ...finding, at: 4e6 }).filter((step) => step.node === null);
     // The short fault counts, too: it ended less than two seconds before.
-    expect(faults.map((step) => step.text)).toEqual(['slow of n1 began', 'partition of n1 began']);
+    expect(faults.map((step) => step.text)).toEqual([
+      'A fault began: slow (n1)',
+      'A fault began: partition (n1)',
+    ]);
   });
 
   test('of a finding without evidence ends with the last step of a host that it names', () => {

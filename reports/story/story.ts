@@ -34,6 +34,7 @@ import {
 } from './step.ts';
 import { timersBetween } from './timers.ts';
 import { describe, type Evidence, type Finding } from '../../properties/finding.ts';
+import { faultOnHosts } from '../words/fault-words.ts';
 
 /** A fault that ended this long before the conflict still counts as in force. */
 const faultLingersUs = 2_000_000;
@@ -354,7 +355,7 @@ function faultsInForce({ record, conflict, subject }: StorySources): StoryFault[
     .map(({ fault, hosts, seq, fromUs }) => ({
       seq,
       at: fromUs,
-      text: `${fault}${hosts.length === 0 ? '' : ` of ${hosts.map((one) => hostName(one, record)).join(', ')}`} began`,
+      text: `A fault began: ${faultOnHosts(fault, hosts, record)}`,
     }));
 }
 

@@ -26,7 +26,7 @@ test('the last sentence says exactly what was covered', () => {
     `? Not complete: 40 runs of ${space}, none violated. The calm order holds. ${events}`,
   );
   expect(format({ violated: true, level: 2, runs: 400 })).toBe(
-    `✗ Violated by one of ${space}, after 400 runs. All schedules with up to 1 deviation hold. ${events}`,
+    `✗ Found a violation after 400 runs, in a search of ${space}. All schedules with up to 1 deviation hold. ${events}`,
   );
   expect(format({ openEnded: ['progress'] })).toContain('Not judged: what must hold in the end (progress).');
 });

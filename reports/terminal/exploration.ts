@@ -76,7 +76,7 @@ function verdictOf(facts: ExplorationFacts, style: Style): readonly [mark: strin
   if (violated)
     return [
       style.bad('✗'),
-      `Violated by one of ${space}, after ${counted(runs, 'run')}.${formatHeld(level)}`,
+      `Found a violation after ${counted(runs, 'run')}, in a search of ${space}.${formatHeld(level)}`,
     ];
   if (complete) return [style.good('✓'), `Covered ${space}: ${short(runs)} runs, none violated.`];
   return [

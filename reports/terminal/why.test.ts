@@ -14,7 +14,7 @@ test('a violation is printed with sentence, conflict, faults, earlier steps, and
     4.020 s  n0  committed 118, quorum {n0, n2}
     4.182 s  n2  recovered up to 117
 
-  just ended   power-cut of n2, 4.031–4.180 s
+  just ended   power-cut (n2), 4.031–4.180 s
   before that  4.012 s  n2  append 118 from n0, write started
                4.031 s  n2  power cut
   seen in      2 of 3 seeds: 31, 35
@@ -27,7 +27,14 @@ test('a violation is printed with sentence, conflict, faults, earlier steps, and
 test('its causes are a numbered story with advice if the run was recorded', () => {
   const story = [
     { number: 1, seq: 3_701, at: 4_012_000, node: 2, text: 'appended entry 118 (term 3)', rule: 'entry' },
-    { number: 2, seq: 3_800, at: 4_030_500, node: null, text: 'power-cut of n2 began', rule: 'fault' },
+    {
+      number: 2,
+      seq: 3_800,
+      at: 4_030_500,
+      node: null,
+      text: 'A fault began: power-cut (n2)',
+      rule: 'fault',
+    },
     { number: 3, seq: 3_911, at: 14_182_000, node: 2, text: 'recovered up to 117', rule: 'conflict' },
   ] as const;
   const isolation = 'Two transactions overlap.';
@@ -36,7 +43,7 @@ test('its causes are a numbered story with advice if the run was recorded', () =
   const from = lines.findIndex((line) => line.startsWith('  story'));
   expect(lines.slice(from, from + 5).join('\n')).toBe(
     `  story        1   4.012 s  n2 appended entry 118 (term 3) (event 3,701)
-               2   4.031 s  power-cut of n2 began (event 3,800)
+               2   4.031 s  A fault began: power-cut (n2) (event 3,800)
                3  14.182 s  n2 recovered up to 117 (event 3,911)
   isolation    Two transactions overlap.
   seen in      1 of 1 seed: 31`,

@@ -12,6 +12,7 @@ import { storySentence, type StoryStep } from '../story/step.ts';
 import type { Style } from '../words/style.ts';
 import { shownRun } from '../result/tally.ts';
 import type { EventData, FaultData, ExplainedViolation, ViolationKind } from '../result/tally.ts';
+import { faultOnHosts } from '../words/fault-words.ts';
 
 /** More of the last events than this would push the sentence off the screen. */
 const maxLastEvents = 12;
@@ -120,14 +121,10 @@ function faults(violation: ExplainedViolation): string[] {
 
 function faultLines(word: string, all: readonly FaultData[], run: RunHosts): string[] {
   return all.flatMap((fault, i) => {
-    const hosts = fault.hosts.map((host) => hostName(host, run)).join(', ');
     const span = Number.isFinite(fault.toUs)
       ? `${instant(fault.fromUs).slice(0, -2)}–${instant(fault.toUs)}`
       : `from ${instant(fault.fromUs)} on`;
-    return hanging(
-      label(i === 0 ? word : ''),
-      `${fault.fault}${hosts === '' ? '' : ` of ${hosts}`}, ${span}`,
-    );
+    return hanging(label(i === 0 ? word : ''), `${faultOnHosts(fault.fault, fault.hosts, run)}, ${span}`);
   });
 }
 

@@ -12,8 +12,8 @@ describe('a lease that starts again when its leader is lost', () => {
   const reported = whatIf(scenario, { ...facts }, { eventsMax: 100_000 });
 
   test('holds without the crash of the leader', () => {
-    expect(reported.without.find(({ fault }) => fault === 'leader-crash of n0 at 5.298 s')).toEqual({
-      fault: 'leader-crash of n0 at 5.298 s',
+    expect(reported.without.find(({ fault }) => fault === 'leader-crash (n0) at 5.298 s')).toEqual({
+      fault: 'leader-crash (n0) at 5.298 s',
       fromUs: 5_297_654,
       outcome: 'held',
       property: null,
@@ -54,7 +54,7 @@ describe('a stale vote that is counted', () => {
   });
 
   test('is still violated without an unrelated fault', () => {
-    expect(reported.without.find(({ fault }) => fault === 'lossy of n2 at 12.733 s')).toMatchObject({
+    expect(reported.without.find(({ fault }) => fault === 'lossy (n2) at 12.733 s')).toMatchObject({
       outcome: 'still',
       property: null,
     });
@@ -158,8 +158,8 @@ describe('bounds', () => {
     const { subject, without } = askWhatIf(facts);
     expect(subject.resolutions).toEqual([{ episode: 2, atUs: 8_774_175, hosts: [3] }]);
     expect(without.map(({ fault }) => fault)).toEqual([
-      'holder-pause of c0 at 8.774 s',
-      'client-pause of c3 at 2.818 s',
+      'holder-pause (c0) at 8.774 s',
+      'client-pause (c3) at 2.818 s',
     ]);
     expect(planLengthUs(subject.plan.world)).toBeGreaterThan(subject.untilUs);
   });

@@ -13,7 +13,6 @@
  */
 import type { Finding } from '../../properties/finding.ts';
 import type { Property } from '../../properties/property.ts';
-import { hostName } from '../../properties/run/hosts.ts';
 import { countWhile, type StepColumns } from '../../properties/run/run-record.ts';
 import type { Reseeded, WhatIf, WithoutFault } from '../../reports/page/run-page.ts';
 import type { Story } from '../../reports/story/step.ts';
@@ -24,6 +23,7 @@ import { faultsOf, withWorld } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { RunOptions, SeedResult } from '../run/run-contract.ts';
 import { runSeed } from '../run/run-seed.ts';
+import { faultOnHosts } from '../../reports/words/fault-words.ts';
 
 /** Virtual time after the violation in which another run may fail too; for `progress`, at least the scenario's bound. */
 export const graceUs = 2_000_000;
@@ -169,7 +169,7 @@ function faultsBefore({ plan, resolutions, atUs }: WhatIfSubject): WhatIfQuestio
   struck.sort((a, b) => agoOf(a, atUs) - agoOf(b, atUs) || b.fromUs - a.fromUs);
   return struck.map(({ episode, hosts, fromUs }) => ({
     episode: episode.id,
-    fault: `${episode.fault} of ${hosts.map((host) => hostName(host, plan.world)).join(', ')} at ${instant(fromUs)}`,
+    fault: `${faultOnHosts(episode.fault, hosts, plan.world)} at ${instant(fromUs)}`,
     fromUs,
   }));
 }

@@ -102,11 +102,11 @@ describe('the story of a planted bug has the decisive steps', () => {
       bug: ['leader-completeness', 'log-recency-by-index', 'leader-isolated', 9],
       what: 'an old leader that goes on alone, a commit elsewhere, and the old one elected',
       sentences: [
-        /^isolated-leader of n1 began/,
+        /^A fault began: isolated-leader \(n1\)/,
         /^n1 appended entry \d+ \(term 5\) as leader/,
         /^n0 appended entry \d+ \(term 6\) as leader/,
         /^n0 committed entry \d+ \(term 6\)/,
-        /^isolated-at-election of n0 began/,
+        /^A fault began: isolated-at-election \(n0\)/,
         /^n2 voted for n1 in term 7/,
         /^n1 was elected leader of term 7/,
       ],
@@ -149,7 +149,7 @@ describe('the story of a planted bug has the decisive steps', () => {
       what: 'a leader cut off, another one elected, its write, and the read from the old one',
       sentences: [
         /^n2 became leader of term 7/,
-        /^isolated-leader of n2 began/,
+        /^A fault began: isolated-leader \(n2\)/,
         /^n1 became leader of term 8/,
         /^c\d was answered: put k0/,
         /^c\d asked: get k0/,

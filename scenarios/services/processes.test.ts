@@ -80,7 +80,7 @@ describe('a cluster whose workers are killed', () => {
     const { story = [] } = await inMacrotask(() => runSeed(world, SEED));
     const text = story.map((step) => storySentence(step, world.plan(SEED).world)).join('\n');
     expect(text).toMatch(
-      /shop got from client-\d.*POST \/(\d+)[^]*bank got from shop.*POST \/\1[^]*shop lost its child process \d+ \(node program-\d+\.mjs\): it was killed[^]*This was the second time/,
+      /shop got request A from client-\d.*POST \/(\d+)[^]*bank got from shop.*POST \/\1[^]*shop lost its child process \d+ \(node program-\d+\.mjs\): it was killed[^]*This was the second time/,
     );
   });
 

@@ -10,7 +10,7 @@ const events: readonly (readonly [seconds: number, host: number | null, text: st
   [3.219, 6, 'takes lock L: n0, leader of term 3, granted token 41 for 10 s'],
   [3.668, 6, 'wrote ledger = "a" under token 41: ok'],
   [3.702, 6, 'is paused between checking its lease (9.402 s left) and its next write'],
-  [3.741, null, 'partition of n0, n1 began'],
+  [3.741, null, 'A fault began: partition (n0, n1)'],
   [4.011, 3, 'was elected leader of term 4 by n2 and n4; n0 does not hear of it'],
   [13.353, 3, 'ends the lease of token 41: entry 45 passes L to c2, token 45'],
   [13.433, 7, 'wrote ledger = "b" under token 45: ok'],

@@ -67,7 +67,7 @@ function linked(page: RunPage, words: string, steps: readonly number[]): Html | 
 
 /** The sentence of a step, who did what in bold. */
 export function sentence({ node, text }: StoryStep, run: RunHosts, colours: TokenColours): Html {
-  // A fault of the plan: `partition of n0, n1 began`.
+  // A fault of the plan: `A fault began: partition (n0, n1)`.
   if (node === null) return html`<b>${rich(text, colours)}</b>`;
   const words = text.split(' ');
   const verb = openVerbs.has(words[0]!) ? 2 : 1;

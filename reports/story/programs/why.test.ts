@@ -16,13 +16,13 @@ test('two requests read the same value, and the later write overwrites the other
   run.ask('client', 'redis', 'GET stock', { cause: 'check check', answer: '1', used: { stock: ['1', '1'] } });
   expect(run.why('too few are left')).toEqual([
     'client asked: buy',
-    'shop got from client: POST /a',
+    'shop got request A from client: POST /a',
     'client asked: buy',
-    'shop got from client: POST /b',
-    'redis answered shop for the first request: GET stock → 3',
-    '► redis answered shop for the second request: GET stock → 3',
-    'redis answered shop for the first request: SET stock 2 → OK',
-    'redis answered shop for the second request: SET stock 1 → OK. This overwrites the change, which it had not read',
+    'shop got request B from client: POST /b',
+    'redis answered shop for request A: GET stock → 3',
+    '► redis answered shop for request B: GET stock → 3',
+    'redis answered shop for request A: SET stock 2 → OK',
+    'redis answered shop for request B: SET stock 1 → OK. This overwrites the change, which it had not read',
   ]);
 });
 
@@ -40,7 +40,7 @@ test('a database that answers late is told with the time of its answer', () => {
   run.ask('shop', 'redis', 'SET stock 1', { cause: b!, answer: 'OK', used: { stock: ['2', '1'] } });
   run.ask('client', 'redis', 'GET stock', { cause: 'check check', answer: '1', used: { stock: ['1', '1'] } });
   expect(decisive(run.why('too few are left'))).toMatch(
-    /^► redis answered shop for the second request, at 2\.\d{3} s: GET stock → 3$/,
+    /^► redis answered shop for request B, at 2\.\d{3} s: GET stock → 3$/,
   );
 });
 
@@ -56,10 +56,10 @@ test('two requests read the same file, and the later write overwrites the other'
   run.useFile('shop', check, '/stock', '1');
   run.answer('client', 'shop', check, '200 OK');
   expect(run.why('too few are left').slice(4)).toEqual([
-    'shop read /stock for the first request: 3',
-    '► shop read /stock for the second request: 3',
-    'shop wrote /stock for the first request: 2',
-    'shop wrote /stock for the second request: 1. This overwrites the change, which it had not read',
+    'shop read /stock for request A: 3',
+    '► shop read /stock for request B: 3',
+    'shop wrote /stock for request A: 2',
+    'shop wrote /stock for request B: 1. This overwrites the change, which it had not read',
   ]);
 });
 
@@ -259,7 +259,7 @@ test('a late attempt puts an old value back', () => {
   run.ask('people', 'directory', 'PUT /ada 1', { cause: old!, answer: '200 OK' });
   run.ask('client', 'directory', 'GET /', { cause: 'check check', answer: '{"ada":1}' });
   expect(decisive(run.why('1 !== 2'))).toBe(
-    '► directory got from people for the first request: PUT /ada 1. This request is older than the one before, and puts its value back',
+    '► directory got from people for request A: PUT /ada 1. This request is older than the one before, and puts its value back',
   );
 });
 
@@ -377,7 +377,7 @@ test('each of two transactions changes another row, and both had read that the o
   run.ask('client', 'db', 'SELECT count(*) FROM guards', { cause: 'check check', answer: '(0) SELECT 1' });
   const story = run.why('nobody is left');
   expect(decisive(story)).toBe(
-    '► db answered beach for the second request: SELECT name FROM guards → (kim) (jonas) SELECT 2',
+    '► db answered beach for request B: SELECT name FROM guards → (kim) (jonas) SELECT 2',
   );
   expect(story.at(-1)).toMatch(/This follows from what it had read before the change$/);
 });
@@ -410,11 +410,11 @@ test('a new master gives a lock that the old one had given', () => {
   buy('replica', 'b');
   expect(run.why('seat 7 was sold twice')).toEqual([
     'client asked: buy seat 7',
-    'shop got from client: POST /seats/7',
-    'redis answered shop for the first request: SET lock:7 a PX 600000 NX → OK',
+    'shop got request A from client: POST /seats/7',
+    'redis answered shop for request A: SET lock:7 a PX 600000 NX → OK',
     'replica became the master',
     'client asked: buy seat 7',
-    'shop got from client: POST /seats/7',
-    '► replica answered shop for the second request: SET lock:7 b PX 600000 NX → OK. redis had given this lock already, and replica did not know of it',
+    'shop got request B from client: POST /seats/7',
+    '► replica answered shop for request B: SET lock:7 b PX 600000 NX → OK. redis had given this lock already, and replica did not know of it',
   ]);
 });

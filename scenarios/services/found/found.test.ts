@@ -13,7 +13,7 @@ test.each<[service: string, decides: RegExp, from?: number]>([
     31,
   ],
   ['orders', /^warehouse got from orders: POST \/parcels .* and did not answer$/],
-  ['points', /^db answered points for the second request: SELECT points FROM members WHERE id = \d →/],
+  ['points', /^db answered points for request B: SELECT points FROM members WHERE id = \d →/],
 ])('%s', async (service, decides, from = 1) => {
   const { default: scenario } = (await import(`./${service}/${service}.scenario.mjs`)) as {
     default: Scenario;

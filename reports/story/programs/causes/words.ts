@@ -24,12 +24,12 @@ export class Names {
     this.#tasks = ofOneHost ? [...tasks].sort((a, b) => a.from - b.from) : [];
   }
 
-  /** `shop-1`, or `the first request`. */
+  /** `shop-1`, or `request A`. */
   of(task: Task): string {
     return this.#place(task) ?? hostName(task.host, this.#record);
   }
 
-  /** `answered shop-1: GET stock:7 → 3`, or `answered shop-1 for the first request, at 2.345 s: …` if it took long. */
+  /** `answered shop-1: GET stock:7 → 3`, or `answered shop-1 for request A, at 2.345 s: …` if it took long. */
   answered(task: Task, request: Request): string {
     if (request.protocol === 'file') return this.#used(task, request);
     const answer = answerOf(this.#record, request);
@@ -49,7 +49,7 @@ export class Names {
     return request.protocol === 'http' ? this.got(task, request) : this.answered(task, request);
   }
 
-  /** `read /stock.json for the first request: {"soap":3}` */
+  /** `read /stock.json for request A: {"soap":3}` */
   #used(task: Task, { text, answer }: Request): string {
     const place = this.#place(task);
     const what = text.replace(/^write/, 'wrote').replace(/^(change|remove)/, '$1d');
@@ -57,9 +57,10 @@ export class Names {
     return `${what}${place === null ? '' : ` for ${place}`}${content}`;
   }
 
-  /** The request that began a task. */
+  /** The request that began a task. It introduces the name by which later steps know the task. */
   began(request: Request): string {
-    return `got from ${this.#askerOf(request)}: ${requestWords(request)}`;
+    const task = this.#tasks.find(({ begunBy }) => begunBy === request);
+    return `got ${task === undefined ? '' : `${this.of(task)} `}from ${this.#askerOf(request)}: ${requestWords(request)}`;
   }
 
   /** The answer to the request that began a task. */
@@ -86,7 +87,7 @@ export class Names {
 
   #place(task: Task): string | null {
     const at = this.#tasks.indexOf(task);
-    return at < 0 ? null : `the ${places[at]!} request`;
+    return at < 0 ? null : `request ${letters[at]!}`;
   }
 
   #fateOf(request: Request): string {
@@ -107,7 +108,7 @@ export class Names {
   }
 }
 
-const places = ['first', 'second'];
+const letters = ['A', 'B'];
 
 /** @param max longer texts are cut */
 export function requestWords(request: Request, max = textMax): string {
