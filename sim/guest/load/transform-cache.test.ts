@@ -12,12 +12,13 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { cacheIn } from './transform-cache.ts';
 import { hashOfTransformer } from './transformer-hash.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'kept-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+let folder = '';
+beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'transform-cache-'))));
+afterEach(() => rmSync(folder, { recursive: true }));
 
 test('the first write removes old entries, but not the prepared data of PostgreSQL', () => {
   const old = ['postgres-0.6.3.tar.gz', 'old-entry'].map((name) => join(folder, name));
@@ -27,7 +28,6 @@ test('the first write removes old entries, but not the prepared data of PostgreS
   }
   cacheIn(folder, '/app/first.ts', 'export const a: number = 1;', true);
   expect(old.map((path) => existsSync(path))).toEqual([true, false]);
-  for (const name of readdirSync(folder)) rmSync(join(folder, name));
 });
 
 test('a transformed file is cached until its source changes', () => {
