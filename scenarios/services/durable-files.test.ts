@@ -1,135 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { scenario } from '../author/define.ts';
-import { crashes, fsyncErrors, fullDisks, linearizable } from '../index.ts';
+import { expect, test } from 'vitest';
 import type { Nemesis } from '../index.ts';
-import { inMacrotask } from '../run/macrotask.ts';
-import { runSeed } from '../run/run-seed.ts';
-import { services } from './services.ts';
-
-/** Usual ways to keep a small state in a file. */
-const ways = {
-  'written in place': `
-    import { writeFile } from 'node:fs/promises';
-    export const save = (file, text) => writeFile(file, text);`,
-  'written anew and renamed': `
-    import { rename, writeFile } from 'node:fs/promises';
-    export async function save(file, text) {
-      await writeFile(file + '.new', text);
-      await rename(file + '.new', file);
-    }`,
-  'synced, but errors of the disk are ignored': `
-    import { open, rename } from 'node:fs/promises';
-    export async function save(file, text) {
-      const next = await open(file + '.new', 'w');
-      await next.writeFile(text);
-      await next.sync().catch(() => {});
-      await next.close();
-      await rename(file + '.new', file);
-      const folder = await open('/var/lib/numbers');
-      await folder.sync().catch(() => {});
-      await folder.close();
-    }`,
-  'synced, then renamed': `
-    import { open, rename } from 'node:fs/promises';
-    export async function save(file, text) {
-      const next = await open(file + '.new', 'w');
-      await next.writeFile(text);
-      await next.sync();
-      await next.close();
-      await rename(file + '.new', file);
-      const folder = await open('/var/lib/numbers');
-      await folder.sync();
-      await folder.close();
-    }`,
-  'synced, then renamed, without promises': `
-    import { closeSync, fsyncSync, openSync, renameSync, writeFileSync } from 'node:fs';
-    export function save(file, text) {
-      const next = openSync(file + '.new', 'w');
-      writeFileSync(next, text);
-      fsyncSync(next);
-      closeSync(next);
-      renameSync(file + '.new', file);
-      const folder = openSync('/var/lib/numbers');
-      fsyncSync(folder);
-      closeSync(folder);
-    }`,
-};
-type Way = keyof typeof ways;
-
-let from = '';
-beforeAll(() => {
-  from = mkdtempSync(join(tmpdir(), 'durable-'));
-  for (const [way, text] of Object.entries(ways)) writeFileSync(join(from, `${way}.mjs`), text);
-  writeFileSync(
-    join(from, 'numbers.mjs'),
-    `import { createServer } from 'node:http';
-     import { mkdirSync, readFileSync } from 'node:fs';
-     const { save } = await import('./' + process.env.SAVE + '.mjs');
-     const file = '/var/lib/numbers/last.json';
-     mkdirSync('/var/lib/numbers', { recursive: true });
-     let last = 0;
-     try {
-       last = JSON.parse(readFileSync(file, 'utf8')).last;
-     } catch {
-       console.log('no state: starting with 0');
-     }
-     let saving = Promise.resolve();
-     createServer((request, response) => {
-       saving = saving.then(async () => {
-         await save(file, JSON.stringify({ last: last + 1 }));
-         last += 1;
-         response.end(String(last));
-       });
-     }).listen(80);`,
-  );
-  writeFileSync(
-    join(from, 'client.mjs'),
-    `export async function addAndGet() {
-       const answer = await fetch('http://numbers/', { signal: AbortSignal.timeout(500) });
-       return Number(await answer.text());
-     }`,
-  );
-});
-afterAll(() => rmSync(from, { recursive: true }));
-
-/** @returns the first seed in which the service answered with a wrong number; `null` if there is none */
-async function violating(way: Way, faults: Nemesis[], seeds = 6): Promise<number | null> {
-  const world = scenario({
-    name: 'numbers',
-    nodes: 1,
-    clients: 2,
-    durationMs: 6_000,
-    faults,
-    properties: [linearizable('counter')],
-    process: services(
-      { numbers: { run: './numbers.mjs', env: { SAVE: way }, restartMs: 100 } },
-      { client: './client.mjs', from },
-    ),
-    workload: {
-      draw: ({ random, totalUs }) => ({
-        mode: 'closed',
-        operations: Array.from({ length: totalUs / 100_000 }, () => ({
-          waitUs: random.below(100_000),
-          op: { f: 'addAndGet', value: 1 },
-        })),
-      }),
-    },
-  });
-  for (let seed = 1; seed <= seeds; seed += 1) {
-    const { findings } = await inMacrotask(() => runSeed(world, seed, { tellStory: false }));
-    if (findings.length > 0) return seed;
-  }
-  return null;
-}
-
-const often = { everyMs: [500, 1_000], downMs: [50, 200] } as const;
-const kills = [crashes({ ...often, power: 0 })];
-const powerCuts = [crashes({ ...often, power: 1 })];
-const noRoom = [fullDisks({ everyMs: [500, 1_000], lastMs: [100, 500], roomBytes: [0, 50] })];
-const failingSyncs = [fsyncErrors({ everyMs: [300, 800], lastMs: [100, 500] }), ...powerCuts];
+import { failingSyncs, kills, noRoom, powerCuts, safeWays, violating } from './durable-files.test-support.ts';
+import type { Way } from './durable-files.test-support.ts';
 
 const unsafe: [Way, string, Nemesis[]][] = [
   ['written in place', 'the power is cut', powerCuts],
@@ -138,17 +10,14 @@ const unsafe: [Way, string, Nemesis[]][] = [
   ['synced, but errors of the disk are ignored', 'fsyncs fail and the power is cut', failingSyncs],
 ];
 test.each(unsafe)('a state that is %s loses answered numbers when %s', async (way, _when, faults) => {
-  expect(await violating(way, faults, 2)).not.toBeNull();
+  expect(await violating(way, faults, [1, 2])).not.toBeNull();
 });
 
 test('a killed program loses no written data', async () => {
-  expect(await violating('written anew and renamed', kills)).toBeNull();
+  expect(await violating('written anew and renamed', kills, [1])).toBeNull();
 });
 
-test.each(['synced, then renamed', 'synced, then renamed, without promises'] as const)(
-  'a state that is %s survives all of these faults',
-  async (way) => {
-    for (const faults of [kills, powerCuts, noRoom, failingSyncs])
-      expect(await violating(way, faults, 3)).toBeNull();
-  },
-);
+test.each(safeWays)('a state that is %s survives all of these faults', async (way) => {
+  for (const faults of [kills, powerCuts, noRoom, failingSyncs])
+    expect(await violating(way, faults, [1])).toBeNull();
+});

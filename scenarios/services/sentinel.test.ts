@@ -82,7 +82,7 @@ test('undefined options have no effect', () => {
   );
 });
 
-test.each(wrong)('%s is refused, with what to write', (make, message, next) => {
+test.each(wrong)('wrong options %# are refused, with what to write', (make, message, next) => {
   let error: { message?: string; next?: string } = {};
   try {
     make();

@@ -4,7 +4,7 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { missing } from '../../../sim/servers/redis/testing/both-servers.test-support.ts';
 import { Group } from '../../../sim/servers/redis/testing/group.test-support.ts';
 import { inMacrotask, verifySeed } from '../../index.ts';
@@ -42,11 +42,15 @@ async function withRealServers(program: string): Promise<readonly string[]> {
   }
 }
 
-test.skipIf(missing !== null).each(Object.keys(recorded))('%s', async (program) => {
-  const real = await withRealServers(program);
-  expect(real).toContain(READY);
-  expect(real).toEqual(recorded[program]);
-  const { lines, hash } = await simulated(program);
-  expect(lines).toEqual(real);
-  expect(await inMacrotask(() => verifySeed(worldOf(program), 1, hash))).toEqual({ same: true });
+describe.each(Object.entries(recorded))('%s', (program, printed) => {
+  test.skipIf(missing !== null)('prints the recorded lines with real servers', async () => {
+    expect(printed).toContain(READY);
+    expect(await withRealServers(program)).toEqual(printed);
+  });
+
+  test('prints them with simulated servers, deterministically', async () => {
+    const { lines, hash } = await simulated(program);
+    expect(lines).toEqual(printed);
+    expect(await inMacrotask(() => verifySeed(worldOf(program), 1, hash))).toEqual({ same: true });
+  });
 });
