@@ -37,7 +37,6 @@ const start = `
     client.close();
     server.close();
     await closed(client);
-    await sleep(20);
   };
   process.on('exit', () => Object.entries(stories).sort().forEach(([name, words]) => console.log(name + ': ' + words.join(', '))));
 `;
@@ -124,7 +123,11 @@ test('flow control, and the number of streams', () =>
     tell('session', client.closed, client.destroyed);
     const slow = client.request({ ':path': '/long' });
     await once(slow, 'response');
-    await sleep(100);
+    // The server has stopped if two round trips bring nothing more.
+    for (let before; before !== written; ) {
+      before = written;
+      for (const _ of [1, 2]) await new Promise((answered) => client.ping(answered));
+    }
     tell('written before anything is read', written);
     let read = 0;
     slow.on('data', ({ length }) => (read += length));
@@ -162,7 +165,7 @@ test('streams that are cancelled, reset, or shorter than announced', () =>
       if (path === 'cancelled') stream.on('data', () => stream.close(http2.constants.NGHTTP2_CANCEL));
       await closed(stream);
       tell('client ' + path, stream.rstCode, stream.aborted);
-      await sleep(5);
+      await new Promise((answered) => client.ping(answered));
     };
     for (const code of [0, 2, 7, 8, 11]) await ask(String(code));
     for (const path of ['destroyed', 'short', 'slow']) await ask(path);
@@ -170,7 +173,7 @@ test('streams that are cancelled, reset, or shorter than announced', () =>
     await ask('cancelled', 'POST');
     const controller = new AbortController();
     const aborted = watch('aborted', client.request({ ':path': '/never' }, { signal: controller.signal }));
-    await sleep(5);
+    await once(server, 'stream');
     controller.abort();
     await closed(aborted);
     await end(client, server);`,
@@ -197,14 +200,12 @@ test('sessions that close, are destroyed, or lose their socket', () =>
     for (const name of ['closed', 'ended', 'lost', 'goaway', 'destroy']) {
       const client = named(name);
       const stream = watch(name, client.request({ ':path': '/' + name })).resume();
-      await once(client, 'connect');
-      await sleep(5);
+      const bothClosed = [closed(client), new Promise((done) => server.once('session', (one) => one.on('close', done)))];
+      await once(server, 'stream');
       if (name === 'closed') client.close(() => tell(name, 'closed'));
       if (name === 'ended') client.destroy(new Error('mine'));
       if (name === 'closed' || name === 'ended') tell(name, client.closed, client.destroyed);
-      await Promise.race([closed(client), sleep(100)]);
-      // On real Node the server may hear of it later.
-      await sleep(100);
+      await Promise.all(bothClosed);
       try { client.ping(() => {}); } catch ({ code }) { tell(name, code); }
     }
     await new Promise((done) => server.close(done));
@@ -212,8 +213,7 @@ test('sessions that close, are destroyed, or lose their socket', () =>
     const createConnection = () => net.connect('none.sock');
     const nobody = watch('nobody session', http2.connect('http://nobody', { createConnection }), sessionEvents);
     watch('nobody', nobody.request());
-    await closed(nobody);
-    await sleep(5);`,
+    await closed(nobody);`,
   ));
 
 test('settings, pings and time limits', () =>
@@ -241,6 +241,7 @@ test('settings, pings and time limits', () =>
     }));
     client.setTimeout(20);
     await once(client, 'timeout');
+    client.setTimeout(0);
     const fields = ['effectiveLocalWindowSize', 'nextStreamID', 'localWindowSize', 'remoteWindowSize', 'outboundQueueSize'];
     tell('state', ...fields.map((name) => client.state[name]));
     tell('defaults', shown(http2.getDefaultSettings()), http2.getPackedSettings({ enablePush: false }).toString('hex'));

@@ -10,9 +10,9 @@ test('timers that are cleared, refreshed and awaited', () =>
     setTimeout(() => clearTimeout(Number(second)), 10);
     const second = setTimeout(() => console.log('never'), 40);
     await new Promise((done) => {
-      setTimeout(() => console.log('before it'), 120);
+      const since = performance.now();
       setTimeout(() => late.refresh(), 50);
-      const late = setTimeout(() => done(console.log('refreshed')), 100);
+      const late = setTimeout(() => done(console.log('refreshed', performance.now() - since > 120)), 100);
     });
     const ticks = [];
     for await (const tick of every(5, 'tick')) if (ticks.push(tick) === 3) break;
