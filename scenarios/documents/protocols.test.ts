@@ -41,9 +41,6 @@ test('early acknowledgements are caught, and their repro replays', async () => {
   await project.expectToReplay('early-acks-1.json');
 });
 
-test('a change of the members in one step loses an entry', () =>
-  project.expectAsShown('run --scenario one-step.ts --seed 17', 1));
-
 test('check judges the history of the page by its model', async () => {
   const command = 'check tickets.jsonl --model tickets.ts';
   const { code, out } = await project.run(command);

@@ -1,12 +1,19 @@
-/** The examples of services that start PostgreSQL or shrink a run. */
+/** The examples of services that start PostgreSQL, shrink a run, or try a fix with many seeds. */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { examples } from './fixes.test-support.ts';
 import { projectOf } from './manual.test-support.ts';
 
 const project = projectOf(
-  ['start/your-own-application', 'recipes/lost-update', 'recipes/grpc-retry', 'guides/shrink'],
-  ['express', 'pg', '@electric-sql', '@grpc'],
+  [
+    ...examples.map(({ page }) => page),
+    'start/your-own-application',
+    'recipes/lost-update',
+    'recipes/killed-worker',
+    'guides/shrink',
+  ],
+  ['express', 'ioredis', 'pg', '@electric-sql', '@grpc'],
 );
 
 test('the backend loses an update in PostgreSQL, and holds if the database does the sum', async () => {
@@ -19,6 +26,21 @@ test('shrink writes the test that the guide shows', async () => {
   const emitted = join(project.folder, 'paid-twice.test.ts');
   rmSync(emitted);
   await project.run('run --scenario invoices.ts --seed 1 --no-shrink');
-  await project.expectAsShown('shrink stormglass-out/invoices-1.json --emit vitest=paid-twice.test.ts', 0);
+  await project.expectAsShown('shrink stormglass-out/invoices-1.json --emit vitest=paid-twice.test.ts', 1);
   expect(readFileSync(emitted, 'utf8')).toBe(project.files.get('paid-twice.test.ts'));
+});
+
+test('a killed child process pays twice, and the job that checks first holds', async () => {
+  await project.expectAsShown('run --scenario payouts-scenario.ts --seed 1', 1);
+  expect((await project.run('replay stormglass-out/payouts-1.shrunk.json')).out).toContain(
+    'lost its child process',
+  );
+  project.fix('payout-job.ts', /appendFileSync\(.*;/);
+  await project.expectToHold('payouts-scenario.ts', 5);
+});
+
+// It comes last, because the test of shrinking needs the mistake.
+test.each(examples)('with the fix of $file, twenty seeds hold', async ({ scenario, file, mistake }) => {
+  project.fix(file, mistake);
+  await project.expectToHold(scenario, 20);
 });

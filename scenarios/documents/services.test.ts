@@ -1,30 +1,42 @@
 /** The examples of services in the manual print what their pages show, and hold with the fixes of these pages. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { examples } from './fixes.test-support.ts';
 import { projectOf } from './manual.test-support.ts';
 
 const project = projectOf(
-  [
-    'start/first-scenario',
-    'guides/faults',
-    'guides/replay-and-debug',
-    'servers/http-stubs',
-    'recipes/lock-lost-in-failover',
-    'recipes/grpc-retry',
-    'recipes/killed-worker',
-  ],
+  [...examples.map(({ page }) => page), 'guides/faults', 'guides/replay-and-debug', 'servers/http-stubs'],
   ['express', 'ioredis', '@grpc'],
 );
 
-test('the wallet is overdrawn, its replay shows logs and variables, and the fix holds', async () => {
-  await project.expectAsShown('run --scenario wallet-scenario.ts --seed 2 --no-shrink', 1);
-  await project.expectAsShown('replay stormglass-out/wallet-2.json --trace --focus wallet', 1);
-  await project.expectAsShown(
-    "replay stormglass-out/wallet-2.json --print 'wallet.ts:9 [amount, balance]'",
-    1,
-  );
-  project.fix('wallet.ts', /const isCovered[^]*balance -= amount;/);
-  await project.expectToHold('wallet-scenario.ts', 20);
+test.each(examples)('$scenario fails as its page shows', ({ scenario, failingSeed }) =>
+  project.expectAsShown(`run --scenario ${scenario} --seed ${failingSeed} --no-shrink`, 1),
+);
+
+test('the stories of the recipes name their causes', () => {
+  const stories = [...project.captures.values()].join('').replaceAll(/\s+/g, ' ');
+  expect(stories).toContain('redis had given this lock already, and replica did not know of it');
+  expect(stories).toContain('The network failed (partition: bank)');
 });
+
+test('the replay of the wallet shows its logs and variables', async () => {
+  if (!existsSync(join(project.folder, 'stormglass-out/wallet-2.json')))
+    await project.run('run --scenario wallet-scenario.ts --seed 2 --no-shrink');
+  const replay = 'replay stormglass-out/wallet-2.json';
+  await project.expectAsShown(`${replay} --trace --focus wallet`, 1);
+  await project.expectAsShown(`${replay} --print 'wallet.ts:9 [amount, balance]'`, 1);
+});
+
+test.each(examples)(
+  'the fix of $file makes that seed hold',
+  async ({ scenario, failingSeed, file, mistake }) => {
+    project.fix(file, mistake);
+    const { code, out } = await project.run(`run --scenario ${scenario} --seed ${failingSeed} --no-shrink`);
+    expect(out).toContain('All held: 1 run');
+    expect(code).toBe(0);
+  },
+);
 
 test('the faults of the guide hit the wallet', async () => {
   const { code, out } = await project.run('run --scenario wallet-faults.ts --seed 1');
@@ -48,31 +60,4 @@ test('the check of the stub finds an order that was paid twice', async () => {
   );
   const { out } = await project.run('run --scenario repeated.ts --seed 1 --no-shrink');
   expect(out).toMatch(/✗ nobodyPaidTwice[^]*1 !== \d+/);
-});
-
-test('a failover loses a lock, and the hall that has the last word prevents the harm', async () => {
-  const command = 'run --scenario failover.ts --seed 5 --no-shrink';
-  expect(project.captures.get(`npx stormglass ${command}`)!.replaceAll(/\s+/g, ' ')).toMatch(
-    /seat \d+ was sold twice.*redis had given this lock already, and replica did not know of it/,
-  );
-  await project.expectAsShown(command, 1);
-  project.fix('hall.ts', "if (request.method === 'POST') tickets.push(seat);");
-  await project.expectToHold('failover.ts', 7);
-});
-
-test('a gRPC service loses an answer, and the bank that remembers invoices holds', async () => {
-  const command = 'run --scenario invoices.ts --seed 1 --no-shrink';
-  expect(project.captures.get(`npx stormglass ${command}`)).toContain('The network failed');
-  await project.expectAsShown(command, 1);
-  project.fix('bank-server.ts', 'payments.push(request);');
-  await project.expectToHold('invoices.ts', 5);
-});
-
-test('a killed child process pays twice, and the job that checks first holds', async () => {
-  await project.expectAsShown('run --scenario payouts-scenario.ts --seed 1', 1);
-  expect((await project.run('replay stormglass-out/payouts-1.shrunk.json')).out).toContain(
-    'lost its child process',
-  );
-  project.fix('payout-job.ts', /appendFileSync\(.*;/);
-  await project.expectToHold('payouts-scenario.ts', 5);
 });

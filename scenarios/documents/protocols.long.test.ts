@@ -1,8 +1,8 @@
-/** The example of docs/protocols/explore.md finds what the page shows. */
+/** The examples of protocols that explore a world or shrink a run. */
 import { test } from 'vitest';
 import { projectOf } from './manual.test-support.ts';
 
-const project = projectOf(['protocols/explore']);
+const project = projectOf(['protocols/explore', 'core/planted-bugs']);
 const options = '--scenario figure-8.ts --operations 0 --crashes 3 --deviations 0 --events 26';
 
 test('figure 8 of the Raft paper is found in a world of three servers, and its repro replays', async () => {
@@ -12,3 +12,6 @@ test('figure 8 of the Raft paper is found in a world of three servers, and its r
 
 test('with the right rule, the same space is covered without a violation', () =>
   project.expectAsShown(`explore right ${options}`, 0));
+
+test('a change of the members in one step loses an entry', () =>
+  project.expectAsShown('run --scenario one-step.ts --seed 17', 1));
