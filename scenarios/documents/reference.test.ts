@@ -54,6 +54,16 @@ describe('the fields of', () => {
     expect(namesIn(pageOf(page), title)).toEqual(namesAcceptedBy(call));
   });
 
+  test.each<[string, string[], (wrong: never) => unknown]>([
+    ['redis()', ['redis', 'sentinel'], stormglass.redis],
+    ['sentinel()', ['sentinel'], stormglass.sentinel],
+    ['postgres()', ['postgres'], stormglass.postgres],
+    ['stub()', ['http-stubs'], (wrong) => stormglass.stub('./bank.ts', wrong)],
+  ])('%s', (name, pages, call) => {
+    const text = pages.map((page) => pageOf(`../servers/${page}`)).join('\n');
+    expect(namesIn(text, `option of \`${name}\``)).toEqual(namesAcceptedBy(call));
+  });
+
   test('the configuration', () => {
     expect(namesIn(pageOf('configuration'), 'option')).toEqual(sorted(Object.keys(configSchema.shape)));
   });
