@@ -3,7 +3,6 @@ import { execFileSync } from 'node:child_process';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { placesIn } from '../errors/stack.ts';
 import { folderWith, runHosts } from '../harness.test-support.ts';
 import type { Files, Host } from '../harness.test-support.ts';
 import { isSpelled } from './spelling.ts';
@@ -72,7 +71,7 @@ test('a real path in the code of a program still leads to its file, and reports 
   const { lines, error } = await runHosts(from, { program: 'main.cjs' }, { mayFail: true });
   expect(lines[0]).toBe('{}');
   expect(error!.message).toContain(`${from}/b.cjs`);
-  expect(placesIn(error!.stack)[0]).toContain(`${from}/b.cjs:2`);
+  expect(/^ +at .*/m.exec(error!.stack!)![0]).toContain(`${from}/b.cjs:2`);
 });
 
 test('links and permissions do not show how the checkout was made', async () => {
