@@ -1,9 +1,11 @@
+import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { compiledSources } from './build/compiled-sources.ts';
 
 /** Tests that change their process: its working directory, its standard output, or the library of Node. */
 const changeProcess = [
-  'scenarios/{cli,documents,raft/kill,released,services/correct,testing}/**/*.test.ts',
+  'scenarios/{documents,services/correct,testing}/**/*.test.ts',
+  'scenarios/cli/check.test.ts',
   // It finds what is left in its process.
   'scenarios/runtimes/leak-detector.test.ts',
   // It needs built-in classes that no program of another test has changed.
@@ -37,10 +39,9 @@ export default defineConfig({
     // Node has four threads a process for garbage collection and compilation. Where all cores are busy, they cost more than they save: 15 % of a campaign.
     execArgv: [fewThreads],
     env: { NODE_OPTIONS: fewThreads },
-    // By default Vitest leaves one core unused, which is half of a machine with two.
-    maxWorkers: '100%',
+    // Many tests wait for a process, a browser or an election. One more worker than cores fills these gaps.
+    maxWorkers: availableParallelism() + 1,
     projects: [
-      // Projects start in the order of their names. These tests take longest.
       {
         extends: true,
         test: {

@@ -46,7 +46,7 @@ let inTurn: ChildProcess | undefined;
 let commands = 0;
 
 /**
- * Runs the command line in a process that the test file keeps for all its commands. Use `runNode` for what depends on the process: signals,
+ * Runs the command line in a process that the worker of Vitest keeps for all its commands. Use `runNode` for what depends on the process: signals,
  * standard input, or a file that Node has already loaded and that changed since.
  */
 export async function runCommand(folder: string, words: readonly string[]): Promise<Ran> {
