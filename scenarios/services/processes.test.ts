@@ -26,7 +26,7 @@ test.each([
   [{ 'git status': null }, 'the command "git status" of "app" is not a plain name'],
   [{ git: { stdout: 'x' } }, "must be a function, a file or null; got { stdout: 'x' }"],
   [{ git: 'abc123' }, 'there is no file abc123 for the command "git" of "app"'],
-])('a wrong option commands is refused: %j', (given, message) => {
+])('a wrong value of the option commands is refused: %j', (given, message) => {
   const app = { run: fileOf(''), commands: given as never };
   expect(() => services({ app }, { from })).toThrow(message);
 });

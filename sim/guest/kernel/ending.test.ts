@@ -1,41 +1,30 @@
 /** A program ends when it has nothing left to do, or when an error ends it. */
 import { expect, test } from 'vitest';
 import { runProgram } from '../harness.test-support.ts';
-import { expectSameAsNode, isOnNode20, outputsOf } from '../same-as-node.test-support.ts';
-import { printEnd } from './ending.test-support.ts';
+import { isOnNode20, outputsOf } from '../same-as-node.test-support.ts';
+import { expectSameEnding, printEnd } from './ending.test-support.ts';
 
 test('it ends after its last timer, and waits for none with unref()', () =>
-  expectSameAsNode(
-    printEnd +
-      `
+  expectSameEnding(`
     setInterval(() => {}, 5).unref();
     setTimeout(() => console.log('never'), 60_000).unref();
     setImmediate(() => {
       console.log('immediate');
       setTimeout(() => console.log('late'), 20);
     });
-    console.log('begins');`,
-  ));
+    console.log('begins');`));
 
 test('a listener of beforeExit can go on', () =>
-  expectSameAsNode(
-    printEnd +
-      `
+  expectSameEnding(`
     let rounds = 0;
-    process.on('beforeExit', () => ++rounds < 3 && setImmediate(() => console.log('round', rounds)));`,
-  ));
+    process.on('beforeExit', () => ++rounds < 3 && setImmediate(() => console.log('round', rounds)));`));
 
 test('the exit code that it sets', () =>
-  expectSameAsNode(
-    printEnd +
-      `
-    process.exitCode = 3;`,
-  ));
+  expectSameEnding(`
+    process.exitCode = 3;`));
 
 test('servers, sockets and requests keep it running until they are closed', () =>
-  expectSameAsNode(
-    printEnd +
-      `
+  expectSameEnding(`
     import { readFile } from 'node:fs';
     import http from 'node:http';
     const server = http.createServer((request, response) => response.end('answer'));
@@ -43,20 +32,16 @@ test('servers, sockets and requests keep it running until they are closed', () =
       console.log(await (await fetch('http://localhost:' + server.address().port)).text());
       server.close();
       readFile('no-file', ({ code }) => console.log(code));
-    });`,
-  ));
+    });`));
 
 test('an error that nothing catches', () =>
-  expectSameAsNode(
-    printEnd +
-      `
+  expectSameEnding(`
     import { AsyncLocalStorage } from 'node:async_hooks';
     const user = new AsyncLocalStorage();
     process.on('uncaughtException', (error, origin) => console.log(error.name, error.code, origin, user.getStore()));
     user.run('Ann', () => setTimeout(() => { throw new Error('a mistake'); }, 1));
     setTimeout(() => console.log('the next timer', user.getStore()), 1);
-    setTimeout(() => Promise.reject(null), 5);`,
-  ));
+    setTimeout(() => Promise.reject(null), 5);`));
 
 test('a promise that nothing will settle: as on Node 20', async () => {
   const { node, simulated } = await outputsOf(

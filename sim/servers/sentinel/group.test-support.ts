@@ -36,7 +36,7 @@ export async function groupOf(
 export async function expectFailover(test: TestContext, members: Members): Promise<void> {
   const group = await groupOf(test, members);
   await group.ask('first', 'SET', 'a', '1');
-  await group.until('1', 'replica1', 'GET', 'a');
+  await group.until('$1', 'replica1', 'GET', 'a');
   await group.stop('first');
   for (const i of members.sentinels.keys())
     await group.until('@replica1', `sentinel${i}`, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster');

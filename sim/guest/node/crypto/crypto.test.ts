@@ -1,7 +1,7 @@
 /** Programs make keys, sign and encrypt as on Node. All random numbers come from the seed. */
 import { expect, test } from 'vitest';
 import { runProgram } from '../../harness.test-support.ts';
-import { printEnd } from '../../kernel/ending.test-support.ts';
+import { expectSameEnding } from '../../kernel/ending.test-support.ts';
 import { expectSameAsNode, outputsOf } from '../../same-as-node.test-support.ts';
 
 test('pairs of keys, and their signatures', () =>
@@ -204,15 +204,12 @@ test('derived and wrapped keys of WebCrypto', () =>
     console.log(jwk.type, hex(await subtle.sign('HMAC', jwk, data)), hex(await subtle.digest('sha-256', data)));`));
 
 test('contexts reach the callbacks of crypto', () =>
-  expectSameAsNode(
-    printEnd +
-      `
+  expectSameEnding(`
     import { AsyncLocalStorage } from 'node:async_hooks';
     import { pbkdf2, randomBytes } from 'node:crypto';
     const user = new AsyncLocalStorage();
     const first = new Promise((done) => user.run('Ann', () => randomBytes(8, () => done(console.log(user.getStore())))));
-    user.run('Bob', () => pbkdf2('a', 'b', 1, 8, 'sha1', () => first.then(() => setTimeout(() => console.log(user.getStore())))));`,
-  ));
+    user.run('Bob', () => pbkdf2('a', 'b', 1, 8, 'sha1', () => first.then(() => setTimeout(() => console.log(user.getStore())))));`));
 
 test('keys and signatures are the same in each run of a seed', async () => {
   const text = `

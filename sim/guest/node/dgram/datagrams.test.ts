@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
 import { runProgram } from '../../harness.test-support.ts';
 import { expectSameAsNode } from '../../same-as-node.test-support.ts';
-import { noName, sockets } from '../net/sockets.test-support.ts';
+import { expectSameSockets, noName } from '../net/sockets.test-support.ts';
 
 test('datagrams and names', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     import dgram from 'node:dgram';
     import dns from 'node:dns';
     const [one, two] = [dgram.createSocket('udp4'), dgram.createSocket('udp4')];
@@ -27,8 +25,7 @@ test('datagrams and names', () =>
     two.close();
     const { lookup } = dns.promises;
     for (const name of ['127.0.0.1', '${noName}'])
-      tell('names', JSON.stringify(await lookup(name, { all: true }).catch(({ code, hostname, message }) => ({ code, hostname, message }))));`,
-  ));
+      tell('names', JSON.stringify(await lookup(name, { all: true }).catch(({ code, hostname, message }) => ({ code, hostname, message }))));`));
 
 // Not every machine has IPv6, so this is not compared with Node.
 test('datagrams over IPv6 arrive, and a shared port is heard until its last socket closes', async () => {

@@ -1,12 +1,9 @@
 import { expect, test } from 'vitest';
 import { runProgram } from '../../harness.test-support.ts';
-import { printEnd } from '../../kernel/ending.test-support.ts';
-import { expectSameAsNode } from '../../same-as-node.test-support.ts';
+import { expectSameEnding } from '../../kernel/ending.test-support.ts';
 
 test('a name server of its own', () =>
-  expectSameAsNode(
-    printEnd +
-      `
+  expectSameEnding(`
     import dgram from 'node:dgram';
     import dns from 'node:dns';
     const record = Buffer.from([0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 9, 0, 4, 10, 1, 2, 3]);
@@ -26,8 +23,7 @@ test('a name server of its own', () =>
       await resolver.resolve4('shop.example').catch(({ code, message }) => console.log(code, message));
       console.log(dns.getDefaultResultOrder());
       server.close();
-    });`,
-  ));
+    });`));
 
 test('name servers answer with addresses, and with their time to live for those who ask', async () => {
   const { lines } = await runProgram(`

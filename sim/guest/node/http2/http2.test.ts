@@ -41,10 +41,12 @@ const start = `
   process.on('exit', () => Object.entries(stories).sort().forEach(([name, words]) => console.log(name + ': ' + words.join(', '))));
 `;
 
+async function expectSameStreams(text: string): Promise<void> {
+  expect((await expectSameAsNode(start + text)).length).toBeGreaterThan(1);
+}
+
 test('headers, bodies and trailers', () =>
-  expectSameAsNode(
-    start +
-      `
+  expectSameStreams(`
     const server = await serve({}, async (stream, headers, flags) => {
       const name = 'server ' + headers[':path'];
       watch(name, stream);
@@ -77,13 +79,10 @@ test('headers, bodies and trailers', () =>
     await ask({ ':path': '/post', ':method': 'POST' }, 'short', 'x'.repeat(200_000), 'end');
     await ask({ ':path': '/early' });
     await ask({ ':path': '/with space' });
-    await end(client, server);`,
-  ));
+    await end(client, server);`));
 
 test('flow control, and the number of streams', () =>
-  expectSameAsNode(
-    start +
-      `
+  expectSameStreams(`
     let written = 0;
     const running = new Set();
     let most = 0;
@@ -133,13 +132,10 @@ test('flow control, and the number of streams', () =>
     slow.on('data', ({ length }) => (read += length));
     await closed(slow);
     tell('read', read);
-    await end(client, server);`,
-  ));
+    await end(client, server);`));
 
 test('streams that are cancelled, reset, or shorter than announced', () =>
-  expectSameAsNode(
-    start +
-      `
+  expectSameStreams(`
     const server = await serve({}, (stream, headers) => {
       const path = headers[':path'].slice(1);
       watch('server ' + path, stream);
@@ -176,13 +172,10 @@ test('streams that are cancelled, reset, or shorter than announced', () =>
     await once(server, 'stream');
     controller.abort();
     await closed(aborted);
-    await end(client, server);`,
-  ));
+    await end(client, server);`));
 
 test('sessions that close, are destroyed, or lose their socket', () =>
-  expectSameAsNode(
-    start +
-      `
+  expectSameStreams(`
     let socket;
     const server = await serve({}, (stream, headers) => {
       stream.on('error', ({ message }) => tell('server ' + headers[':path'], message));
@@ -213,13 +206,10 @@ test('sessions that close, are destroyed, or lose their socket', () =>
     const createConnection = () => net.connect('none.sock');
     const nobody = watch('nobody session', http2.connect('http://nobody', { createConnection }), sessionEvents);
     watch('nobody', nobody.request());
-    await closed(nobody);`,
-  ));
+    await closed(nobody);`));
 
 test('settings, pings and time limits', () =>
-  expectSameAsNode(
-    start +
-      `
+  expectSameStreams(`
     const shown = (settings) => Object.values(settings).join(' ');
     const server = await serve({ settings: { initialWindowSize: 1_000, maxHeaderListSize: 2_000 } }, (stream) => {
       tell('server', shown(stream.session.remoteSettings), 'own', shown(stream.session.localSettings));
@@ -245,13 +235,10 @@ test('settings, pings and time limits', () =>
     const fields = ['effectiveLocalWindowSize', 'nextStreamID', 'localWindowSize', 'remoteWindowSize', 'outboundQueueSize'];
     tell('state', ...fields.map((name) => client.state[name]));
     tell('defaults', shown(http2.getDefaultSettings()), http2.getPackedSettings({ enablePush: false }).toString('hex'));
-    await end(client, server);`,
-  ));
+    await end(client, server);`));
 
 test('the interface of node:http, files, and clients and servers of HTTP/1.1', () =>
-  expectSameAsNode(
-    start +
-      `
+  expectSameStreams(`
     import { writeFileSync } from 'node:fs';
     writeFileSync('file.txt', '0123456789'.repeat(10_000));
     const server = await serve({}, { request(request, response) {
@@ -281,13 +268,10 @@ test('the interface of node:http, files, and clients and servers of HTTP/1.1', (
     const wrong = watch('wrong session', http2.connect('http://127.0.0.1:' + other.address().port), sessionEvents);
     watch('wrong', wrong.request());
     await closed(wrong);
-    other.close();`,
-  ));
+    other.close();`));
 
 test('TLS: the protocol that both ends know', () =>
-  expectSameAsNode(
-    start +
-      `
+  expectSameStreams(`
     import https from 'node:https';
     import tls from 'node:tls';
     const [ca, cert, key] = ${certificates('ca.pem', 'server.pem', 'server.key')};
@@ -308,8 +292,7 @@ test('TLS: the protocol that both ends know', () =>
       const unknown = tls.connect({ ca, port, host: 'localhost', ALPNProtocols: ['unknown'] });
       tell('unknown ' + allowHTTP1, (await once(unknown, 'secureConnect').catch((error) => [error.code]))[0]);
       server.close();
-    }`,
-  ));
+    }`));
 
 test('a program that exits handles no request after that, although it has arrived', async () => {
   const folder = folderWith({

@@ -1,13 +1,10 @@
 import { expect, test } from 'vitest';
 import { runProgram } from '../../harness.test-support.ts';
-import { printEnd } from '../../kernel/ending.test-support.ts';
-import { expectSameAsNode } from '../../same-as-node.test-support.ts';
-import { noName, sockets } from './sockets.test-support.ts';
+import { expectSameEnding } from '../../kernel/ending.test-support.ts';
+import { expectSameSockets, noName } from './sockets.test-support.ts';
 
 test('Unix sockets', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     import { copyFileSync, existsSync, mkdtempSync, statSync, writeFileSync } from 'node:fs';
     const path = mkdtempSync('/tmp/sockets-') + '/own.sock';
     const server = net.createServer((socket) => watch('server', socket).on('data', (data) => socket.end('answer ' + data))).listen(path);
@@ -23,13 +20,10 @@ test('Unix sockets', () =>
     tell('closed', existsSync(path));
     await once(net.connect(path), 'error').catch(({ code, syscall }) => tell('gone', code, syscall));
     writeFileSync(path, '');
-    net.connect(path).on('error', ({ code, syscall }) => tell('no socket', code, syscall));`,
-  ));
+    net.connect(path).on('error', ({ code, syscall }) => tell('no socket', code, syscall));`));
 
 test('a request, its answer, and the properties of a socket', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     const [server, port] = await listen((socket) => watch('server', socket).on('data', (data) => socket.end('answer ' + data)));
     server.on('close', () => tell('listener', 'close'));
     const client = watch('client', net.connect(port, 'localhost'));
@@ -38,13 +32,10 @@ test('a request, its answer, and the properties of a socket', () =>
     client.on('connect', state).on('end', state).on('close', state);
     state();
     await once(client, 'close');
-    server.close();`,
-  ));
+    server.close();`));
 
 test('half-closed and closed connections', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     for (const allowHalfOpen of [false, true]) {
       const [server, port] = await listen({ allowHalfOpen }, (socket) => {
         watch('server ' + allowHalfOpen, socket).on(allowHalfOpen ? 'end' : 'close', () => setTimeout(() => socket.end('late'), 20));
@@ -53,13 +44,10 @@ test('half-closed and closed connections', () =>
       client.end('early', () => tell('ended', allowHalfOpen));
       await once(client, 'close');
       await new Promise((closed) => server.close(closed));
-    }`,
-  ));
+    }`));
 
 test('resets, errors of the program, and writes after the end', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     const [server, port] = await listen((socket) => {
       watch('server', socket).on('data', (data) => {
         if (String(data) === 'reset') socket.resetAndDestroy();
@@ -78,13 +66,10 @@ test('resets, errors of the program, and writes after the end', () =>
     early.write('never', (error) => tell('early', error.code));
     early.destroy(new TypeError('changed my mind'));
     await new Promise((closed) => early.on('close', closed));
-    server.close();`,
-  ));
+    server.close();`));
 
 test('refused connections, unknown names, and ports in use', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     const [server, port] = await listen();
     const other = net.createServer().on('error', (error) => tell('taken', error.code, error.syscall, error.errno, error.port === port));
     await once(other.listen(port), 'error');
@@ -102,13 +87,10 @@ test('refused connections, unknown names, and ports in use', () =>
     }
     for (const wrong of [() => net.connect({}), () => net.connect(70000), () => net.createServer().listen(-1)]) {
       try { wrong(); } catch (error) { tell('wrong', error.name, error.code, error.message); }
-    }`,
-  ));
+    }`));
 
 test('a reader that is slower than the writer', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     const [server, port] = await listen((socket) => {
       socket.pause();
       let length = 0;
@@ -121,13 +103,10 @@ test('a reader that is slower than the writer', () =>
     await once(client, 'drain');
     client.end(() => tell('client', 'ended', client.bytesWritten));
     await once(client, 'close');
-    server.close();`,
-  ));
+    server.close();`));
 
 test('writes that do not reach the other end', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     for (const how of ['destroy', 'resetAndDestroy']) {
       const [server, port] = await listen({ pauseOnConnect: true }, (socket) => socket.on('error', () => {}));
       const client = net.connect(port, 'localhost').on('error', ({ message }) => tell(how, message));
@@ -136,13 +115,10 @@ test('writes that do not reach the other end', () =>
       setTimeout(() => (how === 'destroy' ? client : socket)[how](), 50);
       await new Promise((closed) => client.on('close', closed));
       server.close();
-    }`,
-  ));
+    }`));
 
 test('a program that reads into its own buffers', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     const [server, port] = await listen((socket) => socket.on('error', () => {}).end('abcdefghijklmnopqrstuvwxyz'));
     for (const sizes of [[4, 2, 7, 3, 10], [0]]) {
       const left = [...sizes];
@@ -155,23 +131,17 @@ test('a program that reads into its own buffers', () =>
       watch(sizes, client);
       await new Promise((closed) => client.on('close', closed));
     }
-    server.close();`,
-  ));
+    server.close();`));
 
 test('a server that closes before it has accepted all, and one without its address', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     const [server, port] = await listen((socket) => (tell('server', 'connection'), socket.end('x'), server.close()));
     const clients = [1, 2].map(() => net.connect(port, '127.0.0.1').resume().on('error', ({ code }) => tell('client', code)));
     await Promise.all(clients.map((client) => new Promise((closed) => client.on('close', closed))));
-    net.createServer().on('error', ({ code, syscall }) => tell('elsewhere', code, syscall)).listen(0, '192.0.2.1');`,
-  ));
+    net.createServer().on('error', ({ code, syscall }) => tell('elsewhere', code, syscall)).listen(0, '192.0.2.1');`));
 
 test('idle timeouts, closing servers, and their connection counts', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     const [server, port] = await listen((socket) => socket.resume());
     server.maxConnections = 2;
     server.on('drop', () => tell('server', 'drop'));
@@ -192,26 +162,20 @@ test('idle timeouts, closing servers, and their connection counts', () =>
     idle.end();
     others.forEach((one) => one.end());
     await once(server, 'close');
-    await server[Symbol.asyncDispose]();`,
-  ));
+    await server[Symbol.asyncDispose]();`));
 
 test('a connection with keep-alive, after the program was busy for longer', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     const [server, port] = await listen((socket) => watch('server', socket).on('data', (data) => socket.end('answer ' + data)));
     const client = watch('client', net.connect({ port, host: '127.0.0.1', keepAlive: true, keepAliveInitialDelay: 1_000 }));
     await once(client, 'connect');
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_500);
     client.write('question');
     await once(client, 'close');
-    server.close();`,
-  ));
+    server.close();`));
 
 test('a client that chooses its address and port', () =>
-  expectSameAsNode(
-    printEnd +
-      `
+  expectSameEnding(`
     import net from 'node:net';
     const free = net.createServer();
     await new Promise((listens) => free.listen(0, '127.0.0.2', listens));
@@ -224,8 +188,7 @@ test('a client that chooses its address and port', () =>
       const { port } = server.address();
       const own = { localAddress: '127.0.0.2', localPort };
       net.connect({ host: '127.0.0.1', port, ...own }).resume().on('close', () => server.close());
-    });`,
-  ));
+    });`));
 
 test('the file of a Unix socket outlives a program that does not close it', async () => {
   const text = `

@@ -1,8 +1,11 @@
+import { expect } from 'vitest';
+import { expectSameAsNode } from '../../same-as-node.test-support.ts';
+
 /** Resolvers send no request for a name with an empty part, so a test with it stays on loopback on Node, too. */
 export const noName = 'no..name';
 
 /** The start of a program with sockets. Events of two sockets have no fixed order, so it prints one line for each name. */
-export const sockets = `
+const start = `
   import { once } from 'node:events';
   import net from 'node:net';
   const stories = {};
@@ -20,3 +23,8 @@ export const sockets = `
   };
   process.on('exit', () => Object.entries(stories).sort().forEach(([name, words]) => console.log(name + ': ' + words.join(', '))));
 `;
+
+/** `expectSameAsNode` for a program that uses the functions above. */
+export async function expectSameSockets(text: string): Promise<void> {
+  expect((await expectSameAsNode(start + text)).length).toBeGreaterThan(1);
+}

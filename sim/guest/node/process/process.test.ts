@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { printEnd } from '../../kernel/ending.test-support.ts';
+import { expectSameEnding } from '../../kernel/ending.test-support.ts';
 import { expectSameAsNode } from '../../same-as-node.test-support.ts';
 
 test('the end of a program, with what packages change in it', () =>
@@ -19,24 +19,18 @@ test('the end of a program, with what packages change in it', () =>
     setTimeout(() => process.exit(0), 5);`));
 
 test('errors that the program captures, and a file with its environment', () =>
-  expectSameAsNode(
-    printEnd +
-      `
+  expectSameEnding(`
     import { writeFileSync } from 'node:fs';
     writeFileSync('own.env', 'COLOUR="dark green"\\nPATH=other\\n');
     process.loadEnvFile('own.env');
     console.log(process.env.COLOUR, process.env.PATH === 'other');
     process.on('uncaughtExceptionMonitor', ({ message }, origin) => console.log('monitor', message, origin));
     process.setUncaughtExceptionCaptureCallback(({ message }) => console.log('captured', message));
-    setTimeout(() => { throw new Error('a mistake'); }, 1);`,
-  ));
+    setTimeout(() => { throw new Error('a mistake'); }, 1);`));
 
 test('the command line, the environment and the terminal are those of the program', () =>
-  expectSameAsNode(
-    printEnd +
-      `
+  expectSameEnding(`
     import { parseArgs } from 'node:util';
     import assert from 'node:assert';
     console.log(parseArgs({ strict: false }));
-    try { assert.strictEqual(1, 2); } catch ({ message }) { console.log(JSON.stringify(message)); }`,
-  ));
+    try { assert.strictEqual(1, 2); } catch ({ message }) { console.log(JSON.stringify(message)); }`));

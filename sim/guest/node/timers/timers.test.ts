@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { printEnd } from '../../kernel/ending.test-support.ts';
+import { expectSameEnding } from '../../kernel/ending.test-support.ts';
 import { expectSameAsNode } from '../../same-as-node.test-support.ts';
 
 test('timers that are cleared, refreshed and awaited', () =>
@@ -23,9 +23,7 @@ test('timers that are cleared, refreshed and awaited', () =>
     clearInterval(keep);`));
 
 test('a loop that looks at the clock lets timers fall due', () =>
-  expectSameAsNode(
-    printEnd +
-      `
+  expectSameEnding(`
     let rounds = 0;
     let isOver = false;
     const round = () => {
@@ -34,17 +32,13 @@ test('a loop that looks at the clock lets timers fall due', () =>
       if (isOver) console.log(rounds <= 3);
       else setImmediate(round);
     };
-    round();`,
-  ));
+    round();`));
 
 test('timers as numbers, and globals that are gone', () =>
-  expectSameAsNode(
-    printEnd +
-      `
+  expectSameEnding(`
     import timers from 'node:timers';
     const number = +setTimeout(() => console.log('never'), 5);
     clearTimeout(String(number));
     delete globalThis.setTimeout;
     console.log(typeof number, typeof globalThis.setTimeout);
-    timers.setTimeout((...words) => console.log(...words), 2, 'still', 'there');`,
-  ));
+    timers.setTimeout((...words) => console.log(...words), 2, 'still', 'there');`));

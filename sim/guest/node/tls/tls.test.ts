@@ -1,12 +1,9 @@
 import { test } from 'vitest';
-import { expectSameAsNode } from '../../same-as-node.test-support.ts';
-import { sockets } from '../net/sockets.test-support.ts';
+import { expectSameSockets } from '../net/sockets.test-support.ts';
 import { certificates } from './certificates.test-support.ts';
 
 test('certificates: names, authorities, dates, and a choice by name', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     import https from 'node:https';
     import tls from 'node:tls';
     const [ca, cert, old, key] = ${certificates('ca.pem', 'server.pem', 'old.pem', 'server.key')};
@@ -36,13 +33,10 @@ test('certificates: names, authorities, dates, and a choice by name', () =>
     const [plain, other] = await listen((socket) => socket.end('HTTP/1.1 200 OK\\r\\n\\r\\n'));
     await ask('no TLS', { port: other });
     plain.close();
-    server.close();`,
-  ));
+    server.close();`));
 
 test('certificates of clients', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     import tls from 'node:tls';
     const [ca, cert, key] = ${certificates('ca.pem', 'server.pem', 'server.key')};
     process.env.NODE_TLS_REJECT_UNAUTHORIZED = '0';
@@ -63,13 +57,10 @@ test('certificates of clients', () =>
           client.on('error', ({ code }) => tell(name, code)).on('data', (data) => tell(name, data));
           await new Promise((closed) => client.on('close', closed));
           server.close();
-        }`,
-  ));
+        }`));
 
 test('TLS over a stream that delivers byte by byte', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     import { Duplex } from 'node:stream';
     import tls from 'node:tls';
     const [cert, key] = ${certificates('server.pem', 'server.key')};
@@ -86,13 +77,10 @@ test('TLS over a stream that delivers byte by byte', () =>
     await once(client, 'end');
     tell('client', answer);
     below.destroy();
-    server.close();`,
-  ));
+    server.close();`));
 
 test('versions and sessions of TLS', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     import tls from 'node:tls';
     const [cert, key] = ${certificates('server.pem', 'server.key')};
     const server = tls.createServer({ cert, key }, (socket) => socket.end('hello')).listen(0);
@@ -110,13 +98,10 @@ test('versions and sessions of TLS', () =>
     const old = { maxVersion: 'TLSv1.2' };
     for (const [name, options] of Object.entries({ new: {}, old }))
       await ask(name, { ...options, session: await ask(name, options) });
-    server.close();`,
-  ));
+    server.close();`));
 
 test('TLS from the start, on an existing socket, and with node:https', () =>
-  expectSameAsNode(
-    sockets +
-      `
+  expectSameSockets(`
     import https from 'node:https';
     import tls from 'node:tls';
     const key = Buffer.alloc(16, 1);
@@ -155,5 +140,4 @@ test('TLS from the start, on an existing socket, and with node:https', () =>
     await once(web, 'listening');
     const [response] = await once(https.get({ ...own, port: web.address().port, path: '/path', agent: false }), 'response');
     for await (const text of response) tell('https', text);
-    web.close();`,
-  ));
+    web.close();`));
