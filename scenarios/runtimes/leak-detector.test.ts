@@ -48,7 +48,7 @@ describe('a handler that returns', () => {
     expect(findings).toHaveLength(1);
     expect(findings[0]).toMatchObject({ property: 'process-alive', message: expect.stringMatching(words) });
     expect(findings[0]!.message).toContain('is not synchronous: receive() ');
-    expect(findings[0]!.details?.join('\n')).toMatch(/left-behind\.test\.ts:\d+/);
+    expect(findings[0]!.details?.join('\n')).toMatch(/leak-detector\.test\.ts:\d+/);
   });
 
   test.each<[string, () => unknown]>([
