@@ -53,9 +53,10 @@ test('every relative link leads to a file, and to a heading of it', () => {
   expect(links.filter(isBroken)).toEqual([]);
 });
 
-test('the manual links only to files that the package has', () => {
+test('the README and the manual link only to files that the package has', () => {
   const { files: shipped } = JSON.parse(read('package.json')) as { files: string[] };
-  expect(pages.flatMap(linksOf).filter(({ file }) => !shipped.includes(file.split('/')[0]!))).toEqual([]);
+  const links = ['README.md', 'CHANGELOG.md', ...pages].flatMap(linksOf);
+  expect(links.filter(({ file }) => !shipped.includes(file.split('/')[0]!))).toEqual([]);
 });
 
 test('every page that a source, a script or a document names exists', () => {
@@ -88,4 +89,13 @@ test('the commands that install the package name its version', () => {
   const { version } = JSON.parse(read('package.json')) as { version: string };
   const text = ['README.md', ...pages].map(read).join('\n');
   expect(new Set(text.match(/(?<=stormglass[-@])\d+\.\d+\.\d+/g))).toEqual(new Set([version]));
+});
+
+test('every code block is closed, and holds no paragraph of prose', () => {
+  for (const path of ['README.md', ...pages]) {
+    const fences = read(path).match(/^```.*/gm) ?? [];
+    expect(fences.map((fence) => (fence === '```' ? ')' : '(')).join(''), path).toMatch(/^(\(\))*$/);
+    for (const [, block] of read(path).matchAll(/^```(?!text)\w+\n([^]*?)^```$/gm))
+      expect(block, path).not.toMatch(/^[A-Z][a-z]* [a-z].*\.$/m);
+  }
 });

@@ -154,8 +154,8 @@ describe('errors', () => {
     return sorted(codes.filter((code) => !never.includes(code) && !/^(ERR_|STORMGLASS_|SIG)/.test(code)));
   }
 
-  test('the page has every error code', () => {
-    expect(namesIn(pageOf('errors'), 'code')).toEqual(codesOfSource());
+  test('the two pages have every error code', () => {
+    expect(namesIn(pageOf('errors') + pageOf('../core/errors'), 'code')).toEqual(codesOfSource());
   });
 
   test('the page has every exit code', () => {

@@ -3,10 +3,16 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { examples } from './fixes.test-support.ts';
-import { projectOf } from './manual.test-support.ts';
+import { expectExcerpt, projectOf } from './manual.test-support.ts';
 
 const project = projectOf(
-  [...examples.map(({ page }) => page), 'guides/faults', 'guides/replay-and-debug', 'servers/http-stubs'],
+  [
+    ...examples.map(({ page }) => page),
+    'guides/faults',
+    'guides/read-a-failure',
+    'guides/replay-and-debug',
+    'guides/crash-one-service',
+  ],
   ['express', 'ioredis', '@grpc'],
 );
 
@@ -39,25 +45,17 @@ test.each(examples)(
 );
 
 test('the faults of the guide hit the wallet', async () => {
-  const { code, out } = await project.run('run --scenario wallet-faults.ts --seed 1');
+  const { code, out } = await project.run('run --scenario wallet-faults.ts --seeds 2');
+  expectExcerpt(out, project.captures.get('npx stormglass run --scenario wallet-faults.ts --seeds 2'));
   expect(out).toMatch(/weather +[1-9]\d* crashes.* [1-9]\d* partitions/);
   expect(code).toBe(0);
 });
 
-test('the check of the stub finds an order that was paid twice', async () => {
-  project.write(
-    'repeater.ts',
-    `export { nobodyPaidTwice } from './provider-check.ts';
-     export const pay = () => fetch('http://bank/charges', { method: 'POST', body: '{"order":7}' });`,
+test('the storm of the guide crashes both replicas of the wallet, and never the database', async () => {
+  const { code, out } = await project.run(
+    'replay wallet-crashes --scenario wallet-crashes.ts --seed 1 --trace',
   );
-  project.write(
-    'repeated.ts',
-    `import { atEnd, calls, scenario, services, stub } from 'stormglass';
-     const process = services({ bank: stub('./provider.ts') }, { client: './repeater.ts' });
-     export default scenario({
-       name: 'repeated', durationMs: 500, process, workload: calls({ pay: {} }), properties: [atEnd('nobodyPaidTwice')],
-     });`,
-  );
-  const { out } = await project.run('run --scenario repeated.ts --seed 1 --no-shrink');
-  expect(out).toMatch(/✗ nobodyPaidTwice[^]*1 !== \d+/);
+  const hit = [...out.matchAll(/ fault +\S+ \d+ on (.*) starts/g)].map(([, host]) => host);
+  expect(new Set(hit)).toEqual(new Set(['wallet-1', 'wallet-2']));
+  expect(code).toBe(0);
 });

@@ -63,7 +63,25 @@ test('the exploration passes', () =>
   expect(results.get('figure-8.test.ts')).toMatchObject({ status: 'passed' }));
 
 test('the test that shrink writes fails before the fix, and passes after it', () => {
-  expect(read('early-acks.test.ts')).toContain('It needs 0 faults, 0 of 8 operations');
+  expect(read('early-acks.test.ts')).toMatchInlineSnapshot(`
+    "import { exactly, expectHolds } from 'stormglass';
+    import { test } from 'vitest';
+    import scenario from './early-acks.ts';
+
+    // An acknowledged entry is not safe. Entry 1 (term 1) was committed by n1 although no quorum held it durably:
+    // only n1 holds it on disk, 2 of 3 are needed. The logs of the others are durable only so far: n0's not at
+    // all, n2's not at all. It needs 0 faults, 0 of 8 operations, 3 servers.
+    test('committed-durable: a committed entry was durable on a quorum when it was committed, and is never lost', () =>
+      expectHolds(
+        exactly(scenario, {
+          servers: 3,
+          untilMs: 1_000,
+          fsyncMs: 1,
+        }),
+        { seeds: 20 },
+      ));
+    "
+  `);
   expect(failureOf('early-acks.test.ts')).toContain(
     'Property failed after 1 seed: committed-durable in early-acks',
   );
