@@ -7,7 +7,6 @@ import { isWitnessed } from '../witness.ts';
 import { barrierHistory } from './barrier.test-support.ts';
 import {
   draw,
-  isRight,
   kinds,
   model,
   partOf,
@@ -54,18 +53,5 @@ describe('the places of correct barriers', () => {
       if (history.some((o) => o.value?.outcome === 'left')) left += 1;
     }
     expect(left).toBeGreaterThan(30);
-  });
-
-  test('never prove a history that brute force refuses: 500 with one changed answer', () => {
-    let wrong = 0;
-    for (let seed = 40_001; seed <= 40_500; seed += 1) {
-      const history = draw(seed, 100, 0, true);
-      const right = isRight(history);
-      if (!right) wrong += 1;
-      expect(checkLinearizable(model, history, { searchAnyway: true }).verdict === 'ok', `seed ${seed}`).toBe(
-        right,
-      );
-    }
-    expect(wrong).toBeGreaterThan(150);
   });
 });

@@ -41,11 +41,11 @@ export interface Spelled<S, Op> {
 }
 
 /**
- * Ten times what found faults: 55 were planted in the search and in the models, one at a time, such as a reversed comparison. 40 were
- * caught, all within 107 histories. The others changed no verdict.
+ * Twice what found faults: 55 were planted in the search and in the models, one at a time, such as a reversed comparison. 40 were
+ * caught, all within 107 histories. The others changed no verdict. differential.long.test.ts asks for more.
  */
-const usual = 1_100;
-const flippedUsual = 1_000;
+const usual = 220;
+const flippedUsual = 200;
 /** For this many violations, the reduced history is judged as well. */
 const shownMax = 200;
 const asked = Number(process.env['STORMGLASS_DIFFERENTIAL'] ?? 0);
@@ -237,7 +237,7 @@ export function provesAgainstBruteForce<State, Op, Value>(
 
     const flips = Math.max(flippedUsual, asked >>> 1);
     test(
-      `agree on ${flips} right histories with one answer changed, at least 30 % refused, ${shownMax} of these by a part that is wrong by itself`,
+      `agree on ${flips} right histories with one answer changed, at least 30 % refused, up to ${shownMax} of these by a part that is wrong by itself`,
       { timeout: 240_000 + 50 * flips },
       async ({ annotate }) => {
         let refused = 0;
