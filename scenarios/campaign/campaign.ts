@@ -172,7 +172,7 @@ class Campaign {
   readonly #workers = new Set<RunWorker>();
   readonly #arrived = new Map<number, Arrival>();
   readonly #withoutStory: PendingStory[] = [];
-  /** The first violation, until it is told. */
+  /** The first violation, while it waits for its story. Undefined: there is none yet. Null: it has its story. */
   #first: PendingStory | null | undefined;
   /** Scenarios that have ended meanwhile. */
   #ended: ScenarioTally[] = [];

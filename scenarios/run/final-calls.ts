@@ -5,7 +5,7 @@
 import type { AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../core/observe.ts';
 import type { Ports, Process } from '../../core/ports.ts';
-import { realStack, valuesOf, wordsOf } from '../../sim/guest/index.ts';
+import { formatError, realStack, valuesOf } from '../../sim/guest/index.ts';
 import type { World } from '../../sim/world.ts';
 import type { ClientProcess, ScenarioPlan } from '../author/scenario.ts';
 import type { Load } from './load-driver.ts';
@@ -78,7 +78,7 @@ export class FinalCalls {
 
 /** Assertion messages can be long: the first lines become the message, a comparison of long values goes below it. */
 function problemOf(error: unknown, advice: readonly string[]): ObservationOf<'judged'>['problem'] {
-  const { message: text } = wordsOf(error);
+  const { message: text } = formatError(error);
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   const isShort = lines.length <= 2;
   const about = valuesOf(error);

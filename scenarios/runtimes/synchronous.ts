@@ -7,7 +7,7 @@ import type { SystemRuntime } from './system-runtime.ts';
 const WORK_PER_WORLD = 500;
 
 export const synchronousRuntime: SystemRuntime = {
-  // Protocols must stand more than networks and clocks mostly do.
+  // Protocols must tolerate worse networks and clocks than usual.
   conditions: { ratePpm: 20_000, offsetUs: 500_000_000, driftPpm: 10_000 },
   isAsynchronous: false,
   tracesRequests: false,

@@ -7,7 +7,7 @@ import type { World } from '../../sim/world.ts';
 
 export interface SystemRuntime {
   readonly conditions: Conditions;
-  /** Whether its processes use promises. Then an event may never end, and its single steps cannot be ordered. */
+  /** Whether its processes use promises. Then an event may never end, and its schedules cannot be explored. */
   readonly isAsynchronous: boolean;
   /** Whether a recorded run says which request led to which. */
   readonly tracesRequests: boolean;

@@ -15,9 +15,9 @@ import type { Program } from '../../sim/guest/index.ts';
 import {
   adviceForCauses,
   blameSimulatorFor,
+  formatError,
   isAssertion,
   Kernel,
-  wordsOf,
   workOn,
 } from '../../sim/guest/index.ts';
 import type { ClientProcess, Done } from '../author/scenario.ts';
@@ -30,7 +30,7 @@ type Exported = (fields: object) => unknown;
 
 export function clientOf(ports: Ports, done: Done, program: Program): ClientProcess {
   const kernel = new Kernel(ports, program);
-  const client = kernel.first;
+  const client = kernel.service;
   const functionNamed = async (name: string): Promise<Exported> => {
     const { main } = client;
     await main?.ready;
@@ -41,7 +41,7 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
   return Object.assign(kernel, {
     invoke(id: number, operation: unknown) {
       const { f, function: called = f, ...fields } = operation as { f: string; function?: string };
-      const { sentData } = kernel.network;
+      const { sentData } = kernel.endpoints;
       kernel.call(() => {
         void workOn(client, `call ${id}`, () => functionNamed(called).then((call) => call(fields))).then(
           (value) => done(id, 'ok', value ?? null),
@@ -51,8 +51,8 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
               return;
             }
             blameSimulatorFor(client, error);
-            const hasSent = kernel.network.sentData > sentData || kernel.network.hasUnsent;
-            const { name, message } = wordsOf(error);
+            const hasSent = kernel.endpoints.sentData > sentData || kernel.endpoints.hasUnsent;
+            const { name, message } = formatError(error);
             client.print('warn', `${called}: ${name}: ${message}`);
             done(id, outcomeOf(error, hasSent), null);
           },
@@ -60,9 +60,9 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
       });
     },
     judge(name: string, ended: (error: unknown, advice?: readonly string[]) => void) {
-      const earlier = new Set(kernel.network.connections.filter((one) => one.awaitsReply));
+      const earlier = new Set(kernel.endpoints.connections.filter((one) => one.awaitsReply));
       const leftOpen = (): boolean =>
-        client.hasWork || kernel.network.connections.some((one) => one.awaitsReply && !earlier.has(one));
+        client.hasWork || kernel.endpoints.connections.some((one) => one.awaitsReply && !earlier.has(one));
       /** Without an `await`, the function ends before its requests, and before the assertions behind them. */
       const endWithRequests = (looks: number): void => {
         if (looks > 0 && leftOpen()) client.work(LOOK_US, () => endWithRequests(looks - 1));

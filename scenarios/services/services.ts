@@ -133,7 +133,16 @@ export function services(
     },
     client: (ports: Ports, _configuration: unknown, done: Done) => {
       const name = clientName(ports.node - programs.length + 1);
-      const program = { entry, name, names, env: {}, argv: [], restartMs: null, isCalled: true, node };
+      const program: Program = {
+        entry,
+        name,
+        names,
+        env: {},
+        argv: [],
+        restartMs: null,
+        staysAlive: true,
+        node,
+      };
       return clientOf(ports, done, knowing(ports, program));
     },
   };

@@ -36,7 +36,7 @@ export type { Path } from './load/transform.ts';
 /* Explain an error of a program, and decide who is to blame. */
 export { adviceForCauses, isAssertion } from './blame/advice.ts';
 export { blameSimulatorFor } from './blame/causes.ts';
-export { valuesOf, formatError as wordsOf } from './blame/failure.ts';
+export { formatError, valuesOf } from './blame/failure.ts';
 export { internalError, noteSimulatorError, takeSimulatorError } from './errors/simulator-errors.ts';
 export { realStack } from './errors/stack.ts';
 

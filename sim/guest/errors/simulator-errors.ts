@@ -44,7 +44,7 @@ export function takeSimulatorError(): CannotRun | null {
 }
 
 function isStarting(guest: Guest): boolean {
-  const serves = guest.program.isCalled === true || guest.network.ownPorts.length > 0;
+  const serves = guest.program.staysAlive === true || guest.sockets.ownPorts.length > 0;
   return guest.isLoading || (!serves && guest.loopMs() < STARTS_IN_MS);
 }
 

@@ -40,7 +40,7 @@ const STARTS_IN_US = 5_000_000;
 /** Process ids start here, and differ between boots. */
 const PIDS = 1_000;
 
-/** The state of a machine, for reports. */
+/** The state of a machine, for reports. Result documents store the names of its fields. */
 export interface MachineState {
   /** The keys, rows or requests of a built-in server. */
   readonly holds?: readonly string[];
@@ -61,10 +61,10 @@ export interface MachineState {
 export class Kernel implements Process, ProgramHost {
   readonly ports: Ports;
   readonly networkStack: MachineNetwork;
-  readonly network: Endpoints;
+  readonly endpoints: Endpoints;
   readonly unknownHosts = new Set<string>();
   /** The program of the service. */
-  readonly first: RunningProgram;
+  readonly service: RunningProgram;
   machine: Machine;
   /** The processes and threads that it has started, and that have not ended. */
   #others: readonly RunningProgram[] = [];
@@ -85,10 +85,10 @@ export class Kernel implements Process, ProgramHost {
   constructor(ports: Ports, program: Program) {
     this.ports = ports;
     this.networkStack = MachineNetwork.of(ports, TIMER);
-    this.network = this.networkStack.endpoints;
+    this.endpoints = this.networkStack.endpoints;
     this.#main = mainOf(program);
     const own = inProject(program, projectOf(this.#main));
-    this.first = new RunningProgram(this, own, (end) => this.#firstEnded(end));
+    this.service = new RunningProgram(this, own, (end) => this.#serviceEnded(end));
     this.machine = this.#newMachine();
     interceptRealGlobals();
   }
@@ -136,21 +136,21 @@ export class Kernel implements Process, ProgramHost {
   }
 
   describe(): MachineState {
-    const connections = this.network.connections.map(
+    const connections = this.endpoints.connections.map(
       ({ address: { peer, peerPort, port }, unacknowledged }) => ({
         from: port,
         to: `${addressOf(peer)}:${peerPort}`,
         ...(unacknowledged > 0 && { unacknowledgedBytes: unacknowledged }),
       }),
     );
-    const { name: program, entry: file } = this.first.program;
-    const { listening } = this.network;
-    const isStarting = this.ports.boot > 1 && this.first.uptimeUs() < STARTS_IN_US;
-    const missed = isStarting ? [] : this.network.missed;
+    const { name: program, entry: file } = this.service.program;
+    const { listening } = this.endpoints;
+    const isStarting = this.ports.boot > 1 && this.service.uptimeUs() < STARTS_IN_US;
+    const missed = isStarting ? [] : this.endpoints.missed;
     const ending = this.#ending;
-    const hosts = [...this.first.program.names.keys()];
+    const hosts = [...this.service.program.names.keys()];
     const unknownHosts = [...this.unknownHosts].map((name) => noHost(name, hosts));
-    const { exitCode } = this.first.life;
+    const { exitCode } = this.service.life;
     const { listData } = this.machine;
     return {
       // Only read if people want to see it, because databases have to look it up.
@@ -170,9 +170,9 @@ export class Kernel implements Process, ProgramHost {
     };
   }
 
-  /** Runs a function of the first program, as an event does. */
+  /** Runs a function of the service's program, as an event does. */
   call(work: () => void): void {
-    this.first.run(work);
+    this.service.run(work);
     this.#endEvent();
   }
 
@@ -187,12 +187,12 @@ export class Kernel implements Process, ProgramHost {
   add(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): RunningProgram {
     const other = new RunningProgram(this, program, (end) => {
       this.#others = this.#others.filter((one) => one !== other);
-      other.network.closeAll();
+      other.sockets.closeAll();
       this.#justEnded.push(other);
       ended(end);
     });
     this.#others = [...this.#others, other];
-    const cause = currentCause(this.first);
+    const cause = currentCause(this.service);
     const boot = (): void => (cause === undefined ? other.boot() : workOn(other, cause, () => other.boot()));
     // Not at once: the promises of two programs cannot be told apart.
     this.networkStack.alarm(afterUs, () => this.#others.includes(other) && boot());
@@ -204,24 +204,24 @@ export class Kernel implements Process, ProgramHost {
   }
 
   #boot(): void {
-    closeLeaksOfHost(this.first);
+    closeLeaksOfHost(this.service);
     this.#ending = null;
     this.networkStack.hasSent = false;
-    this.network.forgetMissed();
-    this.first.boot();
+    this.endpoints.forgetMissed();
+    this.service.boot();
   }
 
   #newMachine(): Machine {
-    const { first, ports } = this;
+    const { service, ports } = this;
     const stops = this.#stops;
     const pid = PIDS + ports.boot;
     const process = {
       pid,
       group: pid,
-      title: first.program.name,
+      title: service.program.name,
       hasEnded: false,
       descriptors: new Descriptors([nullDevice, 'log', 'log']),
-      signal: (name: string) => signalFirst(first, name),
+      signal: (name: string) => signalFirst(service, name),
     };
     return {
       project: projectOf(this.#main),
@@ -234,24 +234,24 @@ export class Kernel implements Process, ProgramHost {
     };
   }
 
-  #firstEnded({ code, failure, isInOrder }: ProgramEnd): void {
+  #serviceEnded({ code, failure, isClean }: ProgramEnd): void {
     if (failure !== null)
       this.#ending = [`${failure.name}: ${failure.message}`, ...framesIn(failure.stack).slice(0, 1)].join(
         ', ',
       );
-    this.ports.emit({ kind: 'exited', code, message: isInOrder ? '' : (failure?.message ?? '') });
+    this.ports.emit({ kind: 'exited', code, message: isClean ? '' : (failure?.message ?? '') });
     this.#stop();
     // A supervisor does not start a program again that has done its work.
     if (failure === null) return;
-    const { restartMs } = this.first.program;
+    const { restartMs } = this.service.program;
     if (restartMs !== null) this.#restart = this.networkStack.alarm(restartMs * 1000, () => this.#boot());
-    else if (!isInOrder) this.#failure ??= failure;
+    else if (!isClean) this.#failure ??= failure;
   }
 
-  /** Nothing of any program goes on. */
+  /** Drops the work of all programs, and closes their sockets. */
   #stop(): void {
     this.#restart?.cancel();
-    for (const program of [this.first, ...this.#others]) program.life.kill();
+    for (const program of [this.service, ...this.#others]) program.life.kill();
     this.#others = [];
     this.#stops += 1;
     this.machine = this.#newMachine();
@@ -261,7 +261,7 @@ export class Kernel implements Process, ProgramHost {
   /** Promises of a program go on after `process.exit`, and may have opened more. */
   #cleanUp(): void {
     for (const other of this.#justEnded.splice(0)) {
-      other.network.closeAll();
+      other.sockets.closeAll();
       closeLeaksOf(other);
     }
   }
@@ -272,13 +272,13 @@ export class Kernel implements Process, ProgramHost {
     this.ports.timers.set(TIMER, atUs);
   }
 
-  /** Runs callbacks that are ready, sends what was written, and sets the timer for the next event. */
+  /** Gives each program a turn, sends what was written, and sets the timer for the next event. */
   #endEvent(): void {
-    this.first.turn();
+    this.service.turn();
     for (const other of this.#others) other.turn();
     if (this.#justEnded.length > 0) this.#cleanUp();
-    this.network.flush();
-    let nextAt = Math.min(this.first.nextAtUs, this.networkStack.alarms.nextAtUs);
+    this.endpoints.flush();
+    let nextAt = Math.min(this.service.nextAtUs, this.networkStack.alarms.nextAtUs);
     for (const other of this.#others) nextAt = Math.min(nextAt, other.nextAtUs);
     this.#arm(nextAt);
     runWaiting();

@@ -3,7 +3,7 @@
  *
  *     new ─ boot ─▶ running ─────────────────────────────────────▶ ended ─ boot (a restart) ─▶ running
  *                    │  ├─ an uncaught error ─▶ failing ─────────────▲
- *                    │  └─ postponesExit ─▶ postponed ─▶ exiting ────┘ (or failing)
+ *                    │  └─ tryPostponeExit ─▶ postponed ─▶ exiting ──┘ (or failing)
  *                    └─ kill ─▶ killed
  *
  * `end` leads from every state to `ended`, and `kill` from every state but that one to `killed`.
@@ -99,13 +99,13 @@ export class LifeCycle implements Life {
   exit(code: number): void {
     const state = this.#state;
     if (state.name === 'failing') return;
-    const [port] = this.#guest.network.ownPorts;
+    const [port] = this.#guest.sockets.ownPorts;
     // A script may end after its work. A server must not.
-    const isInOrder = code === 0 && port === undefined;
+    const isClean = code === 0 && port === undefined;
     const served = port === undefined ? '' : ` while it listened on port ${port}`;
     const error = Object.assign(new Error(`exit code ${code}${served}`), { name: 'process.exit' });
     if (state.name === 'exiting') error.stack = state.call.stack!;
-    this.end({ code, failure: this.#owner.failureOf(error, 'exit'), isInOrder });
+    this.end({ code, failure: this.#owner.failureOf(error, 'exit'), isClean });
   }
 
   /** The program has nothing left to do. @param isAwaiting whether its first module still awaits something */
@@ -116,12 +116,12 @@ export class LifeCycle implements Life {
     if (isAwaiting && code === UNSETTLED)
       this.#guest.print('warn', 'Nothing can settle what it awaits at its top level.');
     if (code !== 0) this.exit(code);
-    else this.end({ code: 0, failure: null, isInOrder: true });
+    else this.end({ code: 0, failure: null, isClean: true });
   }
 
   fail(error: unknown, kind: Uncaught = 'uncaughtException', code = 1): void {
     if (this.#state.name === 'ended' || error instanceof Exit) return;
-    if (this.postponesExit(() => this.fail(error, kind, code))) return;
+    if (this.tryPostponeExit(() => this.fail(error, kind, code))) return;
     const { failed } = this.#guest.program;
     if (failed === undefined) this.#guest.print('error', `Uncaught ${String(error)}`);
     else failed(kind === 'unhandledRejection' && !isError(error) ? unhandledRejection(error) : error);
@@ -132,19 +132,19 @@ export class LifeCycle implements Life {
     } catch {
       // Node ends here, whatever a listener throws.
     }
-    this.end({ code, failure, isInOrder: false });
+    this.end({ code, failure, isClean: false });
   }
 
   /** A check of the program's author has failed. No listener can prevent the end. */
   failAssertion(error: unknown): void {
-    this.end({ code: 1, failure: this.#owner.failureOf(error, 'assertion'), isInOrder: false });
+    this.end({ code: 1, failure: this.#owner.failureOf(error, 'assertion'), isClean: false });
   }
 
   postponeExitIf(isNeeded: () => boolean): void {
     this.#mustPostponeExit = isNeeded;
   }
 
-  postponesExit(exit: () => void): boolean {
+  tryPostponeExit(exit: () => void): boolean {
     if (this.#state.name === 'postponed') return true;
     const process = this.#process;
     if (this.#mustPostponeExit === null || process._exiting === true) return false;

@@ -17,7 +17,7 @@ export class PendingWork {
   /** Invariant: each has an alarm of the machine, and keeps the program running. */
   readonly #jobs = new Set<Job>();
   #fsyncs = 0;
-  /** Invariant: once it is true, no callback is scheduled or called. A restarted program has a new `PendingWork`. */
+  /** Invariant: once it is true, jobs and fsyncs that finish call nothing. A restarted program has a new `PendingWork`. */
   #isDropped = false;
 
   constructor(host: ProgramHost) {

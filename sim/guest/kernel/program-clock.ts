@@ -1,16 +1,16 @@
-/** The clock of one program. The world's events take no time, but a program may wait for its disk, or look at its clock in a loop until time has passed. */
+/** The clock of one program. The world's events take no time, but a program may wait for its disk, or busy-wait until time has passed. */
 import type { Ports } from '../../../core/ports.ts';
 
 /** Time does not pass during an event. If a program polls the clock in a loop, it advances after this many reads. */
-const LOOKS_MAX = 20_000;
-const LOOK_US = 1_000;
+const READS_MAX = 20_000;
+const BUSY_WAIT_US = 1_000;
 
 export class ProgramClock {
   readonly #clock: Ports['clock'];
   readonly #blocks: (untilUs: number) => void;
   #startedAtUs = 0;
-  /** How often the program has read the clock in this event. */
-  #looks = 0;
+  /** How often the program has read the clock in this callback. */
+  #reads = 0;
   /** Until then, the program is blocked. */
   #waitsUntilUs = 0;
 
@@ -22,8 +22,8 @@ export class ProgramClock {
   begin(): void {
     this.#startedAtUs = this.#clock.monotonicUs();
   }
-  beginEvent(): void {
-    this.#looks = 0;
+  beginCallback(): void {
+    this.#reads = 0;
   }
 
   /** Local monotonic time, for the machine itself. */
@@ -31,7 +31,7 @@ export class ProgramClock {
     return this.#clock.monotonicUs() + this.#aheadUs();
   }
   nowUs(): number {
-    this.#look();
+    this.#countRead();
     return this.us;
   }
   uptimeUs(): number {
@@ -42,7 +42,7 @@ export class ProgramClock {
     return Math.floor((this.us - this.#startedAtUs) / 1000);
   }
   wallMs(): number {
-    this.#look();
+    this.#countRead();
     return Math.floor((this.#clock.wallUs() + this.#aheadUs()) / 1000);
   }
   spend(us: number): void {
@@ -50,9 +50,9 @@ export class ProgramClock {
     this.#blocks(this.#waitsUntilUs);
   }
 
-  #look(): void {
-    this.#looks += 1;
-    if (this.#looks > LOOKS_MAX) this.spend(LOOK_US);
+  #countRead(): void {
+    this.#reads += 1;
+    if (this.#reads > READS_MAX) this.spend(BUSY_WAIT_US);
   }
   #aheadUs(): number {
     return Math.max(0, this.#waitsUntilUs - this.#clock.monotonicUs());

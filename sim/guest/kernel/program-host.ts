@@ -2,7 +2,7 @@
 import type { DiskError, Ports } from '../../../core/ports.ts';
 import type { CannotRun } from '../../cannot-run.ts';
 import type { MachineNetwork } from '../network/machine-network.ts';
-import type { Started } from '../program/guest.ts';
+import type { ChildGuest } from '../program/guest.ts';
 import type { ProgramEnd } from '../program/life.ts';
 import type { Machine } from '../program/machine.ts';
 import type { Program } from '../program/program.ts';
@@ -14,7 +14,7 @@ export interface ProgramHost {
   readonly unknownHosts: Set<string>;
   readonly machine: Machine;
   fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void;
-  add(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started;
+  add(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): ChildGuest;
   /** Ends the run after this event. */
   cannotRun(error: CannotRun): void;
 }

@@ -3,7 +3,7 @@ import { leaveContexts } from '../engine/async-contexts.ts';
 import { canDrain } from '../engine/drain.ts';
 import { hideGlobals } from '../environment/global-object.ts';
 import { GuestError } from '../errors/errors.ts';
-import { beginRun, endRun, ranUnseen } from '../monkey-patches/monkey-patches.ts';
+import { beginRun, endRun, markPatchesUnchecked } from '../monkey-patches/monkey-patches.ts';
 import { currentGuest, leaveGuest } from '../program/current.ts';
 import { closeAllLeaks } from '../program/leaks.ts';
 import { endTracing } from '../trace/tracing.ts';
@@ -41,7 +41,7 @@ export function checkDrain(): void {
 export function abandonEvent(): string | null {
   const name = currentGuest()?.program.name ?? null;
   leaveContexts();
-  ranUnseen();
+  markPatchesUnchecked();
   leaveGuest();
   return name;
 }

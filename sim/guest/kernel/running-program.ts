@@ -21,8 +21,8 @@ import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
 import {
   afterLoading,
   beforeLoading,
+  markPatchesUnchecked,
   noPatches,
-  ranUnseen,
   switchTo,
 } from '../monkey-patches/monkey-patches.ts';
 import { hostOfAddress, isLocal } from '../network/addresses.ts';
@@ -31,7 +31,7 @@ import { completeModuleClass } from '../node/module/module.ts';
 import { handleUncaught } from '../node/process/uncaught.ts';
 import { ActiveResources } from '../program/active-resources.ts';
 import { runAs } from '../program/current.ts';
-import type { Globals, Guest, NodeModules, Started } from '../program/guest.ts';
+import type { ChildGuest, Globals, Guest, NodeModules } from '../program/guest.ts';
 import type { ProgramEnd } from '../program/life.ts';
 import type { Machine } from '../program/machine.ts';
 import type { ProgramFailure } from '../program/program-failure.ts';
@@ -47,7 +47,7 @@ import { ProgramLog } from './program-log.ts';
 /** The number of frames in Node's stacks. */
 const FRAMES = 10;
 
-export class RunningProgram implements Started {
+export class RunningProgram implements ChildGuest {
   /* The same for all boots. */
 
   readonly program: Program;
@@ -61,7 +61,7 @@ export class RunningProgram implements Started {
 
   /* Made anew by each boot. They stay after the end, because promises of the last callback still run. */
 
-  network: OwnSockets;
+  sockets: OwnSockets;
   activeResources = new ActiveResources();
   cache = new Map<object, unknown>();
   /** Invariant: up to date between callbacks. During one that loads modules, the thread has newer ones. */
@@ -77,7 +77,10 @@ export class RunningProgram implements Started {
   /** The program's value. Invariant: `Error` has it during the program's callbacks, and only then. */
   #stackTraceLimit = FRAMES;
 
-  /* Made anew by each end, so that nothing of one boot reaches the next. */
+  /*
+   * Made anew by each end, which so drops all callbacks that were waiting. A known gap: what `finally` blocks and promises schedule
+   * after the end lands in the new one, and runs after a restart.
+   */
 
   #pending: PendingWork;
 
@@ -90,7 +93,7 @@ export class RunningProgram implements Started {
     this.#host = host;
     this.program = program;
     this.ports = host.ports;
-    this.network = new OwnSockets(host.networkStack);
+    this.sockets = new OwnSockets(host.networkStack);
     this.#pending = new PendingWork(host);
     this.#clock = new ProgramClock(this.ports.clock, (untilUs) => this.#pending.loop.hold(untilUs));
     this.life = new LifeCycle(this, {
@@ -110,7 +113,7 @@ export class RunningProgram implements Started {
     // A blocked thread has started it ahead of the world.
     if (this.life.isAlive) return;
     this.life.boot();
-    // The monkey patches of the program that ran last are still in force.
+    // The monkey patches of the program that ran last are still applied.
     switchTo(noPatches);
     this.#makeEnvironment();
     const names = new Set(Object.keys(globalThis));
@@ -128,7 +131,7 @@ export class RunningProgram implements Started {
     return this.life.isAlive ? this.#pending.loop.nextAtUs : Infinity;
   }
 
-  /** Runs the callbacks that are ready. */
+  /** Gives its event loop one turn. */
   turn(): void {
     if (!this.life.isAlive) return;
     this.#pending.loop.turn(this.ports.clock.monotonicUs(), (callback) => this.run(callback));
@@ -141,13 +144,13 @@ export class RunningProgram implements Started {
     const { prepareStackTrace, stackTraceLimit } = Error;
     Error.prepareStackTrace = examinedStack;
     Error.stackTraceLimit = this.#stackTraceLimit;
-    this.#clock.beginEvent();
+    this.#clock.beginCallback();
     try {
       runAs(this, () => {
         keepingContexts(callback, (error) => handleUncaught(this, error, 'uncaughtException'));
         drain();
         if (this.isLoading) this.monkeyPatches = afterLoading();
-        else ranUnseen();
+        else markPatchesUnchecked();
         this.isLoading = false;
       });
     } finally {
@@ -256,7 +259,7 @@ export class RunningProgram implements Started {
     if (!this.hasEnded) this.#log.print(this, level, text);
   }
 
-  start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started {
+  start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): ChildGuest {
     const { process, commands, node } = this.program;
     return this.#host.add({ process, commands, node, ...program }, afterUs, ended);
   }
@@ -268,7 +271,7 @@ export class RunningProgram implements Started {
   }
 
   #makeEnvironment(): void {
-    this.network = new OwnSockets(this.#host.networkStack);
+    this.sockets = new OwnSockets(this.#host.networkStack);
     this.activeResources = new ActiveResources();
     this.cache = new Map();
     this.monkeyPatches = noPatches;
@@ -294,9 +297,9 @@ export class RunningProgram implements Started {
       void main.ready?.then(settled, settled);
     };
     const failed = (error: unknown): void => handleUncaught(this, error, 'uncaughtException');
-    const { prepare, entry, first } = this.program;
+    const { prepare, entry, entryModule } = this.program;
     prepare?.(this);
-    if (first !== undefined) this.#modules.runFirst(first, this.globals, ran, failed);
+    if (entryModule !== undefined) this.#modules.runFirst(entryModule, this.globals, ran, failed);
     else this.#modules.run(this.machine.project.mounts.shown(entry), this.globals, ran, failed);
   }
 
@@ -307,7 +310,7 @@ export class RunningProgram implements Started {
 
   /** Whether a running program has nothing left to do. */
   get #isDone(): boolean {
-    const mayEnd = this.life.exitCode === null && this.program.isCalled !== true;
+    const mayEnd = this.life.exitCode === null && this.program.staysAlive !== true;
     return mayEnd && !this.hasWork && !this.activeResources.isAny;
   }
 
@@ -327,7 +330,7 @@ export class RunningProgram implements Started {
       hosts: [...this.program.names.keys()],
       env: (this.globals['process'] as NodeJS.Process).env,
       lastLines,
-      usedNetwork: this.#host.networkStack.hasSent || this.network.listening.length > 0,
+      usedNetwork: this.#host.networkStack.hasSent || this.sockets.listening.length > 0,
     });
   }
 }

@@ -3,7 +3,7 @@ import { dirname, extname } from 'node:path/posix';
 import { isDrainReplaced } from '../engine/drain.ts';
 import { verdictOf } from '../names/verdicts.ts';
 import type { Globals } from '../program/guest.ts';
-import type { FirstModule } from '../program/program.ts';
+import type { EntryModule } from '../program/program.ts';
 import type { Code } from './code.ts';
 import { globalNames } from './global-parameters.ts';
 import type { Graph } from './graph.ts';
@@ -102,7 +102,7 @@ export class Modules {
 
   /** As `run`, for a file that a program names, or for code without a file. */
   runFirst(
-    { file, text }: FirstModule,
+    { file, text }: EntryModule,
     globals: Globals,
     ran: (main: Module) => void,
     failed: (error: unknown) => void,

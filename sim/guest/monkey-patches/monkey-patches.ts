@@ -58,7 +58,7 @@ let applied: MonkeyPatches = noPatches;
 /** Patches that programs made after they had loaded their modules. */
 let late: MonkeyPatches = noPatches;
 /** Whether programs have run since anybody looked for changes. */
-let isUnseen = false;
+let isUnchecked = false;
 
 /** Call it once, when the thread is ready for its first program. */
 export function watchSharedObjects(objects: readonly SharedObject[]): void {
@@ -109,14 +109,14 @@ export function switchTo(changes: MonkeyPatches): void {
 }
 
 /** A program has run, and loaded no module. */
-export function ranUnseen(): void {
-  isUnseen = true;
+export function markPatchesUnchecked(): void {
+  isUnchecked = true;
 }
 
 /** The current program is about to load modules. What has changed until now is not their doing. */
 export function beforeLoading(): void {
-  if (!isUnseen) return;
-  isUnseen = false;
+  if (!isUnchecked) return;
+  isUnchecked = false;
   late = [...late, ...found().filter((one) => !isIn(applied, one) && !isIn(late, one))];
 }
 

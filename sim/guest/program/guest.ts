@@ -38,7 +38,7 @@ export interface Guest {
 
   /** Local monotonic time. */
   nowUs(): number;
-  /** As `nowUs`, for the simulator: it does not count as a look of the program at its clock. */
+  /** As `nowUs`, for the simulator: it does not count towards the detection of busy-waiting. */
   readonly clockUs: number;
   uptimeUs(): number;
   /** The time of the event loop since the program started, which timers use. */
@@ -66,7 +66,7 @@ export interface Guest {
 
   /* Its network and output. */
 
-  readonly network: OwnSockets;
+  readonly sockets: OwnSockets;
   /** The hosts with this name or address; empty: it is unknown. */
   hostsOf(name: string): readonly number[];
   print(level: 'log' | 'warn' | 'error', text: string): void;
@@ -77,7 +77,7 @@ export interface Guest {
    * Starts another program on this machine, after `afterUs`.
    * @param ended runs as any program, or as none: it must call this one's code only through `io`
    */
-  start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): Started;
+  start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): ChildGuest;
   readonly life: Life;
   /** The program has called `exit` during this event, or failed. Nothing else of it may run. */
   readonly hasEnded: boolean;
@@ -89,7 +89,7 @@ export interface Guest {
  * A process or a thread, as the program that started it sees it. Call its code only through `io`. While a thread is blocked, the others of its
  * process take turns inside its callback.
  */
-export interface Started extends Guest {
+export interface ChildGuest extends Guest {
   /** Other programs are about to run inside the current callback of this one. */
   pause(): void;
   /** The time of its next turn, if nothing arrives from the world; Infinity: never. */

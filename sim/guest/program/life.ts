@@ -10,7 +10,7 @@ export interface ProgramEnd {
   /** An uncaught error, or the call of `process.exit`. Null if it had nothing left to do, or was killed. */
   readonly failure: ProgramFailure | null;
   /** Whether this is a usual end for the program of a service. */
-  readonly isInOrder: boolean;
+  readonly isClean: boolean;
 }
 
 export interface Life {
@@ -25,5 +25,5 @@ export interface Life {
   /** If `isNeeded` says so, the listeners of `exit` run after the promises of the current callback. */
   postponeExitIf(isNeeded: () => boolean): void;
   /** The program is about to end. @returns whether `exit` will be called later; otherwise the caller ends it now */
-  postponesExit(exit: () => void): boolean;
+  tryPostponeExit(exit: () => void): boolean;
 }

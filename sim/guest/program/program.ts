@@ -22,16 +22,16 @@ export interface Program {
   /** The time after which an ended program is started again on the same machine; null: never. */
   readonly restartMs: number | null;
   /** Others call its functions, so it does not end when it has nothing left to do. */
-  readonly isCalled?: boolean;
+  readonly staysAlive?: boolean;
   /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */
   readonly prepare?: ((guest: Guest) => void) | undefined;
   /** The module to run in place of `entry`. */
-  readonly first?: FirstModule;
+  readonly entryModule?: EntryModule;
   /** Gets an uncaught error, which is then not printed. It runs as the program. */
   readonly failed?: (error: unknown) => void;
 }
 
-export interface FirstModule {
+export interface EntryModule {
   /** An absolute path, as programs see it. The extension may be missing. */
   readonly file: string;
   /** CommonJS code, if there is no such file. */

@@ -132,7 +132,7 @@ export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Bin
       const reap = (): void => processes.remove(this.pid!);
       if (guest.hasEnded) return reap();
       if (listensForSignal(guest, 'SIGCHLD')) emitSignal(guest, 'SIGCHLD');
-      const stop = guest.network.own(reap);
+      const stop = guest.sockets.own(reap);
       const notify = (): void => {
         stop();
         this.onexit(status, signal);

@@ -1,7 +1,7 @@
 /** A child process that runs a program of Node. */
 import { builtinModules } from 'node:module';
 import { filesOf } from '../../load/program-files.ts';
-import type { Guest, Started } from '../../program/guest.ts';
+import type { ChildGuest, Guest } from '../../program/guest.ts';
 import { processOf } from '../../program/process-table.ts';
 import { emitSignal, isHarmless, listensForSignal } from '../process/signals.ts';
 import type { Launch } from './child.ts';
@@ -13,7 +13,7 @@ import { connectStdio } from './stdio.ts';
 const START_US = [20_000, 80_000] as const;
 
 export class NodeProcess extends Child {
-  readonly #started: Started;
+  readonly #started: ChildGuest;
   #isPrepared = false;
   /** The signal that ended it. */
   #killedBy = '';
@@ -33,7 +33,7 @@ export class NodeProcess extends Child {
         argv,
         restartMs: null,
         process: this,
-        ...(script !== undefined && { first: { file: entry, text: textOf(script) } }),
+        ...(script !== undefined && { entryModule: { file: entry, text: textOf(script) } }),
         prepare: (guest) => this.#prepare(guest, command, umask),
       },
       parent.ports.random.between(...START_US),
@@ -46,7 +46,7 @@ export class NodeProcess extends Child {
     if (this.#isPrepared && listensForSignal(this.#started, name)) emitSignal(this.#started, name);
     else if (!isHarmless(name)) {
       this.#killedBy = name;
-      this.#started.life.end({ code: 0, failure: null, isInOrder: true });
+      this.#started.life.end({ code: 0, failure: null, isClean: true });
     }
   }
 

@@ -52,13 +52,13 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       if (this.#local !== null) return code('EINVAL');
       if (!isLocal(address) && hostOfAddress(address) !== node) return code('EADDRNOTAVAIL');
       // Programs may give anything here, such as a callback.
-      const port = Number(wanted) >>> 0 || guest.network.freePort();
+      const port = Number(wanted) >>> 0 || guest.sockets.freePort();
       const others = bound.get(port) ?? [];
-      const isTaken = others.length > 0 || guest.network.isBoundByOther(port);
+      const isTaken = others.length > 0 || guest.sockets.isBoundByOther(port);
       if (isTaken && (flags & reuses) === 0) return code('EADDRINUSE');
       bound.set(port, [this, ...others]);
       this.#local = { address, port, family };
-      guest.network.bindDatagrams(port, (host, datagram) => {
+      guest.sockets.bindDatagrams(port, (host, datagram) => {
         const newest = bound.get(port)![0]!;
         newest.soon(() => newest.#receive(host, datagram));
       });
@@ -106,7 +106,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       const [host] = guest.hostsOf(address);
       if (host !== undefined) {
         const bytes = new Uint8Array(data);
-        guest.network.send(host, { udp: true, from: this.#local!.port, to: port, data: bytes });
+        guest.sockets.send(host, { udp: true, from: this.#local!.port, to: port, data: bytes });
       }
       // Without a callback, the program did not ask.
       if (hasCallback) this.soon(() => request.oncomplete(0, data.length));
@@ -143,7 +143,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       const { port } = this.#local;
       const others = bound.get(port)!.filter((one) => one !== this);
       bound.set(port, others);
-      if (others.length === 0) guest.network.bindDatagrams(port, null);
+      if (others.length === 0) guest.sockets.bindDatagrams(port, null);
     }
 
     getsockname(out: object): number {

@@ -38,7 +38,7 @@ export function askServers(
   notify: (found: Found) => void,
 ): () => void {
   const id = guest.ports.random.below(65_536);
-  const port = guest.network.freePort();
+  const port = guest.sockets.freePort();
   const question = encode({
     type: 'query',
     id,
@@ -49,7 +49,7 @@ export function askServers(
   let sent = 0;
   const stop = (): void => {
     alarm?.cancel();
-    guest.network.bindDatagrams(port, null);
+    guest.sockets.bindDatagrams(port, null);
   };
   const end = (found: Found): void => {
     stop();
@@ -64,10 +64,10 @@ export function askServers(
     sent += 1;
     const [host] = guest.hostsOf(address);
     if (host !== undefined)
-      guest.network.send(host, { udp: true, from: port, to, data: new Uint8Array(question) });
+      guest.sockets.send(host, { udp: true, from: port, to, data: new Uint8Array(question) });
     alarm = guest.work(timeoutMs * 2 ** round * 1000, () => next('ETIMEOUT'));
   };
-  guest.network.bindDatagrams(port, (_, { data, isRefusal }) => {
+  guest.sockets.bindDatagrams(port, (_, { data, isRefusal }) => {
     if (isRefusal === true) return next('ECONNREFUSED');
     const packet = decoded(data);
     if (packet === null) return end({ error: 'EBADRESP' });

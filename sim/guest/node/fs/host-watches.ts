@@ -16,7 +16,7 @@ export class HostWatches {
     this.#own = new Watches((callback) => guest.io(this, callback));
     this.#all = (byMachine.get(guest.machine) ?? new Set()).add(this.#own);
     byMachine.set(guest.machine, this.#all);
-    guest.network.own(() => this.#all.delete(this.#own));
+    guest.sockets.own(() => this.#all.delete(this.#own));
   }
 
   /** @returns a function that ends the watch */

@@ -37,7 +37,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
   /** @param accept makes the handle of a new connection */
   protected listenOn(port: number, accept: (connection: Connection) => Connected): number {
     const { guest, code } = this.around;
-    const isFree = guest.network.listen(port, (connection) => {
+    const isFree = guest.sockets.listen(port, (connection) => {
       const client = accept(connection);
       client.#uses(connection, true);
       // As on Linux, a server that closes resets the connections that it has not accepted.
@@ -61,7 +61,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
       },
       closed: (why) => this.complete(request, code(broken[why!])),
     };
-    const connection = guest.network.connect(host, port, events, ownPort);
+    const connection = guest.sockets.connect(host, port, events, ownPort);
     this.#uses(connection, false);
     this.#isConnecting = true;
     return connection;
@@ -142,7 +142,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
   }
   protected override closes(): void {
     this.around.guest.activeResources.handles.delete(this);
-    if (this.#listensOn !== null) this.around.guest.network.unlisten(this.#listensOn);
+    if (this.#listensOn !== null) this.around.guest.sockets.unlisten(this.#listensOn);
     if (this.#transfer === null) this.#connection?.close();
     else this.#transfer.close();
     if (this.#written !== null) this.soon(() => this.#wrote(this.around.code('ECANCELED')));
@@ -210,7 +210,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
     const unread = [...this.takeUnread(), ...this.#coming.splice(0)];
     const named = unread.map((what) => (typeof what === 'number' ? getSystemErrorName(what) : what));
     const socket = new SharedConnection(connection, this.#isAccepted, named);
-    this.around.guest.network.disown(connection);
+    this.around.guest.sockets.disown(connection);
     this.useShared(socket);
     return socket;
   }

@@ -56,8 +56,8 @@ export function makeTcp(around: Surroundings): Binding {
     }
     #bind(address: string, wanted: number, family: string): number {
       if (!isLocal(address) && hostOfAddress(address) !== node) return code('EADDRNOTAVAIL');
-      const port = wanted === 0 ? guest.network.freePort() : wanted;
-      if (guest.network.listening.includes(port)) return code('EADDRINUSE');
+      const port = wanted === 0 ? guest.sockets.freePort() : wanted;
+      if (guest.sockets.listening.includes(port)) return code('EADDRINUSE');
       this.#local = { address, family, port };
       return 0;
     }
@@ -161,10 +161,10 @@ export function makePipe(
       const error = files().create(name, ports.has(name));
       if (error !== null) return code(error);
       this.#path = name;
-      this.#port = guest.network.freePort();
+      this.#port = guest.sockets.freePort();
       ports.set(name, this.#port);
       // Another server may have taken its place.
-      this.#unbind = guest.network.own(() => ports.get(name) === this.#port && ports.delete(name));
+      this.#unbind = guest.sockets.own(() => ports.get(name) === this.#port && ports.delete(name));
       return 0;
     }
     listen(): number {

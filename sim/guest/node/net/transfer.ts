@@ -33,7 +33,7 @@ export class Transfer {
     this.#around = around;
     this.#reader = reader;
     const release = socket.hold(() => this.wake());
-    this.#release = around.guest.network.own(() => {
+    this.#release = around.guest.sockets.own(() => {
       release();
       for (const { parcel } of this.#writes) parcel.passed?.release();
     });

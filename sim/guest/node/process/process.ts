@@ -133,7 +133,7 @@ export function makeProcess(guest: Guest): object {
     exit(code?: unknown) {
       const ending = own as Ending;
       const last = code ?? ending.exitCode ?? 0;
-      if (guest.life.postponesExit(() => (own as NodeJS.Process).exit(last as number)))
+      if (guest.life.tryPostponeExit(() => (own as NodeJS.Process).exit(last as number)))
         throw new Exit('process.exit');
       emitExit(ending, code);
       ending.reallyExit(ending.exitCode ?? 0);

@@ -3,7 +3,7 @@ import { isAbsolute, resolve } from 'node:path/posix';
 import { codedError } from '../../engine/node-errors.ts';
 import { unsupported } from '../../errors/errors.ts';
 import { fileURLToPath } from '../../linux/file-urls.ts';
-import type { FirstModule } from '../../program/program.ts';
+import type { EntryModule } from '../../program/program.ts';
 
 export const SHARE_ENV = Symbol.for('nodejs.worker_threads.SHARE_ENV');
 
@@ -21,7 +21,7 @@ export interface WorkerOptions {
 }
 
 /** @param folder the working directory */
-export function firstModuleOf(given: unknown, options: WorkerOptions, folder: string): FirstModule {
+export function entryModuleOf(given: unknown, options: WorkerOptions, folder: string): EntryModule {
   if (options.eval) {
     if (typeof given === 'string') return { file: resolve(folder, '[worker eval]'), text: given };
     throw codedError(

@@ -4,7 +4,7 @@ import { codedError } from '../../engine/node-errors.ts';
 import { errorCopies } from '../../engine/private-parts.ts';
 import { canRunPromises, watchPromises } from '../../engine/queues.ts';
 import type { Guest } from '../../program/guest.ts';
-import type { FirstModule, Program } from '../../program/program.ts';
+import type { EntryModule, Program } from '../../program/program.ts';
 import { channelsOf } from './channels.ts';
 import { copyOf } from './clone.ts';
 import type { Mailbox } from './mailbox.ts';
@@ -34,13 +34,13 @@ export interface StartedThread {
 /** @param mailbox the one of the thread's `parentPort` */
 export function startThread(
   parent: Thread,
-  first: FirstModule,
+  entryModule: EntryModule,
   options: WorkerOptions,
   mailbox: Mailbox,
   listener: Listener,
 ): StartedThread {
   const { guest, process } = parent;
-  const inherited = inheritedFrom(guest.globals['process'] as NodeJS.Process, first, options);
+  const inherited = inheritedFrom(guest.globals['process'] as NodeJS.Process, entryModule, options);
   const environmentData = copyOf(parent.environmentData).value as Map<unknown, unknown>;
   const data = channelsOf(guest).pack(options.workerData, options.transferList);
   const notify = (callback: () => void): void => {
@@ -81,7 +81,17 @@ export function startThread(
   };
   const { entry, name, names } = guest.program;
   // The entry stays that of the process, because it decides which project is on the disk.
-  const program: Program = { entry, name, names, env: {}, argv: [], restartMs: null, first, prepare, failed };
+  const program: Program = {
+    entry,
+    name,
+    names,
+    env: {},
+    argv: [],
+    restartMs: null,
+    entryModule,
+    prepare,
+    failed,
+  };
   const afterUs = guest.ports.random.between(...START_US);
   const startsAtUs = guest.clockUs + afterUs;
   const started = guest.start(program, startsAtUs - guest.ports.clock.monotonicUs(), ({ code }) => {

@@ -1,7 +1,7 @@
 /** The `process` of a worker thread: the same process as that of its parent, with its own arguments, environment and streams. */
 import type { Readable, Writable } from 'node:stream';
 import { codedError } from '../../engine/node-errors.ts';
-import type { FirstModule } from '../../program/program.ts';
+import type { EntryModule } from '../../program/program.ts';
 import { makeEnvironment } from '../process/environment.ts';
 import type { WorkerOptions } from './options.ts';
 import { SHARE_ENV } from './options.ts';
@@ -13,7 +13,7 @@ export interface Streams {
 }
 
 /** The properties that a new thread gets from its parent. Call it when the thread is made, because the parent may change them. */
-export function inheritedFrom(parent: NodeJS.Process, first: FirstModule, options: WorkerOptions): object {
+export function inheritedFrom(parent: NodeJS.Process, first: EntryModule, options: WorkerOptions): object {
   const { pid, ppid, cwd, umask, uptime } = parent;
   const env = options.env === SHARE_ENV ? parent.env : makeEnvironment(textsOf(options.env ?? parent.env));
   // Its threads block between tasks, which cannot be simulated. With its own switch, they wait for messages.

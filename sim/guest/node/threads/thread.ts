@@ -1,5 +1,5 @@
 /** A thread of a simulated process, as the other threads see it. Each is a program of the machine. */
-import type { Guest, Started } from '../../program/guest.ts';
+import type { ChildGuest, Guest } from '../../program/guest.ts';
 import { currentRequest, isTraced, workOn } from '../../trace/tracing.ts';
 
 /** The time until a thread notices what another one has sent. */
@@ -35,7 +35,7 @@ export class Threads {
 }
 
 export class Thread {
-  readonly guest: Started;
+  readonly guest: ChildGuest;
   readonly process: Threads;
   /** 0 for the main thread. */
   readonly id: number;
@@ -53,7 +53,7 @@ export class Thread {
   /** Its clock may be ahead when it is terminated. What it has sent after this time does not count. */
   #terminatedAtUs = Infinity;
 
-  constructor(guest: Started, process: Threads, id: number, startsAtUs: number) {
+  constructor(guest: ChildGuest, process: Threads, id: number, startsAtUs: number) {
     this.guest = guest;
     this.process = process;
     this.id = id;
@@ -96,7 +96,7 @@ export class Thread {
     // Signals that count arrive before the following ones.
     this.#arrivals = new WeakMap();
     this.#arrivals.set(by, by.nowUs + SLOW_US[1]);
-    this.guest.life.end({ code: 1, failure: null, isInOrder: true });
+    this.guest.life.end({ code: 1, failure: null, isClean: true });
     return true;
   }
 
@@ -115,5 +115,5 @@ const known = new WeakMap<Guest, Thread>();
 export function threadOf(guest: Guest): Thread {
   const thread = known.get(guest);
   if (thread !== undefined && (!thread.hasEnded || guest.hasEnded)) return thread;
-  return new Thread(guest as Started, new Threads(), 0, 0);
+  return new Thread(guest as ChildGuest, new Threads(), 0, 0);
 }

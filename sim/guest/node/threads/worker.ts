@@ -9,7 +9,7 @@ import type { Port } from './channels.ts';
 import { channelsOf } from './channels.ts';
 import { Mailbox } from './mailbox.ts';
 import type { WorkerOptions } from './options.ts';
-import { checkOptions, firstModuleOf } from './options.ts';
+import { checkOptions, entryModuleOf } from './options.ts';
 import { startThread } from './start.ts';
 import type { Thread } from './thread.ts';
 import { threadOf } from './thread.ts';
@@ -38,9 +38,9 @@ export function makeWorkerClass(guest: Guest): unknown {
       super();
       stopIfEnded(guest);
       checkOptions(options);
-      const first = firstModuleOf(file, options, process.cwd());
+      const entryModule = entryModuleOf(file, options, process.cwd());
       const [own, theirs] = Mailbox.pair();
-      const { thread, input, terminate } = startThread(threadOf(guest), first, options, theirs, {
+      const { thread, input, terminate } = startThread(threadOf(guest), entryModule, options, theirs, {
         online: guest.bound(() => void this.emit('online')),
         printed: (name, chunk) =>
           void (options[name] ? this.#output[name].push(chunk) : process[name].write(chunk)),
