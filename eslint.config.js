@@ -2,7 +2,10 @@ import { readdirSync } from 'node:fs';
 import tseslint from 'typescript-eslint';
 import { createNodeResolver, importX } from 'eslint-plugin-import-x';
 
-/** Sources of nondeterminism, banned in everything that can reach a trace hash (ARCHITECTURE.md, "Determinism"). */
+/**
+ * Sources of nondeterminism, banned in everything that can reach a trace hash (ARCHITECTURE.md,
+ * "Determinism").
+ */
 const ambient = [
   { object: 'Math', property: 'random', message: 'Draw from a stream of the world (ports.random).' },
   { object: 'Math', property: 'pow', message: 'Differs between Node versions; use integers.' },
@@ -80,7 +83,10 @@ const foldersIn = (folder) =>
 /** Subjects of Node that others build on. All other subjects are in one layer after them. */
 const basicSubjects = [['handles', 'time', 'url'], ['fs'], ['net', 'process'], ['threads']];
 
-/** The layers of a folder, the lowest first. A subfolder may import those of earlier lines, and none of its own line. Tests may import any. */
+/**
+ * The layers of a folder, the lowest first. A subfolder may import those of earlier lines, and none of its
+ * own line. Tests may import any.
+ */
 const layers = {
   'sim/guest': [
     ['linux', 'checkout', 'network', 'monkey-patches'],
@@ -188,6 +194,16 @@ export default tseslint.config(
   ...tseslint.configs.recommended,
   { rules: { 'no-restricted-syntax': ['error', spreadLiteral] } },
   {
+    // Prettier wraps code, but not comments. The hashes of test programs depend on their line numbers.
+    ignores: ['reports/story/programs/**', 'scenarios/{real-bugs/programs,released,services/*}/**'],
+    rules: {
+      'max-len': [
+        'error',
+        { code: 1_000, comments: 110, ignoreUrls: true, ignorePattern: String.raw`^\s*\* \|` },
+      ],
+    },
+  },
+  {
     files: ['**/*.ts'],
     plugins: { 'import-x': importX },
     settings: {
@@ -222,7 +238,8 @@ export default tseslint.config(
   },
   {
     files: ['core/**/*.ts', 'sim/**/*.ts'],
-    // These run asynchronous programs on Node's own library, are such programs, or read the real machine for them.
+    // These run asynchronous programs on Node's own library, are such programs, or read the real machine for
+    // them.
     ignores: ['core/host/**', 'sim/{guest,platform,servers,wire}/**', '**/*.test.ts'],
     rules: {
       'no-restricted-properties': ['error', ...ambient],

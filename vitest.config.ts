@@ -14,7 +14,10 @@ const changeProcess = [
   'sim/guest/engine/changed-node.test.ts',
 ];
 
-/** Tests that run programs. The first run replaces globals of its process for good, so no other tests share that process. */
+/**
+ * Tests that run programs. The first run replaces globals of its process for good, so no other tests share
+ * that process.
+ */
 const runPrograms = ['{sim/guest,sim/servers,scenarios/services,scenarios/replay/print}/**/*.test.ts'];
 
 const folders = '{core,sim,properties,reports,scenarios}';
@@ -30,13 +33,15 @@ const fewThreads = '--v8-pool-size=1';
 export default defineConfig({
   plugins: [compiledSources()],
   test: {
-    // Seeds are deterministic, so a slow machine only needs more time. These limits end tests and hooks that hang.
+    // Seeds are deterministic, so a slow machine only needs more time. These limits end tests and hooks that
+    // hang.
     testTimeout: 240_000,
     hookTimeout: 240_000,
     expect: { poll: { timeout: 60_000, interval: 10 } },
     pool: 'forks',
     server: { deps: { external: [/\/dist-test\//] } },
-    // Node has four threads a process for garbage collection and compilation. Where all cores are busy, they cost more than they save: 15 % of a campaign.
+    // Node has four threads a process for garbage collection and compilation. Where all cores are busy, they
+    // cost more than they save: 15 % of a campaign.
     execArgv: [fewThreads],
     env: { NODE_OPTIONS: fewThreads },
     // Many tests wait for a process, a browser or an election. One more worker than cores fills these gaps.
@@ -68,7 +73,8 @@ export default defineConfig({
           name: 'together',
           include: [`${folders}/**/*.test.ts`],
           exclude: [...configDefaults.exclude, ...changeProcess, ...runPrograms, long],
-          // Modules keep only caches, which change no result. Loading them again for each file took as long as the tests.
+          // Modules keep only caches, which change no result. Loading them again for each file took as long
+          // as the tests.
           isolate: false,
           globalSetup,
         },

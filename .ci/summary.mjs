@@ -1,6 +1,7 @@
 /**
- * Prints the end of a run of .ci/run or .ci/long: the slowest test files, what failed, and `N passed, N failed`.
- * Its argument is a folder with NAME.log and NAME.code for each step, and NAME.json if the step ran Vitest.
+ * Prints the end of a run of .ci/run or .ci/long: the slowest test files, what failed, and
+ * `N passed, N failed`. Its argument is a folder with NAME.log and NAME.code for each step, and NAME.json if
+ * the step ran Vitest.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';

@@ -1,4 +1,7 @@
-/** A reporter for Vitest that writes what summary.mjs needs. Vitest's own JSON lacks diffs and unhandled errors. */
+/**
+ * A reporter for Vitest that writes what summary.mjs needs. Vitest's own JSON lacks diffs and unhandled
+ * errors.
+ */
 import { writeFileSync } from 'node:fs';
 
 const textOf = (error) => [error.stack ?? error.message, error.diff ?? ''].join('\n');

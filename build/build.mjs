@@ -1,6 +1,7 @@
 /**
- * Builds `dist/`: type declarations with the compiler, JavaScript with esbuild. Node needs about a millisecond to load a module, in each thread anew, so the
- * package's five hundred modules are bundled. Files that something names by their path stay where they are; what they share is in `dist/chunks/`.
+ * Builds `dist/`: type declarations with the compiler, JavaScript with esbuild. Node needs about a
+ * millisecond to load a module, in each thread anew, so the package's five hundred modules are bundled. Files
+ * that something names by their path stay where they are; what they share is in `dist/chunks/`.
  */
 import { build } from 'esbuild';
 import { spawnSync } from 'node:child_process';
@@ -17,7 +18,10 @@ const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'ut
 
 /** What `package.json` names. */
 const published = [...Object.values(bin), ...Object.values(exports).flatMap((entry) => entry.default ?? [])];
-/** Programs, threads, code that the benchmark measures in processes of its own, and a scenario outside the catalogue; without their extension. */
+/**
+ * Programs, threads, code that the benchmark measures in processes of its own, and a scenario outside the
+ * catalogue; without their extension.
+ */
 const programs = [
   ...[
     'campaign/worker',
@@ -33,7 +37,10 @@ const programs = [
     readdirSync(join(root, 'scenarios', folder)).map((file) => `${folder}/${file.replace(/\.ts$/, '')}`),
   ),
 ].map((name) => `scenarios/${name}`);
-/** Files that share no code with others: programs that run inside the simulation, a small thread, and what tests run in processes of their own. */
+/**
+ * Files that share no code with others: programs that run inside the simulation, a small thread, and what
+ * tests run in processes of their own.
+ */
 const single = [
   ...readdirSync(join(root, 'sim/servers'))
     .map((name) => `sim/servers/${name}/main`)
@@ -43,8 +50,8 @@ const single = [
 ];
 
 /**
- * Keeps what code can see of itself: the URL of its module, relative to which it finds files, and the names of classes. esbuild renames one of two
- * classes with the same name.
+ * Keeps what code can see of itself: the URL of its module, relative to which it finds files, and the names
+ * of classes. esbuild renames one of two classes with the same name.
  */
 const keepNames = {
   name: 'keep-names',
@@ -62,7 +69,10 @@ const keepNames = {
   },
 };
 
-/** Puts the hash of the loader's sources in place of the module that computes it, because the package has no sources. */
+/**
+ * Puts the hash of the loader's sources in place of the module that computes it, because the package has no
+ * sources.
+ */
 const hashTransformer = {
   name: 'hash-transformer',
   setup({ onLoad }) {
@@ -97,8 +107,9 @@ const bundle = (files, options) =>
   });
 
 /**
- * Lets CommonJS load an entry. Node can do that by itself, but Jest replaces `require` by one that loads no ES modules, so there it needs Node's own. Each test
- * file of Jest has its own `expect`, which knows the test.
+ * Lets CommonJS load an entry. Node can do that by itself, but Jest replaces `require` by one that loads no
+ * ES modules, so there it needs Node's own. Each test file of Jest has its own `expect`, which knows the
+ * test.
  */
 const loadEntry = (name) => `'use strict';
 let load = require;

@@ -1,6 +1,7 @@
 /**
- * Compiles the sources for tests, each file once. Node then loads them itself. Vitest would load every module through its own process, again for each
- * test file with a process of its own, which takes longer than most of these tests.
+ * Compiles the sources for tests, each file once. Node then loads them itself. Vitest would load every module
+ * through its own process, again for each test file with a process of its own, which takes longer than most
+ * of these tests.
  */
 import { build } from 'esbuild';
 import type { Plugin as Compiler } from 'esbuild';

@@ -1,4 +1,7 @@
-/** Builds move modules into other files, but code finds files relative to its own module. So each module keeps the URL that it has in the sources. */
+/**
+ * Builds move modules into other files, but code finds files relative to its own module. So each module keeps
+ * the URL that it has in the sources.
+ */
 import { transform } from 'esbuild';
 
 /**

@@ -1,6 +1,8 @@
 /**
- * V8 assumes that a name at the top of a module may change, unless it is a `const` that is not exported. esbuild declares all with `var`, so V8 loads and checks each
- * constant, class and function at every use. Inside a function V8 sees that they never change, and folds them into the code. Long worlds run some per cent faster.
+ * V8 assumes that a name at the top of a module may change, unless it is a `const` that is not exported.
+ * esbuild declares all with `var`, so V8 loads and checks each constant, class and function at every use.
+ * Inside a function V8 sees that they never change, and folds them into the code. Long worlds run some per
+ * cent faster.
  */
 import { parse } from 'acorn';
 
@@ -8,8 +10,9 @@ const namesIn = (statements) =>
   statements.flatMap(({ specifiers }) => specifiers.map(({ local }) => local.name));
 
 /**
- * Moves the code of a chunk into a function. The imports are its parameters, and the exports are its result. So an exported variable must never change: the linter sees
- * to that. All code keeps its line and column, for the source map.
+ * Moves the code of a chunk into a function. The imports are its parameters, and the exports are its result.
+ * So an exported variable must never change: the linter sees to that. All code keeps its line and column, for
+ * the source map.
  */
 export function inOneFunction(text) {
   const { body } = parse(text, { ecmaVersion: 'latest', sourceType: 'module' });

@@ -1,6 +1,6 @@
 /**
- * Builds the package when npm prepares it: after `npm ci`, before `npm pack`, and when it is installed from git. Where the compiler is not installed
- * (`npm ci --omit=dev`), what was built earlier is kept.
+ * Builds the package when npm prepares it: after `npm ci`, before `npm pack`, and when it is installed from
+ * git. Where the compiler is not installed (`npm ci --omit=dev`), what was built earlier is kept.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';

@@ -1,13 +1,16 @@
 /**
- * Values as bytes: CRC32C (Castagnoli, RFC 3720 appendix B.4), a growing writer and a reader with bounds checks.
- * Integers are little-endian and have a fixed width. The log on disk, snapshots, commands and message frames all
- * use these.
+ * Values as bytes: CRC32C (Castagnoli, RFC 3720 appendix B.4), a growing writer and a reader with bounds
+ * checks. Integers are little-endian and have a fixed width. The log on disk, snapshots, commands and message
+ * frames all use these.
  */
 
 /** Number of bytes summed at once ("slicing by 8"). */
 const crcTables = makeCrcTables(8);
 
-/** Tables of 256: table k, at k * 256, is the CRC of a byte followed by k zero bytes, without the inversions at both ends. */
+/**
+ * Tables of 256: table k, at k * 256, is the CRC of a byte followed by k zero bytes, without the inversions
+ * at both ends.
+ */
 export function makeCrcTables(count: number): Int32Array {
   const reversedPolynomial = 0x82f63b78;
   const tables = new Int32Array(count * 256);
@@ -54,7 +57,10 @@ export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length, before 
   return ~crc;
 }
 
-/** CRC32C of `words[start, end)` in little-endian order: the same as `crc32c` of their bytes, in half the time. */
+/**
+ * CRC32C of `words[start, end)` in little-endian order: the same as `crc32c` of their bytes, in half the
+ * time.
+ */
 export function crc32cOfWords(words: Int32Array, start: number, end: number): number {
   const t = crcTables;
   let crc = -1;
@@ -78,8 +84,8 @@ const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /**
- * Appends values to a growing buffer. Keep a writer and `reset` it, so that the hot path allocates nothing. Values
- * are cut to the width; callers keep them in range.
+ * Appends values to a growing buffer. Keep a writer and `reset` it, so that the hot path allocates nothing.
+ * Values are cut to the width; callers keep them in range.
  */
 export class ByteWriter {
   /** The bytes so far are `buffer[0, length)`; a later write may replace the buffer. */
@@ -199,8 +205,8 @@ export function getU32(bytes: Uint8Array, offset: number): number {
 }
 
 /**
- * Reads what a `ByteWriter` wrote, in the same order. Reading past the end throws RangeError, since a damaged file
- * may hold any length.
+ * Reads what a `ByteWriter` wrote, in the same order. Reading past the end throws RangeError, since a damaged
+ * file may hold any length.
  */
 export class ByteReader {
   readonly source: Uint8Array;
@@ -291,9 +297,9 @@ function decodeText(bytes: Uint8Array, start: number, length: number): string {
 }
 
 /**
- * Short texts read recently: keys and names, which repeat. The same string object has its hash already, so that
- * maps find it without comparing letters. Each text is stored with its length and bytes as two words, which
- * identify it.
+ * Short texts read recently: keys and names, which repeat. The same string object has its hash already, so
+ * that maps find it without comparing letters. Each text is stored with its length and bytes as two words,
+ * which identify it.
  */
 const recentTexts = new Array<string>(256).fill('');
 const recentUpper = new Int32Array(256);

@@ -23,7 +23,10 @@ export interface Request {
   readonly command: unknown;
 }
 
-/** One attempt of a read outside the log. The replica need not lead. A read has no number and renews no session. */
+/**
+ * One attempt of a read outside the log. The replica need not lead. A read has no number and renews no
+ * session.
+ */
 export interface ReadRequest {
   readonly type: 'read';
   readonly boot: number;
@@ -57,7 +60,10 @@ export interface ToldMembers {
   readonly since: number;
   /** Where they are, as real hosts write it (host/member-list.ts). */
   readonly hosts?: string;
-  /** Whether these members are final. Others may still take their place, with the same ids, if the leader is lost now. */
+  /**
+   * Whether these members are final. Others may still take their place, with the same ids, if the leader is
+   * lost now.
+   */
   readonly committed?: boolean;
   /** Replicas that have taken part, as far as the one that answers knows. */
   readonly met?: readonly number[];

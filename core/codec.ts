@@ -1,8 +1,9 @@
 /**
  * Messages of replicas and clients as digests, frames of bytes, and texts (message-table.ts).
  *
- * A frame is: length of what follows (u32), CRC32C of kind and fields (u32), kind (u8), fields. A frame that was cut or changed on its way
- * decodes to `null`. A message and what is decoded from its frame have the same digest.
+ * A frame is: length of what follows (u32), CRC32C of kind and fields (u32), kind (u8), fields. A frame that
+ * was cut or changed on its way decodes to `null`. A message and what is decoded from its frame have the same
+ * digest.
  */
 import { ByteReader, ByteWriter, crc32c } from './bytes.ts';
 import type { ReplyMessage } from './client-messages.ts';
@@ -28,7 +29,10 @@ const headerBytes = 8;
 /** Kept between calls: one message is encoded at a time. */
 const scratch = new ByteWriter(4096);
 
-/** The codec of replicas and their clients (`Codec` in core/ports.ts). Anything that is not in the table counts as plain data. */
+/**
+ * The codec of replicas and their clients (`Codec` in core/ports.ts). Anything that is not in the table
+ * counts as plain data.
+ */
 export const replicaCodec: Required<Omit<Codec, 'label' | 'identity'>> = {
   digest(message: unknown): number {
     return digestOf(message as ReplicaMessage);
@@ -79,8 +83,8 @@ const tags = {
 } as const;
 
 /**
- * A world takes the digest of every message. These six are nearly all of them, and the loop over a row takes several times as long. Each long
- * one has a function of its own, because V8 inlines only so much into one.
+ * A world takes the digest of every message. These six are nearly all of them, and the loop over a row takes
+ * several times as long. Each long one has a function of its own, because V8 inlines only so much into one.
  */
 function digestOf(m: ReplicaMessage): number {
   switch (m.type) {

@@ -1,6 +1,6 @@
 /**
- * The core's limits and timings (defaults), and its named errors. An error has a code, says what happened with
- * which value, and what to do next.
+ * The core's limits and timings (defaults), and its named errors. An error has a code, says what happened
+ * with which value, and what to do next.
  */
 
 /** Protocol timings on the local monotonic clock, in microseconds. */
@@ -58,8 +58,8 @@ export const limits = {
   commandsPerProposal: 64,
   batchEntries: 64,
   /**
-   * A message holds one batch, one entry or one chunk, and stays below this. Real hosts close connections that send
-   * larger frames.
+   * A message holds one batch, one entry or one chunk, and stays below this. Real hosts close connections
+   * that send larger frames.
    */
   messageBytes: 4 * 1024 * 1024,
   batchBytes: 256 * 1024,

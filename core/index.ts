@@ -1,9 +1,10 @@
 /**
- * The system itself: a Raft replica with its log on disk and its machine, the client, and what both need of a world (`Ports`). All of it is
- * deterministic and synchronous; nothing here touches Node.
+ * The system itself: a Raft replica with its log on disk and its machine, the client, and what both need of a
+ * world (`Ports`). All of it is deterministic and synchronous; nothing here touches Node.
  *
- * `new Replica(ports)` is a `Process`: give it ports (simulated by `stormglass/sim`, or your own) and drive it. `new Client(…)` is driven the
- * same way. `raftRules` and `machineRules` are the decisions, one small pure function each: spread them and replace one to see what breaks.
+ * `new Replica(ports)` is a `Process`: give it ports (simulated by `stormglass/sim`, or your own) and drive
+ * it. `new Client(…)` is driven the same way. `raftRules` and `machineRules` are the decisions, one small
+ * pure function each: spread them and replace one to see what breaks.
  */
 export { Replica } from './replica/replica.ts';
 export type { MemberHosts, ReplicaOptions } from './replica/options.ts';

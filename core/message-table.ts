@@ -1,6 +1,7 @@
 /**
- * One row for each message between replicas, and between clients and replicas: its byte in a frame, who may send it to a replica, its fields
- * in the order in which they are written, and a short text for people. Bytes and digests follow from the fields.
+ * One row for each message between replicas, and between clients and replicas: its byte in a frame, who may
+ * send it to a replica, its fields in the order in which they are written, and a short text for people. Bytes
+ * and digests follow from the fields.
  */
 import { crc32c } from './bytes.ts';
 import type { ByteReader, ByteWriter } from './bytes.ts';

@@ -1,9 +1,9 @@
 /**
- * Everything that a checker needs from a system: typed observations. The system emits them through its ports. The
- * world adds its own (crashes, fsyncs, faults), and wraps each as {at, node, group, boot, seq}.
+ * Everything that a checker needs from a system: typed observations. The system emits them through its ports.
+ * The world adds its own (crashes, fsyncs, faults), and wraps each as {at, node, group, boot, seq}.
  *
- * Your own processes may emit kinds of their own: any object with a string `kind` is an observation. Fields are
- * integers, booleans and short strings; an index or term of 0 means "none".
+ * Your own processes may emit kinds of their own: any object with a string `kind` is an observation. Fields
+ * are integers, booleans and short strings; an index or term of 0 means "none".
  */
 
 /** The limits of the replicated machine, for the checker that judges them all. */
@@ -42,7 +42,9 @@ export type ReplicaObservation =
       /** The replica lost what it had acknowledged, and abstains until `rejoined`. */
       repairing: boolean;
     }
-  /** Durable data is damaged: found at start, before `recovered`; or in a snapshot, when a follower needs it. */
+  /**
+   * Durable data is damaged: found at start, before `recovered`; or in a snapshot, when a follower needs it.
+   */
   | { kind: 'damageFound'; code: string; message: string }
   /** A replica that had lost its log has it again, durably, up to `index`, and takes part again. */
   | { kind: 'rejoined'; index: number }
@@ -56,8 +58,8 @@ export type ReplicaObservation =
   | { kind: 'voted'; term: number; candidate: number }
   | { kind: 'leaderElected'; term: number; lastIndex: number; lastTerm: number }
   /**
-   * A follower refused an append after `prev`, so the leader goes back. `known`: the logs were known to agree up to
-   * here; `match`: up to where they still are.
+   * A follower refused an append after `prev`, so the leader goes back. `known`: the logs were known to agree
+   * up to here; `match`: up to where they still are.
    */
   | { kind: 'appendRefused'; by: number; prev: number; known: number; match: number }
   /** `uncommitted`: entries in its log that were not committed. */
@@ -68,8 +70,8 @@ export type ReplicaObservation =
       uncommitted: number;
     }
   /**
-   * A read outside the log was answered. `index`: everything up to here was applied. `leading`: by the leader. `byLease`: from its lease,
-   * without a message.
+   * A read outside the log was answered. `index`: everything up to here was applied. `leading`: by the
+   * leader. `byLease`: from its lease, without a message.
    */
   | { kind: 'readServed'; index: number; leading: boolean; byLease?: boolean }
   /** The leader began to transfer its leadership, or gave up after an election timeout. */
@@ -79,12 +81,15 @@ export type ReplicaObservation =
   | { kind: 'entryAppended'; index: number; term: number; sum: number; entry: EntryKind; leading: boolean }
   /** Entries `from` … `last` were removed from the log's end. */
   | { kind: 'logTruncated'; from: number; last: number }
-  /** The commit index rose to `index`. `term`: the server's, not the entry's. `leading`: decided here, by counting a quorum. */
+  /**
+   * The commit index rose to `index`. `term`: the server's, not the entry's. `leading`: decided here, by
+   * counting a quorum.
+   */
   | { kind: 'committed'; index: number; term: number; leading: boolean }
   /**
-   * An entry was applied to the machine. `digest`: of the machine's state afterwards; `reply`: of the reply (signed
-   * 32-bit integers, like all digests). `session`, `number`: of the request, 0 for none. `repeated`: answered from
-   * memory, not executed.
+   * An entry was applied to the machine. `digest`: of the machine's state afterwards; `reply`: of the reply
+   * (signed 32-bit integers, like all digests). `session`, `number`: of the request, 0 for none. `repeated`:
+   * answered from memory, not executed.
    */
   | {
       kind: 'applied';
@@ -100,9 +105,9 @@ export type ReplicaObservation =
   /** An own snapshot is durable; the log is compacted afterwards. `file`: before its rename. */
   | { kind: 'snapshotTaken'; index: number; term: number; digest: number; file: string }
   /**
-   * The machine's state was replaced by a snapshot: from `disk` at start (after `recovered`), or from the `leader`.
-   * In the second case it replaced the log too, which is empty after `index`, and both are durable. `file`: as in
-   * `snapshotTaken`; empty for `disk`.
+   * The machine's state was replaced by a snapshot: from `disk` at start (after `recovered`), or from the
+   * `leader`. In the second case it replaced the log too, which is empty after `index`, and both are durable.
+   * `file`: as in `snapshotTaken`; empty for `disk`.
    */
   | {
       kind: 'snapshotRestored';
@@ -117,19 +122,28 @@ export type ReplicaObservation =
   /** An arriving snapshot was dropped for another one. */
   | { kind: 'snapshotSuperseded'; index: number; by: number }
   /**
-   * A batch was written to the page cache. When the first `end` bytes of `file` are durable, so is the log up to
-   * (lastIndex, lastTerm).
+   * A batch was written to the page cache. When the first `end` bytes of `file` are durable, so is the log up
+   * to (lastIndex, lastTerm).
    */
   | { kind: 'recordsWritten'; file: string; end: number; lastIndex: number; lastTerm: number }
-  /** The host copied `file` up to `end` into its journal. That part is durable when the first `journalEnd` bytes of `journal` are. */
+  /**
+   * The host copied `file` up to `end` into its journal. That part is durable when the first `journalEnd`
+   * bytes of `journal` are.
+   */
   | { kind: 'journaled'; file: string; end: number; journal: string; journalEnd: number }
-  /** A host read its journal at start. `restored`: how many of the writes their files had lost. `damaged`: a durable part was unreadable. */
+  /**
+   * A host read its journal at start. `restored`: how many of the writes their files had lost. `damaged`: a
+   * durable part was unreadable.
+   */
   | { kind: 'journalReplayed'; writes: number; restored: number; damaged: boolean }
   /** The disk refused the journal or its replay. The host does not use the journal until its next start. */
   | { kind: 'journalFailed'; code: string }
   /** The replica stopped until its next start: corrupt log, failed disk. */
   | { kind: 'stopped'; code: string; message: string }
-  /** Other members are in force, since the log entry `since` (0: the founders). `outgoing`: the voters before, while both decide. */
+  /**
+   * Other members are in force, since the log entry `since` (0: the founders). `outgoing`: the voters before,
+   * while both decide.
+   */
   | {
       kind: 'membersChanged';
       since: number;
@@ -142,14 +156,20 @@ export type ReplicaObservation =
   /** A client's command was refused before it entered the log. */
   | { kind: 'refused'; code: string; client: number; attempt: number };
 
-/** What observations of a lock have in common: the entry, the lock, and the session that owns it or waits for it. */
+/**
+ * What observations of a lock have in common: the entry, the lock, and the session that owns it or waits for
+ * it.
+ */
 export type OfLock = {
   index: number;
   lock: string;
   session: number;
 };
 
-/** What observations of a barrier have in common. `creation`: the index at which it was created, which tells barriers of one name apart. */
+/**
+ * What observations of a barrier have in common. `creation`: the index at which it was created, which tells
+ * barriers of one name apart.
+ */
 export type OfBarrier = {
   index: number;
   barrier: string;
@@ -157,12 +177,15 @@ export type OfBarrier = {
 };
 
 /**
- * Transitions of the replicated machine. Every replica emits each one when it applies the entry at `index`. The
- * first one shows when it happened; the others show when each replica learnt of it.
+ * Transitions of the replicated machine. Every replica emits each one when it applies the entry at `index`.
+ * The first one shows when it happened; the others show when each replica learnt of it.
  */
 export type MachineObservation =
   | { kind: 'sessionOpened'; index: number; session: number; ttlUs: number }
-  /** A client got no session, because it asked for a time to live out of range, or because there were too many. */
+  /**
+   * A client got no session, because it asked for a time to live out of range, or because there were too
+   * many.
+   */
   | { kind: 'sessionRefused'; index: number; ttlUs: number; error: string }
   /** A keepAlive renewed the session. So does each executed request, which `applied` shows. */
   | { kind: 'sessionRenewed'; index: number; session: number }
@@ -170,8 +193,8 @@ export type MachineObservation =
   /** A request waits for a lock that another owner holds. */
   | (OfLock & { kind: 'lockQueued'; holder: string; number: number })
   /**
-   * A lock was granted. `token`: the fencing token; the version of the lease is `index`. `number`: of the acquire
-   * request; `queuedAt`: the entry since which it waited (0: it did not).
+   * A lock was granted. `token`: the fencing token; the version of the lease is `index`. `number`: of the
+   * acquire request; `queuedAt`: the entry since which it waited (0: it did not).
    */
   | (OfLock & {
       kind: 'lockGranted';
@@ -185,7 +208,9 @@ export type MachineObservation =
   | (OfLock & { kind: 'lockReentered'; token: number; count: number })
   /** The lease's version is now `index`, its length `ttlUs`. */
   | (OfLock & { kind: 'lockRenewed'; token: number; ttlUs: number })
-  /** A lock became free. `version`: of its lease. After a release, session and token are those of the request. */
+  /**
+   * A lock became free. `version`: of its lease. After a release, session and token are those of the request.
+   */
   | (OfLock & {
       kind: 'lockFreed';
       token: number;
@@ -243,9 +268,9 @@ export type MachineObservation =
       outcome: 'tripped' | 'broken' | 'left';
     })
   /**
-   * A register with siblings was written. Dots are `actor:counter`. `carried`: the context of the write; `removed`,
-   * `kept`: siblings; `clock`: the key's clock afterwards; `merged`: the values that were merged into `value`, if
-   * any.
+   * A register with siblings was written. Dots are `actor:counter`. `carried`: the context of the write;
+   * `removed`, `kept`: siblings; `clock`: the key's clock afterwards; `merged`: the values that were merged
+   * into `value`, if any.
    */
   | {
       kind: 'siblingsWritten';
@@ -271,13 +296,13 @@ export type MachineObservation =
 export type ClientObservation =
   | { kind: 'invoked'; process: number; id: number; op: unknown }
   /**
-   * The client was told that the operation waits (for a lock or at a barrier) since the entry at `place`; it ends
-   * later.
+   * The client was told that the operation waits (for a lock or at a barrier) since the entry at `place`; it
+   * ends later.
    */
   | { kind: 'queued'; process: number; id: number; place: number }
   /**
-   * `id`: as in `invoked`, unique within the run. `value`: the answer. `place`: log index at which it took effect,
-   * 0 if unknown. `session`, `number`: of the request, 0 if it had none.
+   * `id`: as in `invoked`, unique within the run. `value`: the answer. `place`: log index at which it took
+   * effect, 0 if unknown. `session`, `number`: of the request, 0 if it had none.
    */
   | {
       kind: 'completed';
@@ -300,8 +325,10 @@ export type ProgramObservation =
   /** A timer of the program ran; it was set at `place` in its files. Only in recorded runs. */
   | { kind: 'timerRan'; place: string; repeats: boolean }
   /**
-   * A server took a request of the host `from`. `cause`: what that host was working on: another request, `call 12` (a client's operation), `check NAME`,
-   * `timer 3.1.4` (a timer of its own), or `boot 3.1` (its own program). `values`: of the parameters of an SQL statement. This and the next six only in recorded runs.
+   * A server took a request of the host `from`. `cause`: what that host was working on: another request,
+   * `call 12` (a client's operation), `check NAME`, `timer 3.1.4` (a timer of its own), or `boot 3.1` (its
+   * own program). `values`: of the parameters of an SQL statement. This and the next six only in recorded
+   * runs.
    */
   | {
       kind: 'requestTaken';
@@ -321,8 +348,9 @@ export type ProgramObservation =
   /** `text` is missing if the message says it. */
   | { kind: 'requestAnswered'; request: string; text?: string }
   /**
-   * The request read a key or a file, and changed it if `after` is another value. Null: it does not exist. `how`: the program only got the value (`read`), or replaced
-   * it whatever it was (`replaced`). Missing: reading and changing were one atomic step. `fields`: of a hash, if it used only these.
+   * The request read a key or a file, and changed it if `after` is another value. Null: it does not exist.
+   * `how`: the program only got the value (`read`), or replaced it whatever it was (`replaced`). Missing:
+   * reading and changing were one atomic step. `fields`: of a hash, if it used only these.
    */
   | {
       kind: 'dataUsed';
@@ -336,8 +364,8 @@ export type ProgramObservation =
       isTemporary?: true;
     }
   /**
-   * A PostgreSQL server ran the statement of a request, on the connection `session`. `done`: `UPDATE 1`; empty if it failed. `rows`: of its result, as text.
-   * `inTransaction`: whether its transaction goes on.
+   * A PostgreSQL server ran the statement of a request, on the connection `session`. `done`: `UPDATE 1`;
+   * empty if it failed. `rows`: of its result, as text. `inTransaction`: whether its transaction goes on.
    */
   | {
       kind: 'statementRan';
@@ -352,7 +380,8 @@ export type ProgramObservation =
   /** What the program prints next belongs to this request. */
   | { kind: 'workedOn'; request: string }
   /**
-   * A function that checks the outcome of the run was called, and ended: with the problem that it found, or null.
+   * A function that checks the outcome of the run was called, and ended: with the problem that it found, or
+   * null.
    */
   | { kind: 'judging'; name: string }
   | {
@@ -380,7 +409,8 @@ export type WorldObservation =
   | { kind: 'fsynced'; file: string; length: number }
   | { kind: 'folderSynced'; folder: string }
   /**
-   * The durable bytes `from` … `to` − 1 of a file were changed. No process is told; it shows when they are read.
+   * The durable bytes `from` … `to` − 1 of a file were changed. No process is told; it shows when they are
+   * read.
    */
   | { kind: 'damaged'; file: string; from: number; to: number }
   /** The disk failed an fsync (`EIO`), or had no room (`ENOSPC`). */
@@ -392,9 +422,9 @@ export type WorldObservation =
   /** A phase of healing began: `quorum` with the healed hosts and their clients, then `all`. */
   | { kind: 'healed'; phase: 'quorum' | 'all'; hosts: readonly number[] }
   /**
-   * A process threw, or one instant had more than 100,000 events. `how`: it failed in another way, which the world
-   * noticed as an error; `reason`: that error without its name. Both are absent if the process itself threw, and in
-   * old recordings.
+   * A process threw, or one instant had more than 100,000 events. `how`: it failed in another way, which the
+   * world noticed as an error; `reason`: that error without its name. Both are absent if the process itself
+   * threw, and in old recordings.
    */
   | {
       kind: 'threw';

@@ -1,11 +1,11 @@
 /**
- * Everything that a process needs from a world: clocks, timers, transport, disk, random numbers, and a place to
- * report what it did. `sim/` implements these ports with simulated parts, a real host with real ones; the process
- * cannot tell which.
+ * Everything that a process needs from a world: clocks, timers, transport, disk, random numbers, and a place
+ * to report what it did. `sim/` implements these ports with simulated parts, a real host with real ones; the
+ * process cannot tell which.
  *
- * Everything is synchronous: a process handles one event and returns. Only ending its thread can stop an event that
- * never returns. Time is an integer number of microseconds (`…Us`, `…At`). Numbers that reach a message, a disk or
- * an observation are integers, so that a run hashes the same on every machine.
+ * Everything is synchronous: a process handles one event and returns. Only ending its thread can stop an
+ * event that never returns. Time is an integer number of microseconds (`…Us`, `…At`). Numbers that reach a
+ * message, a disk or an observation are integers, so that a run hashes the same on every machine.
  */
 import type { Observation } from './observe.ts';
 
@@ -13,8 +13,9 @@ import type { Observation } from './observe.ts';
 export type { Envelope, Observation } from './observe.ts';
 
 /**
- * A host's two clocks. Timers and leases use the monotonic one, which may drift but never jumps or goes back, not
- * even across boots. The wall clock may jump in both directions: show it to people, but do not decide by it.
+ * A host's two clocks. Timers and leases use the monotonic one, which may drift but never jumps or goes back,
+ * not even across boots. The wall clock may jump in both directions: show it to people, but do not decide by
+ * it.
  */
 export interface Clock {
   /** Local monotonic time in microseconds: an integer. */
@@ -38,8 +39,9 @@ export interface Timers {
 }
 
 /**
- * Unreliable datagrams between hosts. A message is an opaque, immutable value: after `send` neither side may change
- * it. It may be lost, duplicated, delayed and reordered. A damaged message fails its checksum and is lost.
+ * Unreliable datagrams between hosts. A message is an opaque, immutable value: after `send` neither side may
+ * change it. It may be lost, duplicated, delayed and reordered. A damaged message fails its checksum and is
+ * lost.
  */
 export interface Transport {
   /**
@@ -75,28 +77,35 @@ export interface DiskEntry {
   readonly isFolder: boolean;
   /** In bytes; 0 for a folder. */
   readonly size: number;
-  /** Identifies a file under all its names, also after a rename; no other file or folder of this disk has it. */
+  /**
+   * Identifies a file under all its names, also after a rename; no other file or folder of this disk has it.
+   */
   readonly id: number;
   /** Metadata of the process (times, permissions), as durable as its name. */
   readonly notes: { [name: string]: unknown };
 }
 
 /**
- * A file system. What is written is visible to readers at once (page cache) and durable only after an
- * `fsync` of the file that was *started after* the write has completed; names (create, rename, unlink) are durable
- * only after `fsyncFolder` of their folder. A crash of the process keeps what was written, still not durable; a power cut loses
- * or tears it. Paths are relative, `/`-separated, below the process's own folder.
+ * A file system. What is written is visible to readers at once (page cache) and durable only after an `fsync`
+ * of the file that was *started after* the write has completed; names (create, rename, unlink) are durable
+ * only after `fsyncFolder` of their folder. A crash of the process keeps what was written, still not durable;
+ * a power cut loses or tears it. Paths are relative, `/`-separated, below the process's own folder.
  */
 export interface Disk {
   /**
    * Creates a folder and its parents, if they do not exist.
-   * @param inOrder whether an `fsyncFolder` of any folder also makes this name and all earlier ones durable, as
-   *   journals do (default: no)
+   * @param inOrder whether an `fsyncFolder` of any folder also makes this name and all earlier ones durable,
+   *   as journals do (default: no)
    */
   makeFolder(path: string, inOrder?: boolean): void;
-  /** Names of the files and folders directly below `folder`, sorted by code unit; empty if it does not exist. */
+  /**
+   * Names of the files and folders directly below `folder`, sorted by code unit; empty if it does not exist.
+   */
   list(folder: string): readonly string[];
-  /** Creates an empty file and opens it. @throws DiskError `EEXIST` | `ENOENT` (no such folder) | `ENOSPC`. */
+  /**
+   * Creates an empty file and opens it.
+   * @throws DiskError `EEXIST` | `ENOENT` (no such folder) | `ENOSPC`.
+   */
   create(path: string): FileHandle;
   /** Opens an existing file. @throws DiskError `ENOENT`. */
   open(path: string): FileHandle;
@@ -104,9 +113,15 @@ export interface Disk {
   close(file: FileHandle): void;
   /** Length in bytes. */
   size(file: FileHandle): number;
-  /** A copy of up to `length` bytes from `offset` (shorter at the end of the file). @throws RangeError where one of them is negative. */
+  /**
+   * A copy of up to `length` bytes from `offset` (shorter at the end of the file).
+   * @throws RangeError where one of them is negative.
+   */
   read(file: FileHandle, offset: number, length: number): Uint8Array;
-  /** Appends `bytes[0, length)`; the bytes are copied before it returns. @throws DiskError `EIO` | `ENOSPC`. */
+  /**
+   * Appends `bytes[0, length)`; the bytes are copied before it returns.
+   * @throws DiskError `EIO` | `ENOSPC`.
+   */
   append(file: FileHandle, bytes: Uint8Array, length: number): void;
   /** Cuts the file to `length` bytes. */
   truncate(file: FileHandle, length: number): void;
@@ -115,8 +130,8 @@ export interface Disk {
   /** Removes a file. @throws DiskError `ENOENT`. */
   unlink(path: string): void;
   /**
-   * Starts making durable all that was written to `file` before this call. Completion: `Process.synced(token, error)`.
-   * Several may be in flight.
+   * Starts making durable all that was written to `file` before this call. Completion:
+   * `Process.synced(token, error)`. Several may be in flight.
    */
   fsync(file: FileHandle, token: number): void;
   /** Starts making the names in `folder` durable. Completion: `Process.synced(token, error)`. */
@@ -126,11 +141,17 @@ export interface Disk {
 
   /** What is at `path`; `null` for nothing. */
   entry?(path: string): DiskEntry | null;
-  /** Writes `bytes[0, length)` at `offset`, which is at most the file's size. @throws DiskError `EIO` | `ENOSPC`. */
+  /**
+   * Writes `bytes[0, length)` at `offset`, which is at most the file's size.
+   * @throws DiskError `EIO` | `ENOSPC`.
+   */
   write?(file: FileHandle, offset: number, bytes: Uint8Array, length: number): void;
   /** Gives a file another name. @throws DiskError `ENOENT` | `EEXIST`. */
   link?(from: string, to: string): void;
-  /** Renames a file or a folder, also into another folder. It replaces a file, or an empty folder, atomically. @throws DiskError `ENOENT`. */
+  /**
+   * Renames a file or a folder, also into another folder. It replaces a file, or an empty folder, atomically.
+   * @throws DiskError `ENOENT`.
+   */
   move?(from: string, to: string): void;
   /** Removes an empty folder. @throws DiskError `ENOENT` | `EEXIST` (not empty). */
   removeFolder?(path: string): void;
@@ -169,14 +190,16 @@ export interface Ports {
   emit(observation: Observation, group?: number): void;
   /** Adds a note that changes nothing. It only exists if a report or a property listens. */
   readonly note?: ((observation: Observation) => void) | undefined;
-  /** Whether people will read this run, so that notes also say which line of source acted. That costs time. */
+  /**
+   * Whether people will read this run, so that notes also say which line of source acted. That costs time.
+   */
   readonly isTold?: boolean;
 }
 
 /**
- * A process handles one input at a time and returns. If it throws, it ends and violates `process-alive`; so it does
- * if it returns a promise, whose work would happen outside the world. It is created at each boot (its constructor
- * may read the disk), then driven by these calls.
+ * A process handles one input at a time and returns. If it throws, it ends and violates `process-alive`; so
+ * it does if it returns a promise, whose work would happen outside the world. It is created at each boot (its
+ * constructor may read the disk), then driven by these calls.
  */
 export interface Process {
   /** Called once after creation: send messages, arm timers. */
@@ -189,8 +212,9 @@ export interface Process {
   synced?(token: number, error: DiskError | null): void;
   /**
    * The process is killed, but its machine goes on and may still tell others. Not called at a power cut.
-   * @returns what the machine keeps of it, such as its connections: a `Process`. Until the next process starts, that gets the messages
-   * and deadlines of this host, and may use the transport, the timers and the clocks of the ports. With any other value messages are lost
+   * @returns what the machine keeps of it, such as its connections: a `Process`. Until the next process
+   *   starts, that gets the messages and deadlines of this host, and may use the transport, the timers and
+   *   the clocks of the ports. With any other value messages are lost
    */
   killed?(): unknown;
   /**
@@ -209,8 +233,8 @@ export interface Process {
 export type ProcessFactory = (ports: Ports) => Process;
 
 /**
- * What the world must know of messages: always a digest for the trace hash, and bytes in runs that send messages as
- * bytes. Both kinds of run must give the same digests.
+ * What the world must know of messages: always a digest for the trace hash, and bytes in runs that send
+ * messages as bytes. Both kinds of run must give the same digests.
  */
 export interface Codec {
   /** 32 bits that differ when any field of the message differs (with the usual probability). */
@@ -222,7 +246,8 @@ export interface Codec {
   /** A short text for people, in traces: `append term 3 prev 17 +2`. */
   describe?(message: unknown): string;
   /**
-   * The kind of a message as one word: `append`. Default: its field `type`, or the first word of its description.
+   * The kind of a message as one word: `append`. Default: its field `type`, or the first word of its
+   * description.
    */
   label?(message: unknown): string;
   /**

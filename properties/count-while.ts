@@ -1,4 +1,7 @@
-/** How many numbers from 0 on, below `count`, pass the test. It must be false for all numbers after the first that fails. */
+/**
+ * How many numbers from 0 on, below `count`, pass the test. It must be false for all numbers after the first
+ * that fails.
+ */
 export function countWhile(count: number, passes: (i: number) => boolean): number {
   let low = 0;
   let high = count;

@@ -1,10 +1,13 @@
 /**
- * Violations as plain data. Reports, pages, stories, CI formats and repro files use these fields; none of them parses a sentence.
- * The property that finds a violation also writes its sentences, next to its rule.
+ * Violations as plain data. Reports, pages, stories, CI formats and repro files use these fields; none of
+ * them parses a sentence. The property that finds a violation also writes its sentences, next to its rule.
  */
 import type { Envelope, Observation } from '../core/observe.ts';
 
-/** Identifies an observation: its kind, and the fields that distinguish it from others of the same host and instant. */
+/**
+ * Identifies an observation: its kind, and the fields that distinguish it from others of the same host and
+ * instant.
+ */
 export interface ObservationReference {
   readonly kind: string;
   readonly [field: string]: string | number | boolean;
@@ -46,7 +49,9 @@ export function side(answer: string, reason: string, entry?: number): Side {
   return entry === undefined ? { answer, reason } : { answer, reason, entry };
 }
 
-/** The subject of a violation. A property may add values under the names that its users know: `{ order: 7 }`. */
+/**
+ * The subject of a violation. A property may add values under the names that its users know: `{ order: 7 }`.
+ */
 export interface About {
   /** The replication group, if the run has several. */
   readonly group?: number;
@@ -68,7 +73,10 @@ export interface About {
 
 /** A violation as a property reports it. */
 export interface Violation {
-  /** The broken rule of the property: a short name that never changes, `two-leaders`. Violations with the same rule are of the same kind. */
+  /**
+   * The broken rule of the property: a short name that never changes, `two-leaders`. Violations with the same
+   * rule are of the same kind.
+   */
   readonly rule: string;
   /** The event in one or two full sentences with the values. */
   readonly message: string;
@@ -77,7 +85,10 @@ export interface Violation {
   readonly about?: About;
   /** The observations that prove it. */
   readonly evidence?: readonly Evidence[];
-  /** More lines for the reader: the part of the history that is not linearizable, the difference of two values. */
+  /**
+   * More lines for the reader: the part of the history that is not linearizable, the difference of two
+   * values.
+   */
   readonly details?: readonly string[];
   /** Set if the answer to one operation is wrong. */
   readonly wrongAnswer?: WrongAnswer;
@@ -97,7 +108,10 @@ export interface Finding extends Omit<Violation, 'rule' | 'evidence'> {
   readonly evidence: readonly Evidence[];
 }
 
-/** Turns a report into a violation. A report that is only a sentence gets the rule '' until the observation that revealed it is known. */
+/**
+ * Turns a report into a violation. A report that is only a sentence gets the rule '' until the observation
+ * that revealed it is known.
+ */
 export function violationOf(
   given: string | Violation,
   evidence?: readonly Evidence[],
@@ -141,7 +155,8 @@ export function isReferredTo(reference: ObservationReference, observation: Obser
  * granted: (_, o, fail, at) => evidence(o, at, `granted the lease of ${o.name}`)
  * ```
  *
- * @param text what the host did, as the rest of a sentence that begins with its name; default: the observation's first fields
+ * @param text what the host did, as the rest of a sentence that begins with its name; default: the
+ *   observation's first fields
  */
 export function evidence(
   observation: Observation,

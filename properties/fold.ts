@@ -13,8 +13,9 @@ import {
 } from './property.ts';
 
 /**
- * Stops the fold with a violation. Never returns. A sentence is enough: `fail('applied 7 after 5')`. Structured data gives better
- * reports: expected and observed values, what the violation is about, and earlier observations as evidence (`evidence`).
+ * Stops the fold with a violation. Never returns. A sentence is enough: `fail('applied 7 after 5')`.
+ * Structured data gives better reports: expected and observed values, what the violation is about, and
+ * earlier observations as evidence (`evidence`).
  */
 export type Fail = (violation: string | Violation) => never;
 
@@ -39,7 +40,10 @@ export interface FoldSpec<S> {
   readonly on: {
     readonly [K in KnownObservation['kind']]?: FoldStep<S, ObservationOf<K>>;
   } & { readonly [kind: string]: FoldStep<S, CustomObservation> | undefined };
-  /** Called with the final state of each scope. For servers without observations, that is the result of `start`. */
+  /**
+   * Called with the final state of each scope. For servers without observations, that is the result of
+   * `start`.
+   */
   readonly end?: (state: S, fail: Fail) => void;
 }
 
@@ -100,8 +104,8 @@ class FoldStates<S> {
  * ```
  *
  * @param id letters, digits and `-`: the name in reports and repro files
- * @throws Error with code `BAD_SCENARIO`, and the correction in `next`, if the id is invalid, if no observation is handled, or if
- * a field has the wrong type: scenario files are loaded without a type check
+ * @throws Error with code `BAD_SCENARIO`, and the correction in `next`, if the id is invalid, if no
+ *   observation is handled, or if a field has the wrong type: scenario files are loaded without a type check
  */
 export function property<S>(id: string, spec: FoldSpec<S>): Property {
   checkSpec(id, spec);

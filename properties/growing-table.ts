@@ -1,9 +1,10 @@
 /**
- * Tables with small integer keys (log indexes, request numbers) that grow by doubling. Checkers run on every observation, and
- * maps with string keys and sparse arrays are too slow for that. Unwritten entries read 0.
+ * Tables with small integer keys (log indexes, request numbers) that grow by doubling. Checkers run on every
+ * observation, and maps with string keys and sparse arrays are too slow for that. Unwritten entries read 0.
  *
- * V8 stores up to 64 bytes inside the table's own object, and allocates more separately. A world has dozens of tables, many of
- * which stay empty. So all begin small, and grow at once to a size that is enough for a short run.
+ * V8 stores up to 64 bytes inside the table's own object, and allocates more separately. A world has dozens
+ * of tables, many of which stay empty. So all begin small, and grow at once to a size that is enough for a
+ * short run.
  */
 
 const PLACES_AT_FIRST = 8;

@@ -1,6 +1,6 @@
 /**
- * Properties of Raft, coordination, sessions, processes and histories; `property`, which defines your own; and `Watchers`, which
- * checks properties against observations.
+ * Properties of Raft, coordination, sessions, processes and histories; `property`, which defines your own;
+ * and `Watchers`, which checks properties against observations.
  */
 import { barrierNotEarly } from './raft/coordination/barrier-not-early.ts';
 import { barrierNotLate } from './raft/coordination/barrier-not-late.ts';
@@ -170,7 +170,9 @@ export type { BuiltInModels, ModelName, OpOf, ValueOf } from './history/lineariz
 export * from './history/linearizability/nondeterministic.ts';
 export * from './history/linearizability/models/register.ts';
 
-/** Properties of every run of Raft, including sessions and processes, but not linearizability and progress. */
+/**
+ * Properties of every run of Raft, including sessions and processes, but not linearizability and progress.
+ */
 export const raftSafety: readonly Property[] = [
   processAlive,
   electionSafety,

@@ -42,8 +42,8 @@ export class ObservedRun {
   }
 
   /**
-   * The only finding: its rule, what it is about, and its evidence (`lockGranted 4`: kind and log index). Checks that each
-   * observation exists at the instant and host that the evidence names.
+   * The only finding: its rule, what it is about, and its evidence (`lockGranted 4`: kind and log index).
+   * Checks that each observation exists at the instant and host that the evidence names.
    */
   only(): Pick<Finding, 'message'> & {
     readonly rule: string | undefined;
@@ -168,7 +168,10 @@ export class ObservedRun {
   }
 }
 
-/** A correct run: n0 leads term 1, falls behind and is replaced by n1, which overwrites the entry that only n0 had. */
+/**
+ * A correct run: n0 leads term 1, falls behind and is replaced by n1, which overwrites the entry that only n0
+ * had.
+ */
 export function emitCorrectRun(run: ObservedRun): ObservedRun {
   run.elect(0, 1, 0, 0, [0, 1]).store([0, 1], 1, 1).store([0, 1], 2, 1);
   run.commit(0, 2, 1, true).apply(0, 1, 1).apply(0, 2, 1);

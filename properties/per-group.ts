@@ -1,14 +1,15 @@
 /**
- * Runs with several groups. Each group has its own instance of every property and reach, which receives the observations of its
- * group and of the world. Findings name their group.
+ * Runs with several groups. Each group has its own instance of every property and reach, which receives the
+ * observations of its group and of the world. Findings name their group.
  *
- * Observations of a member contain its group. Observations of the world about a host (`crashed`, `started`, `healed` …) go to all
- * groups. Those about a file go to the group whose folder contains the file, because each group keeps to the folder named after
- * it. The root folder, which contains the names of these folders, concerns all groups, and so does the host's journal. Paths stay unchanged, because members
- * report the same ones.
+ * Observations of a member contain its group. Observations of the world about a host (`crashed`, `started`,
+ * `healed` …) go to all groups. Those about a file go to the group whose folder contains the file, because
+ * each group keeps to the folder named after it. The root folder, which contains the names of these folders,
+ * concerns all groups, and so does the host's journal. Paths stay unchanged, because members report the same
+ * ones.
  *
- * Observations with the number of an unknown group (a request to a group that does not exist) go only to properties that watch
- * across groups.
+ * Observations with the number of an unknown group (a request to a group that does not exist) go only to
+ * properties that watch across groups.
  */
 import type { Envelope, WorldObservation } from '../core/observe.ts';
 import { violationOf } from './finding.ts';
@@ -93,7 +94,10 @@ class SharedOfGroup implements Watch {
   }
 }
 
-/** The same property with an instance for each group of a run, if there are several. A property that watches across groups is returned unchanged. */
+/**
+ * The same property with an instance for each group of a run, if there are several. A property that watches
+ * across groups is returned unchanged.
+ */
 export function perGroup(property: Property): Property {
   if (property.acrossGroups === true) return property;
   return {

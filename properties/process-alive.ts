@@ -1,7 +1,7 @@
 /**
- * A process must not throw or hang, and must not stop for good without a reason. Only its disk can give one: the disk refused it
- * in this boot, or damage destroyed its identity. Whether a process throws depends on the seed, so a throw is a violation with a
- * repro, not an error in the use of the tool.
+ * A process must not throw or hang, and must not stop for good without a reason. Only its disk can give one:
+ * the disk refused it in this boot, or damage destroyed its identity. Whether a process throws depends on the
+ * seed, so a throw is a violation with a repro, not an error in the use of the tool.
  */
 import type { ObservationOf } from '../core/observe.ts';
 import { evidence, side } from './finding.ts';
@@ -34,7 +34,10 @@ export const processAlive: Property = {
   watch(context) {
     const nameOf = namesOf(context);
     const { groups } = context;
-    /** The disk of a file: the host's, or, in a run with several groups, the folder of one group ('': every file of the host). */
+    /**
+     * The disk of a file: the host's, or, in a run with several groups, the folder of one group ('': every
+     * file of the host).
+     */
     const diskOf = (node: number, file: string): string =>
       groups === undefined ? `${node}/` : `${node}/${topOf(file)}`;
     /** By disk: the boot in which it last refused an operation. */
@@ -51,7 +54,8 @@ export const processAlive: Property = {
           hostRefusedIn.set(e.node, e.boot);
         },
         journaled: (_o, e) => journaledIn.set(e.node, e.boot),
-        // A refusal in any group's folder ends the replay for all groups. In a checkpoint it concerns only that group.
+        // A refusal in any group's folder ends the replay for all groups. In a checkpoint it concerns only
+        // that group.
         journalFailed: (_o, e) => {
           const isReplay = journaledIn.get(e.node) !== e.boot;
           if (isReplay && hostRefusedIn.get(e.node) === e.boot) refusedIn.set(diskOf(e.node, ''), e.boot);

@@ -1,15 +1,18 @@
 /**
- * Liveness that a finite run can check (after TigerBeetle's VOPR: first safety, then heal a core and require liveness). These rules hold from the moment when
- * a quorum of hosts and its clients are healed, and again from the moment when all are:
+ * Liveness that a finite run can check (after TigerBeetle's VOPR: first safety, then heal a core and require
+ * liveness). These rules hold from the moment when a quorum of hosts and its clients are healed, and again
+ * from the moment when all are:
  *
- * - Every operation that a healed client invokes from then on ends *ok* within the bound. To give up is no progress. An operation that asks to wait
- *   (`op.waitUs`, `op.withinUs`) may take that much longer. One that asks for leadership to go to a server (`op.target`) need not succeed while that server is away.
+ * - Every operation that a healed client invokes from then on ends *ok* within the bound. To give up is no
+ *   progress. An operation that asks to wait (`op.waitUs`, `op.withinUs`) may take that much longer. One that
+ *   asks for leadership to go to a server (`op.target`) need not succeed while that server is away.
  * - An operation that was already waiting ends within the bound, in any way.
  * - Every healed server learns within the bound what was committed at the healing.
  *
- * Faults may have ended a session. Its client learns that after the healing, and that answer is accepted for operations invoked within the bound after
- * it. A server that lost its term and vote to disk damage (IDENTITY_LOST) stays away for good, and nothing is expected of it. The message of a
- * violation says what stood still: no leader, a leader that commits nothing, or a server left behind.
+ * Faults may have ended a session. Its client learns that after the healing, and that answer is accepted for
+ * operations invoked within the bound after it. A server that lost its term and vote to disk damage
+ * (IDENTITY_LOST) stays away for good, and nothing is expected of it. The message of a violation says what
+ * stood still: no leader, a leader that commits nothing, or a server left behind.
  */
 import { side, type Violation } from './finding.ts';
 import type { Envelope } from '../core/observe.ts';
@@ -55,8 +58,8 @@ export const progress: Property = {
 };
 
 /**
- * A client gives up a renewal when its lease ends, however short that is, and an arrival when others do not come. A close that is sent again, because its
- * answer was lost, finds no session.
+ * A client gives up a renewal when its lease ends, however short that is, and an arrival when others do not
+ * come. A close that is sent again, because its answer was lost, finds no session.
  */
 const mayBeGivenUp: ReadonlySet<unknown> = new Set(['renew', 'arrive', 'close']);
 
@@ -81,13 +84,19 @@ function watchProgress(context: WatchContext): Watch {
 
   let phase = '';
   let healedAt = Infinity;
-  /** By host: since when it has been healed; Infinity: it is not. Hosts of the healed quorum keep their time when all are healed. */
+  /**
+   * By host: since when it has been healed; Infinity: it is not. Hosts of the healed quorum keep their time
+   * when all are healed.
+   */
   const wholeSince = new Array<number>(hosts).fill(Infinity);
   /** The commit index that every healed server must know by healedAt + bound; 0: nothing left to check. */
   let target = 0;
   /** Who joins later has less time to catch up, and who leaves need not. */
   let membersAtHealing: readonly number[] = servers;
-  /** Operations that healed clients invoked since the healing, and earlier ones that asked to wait and were answered since. */
+  /**
+   * Operations that healed clients invoked since the healing, and earlier ones that asked to wait and were
+   * answered since.
+   */
   let askedSince = 0;
   /** Clients that ever asked for anything. */
   const askers = new Set<number>();
@@ -183,7 +192,8 @@ function watchProgress(context: WatchContext): Watch {
   const judgeAsked = (at: number): void => {
     // Of several groups some may be idle, while the clients ask others.
     if (context.groups !== undefined) return;
-    // A host that never invokes an operation (a resource that others write to) does not count as a client, unless no host does.
+    // A host that never invokes an operation (a resource that others write to) does not count as a client,
+    // unless no host does.
     const asks = (host: number): boolean => askers.size === 0 || askers.has(host);
     const clients = wholeSince.some((_, host) => isWhole(host) && host >= firstClient && asks(host));
     if (!clients || askedSince > 0 || hasFailed || at - healedAt < boundUs) return;

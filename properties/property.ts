@@ -1,6 +1,6 @@
 /**
- * A property subscribes to kinds of observation, keeps its own state, and reports violations. It must work incrementally and
- * never look back: a run makes hundreds of thousands of observations a second.
+ * A property subscribes to kinds of observation, keeps its own state, and reports violations. It must work
+ * incrementally and never look back: a run makes hundreds of thousands of observations a second.
  */
 import type { CustomObservation, Envelope, KnownObservation, ObservationOf } from '../core/observe.ts';
 import type { About, Evidence, Violation, WrongAnswer } from './finding.ts';
@@ -16,7 +16,10 @@ export interface GroupFacts {
   readonly voters: readonly number[];
 }
 
-/** Facts about an error besides its message. They are not part of the observation `threw`, because stack traces differ between runtimes. */
+/**
+ * Facts about an error besides its message. They are not part of the observation `threw`, because stack
+ * traces differ between runtimes.
+ */
 export interface ThrownError {
   /** File and line: `stock.ts:3`. */
   readonly place?: string | undefined;
@@ -36,7 +39,10 @@ export interface WatchContext {
   readonly firstClient?: number | undefined;
   /** The names of the hosts, by number. Default: servers n0, n1 …, clients c0, c1 … */
   readonly hostNames?: readonly string[] | undefined;
-  /** The groups of a run with several. A property that watches across groups gets all of them, any other the one that its instance watches. */
+  /**
+   * The groups of a run with several. A property that watches across groups gets all of them, any other the
+   * one that its instance watches.
+   */
   readonly groups?: readonly GroupFacts[] | undefined;
   /** The bound for progress after a healing. */
   readonly progressBoundUs: number;
@@ -51,13 +57,14 @@ export interface WatchContext {
   /** Long computations must call this regularly. Otherwise they count as events that do not end. */
   readonly onProgress?: (() => void) | undefined;
   /**
-   * An object that several properties of a run share (the log book), created once. If it is a `Watch`, it is subscribed when it
-   * is created, so it receives each observation before the properties that use it.
+   * An object that several properties of a run share (the log book), created once. If it is a `Watch`, it is
+   * subscribed when it is created, so it receives each observation before the properties that use it.
    */
   shared<T>(key: string, make: () => T): T;
   /**
    * Reports a violation. Later ones of the same property are ignored.
-   * @param violation a sentence is enough. Its rule is then named after the kind of observation that revealed it
+   * @param violation a sentence is enough. Its rule is then named after the kind of observation that revealed
+   *   it
    * @param evidence this and the following are for a violation that is only a sentence
    */
   fail(
@@ -106,7 +113,10 @@ export interface Property {
   readonly needs: Need;
   /** Whether one instance watches all groups of a run. Default: each group has its own instance. */
   readonly acrossGroups?: boolean;
-  /** Whether it needs what only recorded runs tell of programs, such as their requests to databases. This costs time. */
+  /**
+   * Whether it needs what only recorded runs tell of programs, such as their requests to databases. This
+   * costs time.
+   */
   readonly hearsNotes?: boolean;
   watch(context: WatchContext): Watch;
 }

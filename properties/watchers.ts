@@ -15,15 +15,18 @@ import {
 /** The facts about the watched run. */
 export type RunFacts = Omit<WatchContext, 'shared' | 'fail' | 'undecided' | 'judged'>;
 
-/** The subscribers of a kind: the owners of all handlers ever added (−1: shared), and the handlers that are still active, in that order. */
+/**
+ * The subscribers of a kind: the owners of all handlers ever added (−1: shared), and the handlers that are
+ * still active, in that order.
+ */
 interface Audience {
   readonly all: { readonly owner: number; readonly handle: OwnHandler }[];
   live: OwnHandler[];
 }
 
 /**
- * Checks the properties of one run. Each observation goes only to the handlers of its kind, in the order of the properties.
- * Sending every observation to every property would halve the speed of a simulation.
+ * Checks the properties of one run. Each observation goes only to the handlers of its kind, in the order of
+ * the properties. Sending every observation to every property would halve the speed of a simulation.
  */
 export class Watchers {
   /** The first violation of each property, in order of detection. */
@@ -32,7 +35,10 @@ export class Watchers {
   readonly undecided: { property: string; message: string }[] = [];
   /** The number of observations so far. */
   observations = 0;
-  /** The number of operations that properties received, and that they judged. An operation counts once for each property. */
+  /**
+   * The number of operations that properties received, and that they judged. An operation counts once for
+   * each property.
+   */
   shownOperations = 0;
   judgedOperations = 0;
 
@@ -102,8 +108,8 @@ export class Watchers {
   }
 
   private handlersOf(kind: string): readonly OwnHandler[] | undefined {
-    // Most observations are of these kinds. Engines compare with literals one by one, in a fraction of the time of a table
-    // lookup.
+    // Most observations are of these kinds. Engines compare with literals one by one, in a fraction of the
+    // time of a table lookup.
     switch (kind) {
       case 'applied':
         return this.applied.live;
@@ -153,8 +159,8 @@ export class Watchers {
   private contextOf(owner: number): WatchContext {
     const { id } = this.properties[owner] as Property;
     const { facts } = this;
-    // Field by field, because a spread takes a microsecond, and each property of each world has a context. The type ensures that
-    // no field is missing.
+    // Field by field, because a spread takes a microsecond, and each property of each world has a context.
+    // The type ensures that no field is missing.
     const context: { readonly [K in keyof Required<WatchContext>]: WatchContext[K] } = {
       servers: facts.servers,
       hosts: facts.hosts,

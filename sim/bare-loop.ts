@@ -1,4 +1,7 @@
-/** The event loop without a system, to measure what the world itself costs for each event. The benchmark prints its rate. */
+/**
+ * The event loop without a system, to measure what the world itself costs for each event. The benchmark
+ * prints its rate.
+ */
 import { Scheduler } from './scheduler.ts';
 import type { Entry } from './scheduler.ts';
 import { streamOf } from './random.ts';
@@ -8,8 +11,8 @@ import { Trace } from './trace.ts';
 const PENDING = 1_000;
 
 /**
- * Processes `events` entries of a queue of 1,000. Each costs a random draw, a step of the hash, and a new entry up to 65 ms
- * later.
+ * Processes `events` entries of a queue of 1,000. Each costs a random draw, a step of the hash, and a new
+ * entry up to 65 ms later.
  * @returns 24 bits of the hash, so that the engine cannot optimise the work away
  */
 export function runBareLoop(events: number): number {

@@ -1,4 +1,7 @@
-/** A small system for tests of the world: servers send each other a growing number every 10 ms and write it to disk, clients read it. */
+/**
+ * A small system for tests of the world: servers send each other a growing number every 10 ms and write it to
+ * disk, clients read it.
+ */
 import type { Codec, Envelope, Observation, Ports, Process } from '../core/ports.ts';
 import type { Fault } from './faults.ts';
 import type { Episode, WorldPlan } from './plan.ts';

@@ -1,13 +1,13 @@
 /**
  * The clocks of a host.
  *
- * Fault model: the rate of a monotonic clock is constant between two events of the plan, but may be too fast or too slow. It
- * never jumps or goes back, and continues during pauses, crashes and restarts. The scenario limits its drift (ρ). Leases and
- * timers may rely on that limit alone. A wall clock drifts in the same way, starts wrong, and may be set to any value at any
- * time, as by an operator or a daemon.
+ * Fault model: the rate of a monotonic clock is constant between two events of the plan, but may be too fast
+ * or too slow. It never jumps or goes back, and continues during pauses, crashes and restarts. The scenario
+ * limits its drift (ρ). Leases and timers may rely on that limit alone. A wall clock drifts in the same way,
+ * starts wrong, and may be set to any value at any time, as by an operator or a daemon.
  *
- * All arithmetic is on integers: local(t) = base + (t − t0) + trunc((t − t0) · ppm / 10^6), exact as long as (t − t0) · ppm is
- * below 2^53 (250 hours at 1 %).
+ * All arithmetic is on integers: local(t) = base + (t − t0) + trunc((t − t0) · ppm / 10^6), exact as long as
+ * (t − t0) · ppm is below 2^53 (250 hours at 1 %).
  */
 export class HostClock {
   /** The current drift in parts per million. */
@@ -20,7 +20,8 @@ export class HostClock {
   /**
    * @param driftPpm rate 1 + driftPpm/10^6; above −10^6
    * @param wallOffsetUs the wall clock at virtual time 0
-   * @param originUs the monotonic clock at virtual time 0. It differs between hosts, so that comparing their clocks fails
+   * @param originUs the monotonic clock at virtual time 0. It differs between hosts, so that comparing their
+   *   clocks fails
    */
   constructor(driftPpm: number, wallOffsetUs: number, originUs: number) {
     this.driftPpm = checked(driftPpm);
@@ -40,8 +41,9 @@ export class HostClock {
   }
 
   /**
-   * The first microsecond of virtual time at which the monotonic clock has reached `localUs`, if its rate does not change again.
-   * Rounding down would wake a process too early, and it would set the same deadline for ever.
+   * The first microsecond of virtual time at which the monotonic clock has reached `localUs`, if its rate
+   * does not change again. Rounding down would wake a process too early, and it would set the same deadline
+   * for ever.
    */
   worldTimeOf(localUs: number): number {
     const wanted = localUs - this.localBase;
@@ -67,8 +69,8 @@ export class HostClock {
   }
 
   /**
-   * How far the clock advances in this virtual time. A negative drift is subtracted, because adding a negative number could give
-   * −0, which V8 does not store as a small integer.
+   * How far the clock advances in this virtual time. A negative drift is subtracted, because adding a
+   * negative number could give −0, which V8 does not store as a small integer.
    */
   private passed(elapsed: number): number {
     const { driftPpm: ppm } = this;

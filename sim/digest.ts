@@ -1,7 +1,7 @@
 /**
- * Digests of plain data, for messages and observations without a digest of their own. Values that differ in any integer, string,
- * flag or field name get different digests (with the usual probability of 32 bits). Equal values get the same digest on every
- * machine.
+ * Digests of plain data, for messages and observations without a digest of their own. Values that differ in
+ * any integer, string, flag or field name get different digests (with the usual probability of 32 bits).
+ * Equal values get the same digest on every machine.
  */
 import type { Codec } from '../core/ports.ts';
 import { isMapOrSet } from '../core/text/realms.ts';
@@ -18,9 +18,9 @@ export function mixed(h: number, value: number): number {
 }
 
 /**
- * A cache of digest steps for names. Every replica makes the same observations of an entry, and hashing the names letter by
- * letter would take most of the time. A step depends only on the previous digest and the name. The name is part of the key,
- * because the kinds of all observations follow the same digest.
+ * A cache of digest steps for names. Every replica makes the same observations of an entry, and hashing the
+ * names letter by letter would take most of the time. A step depends only on the previous digest and the
+ * name. The name is part of the key, because the kinds of all observations follow the same digest.
  */
 const STEPS = 16_384;
 const stepFrom = new Int32Array(STEPS);
@@ -112,7 +112,10 @@ function mixedItems(h: number, items: Iterable<unknown> & { readonly size: numbe
   return x;
 }
 
-/** A 32-bit digest of plain data: numbers, strings, booleans, arrays, bytes, maps and objects, in their given order. */
+/**
+ * A 32-bit digest of plain data: numbers, strings, booleans, arrays, bytes, maps and objects, in their given
+ * order.
+ */
 export function digestOfData(value: unknown): number {
   return mixedValue(0x5bd1e995, value, 0);
 }

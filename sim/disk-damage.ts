@@ -1,17 +1,17 @@
 /**
  * Damage to durable bytes: rot and misdirected writes.
  *
- * **Rot.** Bits flip, or a sector's content is lost, long after an fsync covered it. Nothing reports it. It shows
- * when the file is read: at the next boot, or when a follower needs a snapshot. Large fleets see this every day
- * (Bairavasundaram and others, "An Analysis of Data Corruption in the Storage Stack", FAST 2008).
+ * **Rot.** Bits flip, or a sector's content is lost, long after an fsync covered it. Nothing reports it. It
+ * shows when the file is read: at the next boot, or when a follower needs a snapshot. Large fleets see this
+ * every day (Bairavasundaram and others, "An Analysis of Data Corruption in the Storage Stack", FAST 2008).
  *
  * **Misdirected writes.** A drive writes data to the wrong place. There it replaces good bytes, with good
  * checksums; at the right place the old content stays. So both places are damaged.
  *
- * **Where.** Only on hosts of the *fault atlas* in the plan, at most ⌊(voters − 1) / 2⌋, because no protocol can
- * restore what a majority has lost. And only in data that the log's last fsync but one had covered. Nothing durable
- * vouches for newer data yet, so a recovery could not tell its loss from a torn tail. Files that the plan names
- * (snapshots) may rot at once, because each has a checksum of the whole.
+ * **Where.** Only on hosts of the *fault atlas* in the plan, at most ⌊(voters − 1) / 2⌋, because no protocol
+ * can restore what a majority has lost. And only in data that the log's last fsync but one had covered.
+ * Nothing durable vouches for newer data yet, so a recovery could not tell its loss from a torn tail. Files
+ * that the plan names (snapshots) may rot at once, because each has a checksum of the whole.
  */
 import type { Random } from '../core/ports.ts';
 import { sectorBytes } from './disk-overwrites.ts';

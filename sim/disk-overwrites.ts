@@ -1,7 +1,7 @@
 /**
  * Overwritten durable bytes. Until an fsync has covered them, a power cut leaves the new or the old ones,
- * separately for each 512-byte sector, since drives reorder. After a failed fsync, a sector stays in doubt until it
- * is written again.
+ * separately for each 512-byte sector, since drives reorder. After a failed fsync, a sector stays in doubt
+ * until it is written again.
  */
 import type { Words } from './distributions.ts';
 
@@ -11,7 +11,10 @@ export const sectorBytes = 512;
 /** Sectors by their number. */
 export type Sectors = Map<number, Uint8Array>;
 
-/** Saves the current content of the sectors of `[from, to)`, unless it is saved already. Bytes past `length` are ignored. */
+/**
+ * Saves the current content of the sectors of `[from, to)`, unless it is saved already. Bytes past `length`
+ * are ignored.
+ */
 export function keepSectors(
   kept: Sectors,
   bytes: Uint8Array,
@@ -49,7 +52,10 @@ export class Overwrites {
       this.#lost.delete(sector);
   }
 
-  /** An fsync has completed. @param since the sectors that it covered and that were overwritten after it had started */
+  /**
+   * An fsync has completed.
+   * @param since the sectors that it covered and that were overwritten after it had started
+   */
   synced(since: Sectors | null): void {
     for (const sector of [...this.#old.keys()])
       if (!this.#lost.has(sector) && since?.has(sector) !== true) this.#old.delete(sector);

@@ -1,38 +1,39 @@
 /**
  * A simulated disk, and what a system must survive on it.
  *
- * **Written is not durable.** `append` and `truncate` change the page cache, which readers see at once. Only an
- * fsync that *started after* a write makes it durable, and only when it completes. Bytes appended while it runs
- * wait for the next one. Real kernels promise no more.
+ * **Written is not durable.** `append` and `truncate` change the page cache, which readers see at once. Only
+ * an fsync that *started after* a write makes it durable, and only when it completes. Bytes appended while it
+ * runs wait for the next one. Real kernels promise no more.
  *
- * **Names are not durable either.** A created, renamed or removed file, and a new folder, is only in the page cache
- * until an fsync of its folder completes that started after the change. Syncing the file does not keep its name.
- * Systems that forget the folder lose whole files (Pillai and others, "All file systems are not created equal",
- * OSDI 2014).
+ * **Names are not durable either.** A created, renamed or removed file, and a new folder, is only in the page
+ * cache until an fsync of its folder completes that started after the change. Syncing the file does not keep
+ * its name. Systems that forget the folder lose whole files (Pillai and others, "All file systems are not
+ * created equal", OSDI 2014).
  *
- * **A crash of the process** loses nothing, because the page cache is the kernel's. What was not durable still is
- * not, but the next boot can read it. If a recovery relies on it, the next power cut exposes the mistake. Fsyncs in
- * flight end with the process, without a result.
+ * **A crash of the process** loses nothing, because the page cache is the kernel's. What was not durable
+ * still is not, but the next boot can read it. If a recovery relies on it, the next power cut exposes the
+ * mistake. Fsyncs in flight end with the process, without a result.
  *
- * **A power cut** loses or tears data. Each 512-byte sector that was not durable survives or not, independently,
- * because drives reorder. A lost sector holds zeros or old garbage. The file's length may survive its bytes, so a
- * hole can lie inside a file; or the file is shorter than what was written. Durable bytes of a sector stay. Of the
- * changes to names, a prefix survives, as in a journal. What is there after the cut is durable.
+ * **A power cut** loses or tears data. Each 512-byte sector that was not durable survives or not,
+ * independently, because drives reorder. A lost sector holds zeros or old garbage. The file's length may
+ * survive its bytes, so a hole can lie inside a file; or the file is shorter than what was written. Durable
+ * bytes of a sector stay. Of the changes to names, a prefix survives, as in a journal. What is there after
+ * the cut is durable.
  *
- * **Disks of ordinary programs are kinder** (`DiskPlan.tears`): of appended data only the end is lost, so a file has no
- * holes. Linux's usual file systems write data before the new length of its file (ext4 with `data=ordered`), and many
- * programs rely on it.
+ * **Disks of ordinary programs are kinder** (`DiskPlan.tears`): of appended data only the end is lost, so a
+ * file has no holes. Linux's usual file systems write data before the new length of its file (ext4 with
+ * `data=ordered`), and many programs rely on it.
  *
  * **Overwritten durable bytes** are the old or the new ones after a power cut: disk-overwrites.ts.
  *
- * **An fsync takes time**, drawn from the plan. A fault may stall it for longer than an election. Several may be in
- * flight, and may complete in any order. Every fsync uses the same number of draws, so that a stall does not change
- * later ones.
+ * **An fsync takes time**, drawn from the plan. A fault may stall it for longer than an election. Several may
+ * be in flight, and may complete in any order. Every fsync uses the same number of draws, so that a stall
+ * does not change later ones.
  *
- * **An fsync may fail** (EIO) during a fault. What it should have covered stays readable, but no later fsync of
- * that file makes it durable: kernels mark such pages clean, and the next fsync reports success anyway (Rebello and
- * others, "Can Applications Recover from fsync Failures?", ATC 2020). Only bytes that are written again can become
- * durable.
+ * **An fsync may fail** (EIO) during a fault. What it should have covered stays readable, but no later fsync
+ * of that file makes it durable: kernels mark such pages clean, and the next fsync reports success anyway
+ * (Rebello and others, "Can Applications Recover from fsync Failures?", ATC 2020). Only bytes that are
+ * written again can become durable.
  *
  * **The disk may be full** (ENOSPC): an append writes what fits, and fails; nothing new can be created. Space
  * returns when the fault ends.
@@ -89,7 +90,10 @@ interface FolderNode {
   notes: DiskEntry['notes'] | null;
 }
 
-/** The content of a file, without its name. A renamed file keeps its node, and so does a removed one that is still open. */
+/**
+ * The content of a file, without its name. A renamed file keeps its node, and so does a removed one that is
+ * still open.
+ */
 class FileNode implements FolderNode {
   readonly id: number;
   notes: DiskEntry['notes'] | null = null;
@@ -159,7 +163,10 @@ function folderOf(path: string): string {
   return slash < 0 ? '' : path.slice(0, slash);
 }
 
-/** Whether `folderOf(path)` is this folder. It allocates nothing, because a disk may hold the files of thousands of groups. */
+/**
+ * Whether `folderOf(path)` is this folder. It allocates nothing, because a disk may hold the files of
+ * thousands of groups.
+ */
 function isIn(folder: string, path: string): boolean {
   const from = folder === '' ? 0 : folder.length + 1;
   return (
@@ -211,7 +218,8 @@ export class SimDisk {
   private changes: NameChange[] = [];
   private changesMade = 0;
   /**
-   * The newest change to several folders. It becomes durable only together with all earlier ones, as in a journal.
+   * The newest change to several folders. It becomes durable only together with all earlier ones, as in a
+   * journal.
    */
   private lastShared = 0;
   private readonly inFlight: Request[] = [];
@@ -223,16 +231,19 @@ export class SimDisk {
   private failing = 0;
   private room = Infinity;
   private fillings = 0;
-  /** Part of the paths that may rot at once. Null: this disk is never damaged, so nothing is kept for that. */
+  /**
+   * Part of the paths that may rot at once. Null: this disk is never damaged, so nothing is kept for that.
+   */
   private readonly rotsAtOnce: string | null;
   private readonly leavesHoles: boolean;
 
   /**
    * @param fsync how long an fsync takes
    * @param random the stream for the duration of fsyncs
-   * @param tears the stream for power cuts. It is separate, so that the number of torn sectors does not change later fsyncs
-   * @param rotsAtOnce if damage is planned: files whose path contains this text may be damaged as soon as they are durable (none
-   * if it is empty)
+   * @param tears the stream for power cuts. It is separate, so that the number of torn sectors does not
+   *   change later fsyncs
+   * @param rotsAtOnce if damage is planned: files whose path contains this text may be damaged as soon as
+   *   they are durable (none if it is empty)
    * @param leavesHoles whether a power cut loses any sectors of appended data, or only its end
    */
   constructor(
@@ -402,7 +413,10 @@ export class SimDisk {
     if (power) this.cutPower();
   }
 
-  /** Fsyncs that are in flight, or start before `atUs` (virtual time), complete at that time or later. Of several stalls, the longest counts. */
+  /**
+   * Fsyncs that are in flight, or start before `atUs` (virtual time), complete at that time or later. Of
+   * several stalls, the longest counts.
+   */
   stallUntil(atUs: number): void {
     if (atUs <= this.stalledUntilUs) return;
     this.stalledUntilUs = atUs;
@@ -420,7 +434,10 @@ export class SimDisk {
     }
   }
 
-  /** For the mounted disk: a name changed in the page cache. @param isShared whether the change concerns several folders */
+  /**
+   * For the mounted disk: a name changed in the page cache.
+   * @param isShared whether the change concerns several folders
+   */
   change(
     kind: NameChange['kind'],
     path: string,
@@ -511,7 +528,10 @@ export class SimDisk {
     this.bytesWritten += bytes.length;
   }
 
-  /** For the mounted disk: truncates a file to `length`, and saves the removed bytes that an fsync or the drive still has. */
+  /**
+   * For the mounted disk: truncates a file to `length`, and saves the removed bytes that an fsync or the
+   * drive still has.
+   */
   truncate(node: FileNode, length: number): void {
     if (length >= node.length) return;
     for (const request of this.inFlight) {
@@ -639,7 +659,8 @@ function makeBytesDurable(node: FileNode, done: Request): void {
     node.overwrites?.synced(done.since);
   }
   const { content } = done;
-  // If a truncation is lost, the file gets back the longest content that an fsync covered since the truncation before.
+  // If a truncation is lost, the file gets back the longest content that an fsync covered since the
+  // truncation before.
   if (done.truncations > node.truncationsSynced) node.image = content;
   else if (content !== null && content.length > (node.image?.length ?? 0)) node.image = content;
   node.truncationsSynced = done.truncations;

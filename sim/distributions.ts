@@ -1,8 +1,10 @@
 /**
- * Distributions of integers, without `Math.log`, because it differs between versions of Node. Durations are in microseconds.
+ * Distributions of integers, without `Math.log`, because it differs between versions of Node. Durations are
+ * in microseconds.
  *
- * Each function uses a fixed number of draws, whether it needs them or not, so that changing a rate never affects later draws.
- * One draw decides both "whether" and "how much": if a uniform u is below a threshold T, it is uniform below T.
+ * Each function uses a fixed number of draws, whether it needs them or not, so that changing a rate never
+ * affects later draws. One draw decides both "whether" and "how much": if a uniform u is below a threshold T,
+ * it is uniform below T.
  */
 import type { Random } from '../core/ports.ts';
 import type { DelaySpec } from './plan.ts';
@@ -69,7 +71,10 @@ export function drawDelay(spec: DelaySpec, stream: Words): number {
   return drawFrom(delayTable(spec), stream);
 }
 
-/** The natural logarithm of x ≥ 1. It uses only additions, multiplications and divisions, whose results IEEE 754 defines exactly. */
+/**
+ * The natural logarithm of x ≥ 1. It uses only additions, multiplications and divisions, whose results IEEE
+ * 754 defines exactly.
+ */
 function naturalLog(x: number): number {
   const ln2 = 0.6931471805599453;
   let halvings = 0;
@@ -97,13 +102,15 @@ const SCALE = 65536;
 const exponentialQuantiles: Int32Array = (() => {
   const table = new Int32Array(CELLS + 1);
   for (let i = 0; i < CELLS; i += 1) table[i] = Math.floor(SCALE * naturalLog(CELLS / (CELLS - i)) + 0.5);
-  // The last cell extends to infinity, with a mean of one above its start. A cell of twice that length has the same mean.
+  // The last cell extends to infinity, with a mean of one above its start. A cell of twice that length has
+  // the same mean.
   table[CELLS] = (table[CELLS - 1] as number) + 2 * SCALE;
   return table;
 })();
 
 /**
- * An exponentially distributed duration, interpolated between the quantiles of a table; at most about 9 means. One draw.
+ * An exponentially distributed duration, interpolated between the quantiles of a table; at most about 9
+ * means. One draw.
  * @param meanUs an integer from 0 to 10^10
  */
 export function drawExponential(meanUs: number, stream: Words): number {

@@ -1,9 +1,9 @@
 /**
- * The effects of faults on the world. Effects are counted: a link that two episodes cut works again when both have
- * ended, and a host that two keep down boots when both have ended.
+ * The effects of faults on the world. Effects are counted: a link that two episodes cut works again when both
+ * have ended, and a host that two keep down boots when both have ended.
  *
- * Healing a quorum stops every episode through `limitTo`: only the healed hosts, and the links among them, recover.
- * The rest stays broken until everything is healed.
+ * Healing a quorum stops every episode through `limitTo`: only the healed hosts, and the links among them,
+ * recover. The rest stays broken until everything is healed.
  */
 import type { Damage, DamageKind } from './disk-damage.ts';
 import type { FaultControl, LinkWeather } from './faults.ts';
@@ -100,7 +100,10 @@ export class Effects {
   }
 }
 
-/** The effects that one episode's fault can use, with its own random numbers. Records whether they have any effect. */
+/**
+ * The effects that one episode's fault can use, with its own random numbers. Records whether they have any
+ * effect.
+ */
 export class EpisodeControl implements FaultControl {
   readonly servers: number;
   readonly hosts: number;

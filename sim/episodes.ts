@@ -1,10 +1,10 @@
 /**
  * The life of fault episodes: wait for an instant or a trigger, choose the hosts, start, tick, end.
  *
- * A trigger counts events that match its pattern, and starts its episode at the nth. The results of triggers and
- * selectors are recorded, and a replay uses them: the same hosts, at the same instant. If the trigger fires at that
- * instant again, the start keeps its place among the instant's events, and the hash is the same. If it does not,
- * because the code has changed, the fault starts after them.
+ * A trigger counts events that match its pattern, and starts its episode at the nth. The results of triggers
+ * and selectors are recorded, and a replay uses them: the same hosts, at the same instant. If the trigger
+ * fires at that instant again, the start keeps its place among the instant's events, and the hash is the
+ * same. If it does not, because the code has changed, the fault starts after them.
  */
 import type { Observation, Random } from '../core/ports.ts';
 import type { Effects } from './effects.ts';
@@ -58,13 +58,15 @@ interface Trigger {
 export type Announce = (host: number, observation: Observation) => void;
 
 export class Episodes {
-  /** Results of triggers and selectors, in order. No hosts: there was no result, and a replay keeps that too. */
+  /**
+   * Results of triggers and selectors, in order. No hosts: there was no result, and a replay keeps that too.
+   */
   readonly resolutions: Resolution[] = [];
   /** Episodes started, by fault; every fault of the scenario is included. */
   readonly fired = Object.create(null) as Record<string, number>;
   /**
-   * When triggers begin to count sends, fsyncs and observations; Infinity for never. Checked before every call, so
-   * that inactive triggers cost nothing.
+   * When triggers begin to count sends, fsyncs and observations; Infinity for never. Checked before every
+   * call, so that inactive triggers cost nothing.
    */
   sendsCountFromUs = Infinity;
   fsyncsCountFromUs = Infinity;
@@ -153,8 +155,8 @@ export class Episodes {
   }
 
   /**
-   * Whether a queue entry still has something to do; checked before it becomes an event. For a start, this chooses
-   * the hosts, and if a selector finds none, the episode ends here.
+   * Whether a queue entry still has something to do; checked before it becomes an event. For a start, this
+   * chooses the hosts, and if a selector finds none, the episode ends here.
    */
   concerns(kind: number, place: number, nowUs: number): boolean {
     const running = this.all[place] as Running;
@@ -210,7 +212,8 @@ export class Episodes {
   }
 
   /**
-   * Healing: nothing starts any more, and active episodes stop. An episode has ended when all its hosts are healed.
+   * Healing: nothing starts any more, and active episodes stop. An episode has ended when all its hosts are
+   * healed.
    * @param healed the hosts that recover
    */
   endAll(healed: readonly number[], nowUs: number): void {
@@ -233,7 +236,9 @@ export class Episodes {
     this.refresh();
   }
 
-  /** The trigger did not fire, or the selector found no host. It may be different after a change of the code. */
+  /**
+   * The trigger did not fire, or the selector found no host. It may be different after a change of the code.
+   */
   private cameToNothing({ episode }: Running, nowUs: number): void {
     if ('match' in episode.when || 'select' in episode.target) {
       this.resolutions.push({ episode: episode.id, atUs: nowUs, hosts: [] });

@@ -1,7 +1,7 @@
 /**
- * A fault class: how its episodes are drawn into a plan, and what starting and stopping one does to the world. The built-in
- * classes are in `nemesis/`, one file for each resource. Scenarios can bring their own, because the world runs any object of this
- * type.
+ * A fault class: how its episodes are drawn into a plan, and what starting and stopping one does to the
+ * world. The built-in classes are in `nemesis/`, one file for each resource. Scenarios can bring their own,
+ * because the world runs any object of this type.
  */
 import type { Random } from '../core/ports.ts';
 import type { DamageKind } from './disk-damage.ts';
@@ -23,8 +23,8 @@ export interface DrawContext {
 }
 
 /**
- * The actions of a fault on the world. Cuts, pauses, crashes and changes of the weather are *counted*: a link that two episodes cut
- * works again when both have ended. Times are virtual.
+ * The actions of a fault on the world. Cuts, pauses, crashes and changes of the weather are *counted*: a link
+ * that two episodes cut works again when both have ended. Times are virtual.
  */
 export interface FaultControl {
   readonly servers: number;
@@ -35,16 +35,22 @@ export interface FaultControl {
   /** Cuts the one-way link. Messages in flight still arrive. */
   cut(from: number, to: number): void;
   mend(from: number, to: number): void;
-  /** Adds to the loss, duplication, reordering (ppm) and delay (µs) of a one-way link. Call it with negated numbers to undo that. */
+  /**
+   * Adds to the loss, duplication, reordering (ppm) and delay (µs) of a one-way link. Call it with negated
+   * numbers to undo that.
+   */
   weather(from: number, to: number, change: LinkWeather): void;
   /**
-   * Takes a host down. `power` false: only the process dies, and the page cache survives. `power` true: a power cut, which loses
-   * or tears unsynced data.
+   * Takes a host down. `power` false: only the process dies, and the page cache survives. `power` true: a
+   * power cut, which loses or tears unsynced data.
    */
   crash(host: number, power: boolean): void;
   /** Restarts a host with the next boot number, once no episode keeps it down. */
   restart(host: number): void;
-  /** Kills one child process of the host's program with SIGKILL, chosen at random. Does nothing if there is none. */
+  /**
+   * Kills one child process of the host's program with SIGKILL, chosen at random. Does nothing if there is
+   * none.
+   */
   killChild(host: number): void;
   /** Pauses the process, as a stop-the-world garbage collection does: inputs wait, clocks continue. */
   pause(host: number): void;
@@ -53,7 +59,10 @@ export interface FaultControl {
   drift(host: number, deltaPpm: number): void;
   /** Moves the wall clock at once. */
   jumpWall(host: number, deltaUs: number): void;
-  /** Delays every fsync of this host that is in flight, or starts in the next `durationUs`, until that time is over. Healing the host ends it. */
+  /**
+   * Delays every fsync of this host that is in flight, or starts in the next `durationUs`, until that time is
+   * over. Healing the host ends it.
+   */
   stallFsync(host: number, durationUs: number): void;
   /** Makes fsyncs of this host fail. Each call with `true` needs one with `false`. */
   failFsyncs(host: number, on: boolean): void;
@@ -79,8 +88,8 @@ export interface Fault {
   /** The effect in a sentence, for `stormglass list --all`. */
   readonly sentence?: string;
   /**
-   * Whether it damages durable data on hosts of the atlas. If a plan damages more than a minority, properties that assume
-   * `damage<=f` are switched off.
+   * Whether it damages durable data on hosts of the atlas. If a plan damages more than a minority, properties
+   * that assume `damage<=f` are switched off.
    */
   readonly damages?: boolean;
   /** Draws the episodes of this class for a run. Absent if a nemesis draws for several classes. */
@@ -89,14 +98,17 @@ export interface Fault {
   start(control: FaultControl, hosts: readonly number[], episode: Episode): void;
   /** Ends an episode, also if healing ends it early. It must undo exactly what `start` did. */
   stop(control: FaultControl, hosts: readonly number[], episode: Episode): void;
-  /** While an episode is active, `tick` is called at this interval of virtual time, with `n` from 1 (flapping links). Absent: never. */
+  /**
+   * While an episode is active, `tick` is called at this interval of virtual time, with `n` from 1 (flapping
+   * links). Absent: never.
+   */
   readonly tickEveryUs?: number;
   tick?(control: FaultControl, hosts: readonly number[], episode: Episode, n: number): void;
 }
 
 /**
- * Draws the episodes of several fault classes on one time line, such as a storm of crashes and partitions. A `Fault` that draws
- * its own episodes does not need one.
+ * Draws the episodes of several fault classes on one time line, such as a storm of crashes and partitions. A
+ * `Fault` that draws its own episodes does not need one.
  */
 export interface Nemesis {
   /** The classes that it may draw. Each must occur in a campaign. */
@@ -107,6 +119,9 @@ export interface Nemesis {
 
 /** The selectors of a scenario. They receive every observation through `observe`. */
 export interface Selectors {
-  /** The hosts for a name such as `leader`; empty if there are none now. The result must depend only on the observations so far, and on `random`. */
+  /**
+   * The hosts for a name such as `leader`; empty if there are none now. The result must depend only on the
+   * observations so far, and on `random`.
+   */
   resolve(name: string, random: Random, plan: WorldPlan): readonly number[];
 }

@@ -1,4 +1,7 @@
-/** Shows the watchdog that an event makes progress. Compiling a program, or starting a database, takes long, and must not look like an endless loop. */
+/**
+ * Shows the watchdog that an event makes progress. Compiling a program, or starting a database, takes long,
+ * and must not look like an endless loop.
+ */
 let beat = (): void => {};
 
 /** Calls `listener` at each step of such work. */

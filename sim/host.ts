@@ -1,11 +1,12 @@
 /**
  * A host: a machine with clocks, a disk and one process.
  *
- * Fault model: between two events, the process may die (its page cache survives) or lose power (unsynced data is
- * lost or torn). It boots again later with the same disk and clocks, a higher boot number and empty memory. After the
- * death of a process, its machine may go on with a part of it, such as its connections (`Process.killed`). A host may
- * also be paused for seconds, as by a garbage collection or a hypervisor: its clocks and its disk go on, and inputs
- * wait in order. The process cannot notice. A process that throws is stopped as if killed.
+ * Fault model: between two events, the process may die (its page cache survives) or lose power (unsynced data
+ * is lost or torn). It boots again later with the same disk and clocks, a higher boot number and empty
+ * memory. After the death of a process, its machine may go on with a part of it, such as its connections
+ * (`Process.killed`). A host may also be paused for seconds, as by a garbage collection or a hypervisor: its
+ * clocks and its disk go on, and inputs wait in order. The process cannot notice. A process that throws is
+ * stopped as if killed.
  */
 import type { Observation, Ports, Process } from '../core/ports.ts';
 import type { HostClock } from './clocks.ts';
@@ -53,7 +54,10 @@ export class Host {
   boot = 0;
   /** The boot whose process runs here, paused or not; 0 for none. */
   running = 0;
-  /** The boot whose ports reach the timers and the network. After a process was killed, what it left still uses them. */
+  /**
+   * The boot whose ports reach the timers and the network. After a process was killed, what it left still
+   * uses them.
+   */
   connected = 0;
   /** Gets the messages and timers: the process, or what a killed one left to its machine. */
   process: Process | null = null;
@@ -145,7 +149,8 @@ export function portsOf(host: Host, around: Surroundings): Ports {
     },
     note: note && ((observation) => note(host, observation)),
     isTold: around.isTold,
-    // Not a getter: V8 would keep it with the shape of this object, and so the whole world until the next full collection.
+    // Not a getter: V8 would keep it with the shape of this object, and so the whole world until the next
+    // full collection.
     disk: host.disk.mount(),
   };
 }

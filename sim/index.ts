@@ -1,4 +1,6 @@
-/** The simulated world, for systems other than the built-in replica: plans, faults, random streams, worlds. */
+/**
+ * The simulated world, for systems other than the built-in replica: plans, faults, random streams, worlds.
+ */
 export { World, EVENTS_PER_INSTANT_MAX } from './world.ts';
 export type {
   DeliveredMessage,

@@ -1,6 +1,7 @@
 /**
- * Runs two worlds of one plan step by step, to check that the seed alone decides a run. If a system uses outside
- * randomness, a real clock or an undefined order, the two differ at some event, and this finds the first one.
+ * Runs two worlds of one plan step by step, to check that the seed alone decides a run. If a system uses
+ * outside randomness, a real clock or an undefined order, the two differ at some event, and this finds the
+ * first one.
  */
 import { kindNames } from './events.ts';
 import type { World } from './world.ts';

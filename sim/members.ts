@@ -1,7 +1,8 @@
 /**
- * Tracks the members of the system under test, which it reports itself: `emit({ kind: 'members', members: [2, 3, 4] })`. The last
- * report counts, from any host. Without one, all servers are members. The healed quorum must consist of members. During a change
- * of members there may be two lists, `[[0, 1, 2], [2, 3, 4]]`, and a majority of each is healed.
+ * Tracks the members of the system under test, which it reports itself:
+ * `emit({ kind: 'members', members: [2, 3, 4] })`. The last report counts, from any host. Without one, all
+ * servers are members. The healed quorum must consist of members. During a change of members there may be two
+ * lists, `[[0, 1, 2], [2, 3, 4]]`, and a majority of each is healed.
  */
 import type { Observation, Random } from '../core/ports.ts';
 import type { WorldPlan } from './plan.ts';
@@ -34,7 +35,10 @@ export class Members {
     this.lists = lists as readonly (readonly number[])[];
   }
 
-  /** The hosts that are healed first: the planned ones, and as many more members as a majority of each list needs. Decided at the first call. */
+  /**
+   * The hosts that are healed first: the planned ones, and as many more members as a majority of each list
+   * needs. Decided at the first call.
+   */
   quorum(): readonly number[] {
     if (this.healed !== null) return this.healed;
     const chosen = [...this.plan.phases.quorum];

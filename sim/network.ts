@@ -1,14 +1,16 @@
 /**
  * The network between hosts.
  *
- * Fault model: datagrams on one-way links. A message may be lost or duplicated. Its delay comes from a distribution
- * with a tail, and it may be held back so that later ones overtake it. A link can be cut in one direction or both.
- * A cut loses messages that are sent during it; those in flight still arrive, perhaps long after the cut. Damaged frames
- * fail their checksum and are dropped, so content never changes unnoticed. Episodes add to the loss, duplication,
- * reordering and delay of single links; the base rates of the plan stay when they end.
+ * Fault model: datagrams on one-way links. A message may be lost or duplicated. Its delay comes from a
+ * distribution with a tail, and it may be held back so that later ones overtake it. A link can be cut in one
+ * direction or both. A cut loses messages that are sent during it; those in flight still arrive, perhaps long
+ * after the cut. Damaged frames fail their checksum and are dropped, so content never changes unnoticed.
+ * Episodes add to the loss, duplication, reordering and delay of single links; the base rates of the plan
+ * stay when they end.
  *
- * Every link has its own random stream, and uses the same number of draws for every message, lost or not. So the
- * fate of message n of a link does not depend on anything else, and a replay can freeze it by its name, (link, n).
+ * Every link has its own random stream, and uses the same number of draws for every message, lost or not. So
+ * the fate of message n of a link does not depend on anything else, and a replay can freeze it by its name,
+ * (link, n).
  */
 import type { LinkWeather } from './faults.ts';
 import type { Decision, NetworkPlan } from './plan.ts';

@@ -1,7 +1,7 @@
 /**
- * The plan: everything about a run that is decided before it starts, as plain data. It is drawn from the seed (scenarios/), and
- * can be printed, edited, shrunk, and replayed after the code has changed. Decisions about single messages come from the link's
- * random stream during the run, unless `decisions` freezes them.
+ * The plan: everything about a run that is decided before it starts, as plain data. It is drawn from the seed
+ * (scenarios/), and can be printed, edited, shrunk, and replayed after the code has changed. Decisions about
+ * single messages come from the link's random stream during the run, unless `decisions` freezes them.
  */
 
 import type { Schedule } from './explore/schedule.ts';
@@ -17,7 +17,10 @@ export interface DelaySpec {
   readonly tailMaxUs: number;
 }
 
-/** The behaviour of every link at all times, even when everything is healed. Rates are in parts per million: 10,000 is 1 %. */
+/**
+ * The behaviour of every link at all times, even when everything is healed. Rates are in parts per million:
+ * 10,000 is 1 %.
+ */
 export interface NetworkPlan {
   /** How long a message takes. */
   readonly delay: DelaySpec;
@@ -36,24 +39,30 @@ export interface DiskPlan {
   /** How long an fsync takes. */
   readonly fsync: DelaySpec;
   /**
-   * If damage is planned: files whose path contains this text may be damaged as soon as they are durable, because they have a
-   * checksum of the whole (snapshots).
+   * If damage is planned: files whose path contains this text may be damaged as soon as they are durable,
+   * because they have a checksum of the whole (snapshots).
    */
   readonly rotsAtOnce?: string;
   /**
-   * What a power cut loses of the data that no fsync has covered. `false`: all of it. `'ends'`: each file from some point on.
-   * Default: any sectors.
+   * What a power cut loses of the data that no fsync has covered. `false`: all of it. `'ends'`: each file
+   * from some point on. Default: any sectors.
    */
   readonly tears?: false | 'ends';
 }
 
-/** The monotonic clock's rate is 1 + driftPpm/10^6. The wall clock starts at wallOffsetUs, and drifts in the same way. */
+/**
+ * The monotonic clock's rate is 1 + driftPpm/10^6. The wall clock starts at wallOffsetUs, and drifts in the
+ * same way.
+ */
 export interface ClockPlan {
   readonly driftPpm: number;
   readonly wallOffsetUs: number;
 }
 
-/** Hosts by number, or a selector of the scenario. The selector chooses hosts when the fault starts, and the result is recorded. */
+/**
+ * Hosts by number, or a selector of the scenario. The selector chooses hosts when the fault starts, and the
+ * result is recorded.
+ */
 export type Target = { readonly hosts: readonly number[] } | { readonly select: string };
 
 /** The events that a trigger counts. `host` absent: any server. */
@@ -70,8 +79,8 @@ export type When =
   | { readonly match: Pattern; readonly nth: number; readonly afterUs: number; readonly delayUs: number };
 
 /**
- * One fault, from start to end. With a trigger and the target `{select: 'matched'}`, it hits the host whose event matched. The
- * fault class defines the integers in `args` (bits of a partition, a drift, …).
+ * One fault, from start to end. With a trigger and the target `{select: 'matched'}`, it hits the host whose
+ * event matched. The fault class defines the integers in `args` (bits of a partition, a drift, …).
  */
 export interface Episode {
   readonly id: number;
@@ -84,8 +93,8 @@ export interface Episode {
 }
 
 /**
- * There are faults until `weatherUs`. Then `quorum` is healed, and judged for `quorumUs`. Then everything is healed for `allUs`.
- * A length of 0 skips the phase.
+ * There are faults until `weatherUs`. Then `quorum` is healed, and judged for `quorumUs`. Then everything is
+ * healed for `allUs`. A length of 0 skips the phase.
  */
 export interface PhasePlan {
   readonly weatherUs: number;
@@ -100,7 +109,10 @@ export interface WorldPlan {
   readonly seed: number;
   readonly servers: number;
   readonly clients: number;
-  /** Servers that never start, and that the others do not know. A shrunk run leaves out what its violation does not need. Default: none. */
+  /**
+   * Servers that never start, and that the others do not know. A shrunk run leaves out what its violation
+   * does not need. Default: none.
+   */
   readonly absent?: readonly number[] | undefined;
   /** The names of the hosts, servers first. Default: n0, n1 …, clients c0, c1 … */
   readonly hostNames?: readonly string[] | undefined;
@@ -119,8 +131,8 @@ export interface WorldPlan {
 }
 
 /**
- * A frozen outcome of one message: the nth (from 1) on a link. `drop` loses it, `delayUs` replaces its delay, and `copies` is how
- * often it arrives.
+ * A frozen outcome of one message: the nth (from 1) on a link. `drop` loses it, `delayUs` replaces its delay,
+ * and `copies` is how often it arrives.
  */
 export interface Decision {
   /** `from>to`. */
@@ -131,7 +143,10 @@ export interface Decision {
   readonly copies?: number;
 }
 
-/** The result of a trigger and a selector in a run, so that a repro can repeat it. No hosts: there was no result. */
+/**
+ * The result of a trigger and a selector in a run, so that a repro can repeat it. No hosts: there was no
+ * result.
+ */
 export interface Resolution {
   readonly episode: number;
   /** Virtual time at which the fault started, or at which it was certain that it would not. */

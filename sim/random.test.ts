@@ -3,7 +3,10 @@ import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
 import { Stream, streamOf } from './random.ts';
 
-/** Counts pairs of election timeouts (150–300 ms) from two streams that differ by less than 2 ms, which often splits the vote. */
+/**
+ * Counts pairs of election timeouts (150–300 ms) from two streams that differ by less than 2 ms, which often
+ * splits the vote.
+ */
 function nearTies(a: Stream, b: Stream, pairs: number): number {
   let near = 0;
   for (let i = 0; i < pairs; i += 1) {
@@ -33,7 +36,8 @@ describe('streams', () => {
     ['neighbouring seeds', streamOf(7, '0/election/1'), streamOf(8, '0/election/1')],
     ['seeds that differ beyond 32 bits', streamOf(7, '0/election/1'), streamOf(7 + 2 ** 32, '0/election/1')],
   ])('of %s have as many equal draws as expected', (_name, a, b) => {
-    // Expected: 20,000 · (1 − (1 − 2/150)²) ≈ 530. With a linear seeding, there would be none, or only such pairs.
+    // Expected: 20,000 · (1 − (1 − 2/150)²) ≈ 530. With a linear seeding, there would be none, or only such
+    // pairs.
     const near = nearTies(a, b, 20_000);
     expect(near).toBeGreaterThan(430);
     expect(near).toBeLessThan(640);

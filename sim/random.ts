@@ -1,12 +1,13 @@
 /**
- * Random numbers. Every purpose has its own stream, derived from the run's seed and an ASCII name such as `0/network/2>4` (group
- * first; hosts are numbered servers first, then clients). So another draw in one part of a run never changes the draws of other
- * parts.
+ * Random numbers. Every purpose has its own stream, derived from the run's seed and an ASCII name such as
+ * `0/network/2>4` (group first; hosts are numbered servers first, then clients). So another draw in one part
+ * of a run never changes the draws of other parts.
  *
- * The generator is xor128 (Marsaglia, Xorshift RNGs, 2003). It is written out here, because every message takes five draws, and a
- * library's closures cost more than the draw. The generator is linear over GF(2). With linear seeding, the draws of two names that
- * differ in one letter would always differ by a constant, and the spelling of a name could decide a split vote. So the state comes
- * from a non-linear mixer of seed and name (multiplications modulo 2^32 between rotations, finished as in MurmurHash3).
+ * The generator is xor128 (Marsaglia, Xorshift RNGs, 2003). It is written out here, because every message
+ * takes five draws, and a library's closures cost more than the draw. The generator is linear over GF(2).
+ * With linear seeding, the draws of two names that differ in one letter would always differ by a constant,
+ * and the spelling of a name could decide a split vote. So the state comes from a non-linear mixer of seed
+ * and name (multiplications modulo 2^32 between rotations, finished as in MurmurHash3).
  */
 import type { Random } from '../core/ports.ts';
 
@@ -46,7 +47,8 @@ export class Stream implements Random {
 
   /** An integer in [0, bound); bound from 1 to 2^31. One draw. */
   below(bound: number): number {
-    // The product may exceed 2^53 and be rounded, but never up to bound·2^32, because it differs from that by at least `bound`.
+    // The product may exceed 2^53 and be rounded, but never up to bound·2^32, because it differs from that by
+    // at least `bound`.
     return Math.floor(((this.int32() >>> 0) * bound) / 4294967296);
   }
 
@@ -89,8 +91,8 @@ export function stateOf(seed: number, name: string): StreamState {
   let w = finish(y ^ Math.imul(z, 0x5851f42d));
   for (let i = 0; i < name.length; i += 1) {
     const c = name.charCodeAt(i) + 1;
-    // Each word mixes in the letter multiplied by itself and by its neighbour, so that the states of two names never differ by a
-    // constant.
+    // Each word mixes in the letter multiplied by itself and by its neighbour, so that the states of two
+    // names never differ by a constant.
     x = Math.imul(x ^ c, 0x2c1b3c6d);
     x = ((x << 13) | (x >>> 19)) + y;
     y = Math.imul(y ^ x, 0x297a2d39);
@@ -136,7 +138,8 @@ export class Streams {
   }
 
   /**
-   * From now on, the numbers of every stream also depend on the salt. Numbers that were already drawn stay the same.
+   * From now on, the numbers of every stream also depend on the salt. Numbers that were already drawn stay
+   * the same.
    * @param salt an integer of at least 0
    */
   reseed(salt: number): void {

@@ -1,7 +1,7 @@
 /**
- * Detects work that a process leaves to the JavaScript runtime. A world handles its events synchronously, one by one. A timer, a
- * socket or a promise that a process leaves behind runs after the simulated run, if at all. The world cannot see that, so it asks
- * a `Runtime`.
+ * Detects work that a process leaves to the JavaScript runtime. A world handles its events synchronously, one
+ * by one. A timer, a socket or a promise that a process leaves behind runs after the simulated run, if at
+ * all. The world cannot see that, so it asks a `Runtime`.
  */
 import type { Observation } from '../core/ports.ts';
 
@@ -37,11 +37,14 @@ export interface HandledEvent {
 
 /** Detects work that a process leaves to the runtime. */
 export interface Runtime {
-  /** Whether there is any since the last call of `left`. A world reads this after each event, and calls `left` only if it is true. */
+  /**
+   * Whether there is any since the last call of `left`. A world reads this after each event, and calls `left`
+   * only if it is true.
+   */
   pending: boolean;
   /**
-   * The work that the current event left to the runtime, as an error that says where; null if there is none. It is cancelled as
-   * far as possible.
+   * The work that the current event left to the runtime, as an error that says where; null if there is none.
+   * It is cancelled as far as possible.
    * @throws Error if an observer left it, not the process
    */
   left(event: HandledEvent): Error | null;

@@ -1,11 +1,11 @@
 /**
- * The event queue. Entries are plain data (an integer kind, a host, two integers, a body), not closures, so that worlds can be
- * inspected and compared, and the loop stays fast. Entries are ordered by virtual time, then by the order in which they were
- * scheduled.
+ * The event queue. Entries are plain data (an integer kind, a host, two integers, a body), not closures, so
+ * that worlds can be inspected and compared, and the loop stays fast. Entries are ordered by virtual time,
+ * then by the order in which they were scheduled.
  *
- * Most entries are due soon after they are scheduled, while those of faults wait for minutes. So the next entries form a short,
- * ordered linked list (the chain), where adding and removing is cheap. The others wait in a 4-ary heap, and are all due after the
- * chain.
+ * Most entries are due soon after they are scheduled, while those of faults wait for minutes. So the next
+ * entries form a short, ordered linked list (the chain), where adding and removing is cheap. The others wait
+ * in a 4-ary heap, and are all due after the chain.
  */
 
 /** 2^52: entries that are scheduled "last" come after all ordinary ones of the same time. */

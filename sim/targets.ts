@@ -1,6 +1,7 @@
 /**
- * Defines when a fault starts and which hosts it hits: constructors for the plan's `When`, `Pattern` and `Target`. Triggers make
- * rare moments common: a crash at a random instant hardly ever hits an fsync of 0.1–1 ms.
+ * Defines when a fault starts and which hosts it hits: constructors for the plan's `When`, `Pattern` and
+ * `Target`. Triggers make rare moments common: a crash at a random instant hardly ever hits an fsync of 0.1–1
+ * ms.
  */
 import type { Random } from '../core/ports.ts';
 import type { Pattern, Target, When } from './plan.ts';
@@ -33,8 +34,8 @@ export interface Moment {
 }
 
 /**
- * An fsync is in flight. The delay stays below the shortest fsync of the default disk (100 µs), so that the fault comes
- * in the middle of it.
+ * An fsync is in flight. The delay stays below the shortest fsync of the default disk (100 µs), so that the
+ * fault comes in the middle of it.
  */
 export const inFsync: Moment = { match: { on: 'fsync' }, delayUs: [0, 90], nthMax: 24 };
 
@@ -69,14 +70,19 @@ export const atTransfer: Moment = {
   nthMax: 1,
 };
 
-/** A server went by other members: first the leader that changes them. The entry that says so is on few disks. */
+/**
+ * A server went by other members: first the leader that changes them. The entry that says so is on few disks.
+ */
 export const atChange: Moment = {
   match: { on: 'observation', kind: 'membersChanged' },
   delayUs: [0, 200],
   nthMax: 1,
 };
 
-/** The same, at any step of a change. Each member tells each of the three steps, and the leader tells it first. */
+/**
+ * The same, at any step of a change. Each member tells each of the three steps, and the leader tells it
+ * first.
+ */
 export const inChange: Moment = { ...atChange, delayUs: [0, 2_000], nthMax: 12 };
 
 /** Draws the trigger of a moment, armed from `afterUs` on. Always two draws. */

@@ -1,9 +1,9 @@
 /**
  * The timers of one host: deadlines on its local clock, one per key.
  *
- * A replica moves its deadline with every message. So the queue has at most one live entry per key, no later than
- * the deadline, and a later deadline does not move it. If the entry comes up too early, it is scheduled again.
- * Entries that an earlier deadline has replaced carry an old generation, and are skipped.
+ * A replica moves its deadline with every message. So the queue has at most one live entry per key, no later
+ * than the deadline, and a later deadline does not move it. If the entry comes up too early, it is scheduled
+ * again. Entries that an earlier deadline has replaced carry an old generation, and are skipped.
  */
 import type { HostClock } from './clocks.ts';
 import { TIMER } from './events.ts';
@@ -26,7 +26,10 @@ export class HostTimers {
   private readonly host: number;
   private readonly clock: HostClock;
   private readonly scheduler: Scheduler;
-  /** By key, up to the highest that was ever set. A host uses a handful: servers low ones, clients the highest as well. */
+  /**
+   * By key, up to the highest that was ever set. A host uses a handful: servers low ones, clients the highest
+   * as well.
+   */
   private readonly timers: (Timer | null)[] = [];
 
   constructor(host: number, clock: HostClock, scheduler: Scheduler) {
@@ -35,7 +38,10 @@ export class HostTimers {
     this.scheduler = scheduler;
   }
 
-  /** Sets or moves a deadline. @throws RangeError for a key outside 0 … 63, or a time that is not a number below 2^53 */
+  /**
+   * Sets or moves a deadline.
+   * @throws RangeError for a key outside 0 … 63, or a time that is not a number below 2^53
+   */
   set(key: number, localUs: number, nowUs: number): void {
     const timer = this.timers[key] ?? this.timerFor(key);
     if (!(localUs < Number.MAX_SAFE_INTEGER)) {
@@ -75,7 +81,10 @@ export class HostTimers {
     for (const timer of this.timers) if (timer !== null) this.aimTimer(timer, nowUs);
   }
 
-  /** A queue entry is due. @returns whether the deadline of `key` has been reached; it stays set until `cancel` */
+  /**
+   * A queue entry is due.
+   * @returns whether the deadline of `key` has been reached; it stays set until `cancel`
+   */
   isDue(key: number, generation: number, nowUs: number): boolean {
     const timer = this.timers[key];
     if (timer == null || generation !== timer.generation) return false;
@@ -89,8 +98,8 @@ export class HostTimers {
   private aimTimer(timer: Timer, nowUs: number): void {
     const { deadline, looksAt } = timer;
     if (deadline === NONE) return;
-    // Usually the queue looks before the clock has reached the deadline. Then there is no need to compute when it
-    // will.
+    // Usually the queue looks before the clock has reached the deadline. Then there is no need to compute
+    // when it will.
     if (looksAt !== NONE && this.clock.monotonicAt(looksAt) < deadline) return;
     const due = this.clock.worldTimeOf(deadline);
     const at = due > nowUs ? due : nowUs;

@@ -1,6 +1,6 @@
 /**
- * Records which episodes had an effect. A partition that cuts no message, a crash of an idle process, or a full
- * disk without writes shows no more than a run without faults.
+ * Records which episodes had an effect. A partition that cuts no message, a crash of an idle process, or a
+ * full disk without writes shows no more than a run without faults.
  */
 import type { LinkWeather } from './faults.ts';
 
@@ -15,8 +15,8 @@ export class Touch {
 }
 
 /**
- * Events of a host that an episode can affect: it missed a message while it was down; an input waited while it was paused; it handled an event by
- * its clocks; an fsync began, or failed; the disk was full.
+ * Events of a host that an episode can affect: it missed a message while it was down; an input waited while
+ * it was paused; it handled an event by its clocks; an fsync began, or failed; the disk was full.
  */
 export type Met = 'missed' | 'held' | 'worked' | 'syncing' | 'failed' | 'full';
 

@@ -1,11 +1,11 @@
 /**
- * The trace hash: one rolling value over every event of a run, so that two different runs have different hashes.
- * Each event adds its time, number, host, kind and a digest of its payload. Applied entries and answers are added
- * too, because a wrong state may not show in a message soon. A checkpoint every 1,000 events helps to find where
- * two runs differ.
+ * The trace hash: one rolling value over every event of a run, so that two different runs have different
+ * hashes. Each event adds its time, number, host, kind and a digest of its payload. Applied entries and
+ * answers are added too, because a wrong state may not show in a message soon. A checkpoint every 1,000
+ * events helps to find where two runs differ.
  *
- * It has two lanes of 32 bits with different multipliers, because BigInt would cost 90 ns per event. 24 bits of
- * each are shown, as 12 hex digits.
+ * It has two lanes of 32 bits with different multipliers, because BigInt would cost 90 ns per event. 24 bits
+ * of each are shown, as 12 hex digits.
  */
 
 /** Events between two checkpoints. */

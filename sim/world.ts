@@ -1,15 +1,15 @@
 /**
- * A world: hosts, clients, network, disks and clocks in one process, driven by one queue. The plan and its seed
- * decide everything.
+ * A world: hosts, clients, network, disks and clocks in one process, driven by one queue. The plan and its
+ * seed decide everything.
  *
  * Fault model: anything that may happen to a distributed system except lies, at instants between events
- * (network.ts, disk.ts, host.ts, clocks.ts). Faults last until the plan's first phase ends. Then a quorum is healed
- * while the rest stays broken, so that progress can be checked; then everything is healed. The base loss,
- * duplication and reordering of every link never end.
+ * (network.ts, disk.ts, host.ts, clocks.ts). Faults last until the plan's first phase ends. Then a quorum is
+ * healed while the rest stays broken, so that progress can be checked; then everything is healed. The base
+ * loss, duplication and reordering of every link never end.
  *
- * One event: the queue gives its entry and the clock moves. Out-of-date entries are skipped. The event gets its
- * number and is added to the trace hash. The host's process handles it, and what the process emits goes to the
- * observer. Events never interrupt each other.
+ * One event: the queue gives its entry and the clock moves. Out-of-date entries are skipped. The event gets
+ * its number and is added to the trace hash. The host's process handles it, and what the process emits goes
+ * to the observer. Events never interrupt each other.
  */
 import { isError } from '../core/text/realms.ts';
 import type { Codec, DiskError, Envelope, Observation, Ports, Process } from '../core/ports.ts';
@@ -60,7 +60,10 @@ export const EVENTS_PER_INSTANT_MAX = 100_000;
  */
 const ORIGIN_BOUND_US = 100_000_000;
 
-/** For `DiskPlan.tears`: every question whether something survives is answered by the first choice, which is no. */
+/**
+ * For `DiskPlan.tears`: every question whether something survives is answered by the first choice, which is
+ * no.
+ */
 const nothingSurvives: Words = { int32: () => 0, u32: () => 0, below: () => 0, between: (min) => min };
 
 /** One event as text. */
@@ -86,7 +89,10 @@ export interface SentMessage {
   readonly to: number;
   /** Its position on its link, from 1. */
   readonly number: number;
-  /** Number of copies on their way; 0: lost. A copy may still be lost if its host is down or its frame damaged. */
+  /**
+   * Number of copies on their way; 0: lost. A copy may still be lost if its host is down or its frame
+   * damaged.
+   */
   readonly copies: number;
   /** How long its first copy takes, in microseconds. */
   readonly delayUs: number;
@@ -98,8 +104,8 @@ export interface SentMessage {
 }
 
 /**
- * Another future for the same past: the run is the same up to event `seq`, and later random numbers also depend on
- * `salt`.
+ * Another future for the same past: the run is the same up to event `seq`, and later random numbers also
+ * depend on `salt`.
  */
 export interface ReseedAt {
   /** The first event, from 1, that uses the other random numbers. */
@@ -121,8 +127,8 @@ export interface WorldSpec {
   readonly faults: readonly Fault[];
   readonly selectors?: Selectors | undefined;
   /**
-   * Receives every observation of processes and of the world. The envelope is reused. Observations without a host
-   * have node 0.
+   * Receives every observation of processes and of the world. The envelope is reused. Observations without a
+   * host have node 0.
    */
   readonly observe: (observation: Observation, envelope: Envelope, kind: string) => void;
   /** Frozen outcomes of single messages. */
@@ -317,8 +323,8 @@ export class World {
   }
 
   /**
-   * Runs until the given virtual time (default: the plan's end), or until the world is stopped. May be called again
-   * with a later time.
+   * Runs until the given virtual time (default: the plan's end), or until the world is stopped. May be called
+   * again with a later time.
    */
   run(untilUs: number = this.lengthUs): void {
     this.untilUs = untilUs;
@@ -326,7 +332,10 @@ export class World {
     if (!this.stopped && this.now < untilUs) this.now = untilUs;
   }
 
-  /** Handles the next event. @returns false if there is none before the end of the run, or the world was stopped */
+  /**
+   * Handles the next event.
+   * @returns false if there is none before the end of the run, or the world was stopped
+   */
   step(): boolean {
     const queue = this.scheduler;
     while (!this.stopped && queue.hasUntil(this.untilUs)) {
@@ -367,7 +376,10 @@ export class World {
     return this.hosts[host]?.up ?? false;
   }
 
-  /** Cuts the power of a host now, without a fault of the plan. It stays down until `startAgain`. @internal */
+  /**
+   * Cuts the power of a host now, without a fault of the plan. It stays down until `startAgain`.
+   * @internal
+   */
   cutPower(id: number): void {
     // An event of its own, as a fault is: stories order by events.
     this.begin(0, FAULT_START, id);
@@ -378,7 +390,8 @@ export class World {
   }
 
   /**
-   * Boots a host after `cutPower`. Its random numbers depend on the number of boots alone, not on what it drew before.
+   * Boots a host after `cutPower`. Its random numbers depend on the number of boots alone, not on what it
+   * drew before.
    * @internal
    */
   startAgain(id: number): void {
@@ -610,7 +623,10 @@ export class World {
     if (answer !== undefined) this.refusePromise(answer);
   }
 
-  /** Work after its event is outside the simulation. @throws Error for a promise, whose rejection would not be handled */
+  /**
+   * Work after its event is outside the simulation.
+   * @throws Error for a promise, whose rejection would not be handled
+   */
   private refusePromise(answer: unknown): void {
     if (typeof answer !== 'object' || answer === null || !('then' in answer)) return;
     const { then } = answer;
@@ -707,9 +723,9 @@ export class World {
   }
 
   /**
-   * Observations that messages and times already show are left out of the hash, because they cost time. That holds
-   * for the replicas of this package. Other systems that emit these kinds show in the hash by their messages,
-   * timers and fsyncs.
+   * Observations that messages and times already show are left out of the hash, because they cost time. That
+   * holds for the replicas of this package. Other systems that emit these kinds show in the hash by their
+   * messages, timers and fsyncs.
    */
   private hashObservation(kind: string, observation: Observation): void {
     const { trace } = this;

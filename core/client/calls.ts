@@ -8,9 +8,9 @@ import type { OwnOperation } from './outputs.ts';
 import type { GivenUp } from './withdrawal.ts';
 
 /**
- * A client can ask for an operation of the machine, or for `transfer`, which gives leadership to the replica `target`.
- * A transfer ends *ok* with `{ leader: target }`, or with `{ error: 'BAD_TARGET' }` if the target is not a voter.
- * Until then the client tries again.
+ * A client can ask for an operation of the machine, or for `transfer`, which gives leadership to the replica
+ * `target`. A transfer ends *ok* with `{ leader: target }`, or with `{ error: 'BAD_TARGET' }` if the target
+ * is not a voter. Until then the client tries again.
  */
 export type ClientOperation =
   | Operation
@@ -18,8 +18,8 @@ export type ClientOperation =
   /** Asks who belongs to the group: `ToldMembers`. */
   | { readonly f: 'members' }
   /**
-   * Gives the group other members. It ends *ok* with the members in force, and with `error` if these are not the wished ones. `replaces` is the `since` of the
-   * members that they replace.
+   * Gives the group other members. It ends *ok* with the members in force, and with `error` if these are not
+   * the wished ones. `replaces` is the `since` of the members that they replace.
    */
   | {
       readonly f: 'changeMembers';
@@ -59,7 +59,9 @@ export interface Attempt {
 }
 
 export type CallState =
-  /** No attempt may be made yet: there is no session, too many calls are in flight, or older ones are queued. */
+  /**
+   * No attempt may be made yet: there is no session, too many calls are in flight, or older ones are queued.
+   */
   | 'waiting'
   /** Waits for the replica's boot. */
   | 'hello'
@@ -72,7 +74,9 @@ export type CallState =
   /** Told to wait. The final answer comes by itself, or to the attempt at `dueUs`. */
   | 'parked';
 
-/** A request in progress: an operation, a read outside the log, or the client's own `open` and `keepAlive`. */
+/**
+ * A request in progress: an operation, a read outside the log, or the client's own `open` and `keepAlive`.
+ */
 export class Call {
   /** `group`: it concerns the group itself, not its data. */
   readonly kind: 'operation' | 'read' | 'group' | 'open' | 'keepAlive';
@@ -123,8 +127,8 @@ export function isOutsideLog({ kind }: Call): boolean {
 }
 
 /**
- * Whether the call queues when the log has no room. Operations that free resources have reserved places, and the
- * client's own calls are few.
+ * Whether the call queues when the log has no room. Operations that free resources have reserved places, and
+ * the client's own calls are few.
  */
 export function waitsItsTurn({ kind, op }: Call): boolean {
   return kind === 'operation' && !frees(op as Operation);

@@ -271,7 +271,8 @@ describe('with a full log', () => {
     bench.reply(fourth!, { version: 5 });
     const next = bench.request();
     expect(next.command).toMatchObject({ number: 3 });
-    // It has its turn all the same, before who came after it, and hears meanwhile what the attempt is told that waits.
+    // It has its turn all the same, before who came after it, and hears meanwhile what the attempt is told
+    // that waits.
     bench.submit(5);
     bench.reply(next, { version: 6 });
     const turn = bench.request();
@@ -331,7 +332,8 @@ describe('with a full log', () => {
   });
 
   test('many operations that compete for few places are served in order', () => {
-    // The leader has room for 4 commands, and answers after 10 ms. Two clients start 60 operations each: 120 operations take 300 ms.
+    // The leader has room for 4 commands, and answers after 10 ms. Two clients start 60 operations each: 120
+    // operations take 300 ms.
     const benches = [new Bench(), new Bench({ node: 10 })];
     const inLog: { bench: Bench; request: Sent; at: number }[] = [];
     for (const bench of benches) {
@@ -390,7 +392,8 @@ describe('a session that cannot be opened', () => {
 });
 
 describe('silence', () => {
-  // Otherwise each hello makes the answer to the previous one worthless, and with a high latency none is ever in time.
+  // Otherwise each hello makes the answer to the previous one worthless, and with a high latency none is ever
+  // in time.
   test('a welcome is accepted after the attempt has timed out', () => {
     const bench = new Bench();
     bench.submit(1);

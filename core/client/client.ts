@@ -1,26 +1,28 @@
 /**
- * A client of the replicated machine, without I/O of its own. Operations, messages and wake-ups go in; messages,
- * completions and the next wake-up come out.
+ * A client of the replicated machine, without I/O of its own. Operations, messages and wake-ups go in;
+ * messages, completions and the next wake-up come out.
  *
- * Every attempt of an operation carries the same command: session, number, and what was acknowledged when the *first*
- * attempt was sent (session.ts). The dispatcher chooses the replica.
+ * Every attempt of an operation carries the same command: session, number, and what was acknowledged when
+ * the *first* attempt was sent (session.ts). The dispatcher chooses the replica.
  *
- * **Waiting.** An acquire of a held lock, or an arrival at a barrier, is first answered with "waits". The final
- * answer goes to the same attempt. It may be lost, so the client repeats the request every second. Such an
- * operation may take as long as it asked to wait, plus the usual 5 s.
+ * **Waiting.** An acquire of a held lock, or an arrival at a barrier, is first answered with "waits". The
+ * final answer goes to the same attempt. It may be lost, so the client repeats the request every second. Such
+ * an operation may take as long as it asked to wait, plus the usual 5 s.
  *
- * **Turns.** If the log has no room (UNCOMMITTED_FULL, TOO_MANY_PROPOSALS, LOG_FULL), operations queue by age. An
- * operation that already waits in the log, and only asks again, goes to the end. Each answer means that there is
- * room again, and the oldest operation tries; besides, it tries every 20–50 ms. If each operation retried on its
- * own, some might wait for ever. (Clocking by answers: Jacobson, Congestion avoidance and control, 1988.)
+ * **Turns.** If the log has no room (UNCOMMITTED_FULL, TOO_MANY_PROPOSALS, LOG_FULL), operations queue by
+ * age. An operation that already waits in the log, and only asks again, goes to the end. Each answer means
+ * that there is room again, and the oldest operation tries; besides, it tries every 20–50 ms. If each
+ * operation retried on its own, some might wait for ever. (Clocking by answers: Jacobson, Congestion
+ * avoidance and control, 1988.)
  *
- * **Outcome.** `ok`: there is a durable answer, which may be a named refusal. After 5 s the client gives up: `fail`
- * if no attempt can have entered a log, else `info`, because the operation may have happened or may still happen.
- * If the session ends, its operations end with `info`. Giving up acknowledges the number, so it can never apply
- * after the next request. An acquire that ends with `info` is withdrawn in the background instead (withdrawal.ts).
+ * **Outcome.** `ok`: there is a durable answer, which may be a named refusal. After 5 s the client gives up:
+ * `fail` if no attempt can have entered a log, else `info`, because the operation may have happened or may
+ * still happen. If the session ends, its operations end with `info`. Giving up acknowledges the number, so it
+ * can never apply after the next request. An acquire that ends with `info` is withdrawn in the background
+ * instead (withdrawal.ts).
  *
- * The first operation opens the session through the log. The client renews it after a third of its time to live. If
- * an `open` is retried, a spare session may remain, and expires.
+ * The first operation opens the session through the log. The client renews it after a third of its time to
+ * live. If an `open` is retried, a spare session may remain, and expires.
  */
 import { errorOf, isElsewhere, isTransferred, isWaiting, isWantOfRoom, renewsSession } from './answers.ts';
 import { Call, CallList, isOutsideLog, isWish, patienceOf, waitsItsTurn } from './calls.ts';
@@ -47,8 +49,8 @@ export type { ClientConfig, ReadsAt } from './options.ts';
 export type { ClientOutputs, OwnEnded, Sent } from './outputs.ts';
 
 /**
- * Maximum of requests in flight: the session's window without the reserve for requests that free resources. Others
- * wait here.
+ * Maximum of requests in flight: the session's window without the reserve for requests that free resources.
+ * Others wait here.
  */
 const maxInFlight = limits.sessionWindow - limits.reservedProposals;
 
@@ -147,9 +149,9 @@ export class Client {
   }
 
   /**
-   * The connection to a replica broke, so its answers will not come. Requests there may have happened; they go to
-   * the next replica after a short wait. Calling this is optional: without it, the client notices 300 ms later.
-   * Simulated networks never report it; real hosts do.
+   * The connection to a replica broke, so its answers will not come. Requests there may have happened; they
+   * go to the next replica after a short wait. Calling this is optional: without it, the client notices 300
+   * ms later. Simulated networks never report it; real hosts do.
    */
   unreachable(nowUs: number, node: number): void {
     const peer = this.#dispatcher.peerOf(node);
@@ -195,8 +197,8 @@ export class Client {
   }
 
   /**
-   * Until when this session certainly lives, on this client's clock; no lease in it lasts longer. −1 if the client
-   * has no such session.
+   * Until when this session certainly lives, on this client's clock; no lease in it lasts longer. −1 if the
+   * client has no such session.
    * @param rhoPpm bound of the clocks' drift, in parts per million
    */
   sessionUntilUs(id: number, rhoPpm: number): number {
@@ -210,7 +212,10 @@ export class Client {
     return this.#calls.all.length - own;
   }
 
-  /** Whether an acquire that was given up may still get or hold its lock. Keep driving the client until it is false. */
+  /**
+   * Whether an acquire that was given up may still get or hold its lock. Keep driving the client until it is
+   * false.
+   */
   get isWithdrawing(): boolean {
     return this.#calls.withdrawals > 0;
   }
@@ -300,8 +305,8 @@ export class Client {
     call.hops = 0;
     if (isWantOfRoom(message.code) && waitsItsTurn(call)) {
       if (call.reportedWaiting && !call.steppedBack) {
-        // It already waits in the log, and asks again every second. By its age it would take every turn from calls that
-        // are not in the log yet.
+        // It already waits in the log, and asks again every second. By its age it would take every turn from
+        // calls that are not in the log yet.
         call.steppedBack = true;
         this.#calls.moveToEnd(call);
       }
@@ -470,8 +475,8 @@ export class Client {
 }
 
 /**
- * Renewals, releases and cancels may use the reserve. Otherwise a full window of waiting requests could cost a
- * lease, or keep a lock held.
+ * Renewals, releases and cancels may use the reserve. Otherwise a full window of waiting requests could cost
+ * a lease, or keep a lock held.
  */
 function mayUseReserve(call: Call, session: Session | null): boolean {
   if (session === null || session.inFlight >= limits.sessionWindow) return false;

@@ -1,12 +1,12 @@
 /**
  * Sends the attempts of calls: it chooses the replica, and keeps what the client knows of each.
  *
- * The client asks the replica that answered last. If a replica names another leader, it asks that one at once. Without
- * an answer within 300 ms, it asks the next replica. If the silent replica has answered other calls meanwhile, only this
- * message was lost, and the client repeats it there.
+ * The client asks the replica that answered last. If a replica names another leader, it asks that one at
+ * once. Without an answer within 300 ms, it asks the next replica. If the silent replica has answered other
+ * calls meanwhile, only this message was lost, and the client repeats it there.
  *
- * Each attempt names the replica's boot and a rising counter, so that the replica handles it at most once. The client
- * sends `hello` first if it does not know the boot.
+ * Each attempt names the replica's boot and a rising counter, so that the replica handles it at most once.
+ * The client sends `hello` first if it does not know the boot.
  */
 import type { Welcome } from '../client-messages.ts';
 import type { Random } from '../ports.ts';
@@ -25,7 +25,10 @@ export class Dispatcher {
   #peers: readonly Peer[];
   /** The replica to ask next. */
   #target: Peer;
-  /** Some replicas are no members of the group. The members may be so few that chance misses them for too long, so reads go from one to the next. */
+  /**
+   * Some replicas are no members of the group. The members may be so few that chance misses them for too
+   * long, so reads go from one to the next.
+   */
   someAreStrangers = false;
   #nonce: number;
   /** Nonces of this boot are greater than this one. */
@@ -121,8 +124,8 @@ export class Dispatcher {
 
   /** The replica's boot is known. Calls that waited for it go there, or to the leader that it names. */
   welcomed(nowUs: number, peer: Peer, { nonce, boot, leader }: Welcome): void {
-    // Accept the answer to any `hello` of this boot, because round trips may take longer than an attempt waits. If
-    // the boot is over by now, attempts there get no answer, and the client asks again.
+    // Accept the answer to any `hello` of this boot, because round trips may take longer than an attempt
+    // waits. If the boot is over by now, attempts there get no answer, and the client asks again.
     if (peer.boot > 0 || nonce <= this.#firstNonce || nonce > this.#nonce) return;
     peer.hello = 0;
     peer.boot = boot;
@@ -133,8 +136,8 @@ export class Dispatcher {
   }
 
   /**
-   * Sends the call to the leader that `peer` names. The number of redirections is limited, because two replicas may name
-   * each other.
+   * Sends the call to the leader that `peer` names. The number of redirections is limited, because two
+   * replicas may name each other.
    * @returns whether it was sent
    */
   redirect(nowUs: number, call: Call, peer: Peer, leader: number): boolean {
@@ -147,7 +150,9 @@ export class Dispatcher {
     return true;
   }
 
-  /** A replica that replies to a command is the leader. Calls that wait for a `hello` elsewhere go there now. */
+  /**
+   * A replica that replies to a command is the leader. Calls that wait for a `hello` elsewhere go there now.
+   */
   replied(nowUs: number, call: Call, leading: Peer): void {
     if (this.#isAnywhere(call)) return;
     leading.repliedAtUs = nowUs;

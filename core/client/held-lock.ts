@@ -1,12 +1,12 @@
 /**
- * Work under a lock, without I/O of its own. A holder acquires the lock, renews its lease, allows work only under
- * an acknowledged lease, reports the loss of the lock, and releases it. If it is woken in time, it reports the loss
- * *before* another client can get the lock; after a sleep, it does so first of all.
+ * Work under a lock, without I/O of its own. A holder acquires the lock, renews its lease, allows work only
+ * under an acknowledged lease, reports the loss of the lock, and releases it. If it is woken in time, it
+ * reports the loss *before* another client can get the lock; after a sleep, it does so first of all.
  *
- * A holder is in one of these states: *acquiring*; *confirming* (granted from the queue, first renewal unanswered);
- * *held*; *releasing*; *ended*. It renews after a third of the remaining lease, one renewal at a time. Before the
- * release it waits for the answers to all `again` calls, and gives back what is granted late. Otherwise a holding
- * would remain that no client knows of.
+ * A holder is in one of these states: *acquiring*; *confirming* (granted from the queue, first renewal
+ * unanswered); *held*; *releasing*; *ended*. It renews after a third of the remaining lease, one renewal at a
+ * time. Before the release it waits for the answers to all `again` calls, and gives back what is granted
+ * late. Otherwise a holding would remain that no client knows of.
  */
 import type { ClientOperation, Sent } from './client.ts';
 import { Lease } from './lease.ts';
@@ -42,7 +42,9 @@ export interface HolderEvents {
   ended(end: LockEnd, answer: unknown): void;
 }
 
-/** Renewals that may be late in a row. With the second one, the adaptive lease has grown to the round trips. */
+/**
+ * Renewals that may be late in a row. With the second one, the adaptive lease has grown to the round trips.
+ */
 const confirmationsMax = 3;
 
 /** The lock to acquire. */
@@ -148,8 +150,8 @@ export class HeldLock {
   }
 
   /**
-   * Acquires the lock once more; the only way to re-enter. It does not queue, because there is nothing to re-enter
-   * if the lock is lost.
+   * Acquires the lock once more; the only way to re-enter. It does not queue, because there is nothing to
+   * re-enter if the lock is lost.
    */
   again(nowUs: number, then: AgainAnswered): void {
     this.#lookAtDeadline(nowUs);
@@ -213,7 +215,8 @@ export class HeldLock {
       this.#giveBack(nowUs);
       this.#end('unknown', answer);
     } else if (answer?.released !== true) {
-      // The token is stale. Unless an earlier release found it current, others may have had the lock during the work.
+      // The token is stale. Unless an earlier release found it current, others may have had the lock during
+      // the work.
       this.#end(this.#heldToTheEnd ? 'released' : 'lost', answer);
     } else if ((answer.count ?? 0) > 0) {
       // An `again` got no answer. The client withdraws it too, and may be first.
@@ -229,8 +232,8 @@ export class HeldLock {
     const token = outcome === 'ok' && then !== null ? answer?.token : undefined;
     const granted = token === this.token && this.#state === 'held';
     if (granted) this.#count += 1;
-    // The grant came after the end, or after the lease was over. A holder that is releasing already will release
-    // this one too.
+    // The grant came after the end, or after the lease was over. A holder that is releasing already will
+    // release this one too.
     else if (token !== undefined && (token !== this.token || this.#state === 'ended'))
       this.#submitRelease(nowUs, token, never);
     if (this.#state !== 'ended') then?.(granted, answer);
@@ -282,7 +285,8 @@ export class HeldLock {
     const { lock, holder } = this.#options;
     this.#lease.renewalSent(nowUs);
     const op = { f: 'renew', lock, holder, token: this.token, roundTripUs: 0 } as const;
-    // Renewals are tried until the lease is over; the first one after a grant from the queue, without a limit.
+    // Renewals are tried until the lease is over; the first one after a grant from the queue, without a
+    // limit.
     const until = this.#lease.untilUs;
     this.#renewId = until <= nowUs ? this.#client.submit(nowUs, op) : this.#client.submit(nowUs, op, until);
   }
@@ -303,7 +307,10 @@ export class HeldLock {
     } else this.#renewAtUs = nowUs + Math.max(0, Math.floor((this.#lease.untilUs - nowUs) / 3));
   }
 
-  /** Nobody waits for these releases. They have no time limit, because a new leader starts the whole lease again. */
+  /**
+   * Nobody waits for these releases. They have no time limit, because a new leader starts the whole lease
+   * again.
+   */
   #giveBack(nowUs: number): void {
     this.#lease.end();
     for (; this.#count > 0; this.#count -= 1) this.#submitRelease(nowUs, this.token, never);

@@ -1,18 +1,18 @@
 /**
  * A holder's own view of its lease, on its monotonic clock: until when it may start work. It ends before the
- * replicas' lease does. They start a lease when they apply the entry, and add the drift; the holder starts it when
- * it first sends the request, and subtracts the drift.
+ * replicas' lease does. They start a lease when they apply the entry, and add the drift; the holder starts it
+ * when it first sends the request, and subtracts the drift.
  *
  * - A lock granted at once: first sending of the acquire + ttl · (1 − ρ). Retries and further acquires do not
  *   change that.
- * - A grant from the queue gives no lease yet, since the holder cannot know when it was granted. It renews at once
- *   and waits for the answer.
- * - Between a renewal's first sending and its answer, either version may count: the earlier of the old deadline and
- *   sending + nextTtl · (1 − ρ). After the answer: sending + ttl · (1 − ρ).
+ * - A grant from the queue gives no lease yet, since the holder cannot know when it was granted. It renews at
+ *   once and waits for the answer.
+ * - Between a renewal's first sending and its answer, either version may count: the earlier of the old
+ *   deadline and sending + nextTtl · (1 − ρ). After the answer: sending + ttl · (1 − ρ).
  * - The first sending of the final release, or of the session's close, ends the lease for good.
  *
- * See Gray and Cheriton, 1989. The holder must still name its token, because it may stop between its check and its
- * work.
+ * See Gray and Cheriton, 1989. The holder must still name its token, because it may stop between its check
+ * and its work.
  */
 
 /** No work may start. */
@@ -75,7 +75,8 @@ export class Lease {
   }
 
   /**
-   * Whether work may start now. @param sessionUntilUs until when the session certainly lives: no lease outlives it
+   * Whether work may start now. @param sessionUntilUs until when the session certainly lives: no lease
+   * outlives it
    */
   holds(nowUs: number, sessionUntilUs: number): boolean {
     return nowUs < this.untilUs && nowUs < sessionUntilUs;

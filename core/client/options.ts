@@ -18,7 +18,9 @@ export interface ClientConfig {
   readonly giveUpUs?: number;
   /** 10 s … 10 min (30 s). */
   readonly sessionTtlUs?: number;
-  /** The replicas that answer reads (default: the leader). With `any`, each attempt goes to a random replica. */
+  /**
+   * The replicas that answer reads (default: the leader). With `any`, each attempt goes to a random replica.
+   */
   readonly readsAt?: ReadsAt;
   /** How often a waiting request is repeated (1 s). */
   readonly resubscribeUs?: number;

@@ -26,7 +26,8 @@ export interface ClientOutputs {
   /** An operation waits since the entry at `place`; called once for each wait. */
   waits?(id: number, place: number): void;
   /**
-   * The client began an operation of its own, to withdraw an acquire. A history of operations needs these too.
+   * The client began an operation of its own, to withdraw an acquire. A history of operations needs these
+   * too.
    * @returns a function that is told how the operation ended
    */
   began?(op: Operation): OwnEnded;

@@ -1,4 +1,6 @@
-/** A client's session: it numbers the requests, says which answers have arrived, and must be renewed in time. */
+/**
+ * A client's session: it numbers the requests, says which answers have arrived, and must be renewed in time.
+ */
 import { acknowledge, noneAcknowledged } from '../machine/acknowledged.ts';
 import type { RequestCommand } from '../machine/commands.ts';
 
@@ -42,7 +44,10 @@ export class Session {
     return this.renewedAtUs + Math.floor(this.ttlUs / 3);
   }
 
-  /** Until when the session certainly lives. @param rhoPpm bound of the clocks' drift, in parts per million */
+  /**
+   * Until when the session certainly lives.
+   * @param rhoPpm bound of the clocks' drift, in parts per million
+   */
   untilUs(rhoPpm: number): number {
     return this.renewedAtUs + this.ttlUs - Math.ceil((this.ttlUs * rhoPpm) / 1_000_000);
   }

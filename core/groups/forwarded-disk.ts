@@ -1,7 +1,10 @@
 /** The base of the disks that members see. */
 import type { Disk } from '../ports.ts';
 
-/** Passes on all that a log needs of a disk. The caller adds the syncs, because their tokens must identify the member. */
+/**
+ * Passes on all that a log needs of a disk. The caller adds the syncs, because their tokens must identify the
+ * member.
+ */
 export function forwardedDisk(disk: Disk): Omit<Disk, 'fsync' | 'fsyncFolder'> {
   return {
     makeFolder: (path) => disk.makeFolder(path),

@@ -1,7 +1,7 @@
 /**
- * Several groups on one host: it runs a member of each, with ports of its own. Members share the host: they crash,
- * pause and lose their disk together. Everything else is separate: log, machine, sessions, limits, tokens, random
- * numbers, deadlines. If one member stops for good, the others go on.
+ * Several groups on one host: it runs a member of each, with ports of its own. Members share the host: they
+ * crash, pause and lose their disk together. Everything else is separate: log, machine, sessions, limits,
+ * tokens, random numbers, deadlines. If one member stops for good, the others go on.
  *
  * | port | of a member |
  * |---|---|
@@ -12,12 +12,13 @@
  * | `random` | derived from the host's |
  * | `emit` | adds the group |
  *
- * Up to 60 groups that are fixed at the start have timers of their own. Otherwise members share what they can (sharing.ts), so that a host can serve thousands,
- * and groups can come and go. Nothing is atomic across groups.
+ * Up to 60 groups that are fixed at the start have timers of their own. Otherwise members share what they can
+ * (sharing.ts), so that a host can serve thousands, and groups can come and go. Nothing is atomic across
+ * groups.
  *
  * If a client asks for a group without a member here, its attempt is refused (WRONG_GROUP), so it knows that
- * nothing happened. Raft messages for such a group are ignored: an answer could carry a term that deposes a healthy
- * leader.
+ * nothing happened. Raft messages for such a group are ignored: an answer could carry a term that deposes a
+ * healthy leader.
  */
 import type { ClientMessage } from '../client-messages.ts';
 import { CoreError } from '../errors.ts';
@@ -43,26 +44,34 @@ export interface GroupMessage<M = unknown> {
   readonly message: M;
 }
 
-/** Timer keys of members that have their own. The other keys (60 … 63) are free for the process around the members. */
+/**
+ * Timer keys of members that have their own. The other keys (60 … 63) are free for the process around the
+ * members.
+ */
 const memberTimers = 60;
 const usualJournalBytes = 4 << 20;
 const journalBytesMax = 1 << 30;
 
 /**
  * Creates the member of a group. Its process must be synchronous: `drain` is not called.
- * @param hosts what a member knows of other hosts (`ReplicaOptions.hosts`); `undefined` if members share nothing
+ * @param hosts what a member knows of other hosts (`ReplicaOptions.hosts`); `undefined` if members share
+ *   nothing
  */
 export type MakeMember<P extends Process> = (ports: Ports, group: Group, hosts?: Hosts) => P;
 
 /** What the members of a host have in common. */
 export interface GroupHostOptions {
-  /** Members share one timer, messages and fsyncs, so that there may be thousands, and they may come and go (default: only with more than 60 groups). */
+  /**
+   * Members share one timer, messages and fsyncs, so that there may be thousands, and they may come and go
+   * (default: only with more than 60 groups).
+   */
   readonly shares?: boolean;
   /** The same, and idle groups sleep (default: no). All hosts of a group must agree. */
   readonly sleeps?: boolean;
   /**
-   * Members that share write their logs through one journal, in the folder `journal`. After this many bytes (1 to 2^30, default 4 MiB) the host syncs their own files
-   * and drops that part of the journal. A host that finds a journal always shares.
+   * Members that share write their logs through one journal, in the folder `journal`. After this many bytes
+   * (1 to 2^30, default 4 MiB) the host syncs their own files and drops that part of the journal. A host that
+   * finds a journal always shares.
    */
   readonly journalBytes?: number | undefined;
 }
@@ -89,7 +98,8 @@ export class GroupHost<P extends Process = Process> implements Process {
 
   /**
    * @param groups those with a member here
-   * @throws CoreError `BAD_CONFIGURATION` for a number that is used twice or not valid, and for `journalBytes` out of range
+   * @throws CoreError `BAD_CONFIGURATION` for a number that is used twice or not valid, and for
+   *   `journalBytes` out of range
    */
   constructor(ports: Ports, groups: readonly Group[], make: MakeMember<P>, options: GroupHostOptions = {}) {
     const { sleeps = false, journalBytes = usualJournalBytes } = options;
@@ -134,7 +144,8 @@ export class GroupHost<P extends Process = Process> implements Process {
 
   /**
    * Starts a member of another group.
-   * @throws CoreError `BAD_CONFIGURATION` if its number is not valid, is in use, or was in use in this boot, and on a host whose members do not share
+   * @throws CoreError `BAD_CONFIGURATION` if its number is not valid, is in use, or was in use in this boot,
+   *   and on a host whose members do not share
    */
   add(group: Group): P {
     const { id } = group;
@@ -145,7 +156,8 @@ export class GroupHost<P extends Process = Process> implements Process {
       return wrong('The groups of this host are fixed.', 'Create the host with { shares: true }.');
     if (!isNumber(id) || this.#members.has(id))
       return wrong(`Group ${id} has a member here, or no valid number.`, 'Use another number.');
-    // The member that left has answered attempts of clients in this boot. A new one would not know them, and could answer copies.
+    // The member that left has answered attempts of clients in this boot. A new one would not know them, and
+    // could answer copies.
     if (this.#removed.has(id))
       return wrong(`Group ${id} had a member here in this boot.`, 'Restart the host first, or use another.');
     this.#sharing.begin();
@@ -156,8 +168,8 @@ export class GroupHost<P extends Process = Process> implements Process {
   }
 
   /**
-   * Ends the member of a group, as a crash would. First take it out of the group (`changeMembers`); then the folder named after the group may be deleted. A group never
-   * comes back to a host that had a vote in it.
+   * Ends the member of a group, as a crash would. First take it out of the group (`changeMembers`); then the
+   * folder named after the group may be deleted. A group never comes back to a host that had a vote in it.
    * @returns whether there was one
    */
   remove(group: number): boolean {
@@ -228,8 +240,8 @@ export class GroupHost<P extends Process = Process> implements Process {
   }
 
   /**
-   * Answers a client that asks for a group without a member here; −1 if it names none. A `hello` is answered too,
-   * so that the request after it can be refused.
+   * Answers a client that asks for a group without a member here; −1 if it names none. A `hello` is answered
+   * too, so that the request after it can be refused.
    */
   #refuse(to: number, group: number, m: ClientMessage): void {
     const { boot } = this.#ports;
@@ -244,7 +256,8 @@ export class GroupHost<P extends Process = Process> implements Process {
       case 'change': {
         // Like a replica, ignore attempts for an earlier boot.
         if (m.boot !== boot) return;
-        // A member that has left may have accepted this attempt, and this may be a copy. The client must not hear that nothing happened.
+        // A member that has left may have accepted this attempt, and this may be a copy. The client must not
+        // hear that nothing happened.
         if (this.#removed.has(group) && m.type !== 'read' && m.type !== 'members') return;
         const { attempt } = m;
         const code = 'WRONG_GROUP';

@@ -1,8 +1,9 @@
 /**
  * An open file of a member. Both the member and the journal's checkpoints sync it.
  *
- * It has one fsync in flight at a time, and keeps the first error. A kernel reports a failed write only once, so a second fsync would succeed without the bytes
- * (Rebello and others, "Can Applications Recover from fsync Failures?", ATC 2020).
+ * It has one fsync in flight at a time, and keeps the first error. A kernel reports a failed write only once,
+ * so a second fsync would succeed without the bytes (Rebello and others, "Can Applications Recover from fsync
+ * Failures?", ATC 2020).
  */
 import type { Disk, DiskError, FileHandle } from '../ports.ts';
 import type { Done } from './syncs.ts';
@@ -39,7 +40,10 @@ export class MemberFile {
     this.#continue();
   }
 
-  /** Makes the first `end` bytes durable. It starts an fsync only if none covers them, so it may call `done` at once. */
+  /**
+   * Makes the first `end` bytes durable. It starts an fsync only if none covers them, so it may call `done`
+   * at once.
+   */
   syncUpTo(end: number, done: Done): void {
     if (this.error !== null || end <= this.#syncedEnd) done(this.error);
     else if (this.#running !== null && end <= this.#running.end) this.#running.waiting.push(done);

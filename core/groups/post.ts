@@ -1,6 +1,6 @@
 /**
- * Messages of all members of a host. Those that one input causes, and that go to the same host, share a message. So a host sends one heartbeat to each other host, however
- * many leaders it has.
+ * Messages of all members of a host. Those that one input causes, and that go to the same host, share a
+ * message. So a host sends one heartbeat to each other host, however many leaders it has.
  */
 import type { GroupMessage } from './host.ts';
 import type { Transport } from '../ports.ts';
@@ -13,7 +13,10 @@ export interface GroupsMessage<M = unknown> {
   readonly messages: readonly GroupMessage<M>[];
 }
 
-/** More would make a message larger than hosts accept (`limits.messageBytes`), even if each were 100 bytes long. */
+/**
+ * More would make a message larger than hosts accept (`limits.messageBytes`), even if each were 100 bytes
+ * long.
+ */
 const mostTogether = 10_000;
 
 const short: ReadonlySet<unknown> = new Set<RaftMessage['type']>([

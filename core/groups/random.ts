@@ -1,6 +1,7 @@
 /**
- * Random numbers for one group's member, derived from the host's: what one group draws does not change the draws of
- * another. Marsaglia's xorshift128 (J. Stat. Soft. 8(14), 2003), with four draws of the host as its state.
+ * Random numbers for one group's member, derived from the host's: what one group draws does not change the
+ * draws of another. Marsaglia's xorshift128 (J. Stat. Soft. 8(14), 2003), with four draws of the host as its
+ * state.
  */
 import type { Random } from '../ports.ts';
 
@@ -22,7 +23,8 @@ export class DerivedRandom implements Random {
   }
 
   below(bound: number): number {
-    // The product may exceed 2^53 and be rounded, but never up to bound·2^32: its distance from there is at least `bound`.
+    // The product may exceed 2^53 and be rounded, but never up to bound·2^32: its distance from there is at
+    // least `bound`.
     return Math.floor((this.#next() * bound) / 4294967296);
   }
 

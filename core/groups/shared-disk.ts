@@ -1,8 +1,10 @@
 /**
  * The disk of a host whose members share their syncs.
  *
- * - Batches of the logs share the fsyncs of one journal (journal/journal.ts). A boot first replays the journal of the boot before (journal/replay.ts).
- * - Members that sync the same folder at once share one sync: when a host starts, each member syncs the folder that holds the folders of the groups.
+ * - Batches of the logs share the fsyncs of one journal (journal/journal.ts). A boot first replays the
+ *   journal of the boot before (journal/replay.ts).
+ * - Members that sync the same folder at once share one sync: when a host starts, each member syncs the
+ *   folder that holds the folders of the groups.
  * - A plain `fsync` syncs the file itself.
  */
 import { assert } from '../errors.ts';
@@ -30,7 +32,10 @@ export class SharedDisk {
   readonly #journal: Journal;
   /** The open files of each group. */
   readonly #open = new Map<number, Map<FileHandle, MemberFile>>();
-  /** Files that are closed when this input has been handled. If the member removes one before that, it needs no checkpoint. */
+  /**
+   * Files that are closed when this input has been handled. If the member removes one before that, it needs
+   * no checkpoint.
+   */
   readonly #closed: MemberFile[] = [];
   /** Folders whose sync starts when this input has been handled. */
   readonly #folders = new Map<string, Done[]>();

@@ -1,6 +1,7 @@
 /**
- * What the members of a host share, so that there may be thousands: one timer, messages to the same host (post.ts), fsyncs (shared-disk.ts), and the
- * watch of other hosts (watch.ts). No input costs more if there are more groups.
+ * What the members of a host share, so that there may be thousands: one timer, messages to the same host
+ * (post.ts), fsyncs (shared-disk.ts), and the watch of other hosts (watch.ts). No input costs more if there
+ * are more groups.
  */
 import { timings } from '../errors.ts';
 import type { Group } from './host.ts';
@@ -49,7 +50,10 @@ export class GroupSharing {
   /** Members that wait for a change of a host. */
   readonly #watchers = new Map<number, Set<SharedMember>>();
   #armedAt = never;
-  /** Whether an input is being handled. What members do then is carried out at its end; otherwise at once, for a caller that uses a member by itself. */
+  /**
+   * Whether an input is being handled. What members do then is carried out at its end; otherwise at once, for
+   * a caller that uses a member by itself.
+   */
   #handles = true;
 
   constructor(ports: Ports, sleeps: boolean, journalBytes: number) {

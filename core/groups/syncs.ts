@@ -34,7 +34,10 @@ export class Syncs {
   }
 }
 
-/** Starts a sync for each item. Calls `done` with the first error when all have ended, and at once if there are no items. */
+/**
+ * Starts a sync for each item. Calls `done` with the first error when all have ended, and at once if there
+ * are no items.
+ */
 export function syncAll<T>(items: readonly T[], start: (item: T, done: Done) => void, done: Done): void {
   let left = items.length + 1;
   let firstError: DiskError | null = null;

@@ -8,7 +8,10 @@ export interface Deadline<T> {
   readonly owner: T;
   readonly key: number;
   atUs: number;
-  /** Where it stands in the queue: at `atUs` or earlier, because most deadlines are moved later before they come. */
+  /**
+   * Where it stands in the queue: at `atUs` or earlier, because most deadlines are moved later before they
+   * come.
+   */
   queuedAt: number;
   /** Its index in the heap; −1: it is not there. */
   place: number;

@@ -1,6 +1,7 @@
 /**
- * Hosts that serve groups together watch each other, in place of the members that sleep (raft/sleep.ts). Each greets the others once in a heartbeat interval. A host
- * that is silent for the longest election timeout is gone.
+ * Hosts that serve groups together watch each other, in place of the members that sleep (raft/sleep.ts). Each
+ * greets the others once in a heartbeat interval. A host that is silent for the longest election timeout is
+ * gone.
  */
 import { timings } from '../errors.ts';
 

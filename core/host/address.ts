@@ -1,4 +1,6 @@
-/** Addresses of replicas. Only loopback for now, because connections are neither encrypted nor authenticated. */
+/**
+ * Addresses of replicas. Only loopback for now, because connections are neither encrypted nor authenticated.
+ */
 import { BlockList, isIP } from 'node:net';
 import { limits } from '../errors.ts';
 import { HostError } from './host-error.ts';

@@ -1,6 +1,6 @@
 /**
- * The connections of a client. It begins with the addresses that its caller gave, and takes their places for ids. If the group's members have changed, it finds that
- * out from a replica, and then follows the members.
+ * The connections of a client. It begins with the addresses that its caller gave, and takes their places for
+ * ids. If the group's members have changed, it finds that out from a replica, and then follows the members.
  */
 import type { ClientMessage, ToldMembers } from '../client-messages.ts';
 import { showAddress } from './address.ts';
@@ -65,7 +65,10 @@ export class ClientLinks {
     return this.#links.get(id);
   }
 
-  /** Whether a replica of an older version has accepted this client. It would take questions about members for garbage. */
+  /**
+   * Whether a replica of an older version has accepted this client. It would take questions about members for
+   * garbage.
+   */
   get someAreOlder(): boolean {
     return this.#knowMemberChanges.size < this.#up.size;
   }
@@ -75,7 +78,8 @@ export class ClientLinks {
     const members = addressesOf(reported, parseMemberList(reported.hosts ?? ''));
     if (members.size === 0 || reported.since < this.#since) return;
     this.#since = reported.since;
-    // A replica that was away for long may tell members of long ago. One that answers is kept, whatever others tell.
+    // A replica that was away for long may tell members of long ago. One that answers is kept, whatever
+    // others tell.
     const answering = [...this.#up].map(([id, own]) => [own, this.#inUse.get(id)!] as const);
     this.#use(new Map([...answering, ...members]));
   }

@@ -1,8 +1,8 @@
 /**
  * A client with promises: the same `Client` as in worlds, with a connection to each replica.
  *
- * `execute` returns how an operation ended, also if that is unknown. The other methods return the answer, or throw an
- * `OperationError`.
+ * `execute` returns how an operation ended, also if that is unknown. The other methods return the answer, or
+ * throw an `OperationError`.
  */
 import { randomInt } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
@@ -37,8 +37,8 @@ export interface ConnectOptions extends Pick<
   'attemptTimeoutUs' | 'giveUpUs' | 'sessionTtlUs' | 'readsAt' | 'retryMinUs' | 'retryMaxUs'
 > {
   /**
-   * Addresses of replicas: of all, in the order of their ids, so that none is missed while others are down. If the members have changed since, the
-   * client finds the present ones as long as one of these answers.
+   * Addresses of replicas: of all, in the order of their ids, so that none is missed while others are down.
+   * If the members have changed since, the client finds the present ones as long as one of these answers.
    */
   readonly peers: readonly string[];
   /** Name of the cluster (default `stormglass`). */
@@ -142,7 +142,10 @@ export class GroupClient {
     });
   }
 
-  /** Carries out one operation. Never rejects: what cannot be known ends as `info`. @throws Error after `close` */
+  /**
+   * Carries out one operation. Never rejects: what cannot be known ends as `info`.
+   * @throws Error after `close`
+   */
   execute(operation: ClientOperation): Promise<Completion> {
     if (this.#closed) throw new Error('this client is closed: create another one.');
     return new Promise((resolve) => {
@@ -161,7 +164,10 @@ export class GroupClient {
     return id;
   }
 
-  /** The value of a key and the version of its last write; `{ value: null, version: 0 }` if there is none. @throws OperationError */
+  /**
+   * The value of a key and the version of its last write; `{ value: null, version: 0 }` if there is none.
+   * @throws OperationError
+   */
   async get(key: string): Promise<{ readonly value: RegisterValue | null; readonly version: number }> {
     return (await this.#answer({ f: 'get', key })) as { value: RegisterValue | null; version: number };
   }
@@ -193,9 +199,9 @@ export class GroupClient {
   }
 
   /**
-   * Runs `work` under a lock, and renews the lease until the work has ended. If the lease is lost, `held.signal` is
-   * aborted *before* another client can get the lock. A process may still be paused between a check and a write, so
-   * give `held.guard` or `held.token` with every write that the lock protects.
+   * Runs `work` under a lock, and renews the lease until the work has ended. If the lease is lost,
+   * `held.signal` is aborted *before* another client can get the lock. A process may still be paused between
+   * a check and a write, so give `held.guard` or `held.token` with every write that the lock protects.
    * @throws LockError if the lock is not acquired, or lost; and what `work` throws
    */
   withLock<T>(lock: string, work: (held: Held) => Promise<T>, options: WithLockOptions = {}): Promise<T> {
@@ -203,7 +209,10 @@ export class GroupClient {
     return this.#held.run(lock, options, work);
   }
 
-  /** Creates a barrier, or returns the existing one if its specification is the same. @throws OperationError */
+  /**
+   * Creates a barrier, or returns the existing one if its specification is the same.
+   * @throws OperationError
+   */
   async barrier(name: string, options: BarrierOptions = {}): Promise<GroupBarrier> {
     const { timeoutMs, ...spec } = options;
     const timeout = timeoutMs === undefined ? {} : { timeoutUs: timeoutMs * 1_000 };
@@ -216,8 +225,8 @@ export class GroupClient {
   }
 
   /**
-   * Reads the concurrent values of a register, merges them into one, and writes it. If another client wrote meanwhile,
-   * it starts again.
+   * Reads the concurrent values of a register, merges them into one, and writes it. If another client wrote
+   * meanwhile, it starts again.
    * @param actor a name for this client that stays the same after restarts
    * @param resolve merges the values; there are none at first. It may be called several times
    * @throws OperationError
@@ -264,9 +273,11 @@ export class GroupClient {
   }
 
   /**
-   * Changes the members of the group, all in one step: old and new voters decide together until the new ones have the log. New replicas are started with
-   * `joinGroup`, or with `stormglass serve --join`, before or while this runs.
-   * @param withinMs how long new voters may take to get the log (default 30 s). Then they stay without a vote; ask again
+   * Changes the members of the group, all in one step: old and new voters decide together until the new ones
+   * have the log. New replicas are started with `joinGroup`, or with `stormglass serve --join`, before or
+   * while this runs.
+   * @param withinMs how long new voters may take to get the log (default 30 s). Then they stay without a
+   *   vote; ask again
    * @returns the members after the change
    * @throws OperationError with the reason and what to do next; HostError `BAD_ADDRESS`
    */
@@ -299,8 +310,9 @@ export class GroupClient {
   /**
    * Ends the client. Pending operations end with `info`, and the session expires.
    *
-   * Waits for locks are cancelled: otherwise a lock would go to a client that is gone, and stay held for a whole lease.
-   * The connections stay open until the group has confirmed that, at most as long as an operation is tried (5 s).
+   * Waits for locks are cancelled: otherwise a lock would go to a client that is gone, and stay held for a
+   * whole lease. The connections stay open until the group has confirmed that, at most as long as an
+   * operation is tried (5 s).
    */
   close(): void {
     if (this.#closed) return;

@@ -2,8 +2,8 @@
 import type { Clock, Timers } from '../ports.ts';
 
 /**
- * `process.hrtime` reads the machine's monotonic clock (CLOCK_MONOTONIC on Linux). It continues when the process
- * restarts, and stops while the machine sleeps.
+ * `process.hrtime` reads the machine's monotonic clock (CLOCK_MONOTONIC on Linux). It continues when the
+ * process restarts, and stops while the machine sleeps.
  */
 export const systemClock: Clock = {
   monotonicUs(): number {
@@ -15,7 +15,9 @@ export const systemClock: Clock = {
   },
 };
 
-/** Deadlines by key, with one timer for the earliest. It may fire up to a millisecond late, but never early. */
+/**
+ * Deadlines by key, with one timer for the earliest. It may fire up to a millisecond late, but never early.
+ */
 export class SystemTimers implements Timers {
   readonly #clock: Clock;
   readonly #fire: (key: number) => void;

@@ -1,5 +1,6 @@
 /**
- * A replica's folder: its identity, the number of its starts, the peers that it knows, and the log (core/wal).
+ * A replica's folder: its identity, the number of its starts, the peers that it knows, and the log
+ * (core/wal).
  *
  * | file | holds |
  * |---|---|
@@ -10,8 +11,8 @@
  * | `joined.json` | of a replica that joined a group: its id, and where the members were (join.ts) |
  * | `lock` | the process that uses the folder (lock-file.ts) |
  *
- * Each file is written under a temporary name, synced and renamed. In a new folder `identity.json` is written last: if it
- * exists, the others do.
+ * Each file is written under a temporary name, synced and renamed. In a new folder `identity.json` is written
+ * last: if it exists, the others do.
  */
 import { randomInt, randomUUID } from 'node:crypto';
 import {
@@ -34,8 +35,8 @@ import { HostError, systemCode } from './host-error.ts';
 import { LockFile } from './lock-file.ts';
 
 /**
- * Version of the folder's format. Format 2 is the same, but the group's members have changed: older versions would not know, and take the wrong
- * replicas for a majority. So a folder has format 1 until that happens.
+ * Version of the folder's format. Format 2 is the same, but the group's members have changed: older versions
+ * would not know, and take the wrong replicas for a majority. So a folder has format 1 until that happens.
  */
 export const folderFormat = 2;
 const formatBeforeChanges = 1;
@@ -121,8 +122,8 @@ export class DataFolder {
   }
 
   /**
-   * Checks that a log that was durable still exists. With an empty log the replica could vote against entries that it
-   * has acknowledged.
+   * Checks that a log that was durable still exists. With an empty log the replica could vote against entries
+   * that it has acknowledged.
    * @param log the folder of the log, on `disk`
    * @throws HostError `FOLDER_DAMAGED`
    */
@@ -159,7 +160,8 @@ export class DataFolder {
   }
 
   /**
-   * The members of the group have changed, so older versions must not use this folder. Called before any message that depends on it is sent.
+   * The members of the group have changed, so older versions must not use this folder. Called before any
+   * message that depends on it is sent.
    * @throws HostError `FOLDER_UNUSABLE`
    */
   rememberChange(): void {
@@ -199,7 +201,9 @@ export class DataFolder {
   }
 }
 
-/** Makes the folder of a replica whose log is there already (restore.ts). Its group has changed its members. */
+/**
+ * Makes the folder of a replica whose log is there already (restore.ts). Its group has changed its members.
+ */
 export function makeFolder(path: string, cluster: string, replica: number): void {
   const boots: Boots = { boots: 1, replicas: 0, log: true };
   writeDurably(path, 'boots.json', boots);
@@ -261,7 +265,10 @@ export function requireUsable(path: string): void {
   }
 }
 
-/** A folder without an identity must be empty. Otherwise a log that lost its identity would be used by a new replica. */
+/**
+ * A folder without an identity must be empty. Otherwise a log that lost its identity would be used by a new
+ * replica.
+ */
 function requireNew(path: string): void {
   const strange = readdirSync(path).filter((name) => !/^(lock|boots\.json|.*\.aside)/.test(name));
   if (strange.length === 0) return;

@@ -1,9 +1,9 @@
 /**
- * The `Disk` port on a real file system. Reads and writes are synchronous and go to the page cache. An fsync runs in
- * libuv's threads, so that the process can handle messages and timers meanwhile.
+ * The `Disk` port on a real file system. Reads and writes are synchronous and go to the page cache. An fsync
+ * runs in libuv's threads, so that the process can handle messages and timers meanwhile.
  *
- * The core relies on this: a successful fsync of a file makes its bytes and its length durable; that of a folder makes
- * the names in it durable; a rename replaces its target atomically.
+ * The core relies on this: a successful fsync of a file makes its bytes and its length durable; that of a
+ * folder makes the names in it durable; a rename replaces its target atomically.
  */
 import {
   closeSync,

@@ -6,7 +6,10 @@ export interface Owner {
   readonly format: number;
   readonly cluster: string;
   readonly replica: number;
-  /** How many replicas founded its group; 0: it joined the group; `undefined`: an older version did not write that. */
+  /**
+   * How many replicas founded its group; 0: it joined the group; `undefined`: an older version did not write
+   * that.
+   */
   readonly founders: number | undefined;
   /** The founders' addresses at its last start; `undefined`: an older version did not write them. */
   readonly peers: readonly string[] | undefined;
@@ -51,8 +54,8 @@ export function requireFit(path: string, owner: Owner, starter: Starter, formatM
 }
 
 /**
- * A mistyped address cuts a replica off from a peer, and nobody may notice that until the third one fails. A move must name the old addresses, so that
- * an option that stays in a script excuses no later mistake.
+ * A mistyped address cuts a replica off from a peer, and nobody may notice that until the third one fails. A
+ * move must name the old addresses, so that an option that stays in a script excuses no later mistake.
  */
 function requireAddresses(path: string, owner: Owner, { peers, movedFrom }: Founding): void {
   if (owner.peers === undefined) return;
@@ -66,8 +69,8 @@ function requireAddresses(path: string, owner: Owner, { peers, movedFrom }: Foun
 }
 
 /**
- * With fewer replicas than its group has, a replica would take too few for a majority, and lead beside the others. With more, the new ones could outvote those
- * that hold the data.
+ * With fewer replicas than its group has, a replica would take too few for a majority, and lead beside the
+ * others. With more, the new ones could outvote those that hold the data.
  */
 function requireGroup(path: string, { founders: known, met }: Owner, founders: number): void {
   if (known === founders) return;

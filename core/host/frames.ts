@@ -1,6 +1,6 @@
 /**
- * Cuts a stream of bytes into frames: length of the rest (u32), CRC32C of what follows (u32), kind, fields. Messages are
- * encoded by core/codec.ts, greetings by handshake.ts, with kinds of their own.
+ * Cuts a stream of bytes into frames: length of the rest (u32), CRC32C of what follows (u32), kind, fields.
+ * Messages are encoded by core/codec.ts, greetings by handshake.ts, with kinds of their own.
  */
 import { getU32 } from '../bytes.ts';
 import { limits } from '../errors.ts';

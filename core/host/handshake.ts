@@ -1,9 +1,10 @@
 /**
- * The first messages on a connection. The process that connects sends `greeting`. The other one answers `accepted`, or
- * `refused` with a code and a reason, and closes the connection.
+ * The first messages on a connection. The process that connects sends `greeting`. The other one answers
+ * `accepted`, or `refused` with a code and a reason, and closes the connection.
  *
- * A greeting has the random *instance* of the replica's folder. A replica that lost its folder and starts again with an
- * empty one has forgotten votes and entries that others count on. It has another instance, and is refused.
+ * A greeting has the random *instance* of the replica's folder. A replica that lost its folder and starts
+ * again with an empty one has forgotten votes and entries that others count on. It has another instance, and
+ * is refused.
  */
 import { ByteReader, ByteWriter, crc32c } from '../bytes.ts';
 
@@ -20,8 +21,8 @@ export interface Start {
 }
 
 /**
- * A replica describes its folder, so that its peers notice a wrong one. Versions that do not know changes of members tell
- * nothing.
+ * A replica describes its folder, so that its peers notice a wrong one. Versions that do not know changes of
+ * members tell nothing.
  */
 export interface FolderReport {
   /** How many replicas founded the group; 0: this one joined it later. */
@@ -133,7 +134,10 @@ export function encodeHandshake(h: Handshake): Uint8Array {
   return w.finish();
 }
 
-/** Decodes a frame; null if it is not a handshake. Of a greeting in another version, only the version is known. */
+/**
+ * Decodes a frame; null if it is not a handshake. Of a greeting in another version, only the version is
+ * known.
+ */
 export function decodeHandshake(frame: Uint8Array): Handshake | null {
   try {
     const r = new ByteReader(frame);
@@ -158,7 +162,9 @@ export function decodeHandshake(frame: Uint8Array): Handshake | null {
   }
 }
 
-/** The index in a frame of kind `reached`; `null` for any other frame. It looks at one byte of most frames. */
+/**
+ * The index in a frame of kind `reached`; `null` for any other frame. It looks at one byte of most frames.
+ */
 export function reachedIn(frame: Uint8Array): number | null {
   if (frame[headerBytes] !== tag.reached) return null;
   const said = decodeHandshake(frame);

@@ -12,8 +12,8 @@ export interface WithLockOptions {
   /** Length of the lease (1 s … 60 s). Default: 10 s at first, then it adapts to the round trips. */
   readonly ttlMs?: number;
   /**
-   * Cancels the wait. If the work has begun, its own signal is aborted. The lock is released when the work has ended,
-   * and CANCELLED is thrown.
+   * Cancels the wait. If the work has begun, its own signal is aborted. The lock is released when the work
+   * has ended, and CANCELLED is thrown.
    */
   readonly signal?: AbortSignal;
 }
@@ -24,7 +24,9 @@ export interface Held {
   readonly token: number;
   /** Give this with every write that the lock protects. */
   readonly guard: Guard;
-  /** Aborted when the lease is lost, before another client can get the lock; and with the caller's own signal. */
+  /**
+   * Aborted when the lease is lost, before another client can get the lock; and with the caller's own signal.
+   */
   readonly signal: AbortSignal;
   /** Whether work may start now. */
   mayStart(): boolean;
@@ -83,8 +85,9 @@ export class HeldLocks {
   }
 
   /**
-   * The client is being closed. Waits for locks are cancelled, and what is granted meanwhile is given back. Where work has
-   * begun, the lease expires: another client must not get the lock while that work still stops.
+   * The client is being closed. Waits for locks are cancelled, and what is granted meanwhile is given back.
+   * Where work has begun, the lease expires: another client must not get the lock while that work still
+   * stops.
    */
   close(): void {
     for (const end of [...this.#locks.values()]) end();

@@ -169,7 +169,8 @@ describe('a group on real files and sockets', () => {
     expect(await one.update('app:sum', 'a0', add)).toBe(5);
   });
 
-  // Recordings are merged by time. With time 0, a start would seem to restore a snapshot before its entries were committed.
+  // Recordings are merged by time. With time 0, a start would seem to restore a snapshot before its entries
+  // were committed.
   test('gives the observations of a start a time after those of the start before', async () => {
     const times: number[] = [];
     const onObservation = (_: unknown, { at }: { readonly at: number }): void => void times.push(at);

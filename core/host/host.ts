@@ -1,9 +1,9 @@
 /**
  * Connects a replica to sockets, timers and a disk. The replica is the one that worlds simulate.
  *
- * Each input (a frame, a deadline, an fsync that ended) is one event, as in a world. The replica handles it and
- * returns. Then `onEvent` is called, and the messages are sent, with one write per connection. So an observation is
- * known before any other process can act on it.
+ * Each input (a frame, a deadline, an fsync that ended) is one event, as in a world. The replica handles it
+ * and returns. Then `onEvent` is called, and the messages are sent, with one write per connection. So an
+ * observation is known before any other process can act on it.
  */
 import type { Server } from 'node:net';
 import { replicaCodec } from '../codec.ts';
@@ -207,7 +207,9 @@ export class Host implements RunningReplica {
     this.#leaveSoon();
   }
 
-  /** Connects to the members in force. Before the group's first change, they are those that the start named. */
+  /**
+   * Connects to the members in force. Before the group's first change, they are those that the start named.
+   */
   #followMembers(): void {
     const { members } = this.#replica;
     const knew = wasRemoved(this.#members, this.id);
@@ -274,7 +276,10 @@ export class Host implements RunningReplica {
     this.#options.onNotice?.(line);
   }
 
-  /** A peer remembers what this folder has forgotten. So this replica must not take part, now or after another start. */
+  /**
+   * A peer remembers what this folder has forgotten. So this replica must not take part, now or after another
+   * start.
+   */
   #endOldCopy(text: string): void {
     const error = oldCopy(this.#folder.path, text);
     this.#onStopped({ code: error.code, message: error.message });

@@ -1,6 +1,6 @@
 /**
- * The core on a real machine: `startReplica` runs one replica in this process, `GroupClient` talks to a group of them.
- * Only this folder of `core/` uses Node. It works on loopback only, for now.
+ * The core on a real machine: `startReplica` runs one replica in this process, `GroupClient` talks to a group
+ * of them. Only this folder of `core/` uses Node. It works on loopback only, for now.
  */
 export { startReplica } from './start.ts';
 export type { HostDisk, HostOptions, RunningReplica, StartOptions, Stopped } from './start.ts';

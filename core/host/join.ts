@@ -1,6 +1,6 @@
 /**
- * Starts a replica that joins a running group. It waits until a change of the members names its address, and so learns its id. `joined.json` in
- * its folder keeps that, so a later start needs no other replica.
+ * Starts a replica that joins a running group. It waits until a change of the members names its address, and
+ * so learns its id. `joined.json` in its folder keeps that, so a later start needs no other replica.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -117,8 +117,8 @@ async function waitForId(
 }
 
 /**
- * Whether a new replica may take a member's place. New voters begin as learners. One that votes, or has started before, is another replica that had this
- * address.
+ * Whether a new replica may take a member's place. New voters begin as learners. One that votes, or has
+ * started before, is another replica that had this address.
  */
 function mayBecome({ role, hasStarted }: GroupMember): boolean {
   return role === 'learner' && !hasStarted;

@@ -20,7 +20,10 @@ export class LinkSet {
     return [...this.#links.values()].map(({ link }) => link);
   }
 
-  /** Keeps the links to members that are still at the same address, closes the others, and makes those that are missing. */
+  /**
+   * Keeps the links to members that are still at the same address, closes the others, and makes those that
+   * are missing.
+   */
   follow(members: Addresses): void {
     for (const [id, { link, address }] of this.#links) {
       const now = members.get(id);

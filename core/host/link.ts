@@ -1,9 +1,10 @@
 /**
- * Sends messages to one replica over TCP, and connects again whenever the connection breaks. A message is dropped if
- * there is no connection, or too much is queued already. The sender will repeat it, as in any lossy network. So memory
- * is bounded, and a slow peer delays only itself.
+ * Sends messages to one replica over TCP, and connects again whenever the connection breaks. A message is
+ * dropped if there is no connection, or too much is queued already. The sender will repeat it, as in any
+ * lossy network. So memory is bounded, and a slow peer delays only itself.
  *
- * Each replica connects to all others, and sends on its own links. A client receives its answers on the same link.
+ * Each replica connects to all others, and sends on its own links. A client receives its answers on the same
+ * link.
  */
 import { connect } from 'node:net';
 import type { Address } from './address.ts';
@@ -13,7 +14,10 @@ import { decodeHandshake, encodeHandshake } from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';
 import { OutQueue } from './out-queue.ts';
 
-/** The wait before the next attempt to connect doubles up to `last`, which adds to each outage. A refusal will hardly change soon. */
+/**
+ * The wait before the next attempt to connect doubles up to `last`, which adds to each outage. A refusal will
+ * hardly change soon.
+ */
 const backoffMs = { first: 20, last: 100, refused: 500 } as const;
 /** How long a greeting may wait for its answer. */
 const greetingMs = 2_000;
@@ -26,7 +30,10 @@ export interface LinkEvents {
   refused?(refusal: Refusal): void;
   /** The connection broke, or the first attempt failed. Called once until it is up again. */
   down?(): void;
-  /** A frame from the peer, after the greeting. @returns false to close the connection, if the frame is invalid */
+  /**
+   * A frame from the peer, after the greeting.
+   * @returns false to close the connection, if the frame is invalid
+   */
   frame?(frame: Uint8Array): boolean;
   /** One line for the operator. */
   notice(line: string): void;
@@ -131,7 +138,9 @@ export class Link {
     return `replica ${this.#greeting.target} at ${showAddress(this.#address)}`;
   }
 
-  /** Reports a line once, until something else happens: a refusal comes again with every attempt to connect. */
+  /**
+   * Reports a line once, until something else happens: a refusal comes again with every attempt to connect.
+   */
   #notice(line: string): void {
     if (line === this.#lastNotice) return;
     this.#lastNotice = line;

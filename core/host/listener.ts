@@ -1,6 +1,6 @@
 /**
- * Accepts connections of other replicas and of clients. Each must send a greeting first. A connection that sends
- * something else, too much or nothing is closed, with a notice for the operator.
+ * Accepts connections of other replicas and of clients. Each must send a greeting first. A connection that
+ * sends something else, too much or nothing is closed, with a notice for the operator.
  */
 import { once } from 'node:events';
 import { createServer } from 'node:net';

@@ -1,6 +1,6 @@
 /**
- * Lets one process at a time use a folder, also across containers and machines. Like etcd and LevelDB, it uses locks of
- * the operating system (os-lock.ts).
+ * Lets one process at a time use a folder, also across containers and machines. Like etcd and LevelDB, it
+ * uses locks of the operating system (os-lock.ts).
  *
  * | locked | reason |
  * |---|---|

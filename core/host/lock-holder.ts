@@ -3,7 +3,10 @@ import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { systemCode } from './host-error.ts';
 
-/** A process. Its id alone is not enough: it may be reused after a crash, and other containers have their own ids. */
+/**
+ * A process. Its id alone is not enough: it may be reused after a crash, and other containers have their own
+ * ids.
+ */
 export interface Holder {
   readonly pid: number;
   /** When that process started, in ticks since the machine's boot; 0 if unknown. */
@@ -47,7 +50,9 @@ export function nameOf(holder: Holder | null): string {
     : `process ${pid} of another container or machine ("${host}")`;
 }
 
-/** Whether a process of an older release uses the folder. This is unknown for processes in other containers. */
+/**
+ * Whether a process of an older release uses the folder. This is unknown for processes in other containers.
+ */
 export function isOlderReleaseAtWork(holder: Holder | null): boolean {
   return holder !== null && holder.host === undefined && isAlive(holder);
 }
@@ -68,8 +73,8 @@ function exists(pid: number): boolean {
 }
 
 /**
- * Field 22 of /proc/PID/stat; 0 if there is no such process, or no such file. The name in field 2 may contain blanks and
- * brackets, so fields are counted after the last bracket.
+ * Field 22 of /proc/PID/stat; 0 if there is no such process, or no such file. The name in field 2 may contain
+ * blanks and brackets, so fields are counted after the last bracket.
  */
 function startOf(pid: number): number {
   const stat = orNothing(() => readFileSync(`/proc/${pid}/stat`, 'utf8'));

@@ -1,6 +1,7 @@
 /**
- * Where the members of a group are, as the text that its configuration carries: `next=4 0=127.0.0.1:7000 3=127.0.0.1:7003`.
- * `next` is the id for the next new replica. An id is never used again.
+ * Where the members of a group are, as the text that its configuration carries:
+ * `next=4 0=127.0.0.1:7000 3=127.0.0.1:7003`. `next` is the id for the next new replica. An id is never used
+ * again.
  */
 import type { ToldMembers } from '../client-messages.ts';
 import { isSameWish } from '../raft/members.ts';
@@ -42,7 +43,10 @@ export function addressesOf({ voters, learners }: ToldMembers, { addresses }: Me
   return new Map([...addresses].filter(([id]) => voters.includes(id) || learners.includes(id)));
 }
 
-/** A change that an operator asks for. A replica that is both removed and added at one address is replaced by a new one. */
+/**
+ * A change that an operator asks for. A replica that is both removed and added at one address is replaced by
+ * a new one.
+ */
 export interface MemberChange {
   /** Addresses of new replicas that vote, or of members that shall vote from now on. */
   readonly add?: readonly string[];

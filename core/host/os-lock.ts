@@ -1,7 +1,7 @@
 /**
- * An exclusive lock of the operating system on a file or folder (flock). The kernel keeps it until the process closes
- * the descriptor or ends, so nothing remains after a crash. A process that was suspended still has it afterwards. It
- * works across containers.
+ * An exclusive lock of the operating system on a file or folder (flock). The kernel keeps it until the
+ * process closes the descriptor or ends, so nothing remains after a crash. A process that was suspended still
+ * has it afterwards. It works across containers.
  */
 import { spawnSync } from 'node:child_process';
 import { closeSync, constants, openSync } from 'node:fs';
@@ -36,8 +36,8 @@ export function openLocked(path: string, flags: number): number | null {
 }
 
 /**
- * Node cannot call flock(2), but the command `flock` can lock a descriptor that it inherits. This process shares that
- * descriptor, so the lock stays when the command has ended.
+ * Node cannot call flock(2), but the command `flock` can lock a descriptor that it inherits. This process
+ * shares that descriptor, so the lock stays when the command has ended.
  */
 function openThenLock(path: string, flags: number): number | null {
   const descriptor = openSync(path, flags);

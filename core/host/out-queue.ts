@@ -1,4 +1,7 @@
-/** Collects the frames for one connection, and writes them together. Frames are dropped if too much is queued, as a network may. */
+/**
+ * Collects the frames for one connection, and writes them together. Frames are dropped if too much is queued,
+ * as a network may.
+ */
 import type { Socket } from 'node:net';
 import { limits } from '../errors.ts';
 

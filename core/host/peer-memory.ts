@@ -1,9 +1,10 @@
 /**
- * Remembers each peer's last start, and how far its log had come: `known.json` in the replica's folder. A peer whose folder was put
- * back from a copy has forgotten entries and votes that others count on, so it is refused.
+ * Remembers each peer's last start, and how far its log had come: `known.json` in the replica's folder. A
+ * peer whose folder was put back from a copy has forgotten entries and votes that others count on, so it is
+ * refused.
  *
- * The memory is at most a second old, and a peer that was down all the time knows nothing. So it finds most copies, not all:
- * docs/core/members-and-backups.md says how to restore a backup.
+ * The memory is at most a second old, and a peer that was down all the time knows nothing. So it finds most
+ * copies, not all: docs/core/members-and-backups.md says how to restore a backup.
  */
 import { readFileSync } from 'node:fs';
 import { rename, writeFile } from 'node:fs/promises';
@@ -82,7 +83,10 @@ export class PeerMemory {
   }
 }
 
-/** Whether a start that was met is missing among those in the folder, or the log ends before what was committed. */
+/**
+ * Whether a start that was met is missing among those in the folder, or the log ends before what was
+ * committed.
+ */
 function objection(
   known: Known,
   boot: number,

@@ -1,8 +1,9 @@
 /**
- * The other replicas of a group: a link to each member, their connections to this one, and whether they are who they claim.
+ * The other replicas of a group: a link to each member, their connections to this one, and whether they are
+ * who they claim.
  *
- * A replica sends on the links that it made. A message to one that is no member leaves on the connection that it made itself: for one, to a
- * removed replica that asks for votes.
+ * A replica sends on the links that it made. A message to one that is no member leaves on the connection that
+ * it made itself: for one, to a removed replica that asks for votes.
  */
 import { showAddress } from './address.ts';
 import type { Address } from './address.ts';
@@ -116,7 +117,10 @@ export class Peers {
     return objection === null ? null : { code: 'OLD_COPY', text: objection };
   }
 
-  /** A replica that started with another list of peers, or one that does not know that the members have changed. */
+  /**
+   * A replica that started with another list of peers, or one that does not know that the members have
+   * changed.
+   */
   #strangeness({ id, report }: Greeting): Refusal | null {
     const { founders } = this.#self.report;
     const joined = report?.founders === 0;

@@ -8,8 +8,9 @@ import { parseMemberList } from './member-list.ts';
 /**
  * Why the group cannot have these members now, or `null`.
  *
- * A version that does not know changes of members would take the wrong replicas for a majority, and must not acknowledge one. After the first change
- * it is refused everywhere. Before that, all voters that can be reached must know changes, also those that leave. A lost one may be of any version.
+ * A version that does not know changes of members would take the wrong replicas for a majority, and must not
+ * acknowledge one. After the first change it is refused everywhere. Before that, all voters that can be
+ * reached must know changes, also those that leave. A lost one may be of any version.
  * @param knowsChanges whether a member's version knows changes; `null` if it has not been met
  */
 export function refusalOfMembers(

@@ -1,8 +1,10 @@
 /**
- * Makes the folder of a new group from a copy of a replica's folder. The group has the data of the copy and one member, and others can join it.
+ * Makes the folder of a new group from a copy of a replica's folder. The group has the data of the copy and
+ * one member, and others can join it.
  *
- * A copy cannot go back into its own group: that replica has acknowledged more since. The log stays as it is; a last entry makes this replica the only
- * member. Entries at its end that were not committed when the copy was made are part of the new group.
+ * A copy cannot go back into its own group: that replica has acknowledged more since. The log stays as it is;
+ * a last entry makes this replica the only member. Entries at its end that were not committed when the copy
+ * was made are part of the new group.
  */
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,11 +23,16 @@ import { parseMemberList, showMemberList } from './member-list.ts';
 
 /** Which copy becomes which new group. */
 export interface RestoreOptions {
-  /** A copy of a replica's folder, made while it was stopped, or by a snapshot of the file system. It is not changed. */
+  /**
+   * A copy of a replica's folder, made while it was stopped, or by a snapshot of the file system. It is not
+   * changed.
+   */
   readonly from: string;
   /** The new folder. */
   readonly folder: string;
-  /** Name of the new group. It must be another one, so that replicas and clients of the old group stay away. */
+  /**
+   * Name of the new group. It must be another one, so that replicas and clients of the old group stay away.
+   */
   readonly cluster: string;
   /** Where the replica will listen. */
   readonly address: string;

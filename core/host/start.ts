@@ -22,9 +22,15 @@ export interface HostDisk extends Disk {
 export interface HostOptions extends StartOptions {
   /** Its index in `peers`. */
   readonly id: number;
-  /** Addresses of all replicas that found the group, this one included, in the order of their ids: `127.0.0.1:7000`. */
+  /**
+   * Addresses of all replicas that found the group, this one included, in the order of their ids:
+   * `127.0.0.1:7000`.
+   */
   readonly peers: readonly string[];
-  /** The `peers` of the last start, if the addresses have changed on purpose. Without it, other addresses are refused (`FOLDER_OF_ANOTHER`). */
+  /**
+   * The `peers` of the last start, if the addresses have changed on purpose. Without it, other addresses are
+   * refused (`FOLDER_OF_ANOTHER`).
+   */
   readonly movedFrom?: readonly string[];
 }
 
@@ -35,7 +41,10 @@ export interface StartOptions {
   /** Name of the cluster (default `stormglass`). Processes of other clusters are refused. */
   readonly cluster?: string;
   readonly replica?: ReplicaOptions;
-  /** Receives each observation. The envelope is reused; its `at` is the machine's monotonic clock in microseconds. */
+  /**
+   * Receives each observation. The envelope is reused; its `at` is the machine's monotonic clock in
+   * microseconds.
+   */
   readonly onObservation?: (observation: Observation, envelope: Envelope) => void;
   /** Called after one or more events, before their messages are sent. */
   readonly onEvent?: () => void;
@@ -66,7 +75,10 @@ export interface RunningReplica {
   readonly leader: number;
   /** The state as plain data, for debugging. */
   describe(): unknown;
-  /** Closes connections, waits for fsyncs, and releases the folder. Acknowledged data is durable even without it. */
+  /**
+   * Closes connections, waits for fsyncs, and releases the folder. Acknowledged data is durable even without
+   * it.
+   */
   stop(): Promise<void>;
 }
 

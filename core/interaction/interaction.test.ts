@@ -5,7 +5,8 @@ import { play } from './script.test-support.ts';
 const folder = new URL('./scripts/', import.meta.url);
 
 describe('interaction scripts', () => {
-  // Each file holds its commands and what they came to; `vitest run core/interaction -u` writes the latter anew.
+  // Each file holds its commands and what they came to; `vitest run core/interaction -u` writes the latter
+  // anew.
   test.each(readdirSync(folder).sort())('%s', async (name) => {
     const url = new URL(name, folder);
     await expect(play(name, readFileSync(url, 'utf8'))).toMatchFileSnapshot(url.pathname);

@@ -53,7 +53,8 @@ describe('a hundred reads under load, on five nodes', () => {
     stage.read(3);
     for (let n = 0; n < 100; n += 1) stage.read(3);
     const { heartbeat, heartbeatReply, readIndex, readIndexReply } = messagesOfReads(stage);
-    // The question before the hundred's, and a round of its own, if it does not share the leader's, are not theirs.
+    // The question before the hundred's, and a round of its own, if it does not share the leader's, are not
+    // theirs.
     expect(readIndex).toBe(1);
     expect(readIndexReply).toBe(2);
     expect(heartbeat).toBe(8);

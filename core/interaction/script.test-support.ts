@@ -1,6 +1,7 @@
 /**
- * Interaction scripts: a small language in which the protocol is played by hand, line by line, with what the replicas do under each
- * line. A file is text: `#` begins a comment; a line at the margin is a command; indented lines are what happened, written by the runner.
+ * Interaction scripts: a small language in which the protocol is played by hand, line by line, with what the
+ * replicas do under each line. A file is text: `#` begins a comment; a line at the margin is a command;
+ * indented lines are what happened, written by the runner.
  *
  *     nodes 3 [window=2 batch=1 snapshotEvery=4 keep=0 …]   replicas n0 … n2, started and at rest
  *     nodes 3 leases        leaders answer reads from their leases
@@ -13,11 +14,13 @@
  *     read n0               a client asks n0 for what was applied, outside the log
  *     transfer n0>n1        an operator asks n0 to hand leadership to n1
  *     change n0 n1 n2 [learners n3]   an operator asks n0 for these members
- *     deliver [n0>n1] [TYPE] [first|last]   the messages on the wires that fit arrive; `n0>` and `>n1` fit half a link
+ *     deliver [n0>n1] [TYPE] [first|last]
+ *                           the messages on the wires that fit arrive; `n0>` and `>n1` fit half a link
  *     copy …                the same, and the originals stay on the wires
  *     drop …                they are lost
  *     persist n0 [last|all] the oldest fsync completes, or the one that began last, or all
- *     settle [without n2]   messages arrive and fsyncs complete until nothing moves (n2's stay on the wires); only what is decided is shown
+ *     settle [without n2]   messages arrive and fsyncs complete until nothing moves (n2's stay on the
+ *                           wires); only what is decided is shown
  *     crash n0 · power n0   the process dies; with the power, what no fsync covered is lost
  *     start n0              the next boot
  *     damage n0 FILE OFFSET flips a bit of the file whose name begins so (of a running node, of a snapshot)

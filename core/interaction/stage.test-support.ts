@@ -1,10 +1,10 @@
 /**
- * The stage on which interaction scripts play: whole replicas, each with a disk in memory, and wires between them. Nothing moves by
- * itself: messages wait on the wires, fsyncs in the disks, and no deadline comes, until the script says so. What the replicas do
- * then is told, a line each, in the order in which they do it.
+ * The stage on which interaction scripts play: whole replicas, each with a disk in memory, and wires between
+ * them. Nothing moves by itself: messages wait on the wires, fsyncs in the disks, and no deadline comes,
+ * until the script says so. What the replicas do then is told, a line each, in the order in which they do it.
  *
- * All clocks show the same time. Random numbers are what makes a script easy to follow: a replica's election timeout is the least plus
- * 40 ms times its number.
+ * All clocks show the same time. Random numbers are what makes a script easy to follow: a replica's election
+ * timeout is the least plus 40 ms times its number.
  */
 import { crc32c, noBytes } from '../bytes.ts';
 import { replicaCodec } from '../codec.ts';
@@ -196,7 +196,10 @@ export class Stage {
     }
   }
 
-  /** Messages arrive and fsyncs complete until nothing moves. Messages of and to those who are cut off stay on the wires. */
+  /**
+   * Messages arrive and fsyncs complete until nothing moves. Messages of and to those who are cut off stay on
+   * the wires.
+   */
   settle(cutOff: readonly number[]): void {
     for (let rounds = 1_000; rounds > 0; rounds -= 1) {
       const arriving = this.wires;

@@ -1,8 +1,8 @@
 /**
- * The request numbers that a client has acknowledged: it has their outcome, or gave up, and will not send them again.
- * These are all numbers up to `floor`, and those in `ranges`, an ascending list [from, to, from, to …]. Ranges do not
- * touch each other or the floor. A request that waits long does not block the session's window, because thousands of
- * acknowledged numbers after it are one range.
+ * The request numbers that a client has acknowledged: it has their outcome, or gave up, and will not send
+ * them again. These are all numbers up to `floor`, and those in `ranges`, an ascending list [from, to, from,
+ * to …]. Ranges do not touch each other or the floor. A request that waits long does not block the session's
+ * window, because thousands of acknowledged numbers after it are one range.
  */
 export interface Acknowledged {
   readonly floor: number;

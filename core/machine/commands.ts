@@ -69,8 +69,8 @@ const dueTag = { session: 1, lease: 2, wait: 3, barrier: 4 } as const satisfies 
 const dueKinds = ['session', 'lease', 'wait', 'barrier'] as const;
 
 /**
- * Whether a value is a command in every field. `apply` checks the limits. A leader may propose whatever a client
- * sent; anything but a command is logged as *malformed*, and every replica answers BAD_COMMAND.
+ * Whether a value is a command in every field. `apply` checks the limits. A leader may propose whatever a
+ * client sent; anything but a command is logged as *malformed*, and every replica answers BAD_COMMAND.
  */
 export function isCommand(value: unknown): value is Command {
   if (typeof value !== 'object' || value === null) return false;
@@ -158,8 +158,8 @@ export function decodeCommand(body: Uint8Array): DecodedCommand {
 }
 
 /**
- * Reads what `writeCommand` wrote. The layout guarantees counts, texts and operations, so only ids and ranges must
- * be checked; if they are wrong, the command is *malformed*. @throws RangeError for anything else
+ * Reads what `writeCommand` wrote. The layout guarantees counts, texts and operations, so only ids and ranges
+ * must be checked; if they are wrong, the command is *malformed*. @throws RangeError for anything else
  */
 export function readCommand(reader: ByteReader): DecodedCommand {
   const kind = reader.u8();

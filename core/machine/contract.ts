@@ -1,12 +1,12 @@
 /**
- * The interface between a replica and its machine. The machine is a pure function of its state and the applied
- * entries; the replica keeps the deadlines.
+ * The interface between a replica and its machine. The machine is a pure function of its state and the
+ * applied entries; the replica keeps the deadlines.
  */
 import type { MachineObservation } from '../observe.ts';
 
 /**
- * A durable answer to a client's request, the same at every retry. An `ok` answer may be a named refusal of the
- * operation.
+ * A durable answer to a client's request, the same at every retry. An `ok` answer may be a named refusal of
+ * the operation.
  */
 export interface Reply {
   /** Number of the request in its session; 0 for a command without one. */
@@ -32,8 +32,8 @@ export interface Applied {
 }
 
 /**
- * What can expire: a session, the lease of a lock, a wait, a generation of a barrier. The id names it within its
- * kind; the version is the log index of the entry that started the time.
+ * What can expire: a session, the lease of a lock, a wait, a generation of a barrier. The id names it within
+ * its kind; the version is the log index of the entry that started the time.
  */
 export type DeadlineKind = 'session' | 'lease' | 'wait' | 'barrier';
 /** A session's id, the name of a lock or barrier, or the index at which a request began to wait. */
@@ -57,13 +57,14 @@ export interface Effects extends DeadlineSink {
 /** The replicated state machine as a replica sees it. */
 export interface Machine {
   /**
-   * Applies a command that `decode` returned. It never throws for anything that a client can send. If messages
-   * travel as bytes, `replicaCodec` decodes entries, and it knows only the commands of this package's machine.
+   * Applies a command that `decode` returned. It never throws for anything that a client can send. If
+   * messages travel as bytes, `replicaCodec` decodes entries, and it knows only the commands of this
+   * package's machine.
    */
   apply(index: number, command: unknown, effects: Effects): Applied;
   /**
-   * Answers an operation that changes nothing, from the current state. It never throws for anything that a client
-   * can send.
+   * Answers an operation that changes nothing, from the current state. It never throws for anything that a
+   * client can send.
    */
   read(operation: unknown): unknown;
   /** Digest of the whole state, kept up to date: a signed 32-bit integer. */
@@ -74,13 +75,16 @@ export interface Machine {
   restore(bytes: Uint8Array, deadlines: DeadlineSink): void;
   /** The bytes of a command in the log. Anything else that a client sent is encoded too. */
   encode(command: unknown): Uint8Array;
-  /** The command in these bytes. If a client sent something else, `apply` answers it in the same way everywhere. */
+  /**
+   * The command in these bytes. If a client sent something else, `apply` answers it in the same way
+   * everywhere.
+   */
   decode(body: Uint8Array): unknown;
   /** A command that expires these deadlines, for the leader to propose. */
   expire(due: readonly DueDeadline[]): unknown;
   /**
-   * Whether a command from `decode` may use the places reserved for commands that free resources (keepAlive, close,
-   * …).
+   * Whether a command from `decode` may use the places reserved for commands that free resources (keepAlive,
+   * close, …).
    */
   isReserved(command: unknown): boolean;
   /** Short text for people: `put k7 = 41`. */

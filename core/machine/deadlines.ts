@@ -1,11 +1,11 @@
 /**
- * The deadlines of one replica in one boot. They are not part of the machine's state, because they rest on this
- * replica's clock.
+ * The deadlines of one replica in one boot. They are not part of the machine's state, because they rest on
+ * this replica's clock.
  *
- * Every replica arms a deadline when it *applies* the grant or renewal. That is never before the client sent it, so
- * TTL · (1 + ρ) on a clock that drifts by at most ρ is never too early. After a restart, deadlines start again in
- * full. Only a leader proposes expiry, at each heartbeat. The proposal names the version that was armed, so it does
- * nothing if a renewal was applied first.
+ * Every replica arms a deadline when it *applies* the grant or renewal. That is never before the client sent
+ * it, so TTL · (1 + ρ) on a clock that drifts by at most ρ is never too early. After a restart, deadlines
+ * start again in full. Only a leader proposes expiry, at each heartbeat. The proposal names the version that
+ * was armed, so it does nothing if a renewal was applied first.
  */
 import { never } from '../never.ts';
 import type { DeadlineId, DeadlineKind, DeadlineSink, DueDeadline } from './contract.ts';
@@ -27,8 +27,8 @@ export class Deadlines implements DeadlineSink {
 
   readonly #rhoPpm: number;
   /**
-   * By kind, then by id. Deadlines at the same time come in this order: the end of a session makes room before a wait is
-   * looked at.
+   * By kind, then by id. Deadlines at the same time come in this order: the end of a session makes room
+   * before a wait is looked at.
    */
   readonly #armed: { readonly [K in DeadlineKind]: Map<DeadlineId, Armed> } = {
     session: new Map(),
@@ -37,8 +37,8 @@ export class Deadlines implements DeadlineSink {
     barrier: new Map(),
   };
   /**
-   * A lower bound of the earliest deadline. Renewals only move deadlines later, so it is computed again only after
-   * it has passed.
+   * A lower bound of the earliest deadline. Renewals only move deadlines later, so it is computed again only
+   * after it has passed.
    */
   #notBeforeUs = never;
 
@@ -52,7 +52,10 @@ export class Deadlines implements DeadlineSink {
     return session.size + lease.size + wait.size + barrier.size;
   }
 
-  /** Arms a deadline `ttlUs` · (1 + ρ) after `nowUs`, rounded up. Does nothing if this version is armed already. */
+  /**
+   * Arms a deadline `ttlUs` · (1 + ρ) after `nowUs`, rounded up. Does nothing if this version is armed
+   * already.
+   */
   arm(kind: DeadlineKind, id: DeadlineId, version: number, ttlUs: number): void {
     const ofKind = this.#armed[kind];
     const armed = ofKind.get(id);
@@ -78,8 +81,8 @@ export class Deadlines implements DeadlineSink {
   }
 
   /**
-   * The due versions that this leader has not proposed in `term`, earliest first, then by version. They count as
-   * proposed now. A new term starts again, because proposals of an earlier leader may be lost.
+   * The due versions that this leader has not proposed in `term`, earliest first, then by version. They count
+   * as proposed now. A new term starts again, because proposals of an earlier leader may be lost.
    * @param max how many at most; the next call returns the rest
    */
   due(nowUs: number, term: number, max: number): readonly DueDeadline[] {

@@ -1,6 +1,7 @@
 /**
- * Hashes of state and messages: 32 bits, mixed with the finaliser of MurmurHash3 (Appleby 2011). It uses only integer
- * arithmetic, so every machine computes the same. It tells runs and replicas apart, and is not cryptographic.
+ * Hashes of state and messages: 32 bits, mixed with the finaliser of MurmurHash3 (Appleby 2011). It uses only
+ * integer arithmetic, so every machine computes the same. It tells runs and replicas apart, and is not
+ * cryptographic.
  */
 
 const twoTo32 = 4_294_967_296;

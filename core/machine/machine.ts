@@ -1,11 +1,11 @@
 /**
- * The replicated machine: sessions, registers, siblings, locks and barriers behind one `apply`, a pure function of
- * state and entry. It uses no clock and no random numbers. It reports deadlines to the replica, and they come back
- * as `expire` entries.
+ * The replicated machine: sessions, registers, siblings, locks and barriers behind one `apply`, a pure
+ * function of state and entry. It uses no clock and no random numbers. It reports deadlines to the replica,
+ * and they come back as `expire` entries.
  *
- * A request is checked in this order: it is a command; its session is open; its number can still apply; no reply is
- * remembered; it fits the window; its guard holds; then the operation's own limits. Every answer is durable, and
- * `ok` for a history:
+ * A request is checked in this order: it is a command; its session is open; its number can still apply; no
+ * reply is remembered; it fits the window; its guard holds; then the operation's own limits. Every answer is
+ * durable, and `ok` for a history:
  *
  * | answer | meaning | executed |
  * |---|---|---|
@@ -197,8 +197,8 @@ class GroupMachine implements Machine, Effects {
   }
 
   /**
-   * A request is cancelled or granted, never both. If it has not been executed yet, it will be answered *cancelled*
-   * when it comes.
+   * A request is cancelled or granted, never both. If it has not been executed yet, it will be
+   * answered *cancelled* when it comes.
    */
   #cancel(
     index: number,
@@ -247,8 +247,8 @@ class GroupMachine implements Machine, Effects {
   }
 
   /**
-   * End sessions first, then waits, then leases and generations. Then look once at each lock and barrier, so that
-   * nothing is granted to a session that ends in the same entry.
+   * End sessions first, then waits, then leases and generations. Then look once at each lock and barrier, so
+   * that nothing is granted to a session that ends in the same entry.
    */
   #expireDue(index: number, { due }: ExpireCommand): Applied {
     const ended: Session[] = [];
@@ -348,13 +348,15 @@ const noEffects: Effects = { arm: () => {}, disarm: () => {}, answer: () => {}, 
 
 /** The answer to a command without a number. It is not remembered, and does not count for `exactly-once`. */
 function answer(session: number, number: number, value: unknown, index: number): Applied {
-  // 0 and not the nonce: a nonce needs more than 32 bits, and V8 would then store every reply's number as floating
-  // point.
+  // 0 and not the nonce: a nonce needs more than 32 bits, and V8 would then store every reply's number as
+  // floating point.
   const digest = replyDigest(session, number, value, index);
   return { reply: { number: 0, value, place: index, digest, waits: false }, session: 0, repeated: false };
 }
 
-/** The answer to a request that was not executed. It changed nothing, has no place, and may be tried again. */
+/**
+ * The answer to a request that was not executed. It changed nothing, has no place, and may be tried again.
+ */
 function notExecuted({ session, number }: RequestCommand, value: unknown): Applied {
   return { reply: replyOf(session, number, value, 0, false), session, repeated: true };
 }

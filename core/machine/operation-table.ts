@@ -1,14 +1,14 @@
 /**
- * Operations as tables: a byte in the log, and the fields in the order in which they are written. Checks, bytes,
- * digests and texts follow from the same table.
+ * Operations as tables: a byte in the log, and the fields in the order in which they are written. Checks,
+ * bytes, digests and texts follow from the same table.
  */
 import type { ByteReader, ByteWriter } from '../bytes.ts';
 import { mixInteger, mixWord } from './digest.ts';
 import { mixPlain, readPlain, writePlain } from './plain-data.ts';
 
 /**
- * `count`: an integer from 0; `id`: an integer from 1; `integer`: any safe integer, which the operation checks;
- * `value`: a safe integer or a text; `plain`: any plain data.
+ * `count`: an integer from 0; `id`: an integer from 1; `integer`: any safe integer, which the operation
+ * checks; `value`: a safe integer or a text; `plain`: any plain data.
  */
 type ValueKind = 'text' | 'count' | 'id' | 'integer' | 'value' | 'plain';
 /** With `?` the field is optional. */

@@ -1,6 +1,7 @@
 /**
  * All operations of requests: on registers, siblings, locks and barriers. Their checks, bytes, digests and
- * texts are here. Registers have code of their own, because most requests are theirs; the others follow from tables.
+ * texts are here. Registers have code of their own, because most requests are theirs; the others follow from
+ * tables.
  */
 import type { ByteReader, ByteWriter } from '../bytes.ts';
 import { barrierOperations } from './barriers/operations.ts';
@@ -24,8 +25,8 @@ import { siblingOperations } from './siblings/operations.ts';
 import type { SiblingOperation } from './siblings/operations.ts';
 
 /**
- * The operation of a request: on registers, siblings, locks or barriers, or the end of its session. With a guard,
- * it is carried out only while the guard's token is the lock's.
+ * The operation of a request: on registers, siblings, locks or barriers, or the end of its session. With a
+ * guard, it is carried out only while the guard's token is the lock's.
  */
 export type Operation = (
   RegisterOperation | SiblingOperation | LockOperation | BarrierOperation | { readonly f: 'close' }

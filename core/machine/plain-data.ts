@@ -1,7 +1,7 @@
 /**
- * Plain data: null, booleans, safe integers, strings, arrays, and objects of these. Clients store it and the machine
- * answers with it, because it is the same after it was read from the log, a snapshot or a message. Fields keep their
- * order, and a field that is `undefined` is left out. Any other value becomes null.
+ * Plain data: null, booleans, safe integers, strings, arrays, and objects of these. Clients store it and the
+ * machine answers with it, because it is the same after it was read from the log, a snapshot or a message.
+ * Fields keep their order, and a field that is `undefined` is left out. Any other value becomes null.
  */
 import type { ByteReader, ByteWriter } from '../bytes.ts';
 import { limits } from '../errors.ts';
@@ -39,7 +39,10 @@ export function textBytes(text: string): number {
   return bytes;
 }
 
-/** Whether a string is short enough for a name: of a key, an actor, a lock, a holder, a barrier or a participant. */
+/**
+ * Whether a string is short enough for a name: of a key, an actor, a lock, a holder, a barrier or a
+ * participant.
+ */
 export function fitsName(name: string): boolean {
   // A code unit takes three bytes at most.
   return name.length * 3 <= limits.keyBytes || textBytes(name) <= limits.keyBytes;

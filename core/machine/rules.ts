@@ -21,8 +21,8 @@ export interface MachineRules {
   readonly locks: LockRules;
   readonly barriers: BarrierRules;
   /**
-   * The sections of a snapshot and of the state's digest, sessions before their replies: everything that `apply`
-   * reads.
+   * The sections of a snapshot and of the state's digest, sessions before their replies: everything that
+   * `apply` reads.
    */
   readonly sections: readonly StateSection[];
 }

@@ -1,7 +1,7 @@
 /**
- * The decisions about sessions, one function each (Raft thesis, section 6.3). A request is (session, number). Its
- * reply is remembered until the client has acknowledged the number; after that, the number never applies again. The
- * machine calls the rules that it was created with.
+ * The decisions about sessions, one function each (Raft thesis, section 6.3). A request is (session, number).
+ * Its reply is remembered until the client has acknowledged the number; after that, the number never applies
+ * again. The machine calls the rules that it was created with.
  */
 import { limits, sessionTtl } from '../errors.ts';
 import { isAcknowledged, openNumbers } from './acknowledged.ts';
@@ -19,8 +19,8 @@ export function windowPlaces(op: Operation): number {
 /** The decisions about sessions: what applies, what is answered from memory, what is refused. */
 export const sessionRules = {
   /**
-   * Whether a number can no longer apply, because the session or the request itself says that it is acknowledged. A
-   * late copy of an abandoned request must not take effect after the client went on.
+   * Whether a number can no longer apply, because the session or the request itself says that it is
+   * acknowledged. A late copy of an abandoned request must not take effect after the client went on.
    */
   isStale(
     floor: number,
@@ -41,9 +41,9 @@ export const sessionRules = {
   },
 
   /**
-   * Whether a request is too far ahead: at most 128 numbers from its floor to its own may be unacknowledged, and
-   * the last 16 are for requests that free resources. Only what the request carries counts. Every attempt carries
-   * the same, so each gets the same answer.
+   * Whether a request is too far ahead: at most 128 numbers from its floor to its own may be unacknowledged,
+   * and the last 16 are for requests that free resources. Only what the request carries counts. Every attempt
+   * carries the same, so each gets the same answer.
    */
   windowIsFull(
     carriedFloor: number,
@@ -68,8 +68,8 @@ export const sessionRules = {
   },
 
   /**
-   * Whether an expiry ends a session: only if it names the current version. If a renewal was applied in between, an
-   * old leader's expiry must not end the live session (etcd#12528).
+   * Whether an expiry ends a session: only if it names the current version. If a renewal was applied in
+   * between, an old leader's expiry must not end the live session (etcd#12528).
    */
   expiryHolds(standing: number, named: number): boolean {
     return standing === named;

@@ -1,11 +1,12 @@
 /**
- * Client sessions: they make a retried request apply exactly once, on every replica and across snapshots (Raft
- * thesis, section 6.3).
+ * Client sessions: they make a retried request apply exactly once, on every replica and across snapshots
+ * (Raft thesis, section 6.3).
  *
- * A session is opened through the log, and its id is the index of that entry. Its version is the index of the last
- * entry that renewed it. It ends by `close`, or by an expiry that names its current version. Every executed request
- * renews it; repeated, stale or window-full requests do not, nor does anything outside the log. For each session
- * the machine keeps the replies that the client has not acknowledged: at most 128, the width of the window.
+ * A session is opened through the log, and its id is the index of that entry. Its version is the index of the
+ * last entry that renewed it. It ends by `close`, or by an expiry that names its current version. Every
+ * executed request renews it; repeated, stale or window-full requests do not, nor does anything outside the
+ * log. For each session the machine keeps the replies that the client has not acknowledged: at most 128, the
+ * width of the window.
  */
 import type { ByteReader, ByteWriter } from '../bytes.ts';
 import { isAcknowledged, noRanges, unite } from './acknowledged.ts';
@@ -109,7 +110,9 @@ export class Sessions {
     this.repliesDigest ^= rememberedHash(session, reply);
   }
 
-  /** Replaces the reply that said "waits" with the final one, unless the client has acknowledged the number. */
+  /**
+   * Replaces the reply that said "waits" with the final one, unless the client has acknowledged the number.
+   */
   settle(session: Session, reply: Reply): void {
     const { replies } = session;
     const place = behind(replies, reply.number) - 1;

@@ -16,7 +16,10 @@ function drawn(seed: number): (below: number) => number {
   };
 }
 
-/** Checks every step: one leader a term, and one entry at each committed index. @returns a function that names what is wrong */
+/**
+ * Checks every step: one leader a term, and one entry at each committed index.
+ * @returns a function that names what is wrong
+ */
 function judge(): (table: Table) => string | null {
   const leaders: number[] = [];
   const committed: string[] = [];

@@ -1,12 +1,14 @@
 /**
- * Changes of the members, at the leader. A wish becomes up to four entries, each appended when the one before is committed:
+ * Changes of the members, at the leader. A wish becomes up to four entries, each appended when the one before
+ * is committed:
  *
  * 1. New voters become learners, and get the log.
  * 2. When they have nearly all of it, old and new voters decide together (the joint configuration).
  * 3. The new voters decide alone.
  * 4. A leader that is none of them hands over its leadership, and leaves.
  *
- * A new leader that finds a joint configuration finishes it by the same rules. It leaves learners as they are: only the client knows what it wished.
+ * A new leader that finds a joint configuration finishes it by the same rules. It leaves learners as they
+ * are: only the client knows what it wished.
  */
 import type { CoreErrorCode } from '../errors.ts';
 import { limits } from '../errors.ts';
@@ -41,7 +43,8 @@ export type ChangeEnd = 'done' | CoreErrorCode;
 
 /**
  * Why this replica does not carry out a wish, or `null`.
- * @param replaces the members that the client knew, by their `since`: a late repetition must not undo a newer change
+ * @param replaces the members that the client knew, by their `since`: a late repetition must not undo a newer
+ *   change
  */
 export function changeRefusal(s: RaftState, wish: Wish, replaces: number): CoreErrorCode | null {
   if (s.role !== 'leader') return 'NOT_LEADER';
@@ -59,13 +62,19 @@ export function changeRefusal(s: RaftState, wish: Wish, replaces: number): CoreE
   return s.transfer === null ? null : 'TRANSFERRING';
 }
 
-/** Starts a change that `changeRefusal` allows. @param withinUs how long the new voters may take to get the log */
+/**
+ * Starts a change that `changeRefusal` allows.
+ * @param withinUs how long the new voters may take to get the log
+ */
 export function startChange(s: RaftState, now: number, wish: Wish, withinUs: number): void {
   s.change ??= { wish, deadline: now + withinUs, readySince: 0 };
   continueChange(s, now);
 }
 
-/** Takes the next step of a change, if its conditions hold. Called when something was committed or acknowledged. */
+/**
+ * Takes the next step of a change, if its conditions hold. Called when something was committed or
+ * acknowledged.
+ */
 export function continueChange(s: RaftState, now: number): void {
   const { members, change, rules, commitIndex } = s;
   if (s.role !== 'leader' || s.transfer !== null) return;
@@ -101,8 +110,8 @@ function end(s: RaftState, how: ChangeEnd): void {
 }
 
 /**
- * Why the wished voters could not decide now, or `null`. A joint configuration cannot be taken back, so a majority of them must have answered a round of
- * heartbeats that was sent when all was ready.
+ * Why the wished voters could not decide now, or `null`. A joint configuration cannot be taken back, so a
+ * majority of them must have answered a round of heartbeats that was sent when all was ready.
  */
 function obstacleTo(s: RaftState, change: Change): CoreErrorCode | null {
   const { voters } = change.wish;

@@ -1,6 +1,7 @@
 /**
- * Writes to disk. One write is in flight at a time. It carries term, vote, a truncation and entries; messages that depend on it are sent when
- * it is durable. If the log was replaced meanwhile, the completion confirms nothing, and the next write covers the new log.
+ * Writes to disk. One write is in flight at a time. It carries term, vote, a truncation and entries; messages
+ * that depend on it are sent when it is durable. If the log was replaced meanwhile, the completion confirms
+ * nothing, and the next write covers the new log.
  */
 import type { WriteBatch } from '../wal/contract.ts';
 import { leaderCommit } from './commit.ts';
@@ -8,7 +9,9 @@ import { countOwnVote } from './election.ts';
 import { send, sendVote } from './sending.ts';
 import type { HeldMessage, IssuedWrite, RaftState } from './state.ts';
 
-/** Everything that must still go to the disk, as one write; `null` for nothing, or if a write is in flight. */
+/**
+ * Everything that must still go to the disk, as one write; `null` for nothing, or if a write is in flight.
+ */
 export function takeWrite(s: RaftState): WriteBatch | null {
   if (s.inFlight !== null || s.installing !== null || !s.writePending) return null;
   const { log } = s;

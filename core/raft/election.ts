@@ -1,4 +1,6 @@
-/** Elections: pre-vote, votes, candidacies (paper 5.2, thesis 9.6 for pre-vote, 4.2.3 for the quiet window). */
+/**
+ * Elections: pre-vote, votes, candidacies (paper 5.2, thesis 9.6 for pre-vote, 4.2.3 for the quiet window).
+ */
 import { becomeLeader } from './leadership.ts';
 import type { PreVote, PreVoteReply, Removed, TimeoutNow, Vote, VoteReply } from './messages.ts';
 import { isKnown, listOfMembers, membersOfList, wasRemoved } from './members.ts';
@@ -14,7 +16,8 @@ export function onElectionDeadline(s: RaftState, now: number): void {
     // This replica cannot find a leader, so other replicas should serve its reads.
     s.leader = -1;
     s.reads.dropFollowers();
-    // One that stands by or was removed has nothing to wait for; a message of a leader sets its deadline again.
+    // One that stands by or was removed has nothing to wait for; a message of a leader sets its deadline
+    // again.
     if (s.sleeper !== null && (s.removedBy !== null || !isKnown(s.members))) s.electionDeadline = never;
     else rearmElection(s, now);
     return;
@@ -28,7 +31,9 @@ export function onElectionDeadline(s: RaftState, now: number): void {
   startPreVote(s, now);
 }
 
-/** Whether this replica asks for votes. One that does not know who belongs to its group could not count them. */
+/**
+ * Whether this replica asks for votes. One that does not know who belongs to its group could not count them.
+ */
 function campaigns(s: RaftState): boolean {
   if (!isKnown(s.members) || s.removedBy !== null || !s.rules.mayVoteInRepair(s.repair !== null))
     return false;
@@ -82,7 +87,10 @@ function mayVote(s: RaftState): boolean {
   );
 }
 
-/** Whether a candidate's log is up to date. If it is not, the candidate may need this replica to campaign instead. */
+/**
+ * Whether a candidate's log is up to date. If it is not, the candidate may need this replica to campaign
+ * instead.
+ */
 function isUpToDate(s: RaftState, { lastTerm, lastIndex }: PreVote | Vote): boolean {
   const upToDate = s.rules.logIsUpToDate(lastTerm, lastIndex, s.log.lastTerm, s.log.lastIndex);
   if (!upToDate) s.isNeeded = true;
@@ -167,7 +175,8 @@ export function onVoteReply(s: RaftState, now: number, from: number, m: VoteRepl
 
 /** Counts an answer to a candidacy or pre-vote. */
 function recordVote(s: RaftState, now: number, from: number, granted: boolean): void {
-  // The first answer stands. Another one is a copy, or a late refusal from an earlier pre-vote, which does not take back a grant.
+  // The first answer stands. Another one is a copy, or a late refusal from an earlier pre-vote, which does
+  // not take back a grant.
   if (s.votes[from] !== undefined) return;
   s.votes[from] = granted;
   const result = s.rules.voteResult(s.members, s.votes);

@@ -2,8 +2,8 @@
 import type { EntryKind } from '../observe.ts';
 
 /**
- * Immutable, and shared by reference between the replicas of a simulated world. `body` is what stands on disk and what
- * `sum` (CRC32C of body) covers; `command` is body decoded, so that it is decoded at most once.
+ * Immutable, and shared by reference between the replicas of a simulated world. `body` is what stands on disk
+ * and what `sum` (CRC32C of body) covers; `command` is body decoded, so that it is decoded at most once.
  */
 export interface Entry {
   /** From 1, without gaps. */

@@ -34,8 +34,8 @@ export function onAppend(s: RaftState, now: number, from: number, m: Append): vo
 }
 
 /**
- * Keeps an append that has overtaken others of the same epoch until the gap before it closes. Refusing it at once would make the leader
- * start again for nothing.
+ * Keeps an append that has overtaken others of the same epoch until the gap before it closes. Refusing it at
+ * once would make the leader start again for nothing.
  * @returns whether the append needs no answer yet
  */
 function keptForLater(s: RaftState, m: Append): boolean {
@@ -48,7 +48,10 @@ function keptForLater(s: RaftState, m: Append): boolean {
   return early.length < earlyBeforeRefusal;
 }
 
-/** Takes over an append that starts in the log. @returns its last index; −1 if the logs differ at its start */
+/**
+ * Takes over an append that starts in the log.
+ * @returns its last index; −1 if the logs differ at its start
+ */
 function take(s: RaftState, m: Append): number {
   const { log } = s;
   const lastNew = m.prevIndex + m.entries.length;
@@ -65,7 +68,10 @@ function take(s: RaftState, m: Append): number {
   return lastNew;
 }
 
-/** Paper figure 2, AppendEntries 3 and 4: removes conflicting entries and appends new ones. Matching entries stay. */
+/**
+ * Paper figure 2, AppendEntries 3 and 4: removes conflicting entries and appends new ones. Matching entries
+ * stay.
+ */
 function acceptEntries(s: RaftState, entries: readonly Entry[], skip: number): void {
   const { log } = s;
   for (let i = skip; i < entries.length; i += 1) {
@@ -97,7 +103,8 @@ function truncate(s: RaftState, from: number): void {
 
 export function onHeartbeat(s: RaftState, now: number, from: number, m: Heartbeat): void {
   if (m.term < s.term) {
-    // Do not echo the round: it belongs to another term. If the sender leads again, it would count as an answer to a later round.
+    // Do not echo the round: it belongs to another term. If the sender leads again, it would count as an
+    // answer to a later round.
     sendWhenTermDurable(s, from, { type: 'heartbeatReply', term: s.term, round: 0 });
     return;
   }
@@ -111,7 +118,8 @@ export function onHeartbeat(s: RaftState, now: number, from: number, m: Heartbea
 function commitIndexOf(s: RaftState, { commit, term }: Heartbeat): number {
   const { rules, log, acceptedIndex } = s;
   if (commit > acceptedIndex) {
-    // In a busy group the next append checks the log. The same index twice shows an idle group, which may send no append.
+    // In a busy group the next append checks the log. The same index twice shows an idle group, which may
+    // send no append.
     const isIdle = commit === s.uncheckedCommit;
     s.uncheckedCommit = commit;
     if (isIdle && rules.heartbeatCommitsLog(commit, term, log.lastIndex, log.lastTerm)) return commit;

@@ -9,7 +9,10 @@ import { askForSleep, heedTask } from './sleep.ts';
 import type { RaftState } from './state.ts';
 import { giveUpTransfer, resendTimeoutNow } from './transfer.ts';
 
-/** Paper 5.2 and section 8: a new leader sends a noop of its own term at once. When that is committed, so is everything before it. */
+/**
+ * Paper 5.2 and section 8: a new leader sends a noop of its own term at once. When that is committed, so is
+ * everything before it.
+ */
 export function becomeLeader(s: RaftState, now: number): void {
   s.role = 'leader';
   s.leader = s.id;
@@ -31,8 +34,8 @@ export function becomeLeader(s: RaftState, now: number): void {
 }
 
 /**
- * The deadline of a leader. Where groups may sleep, there are many on a host: all its leaders send their heartbeats at the same times, so that those to one host
- * share a message.
+ * The deadline of a leader. Where groups may sleep, there are many on a host: all its leaders send their
+ * heartbeats at the same times, so that those to one host share a message.
  */
 function together(s: RaftState, atUs: number): number {
   return s.sleeper === null ? atUs : atUs - (atUs % s.timings.heartbeatUs);
@@ -52,7 +55,8 @@ export function onLeaderDeadline(s: RaftState, now: number): void {
     if (askForSleep(s, now)) return;
     for (const peer of s.peers) {
       const progress = s.progress[peer]!;
-      // Appends in flight left before this round. If the round is answered and they are not, they count as lost.
+      // Appends in flight left before this round. If the round is answered and they are not, they count as
+      // lost.
       const waits = progress.inFlight.length > 0 || progress.match < s.log.lastIndex;
       if (progress.silentSince === 0 && waits) progress.silentSince = s.round + 1;
     }

@@ -1,14 +1,18 @@
 /**
- * The lease of a leader: while it lasts, no other server can be elected, so the leader answers reads without a message (thesis 6.4.1).
+ * The lease of a leader: while it lasts, no other server can be elected, so the leader answers reads without
+ * a message (thesis 6.4.1).
  *
- * A voter that heard the leader votes for nobody else within the minimum election timeout, nor does it campaign. It keeps that promise after a
- * restart, because it then waits as long before its first vote. So the lease starts when a round of heartbeats is *sent* that a quorum of the
- * members in force answers later, and it ends before the first of these voters is free.
+ * A voter that heard the leader votes for nobody else within the minimum election timeout, nor does it
+ * campaign. It keeps that promise after a restart, because it then waits as long before its first vote. So
+ * the lease starts when a round of heartbeats is *sent* that a quorum of the members in force answers later,
+ * and it ends before the first of these voters is free.
  *
- * A leader that hands over its leadership breaks the promise itself: the votes that its target asks for are given at once. The message to the
- * target may arrive at any time, so there is no lease until the term ends, even if the transfer is given up.
+ * A leader that hands over its leadership breaks the promise itself: the votes that its target asks for are
+ * given at once. The message to the target may arrive at any time, so there is no lease until the term ends,
+ * even if the transfer is given up.
  *
- * Voters and leader measure time with their own clocks. The lease is safe only while no clock drifts more than ρ.
+ * Voters and leader measure time with their own clocks. The lease is safe only while no clock drifts more
+ * than ρ.
  */
 import type { RaftState } from './state.ts';
 
@@ -31,7 +35,9 @@ export class Lease {
     rounds.push({ round, sentAt });
   }
 
-  /** When the latest round up to `round` was sent; −∞ if that was too long ago. Earlier rounds are forgotten. */
+  /**
+   * When the latest round up to `round` was sent; −∞ if that was too long ago. Earlier rounds are forgotten.
+   */
   startOf(round: number): number {
     const rounds = this.#rounds;
     while (rounds.length > 1 && rounds[1]!.round <= round) rounds.shift();

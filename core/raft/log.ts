@@ -9,7 +9,10 @@ export class RaftLog {
   /** Index of the last entry; `base` if there is none. It is kept, because it is read most often. */
   lastIndex: number;
   readonly #entries: Entry[];
-  /** The last copy of entries, and the index before it. A leader sends the same entries to all followers and to its disk. */
+  /**
+   * The last copy of entries, and the index before it. A leader sends the same entries to all followers and
+   * to its disk.
+   */
   #copied: readonly Entry[] = [];
   #copiedAfter = -1;
 

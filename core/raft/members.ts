@@ -1,8 +1,9 @@
 /**
  * The members of a group, and what a change makes of them.
  *
- * One mechanism serves every change: joint consensus (paper, section 6). New voters join as learners first, so that they have the log when they begin to
- * count. Then old and new voters decide together, and at last the new ones alone.
+ * One mechanism serves every change: joint consensus (paper, section 6). New voters join as learners first,
+ * so that they have the log when they begin to count. Then old and new voters decide together, and at last
+ * the new ones alone.
  */
 import { ByteReader, ByteWriter, crc32c } from '../bytes.ts';
 import type { Entry } from './entry.ts';
@@ -10,11 +11,17 @@ import { isVoter, votersOf } from './quorum.ts';
 import type { Configuration } from './quorum.ts';
 
 export interface Members extends Configuration {
-  /** Every replica that ever had a vote. If it is no member now, it was removed for good: its number is not used again. */
+  /**
+   * Every replica that ever had a vote. If it is no member now, it was removed for good: its number is not
+   * used again.
+   */
   readonly voted: readonly number[];
   /** The log entry that made them the members. 0: they founded the group. */
   readonly since: number;
-  /** Where the members are, as their hosts write it (host/member-list.ts). The core only passes it on; '' in worlds. */
+  /**
+   * Where the members are, as their hosts write it (host/member-list.ts). The core only passes it on; '' in
+   * worlds.
+   */
   readonly hosts: string;
 }
 
@@ -109,8 +116,9 @@ const separator = 0xffff_ffff;
 const twoTo32 = 4_294_967_296;
 
 /**
- * The members as one list of numbers, in snapshots and log entries. For founders it is the list of voters, as it was before groups could change. So old files
- * open, and older versions can read what a group writes that has never changed.
+ * The members as one list of numbers, in snapshots and log entries. For founders it is the list of voters, as
+ * it was before groups could change. So old files open, and older versions can read what a group writes that
+ * has never changed.
  */
 export function listOfMembers(members: Members): readonly number[] {
   const { incoming, outgoing, learners, voted, since, hosts } = members;
@@ -146,7 +154,10 @@ export function entryOfMembers(
   return { kind: 'configuration', body, sum: crc32c(body) };
 }
 
-/** `null`: the entry names no members. A caller of `RaftNode` may propose a configuration in a format of its own. */
+/**
+ * `null`: the entry names no members. A caller of `RaftNode` may propose a configuration in a format of its
+ * own.
+ */
 export function membersOfEntry({ kind, body }: Entry): Members | null {
   if (kind !== 'configuration' || body.length % 4 !== 0) return null;
   const reader = new ByteReader(body);

@@ -1,9 +1,9 @@
 /**
- * Messages between the replicas of a group. Every `term` is durable at its sender before the message leaves, except for the asked term of a
- * pre-vote and its echo in a grant.
+ * Messages between the replicas of a group. Every `term` is durable at its sender before the message leaves,
+ * except for the asked term of a pre-vote and its echo in a grant.
  *
- * An `append`, `heartbeat`, `snapshotChunk`, `vote` or `preVote` of a lower term is answered with the receiver's own term, so that a replica
- * that once reached a higher term is heard.
+ * An `append`, `heartbeat`, `snapshotChunk`, `vote` or `preVote` of a lower term is answered with the
+ * receiver's own term, so that a replica that once reached a higher term is heard.
  */
 import type { Entry } from './entry.ts';
 
@@ -40,7 +40,9 @@ export interface VoteReply {
   readonly granted: boolean;
 }
 
-/** Answers a candidate that was removed from the group: these are its members (members.ts, `listOfMembers`). */
+/**
+ * Answers a candidate that was removed from the group: these are its members (members.ts, `listOfMembers`).
+ */
 export interface Removed {
   readonly type: 'removed';
   readonly members: readonly number[];
@@ -53,7 +55,10 @@ export interface Append {
   readonly prevIndex: number;
   readonly prevTerm: number;
   readonly commit: number;
-  /** Rises within a term whenever the leader starts again with this follower. Refusals of earlier epochs are ignored. */
+  /**
+   * Rises within a term whenever the leader starts again with this follower. Refusals of earlier epochs are
+   * ignored.
+   */
   readonly epoch: number;
   /** Contiguous from prevIndex + 1; may be empty (a probe). */
   readonly entries: readonly Entry[];
@@ -68,12 +73,17 @@ export interface AppendReply {
   readonly epoch: number;
   /** Success: durable and equal to the leader's log up to here. Refusal: the `prevIndex` that was refused. */
   readonly index: number;
-  /** Refusal: the last index, not after `prevIndex`, whose term is at most `prevTerm`; and its term. 0, 0 on success. */
+  /**
+   * Refusal: the last index, not after `prevIndex`, whose term is at most `prevTerm`; and its term. 0, 0 on
+   * success.
+   */
   readonly hintIndex: number;
   readonly hintTerm: number;
   /** The sender's. After a repair began, acknowledgements of earlier boots no longer count. */
   readonly boot: number;
-  /** The sender repairs itself. The leader continues after its entries, but does not count them for a commit. */
+  /**
+   * The sender repairs itself. The leader continues after its entries, but does not count them for a commit.
+   */
   readonly repairing: boolean;
 }
 
@@ -85,7 +95,10 @@ export interface Heartbeat {
   readonly commit: number;
 }
 
-/** Echoes the round; 0 if the heartbeat's term was lower, because a round of an earlier term confirms nothing in a later one. */
+/**
+ * Echoes the round; 0 if the heartbeat's term was lower, because a round of an earlier term confirms nothing
+ * in a later one.
+ */
 export interface HeartbeatReply {
   readonly type: 'heartbeatReply';
   readonly term: number;
@@ -103,13 +116,18 @@ export interface Sleep {
   readonly boot: number;
 }
 
-/** Tells a follower whose log is complete to campaign at once (thesis 3.10). It is ignored in another term. */
+/**
+ * Tells a follower whose log is complete to campaign at once (thesis 3.10). It is ignored in another term.
+ */
 export interface TimeoutNow {
   readonly type: 'timeoutNow';
   readonly term: number;
 }
 
-/** A follower asks which index its reads must include (thesis 6.4.1). It names no term, because an answer of any leader is true. */
+/**
+ * A follower asks which index its reads must include (thesis 6.4.1). It names no term, because an answer of
+ * any leader is true.
+ */
 export interface ReadIndex {
   readonly type: 'readIndex';
   readonly boot: number;
@@ -162,13 +180,18 @@ export interface Snapshot {
   readonly machine: Uint8Array;
 }
 
-/** The sender has lost what it had acknowledged before `boot`. It repeats this until it gets an answer (repair.ts). */
+/**
+ * The sender has lost what it had acknowledged before `boot`. It repeats this until it gets an answer
+ * (repair.ts).
+ */
 export interface Repair {
   readonly type: 'repair';
   readonly boot: number;
 }
 
-/** The repair that began in `boot` is over when the replica's log equals the leader's, durably, up to `index`. */
+/**
+ * The repair that began in `boot` is over when the replica's log equals the leader's, durably, up to `index`.
+ */
 export interface Repaired {
   readonly type: 'repaired';
   readonly term: number;

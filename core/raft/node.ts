@@ -1,7 +1,8 @@
 /**
- * Raft as a function of its inputs: `step(now, input)`, then drain what came out. No I/O, no clock, no timer: time comes in, deadlines
- * go out. Outputs: `outbox` (messages), `takeWrite()` (one durable write), `commitIndex` (entries to apply),
- * `installRequest` (a received snapshot to make durable), `nextDeadline()`, and observations through the callback.
+ * Raft as a function of its inputs: `step(now, input)`, then drain what came out. No I/O, no clock, no timer:
+ * time comes in, deadlines go out. Outputs: `outbox` (messages), `takeWrite()` (one durable write),
+ * `commitIndex` (entries to apply), `installRequest` (a received snapshot to make durable), `nextDeadline()`,
+ * and observations through the callback.
  */
 import type { ClientMessage } from '../client-messages.ts';
 import type { CoreErrorCode } from '../errors.ts';
@@ -120,7 +121,10 @@ export class RaftNode {
     if (this.#s.role === 'leader' && this.#s.isChanging) continueChange(this.#s, now);
   }
 
-  /** Handles a message, if it is between replicas. @returns whether it was: the caller need not check first */
+  /**
+   * Handles a message, if it is between replicas.
+   * @returns whether it was: the caller need not check first
+   */
   receive(now: number, from: number, message: RaftMessage | ClientMessage): boolean {
     const s = this.#s;
     if (s.lease !== null) s.now = now;
@@ -227,7 +231,10 @@ export class RaftNode {
     return this.#s.reads.ended !== null;
   }
 
-  /** Reads that may be served when their index is applied, and those that cannot be served here; `null` for none. Each is returned once. */
+  /**
+   * Reads that may be served when their index is applied, and those that cannot be served here; `null` for
+   * none. Each is returned once.
+   */
   takeEndedReads(): EndedReads | null {
     const { ended } = this.#s.reads;
     this.#s.reads.ended = null;
@@ -277,7 +284,10 @@ export class RaftNode {
     return this.#s.transfer?.target ?? -1;
   }
 
-  /** Why the members cannot be changed now, or `null`. `replaces`: the `since` of the members that the client knows. */
+  /**
+   * Why the members cannot be changed now, or `null`. `replaces`: the `since` of the members that the client
+   * knows.
+   */
   changeRefusal(wish: Wish, replaces: number): CoreErrorCode | null {
     return changeRefusal(this.#s, wish, replaces);
   }
@@ -357,7 +367,10 @@ export class RaftNode {
   entriesForRebase(base: number): readonly Entry[] {
     return this.#s.log.slice(base, this.#s.issuedIndex);
   }
-  /** The end of the oldest snapshot that is being sent; `Infinity` for none. That follower will need the entries after it. */
+  /**
+   * The end of the oldest snapshot that is being sent; `Infinity` for none. That follower will need the
+   * entries after it.
+   */
   get snapshotOnItsWay(): number {
     let lowest = Infinity;
     for (const progress of this.#s.progress) {
@@ -366,7 +379,10 @@ export class RaftNode {
     return lowest;
   }
 
-  /** Whether the log on disk may be replaced now: all that was issued is durable, and no truncation is pending. */
+  /**
+   * Whether the log on disk may be replaced now: all that was issued is durable, and no truncation is
+   * pending.
+   */
   get canRewrite(): boolean {
     const s = this.#s;
     return s.inFlight === null && s.installing === null && s.truncatePending === 0;

@@ -41,7 +41,10 @@ export interface RaftOptions {
   readonly timings: RaftTimings;
   readonly limits: RaftLimits;
   readonly rules: RaftRules;
-  /** If set, a leader answers reads from its lease, and the clocks must not drift more than this, in parts per million. */
+  /**
+   * If set, a leader answers reads from its lease, and the clocks must not drift more than this, in parts per
+   * million.
+   */
   readonly leaseRhoPpm?: number;
   readonly random: Random;
   /** Receives observations; `null` to measure Raft alone. */
@@ -49,7 +52,10 @@ export interface RaftOptions {
   /** The state that was read from disk. All of it is durable. */
   readonly recovered: KeptLog & {
     readonly snapshot: Snapshot | null;
-    /** The replica lost entries that it had acknowledged, and abstains until it has them again (default: false). */
+    /**
+     * The replica lost entries that it had acknowledged, and abstains until it has them again (default:
+     * false).
+     */
     readonly repairing?: boolean;
   };
 }

@@ -1,7 +1,8 @@
 /**
- * The Raft paper, sentence by sentence: figure 2 and sections 5, 7 and 8 of Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*
- * (extended version). Each test is called after what the paper says, shortened; where a sentence is kept by other means here, the test says so. Membership
- * (section 6) is not built.
+ * The Raft paper, sentence by sentence: figure 2 and sections 5, 7 and 8 of Ongaro and Ousterhout, *In Search
+ * of an Understandable Consensus Algorithm* (extended version). Each test is called after what the paper
+ * says, shortened; where a sentence is kept by other means here, the test says so. Membership (section 6) is
+ * not built.
  */
 import { describe, expect, test } from 'vitest';
 import { crc32c } from '../bytes.ts';
@@ -196,7 +197,8 @@ describe('figure 2, rules for servers', () => {
     ] as const satisfies RaftMessage[]) {
       const table = new Table();
       table.elect(0);
-      // A leader counts as hearing one: it does not hear of another candidate until a quorum is silent (thesis 4.2.3).
+      // A leader counts as hearing one: it does not hear of another candidate until a quorum is silent
+      // (thesis 4.2.3).
       if (message.type === 'vote') table.send(1, 0, { ...message, forced: true });
       else table.send(1, 0, message);
       expect(table.node(0), message.type).toMatchObject({ term: 9, role: 'follower' });

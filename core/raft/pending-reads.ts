@@ -60,7 +60,10 @@ export class PendingReads {
     if (ids.length > 0) this.#ended().refused.push(...ids);
   }
 
-  /** The leader was deposed: its own reads go back to their clients. Followers ask the next leader by themselves. */
+  /**
+   * The leader was deposed: its own reads go back to their clients. Followers ask the next leader by
+   * themselves.
+   */
   dropLeaders(): void {
     for (const { own } of this.confirming) this.refuse(own);
     this.refuse(this.own);

@@ -23,7 +23,9 @@ export class Progress {
   /** Bytes of each append in flight. */
   readonly #sizes: number[] = [];
   bytesInFlight = 0;
-  /** The first timer round sent while an append was in flight, if no append was answered since; 0 for none. */
+  /**
+   * The first timer round sent while an append was in flight, if no append was answered since; 0 for none.
+   */
   silentSince = 0;
   /** Whether the follower answered since the last quorum check. */
   active = false;

@@ -1,6 +1,6 @@
 /**
- * Quorum algebra over a configuration. A joint configuration has two halves, and a quorum needs a majority of each
- * (paper, section 6); outside a change `outgoing` is empty. Learners never count.
+ * Quorum algebra over a configuration. A joint configuration has two halves, and a quorum needs a majority of
+ * each (paper, section 6); outside a change `outgoing` is empty. Learners never count.
  */
 
 export interface Configuration {
@@ -53,12 +53,16 @@ export function voteResult(
   return incoming === 'won' && outgoing === 'won' ? 'won' : 'pending';
 }
 
-/** The highest value above `least` that a majority of `voters` has reached, `least` where there is none; `values` is indexed by replica id. */
+/**
+ * The highest value above `least` that a majority of `voters` has reached, `least` where there is none;
+ * `values` is indexed by replica id.
+ */
 function majorityIndex(voters: readonly number[], values: ArrayLike<number>, least: number): number {
   const needed = majorityOf(voters.length);
   // Mostly too few are past it, and that is all.
   if (howManyReached(voters, values, least + 1) < needed) return least;
-  // Mostly the voters have few different values. Counting how many reach each beats a sort then, and allocates nothing.
+  // Mostly the voters have few different values. Counting how many reach each beats a sort then, and
+  // allocates nothing.
   let best = least;
   for (let i = 0; i < voters.length; i += 1) {
     const candidate = values[voters[i]!]!;

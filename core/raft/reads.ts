@@ -1,13 +1,16 @@
 /**
- * Linearizable reads without a log entry: ReadIndex (thesis 6.4). Once the leader has committed an entry of its own term, it notes its commit
- * index and sends a round of heartbeats *after* the read arrived. When a quorum has answered, no other leader can have committed anything
- * before the read arrived. Any replica that has applied the noted index may then serve the read.
+ * Linearizable reads without a log entry: ReadIndex (thesis 6.4). Once the leader has committed an entry of
+ * its own term, it notes its commit index and sends a round of heartbeats *after* the read arrived. When a
+ * quorum has answered, no other leader can have committed anything before the read arrived. Any replica that
+ * has applied the noted index may then serve the read.
  *
- * Reads share rounds. The leader sends one round at a time; reads that arrive meanwhile share the next one, and a later round confirms earlier
- * reads too. A follower has one question to the leader at a time, named by (replica, boot, id); its later reads share the next question. A
- * question may be lost or reach a deposed leader, so it is repeated with the next heartbeat. An answer is right whenever it arrives.
+ * Reads share rounds. The leader sends one round at a time; reads that arrive meanwhile share the next one,
+ * and a later round confirms earlier reads too. A follower has one question to the leader at a time, named by
+ * (replica, boot, id); its later reads share the next question. A question may be lost or reach a deposed
+ * leader, so it is repeated with the next heartbeat. An answer is right whenever it arrives.
  *
- * With a lease (lease.ts), the leader needs no round: it notes its commit index and answers at once. Followers still have to ask it.
+ * With a lease (lease.ts), the leader needs no round: it notes its commit index and answers at once.
+ * Followers still have to ask it.
  */
 import { holdsLease } from './lease.ts';
 import type { ReadIndex, ReadIndexReply } from './messages.ts';
@@ -97,7 +100,10 @@ function confirm(s: RaftState): void {
   startRound(s);
 }
 
-/** A follower asks for an index. Other replicas than the leader do not answer; the follower will find the leader. */
+/**
+ * A follower asks for an index. Other replicas than the leader do not answer; the follower will find the
+ * leader.
+ */
 export function onReadIndex(s: RaftState, from: number, { boot, id }: ReadIndex): void {
   if (s.role !== 'leader') return;
   const { reads } = s;
@@ -132,7 +138,10 @@ function repeatQuestion(s: RaftState, now: number): void {
   send(s, s.leader, { type: 'readIndex', boot: s.boot, id: reads.askedId });
 }
 
-/** Called with each heartbeat. A question to another leader, or one from a heartbeat interval ago, may be lost. */
+/**
+ * Called with each heartbeat. A question to another leader, or one from a heartbeat interval ago, may be
+ * lost.
+ */
 export function askAgain(s: RaftState, now: number): void {
   const { reads } = s;
   if (reads.asked.length > 0) {

@@ -1,21 +1,27 @@
 /**
- * Repairs a replica whose log or snapshot has rotted, so that it lost entries that it had acknowledged ("Protocol-Aware Recovery for
- * Consensus-Based Storage", FAST 2018). Other replicas may have counted on those entries, so it must not help to elect a leader without them.
+ * Repairs a replica whose log or snapshot has rotted, so that it lost entries that it had acknowledged
+ * ("Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018). Other replicas may have counted on
+ * those entries, so it must not help to elect a leader without them.
  *
- * 1. The replica keeps what is left and follows. It does not campaign or vote, and its acknowledgements count for no commit.
+ * 1. The replica keeps what is left and follows. It does not campaign or vote, and its acknowledgements count
+ *    for no commit.
  * 2. It sends `repair` to the leader until it gets an answer.
- * 3. The leader forgets what that replica had acknowledged and proposes an empty entry. Once this is committed, it answers `repaired`.
- *    Everything that was committed with the help of the lost log stands before this entry.
- * 4. When the replica's log equals the leader's up to that entry, durably, it has everything again and takes part as before.
+ * 3. The leader forgets what that replica had acknowledged and proposes an empty entry. Once this is
+ *    committed, it answers `repaired`. Everything that was committed with the help of the lost log stands
+ *    before this entry.
+ * 4. When the replica's log equals the leader's up to that entry, durably, it has everything again and takes
+ *    part as before.
  *
- * The mark of a repair is on disk (core/wal), and is removed by a write of its own: a crash in the middle leaves the replica repairing.
- * A new leader learns of the repair from the replica's acknowledgements, and is asked again.
+ * The mark of a repair is on disk (core/wal), and is removed by a write of its own: a crash in the middle
+ * leaves the replica repairing. A new leader learns of the repair from the replica's acknowledgements, and is
+ * asked again.
  *
- * The paper names a repair by a random number. A replica repairs itself at most once per boot, so here the boot is the name. The leader
- * keeps two indexes for such a follower: `Progress.match` says which entries to send next, `matchIndex` what counts for a commit.
+ * The paper names a repair by a random number. A replica repairs itself at most once per boot, so here the
+ * boot is the name. The leader keeps two indexes for such a follower: `Progress.match` says which entries to
+ * send next, `matchIndex` what counts for a commit.
  *
- * The replica's acknowledgements from before the damage count until the leader hears of the repair. That is safe: the replica abstains until
- * it has those entries again.
+ * The replica's acknowledgements from before the damage count until the leader hears of the repair. That is
+ * safe: the replica abstains until it has those entries again.
  */
 import type { Repair, Repaired } from './messages.ts';
 import { proposeNoop } from './replication.ts';
@@ -23,7 +29,10 @@ import { send } from './sending.ts';
 import type { RaftState } from './state.ts';
 import { acknowledge, hearLeader } from './to-leader.ts';
 
-/** At the leader: a follower has lost its log. Other replicas do not answer; the follower will find the leader. */
+/**
+ * At the leader: a follower has lost its log. Other replicas do not answer; the follower will find the
+ * leader.
+ */
 export function onRepair(s: RaftState, now: number, from: number, { boot }: Repair): void {
   const progress = s.progress[from];
   if (s.role !== 'leader' || progress === undefined) return;

@@ -66,7 +66,8 @@ describe('replication', () => {
     table.elect(0);
     table.propose(0, 'old');
     table.settle([1, 2]);
-    // Node 0 comes back as leader of a later term; with one entry a batch, the old entry travels alone, before the noop.
+    // Node 0 comes back as leader of a later term; with one entry a batch, the old entry travels alone,
+    // before the noop.
     table.restart(0);
     table.elect(0, [1, 2].slice(1));
     expect(table.node(0).term).toBe(2);

@@ -25,9 +25,10 @@ export interface ProposedCommand {
 /**
  * Why a proposal is refused here, or `null`. Reserved places are for commands that free resources.
  *
- * Three bounds limit a leader's memory and its followers' queues: appends and bytes in flight to one follower; bytes that are not
- * committed yet (`bytesRefusal`); entries and pending proposals. Noops, configurations and expiry are never refused, because the group
- * could not go on without them; their bytes still count.
+ * Three bounds limit a leader's memory and its followers' queues: appends and bytes in flight to one
+ * follower; bytes that are not committed yet (`bytesRefusal`); entries and pending proposals. Noops,
+ * configurations and expiry are never refused, because the group could not go on without them; their bytes
+ * still count.
  */
 export function refusalOf(s: RaftState, count: number, reserved: boolean): CoreErrorCode | null {
   if (s.role !== 'leader') return 'NOT_LEADER';
@@ -113,14 +114,20 @@ function replicateTo(s: RaftState, now: number, peer: number): void {
   }
 }
 
-/** Sends a follower an append, even if it acknowledged everything: after a restart it does not know that its log equals the leader's. */
+/**
+ * Sends a follower an append, even if it acknowledged everything: after a restart it does not know that its
+ * log equals the leader's.
+ */
 export function probe(s: RaftState, now: number, peer: number): void {
   const progress = s.progress[peer]!;
   progress.probeFrom(progress.match + 1, s.rules);
   replicateTo(s, now, peer);
 }
 
-/** The entries for one append after `prevIndex`: as many as its limits allow, and at least one if there is one. */
+/**
+ * The entries for one append after `prevIndex`: as many as its limits allow, and at least one if there is
+ * one.
+ */
 function batchAfter(s: RaftState, prevIndex: number): readonly Entry[] {
   const { limits, log, rules } = s;
   const available = Math.min(limits.batchEntries, log.lastIndex - prevIndex);
@@ -158,7 +165,8 @@ function onAcknowledged(s: RaftState, now: number, from: number, progress: Progr
     s.matchIndex[from] = s.rules.matchAfterAcknowledgement(s.matchIndex[from]!, index);
   }
   progress.acknowledged(index);
-  // A snapshot is done when its end is acknowledged, or when the follower turns out to need only entries that are still in the log.
+  // A snapshot is done when its end is acknowledged, or when the follower turns out to need only entries that
+  // are still in the log.
   const reached = progress.match >= progress.next - 1 || progress.match >= s.log.base;
   if (progress.mode === 'probe' || (progress.mode === 'snapshot' && reached)) {
     progress.mode = 'replicate';
@@ -193,13 +201,13 @@ export function onHeartbeatReply(s: RaftState, now: number, from: number, m: Hea
     progress.silentSince = 0;
     return;
   }
-  // The follower is alive and behind, and answered a whole timer round but no append: send again, since the append may be lost. Rounds for
-  // reads do not count, because under load they are sent all the time.
+  // The follower is alive and behind, and answered a whole timer round but no append: send again, since the
+  // append may be lost. Rounds for reads do not count, because under load they are sent all the time.
   if (progress.silentSince === 0 || m.round < progress.silentSince) return;
   progress.silentSince = 0;
   if (progress.mode === 'snapshot') return retrySnapshot(s, now, from, progress);
-  // Repeat a probe as it was: its answer may still be on its way and must count. A new leader's `match` is 0, so going back to
-  // `match + 1` would send a whole snapshot to a follower that is merely slow.
+  // Repeat a probe as it was: its answer may still be on its way and must count. A new leader's `match` is 0,
+  // so going back to `match + 1` would send a whole snapshot to a follower that is merely slow.
   if (progress.mode === 'probe') progress.forgetInFlight(s.rules);
   else progress.probeFrom(progress.match + 1, s.rules);
   replicateTo(s, now, from);

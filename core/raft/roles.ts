@@ -23,7 +23,10 @@ export function adoptTerm(s: RaftState, term: number): void {
   s.observe?.({ kind: 'termChanged', term });
 }
 
-/** Becomes a follower in a higher term, or in the same one: a leader without a quorum, a candidate that hears the leader. */
+/**
+ * Becomes a follower in a higher term, or in the same one: a leader without a quorum, a candidate that hears
+ * the leader.
+ */
 export function becomeFollower(
   s: RaftState,
   now: number,
@@ -48,7 +51,10 @@ export function becomeFollower(
   if (!wasFollower) rearmElection(s, now);
 }
 
-/** The sender of a reply as its leader sees it; `undefined` if this replica does not lead in the reply's term. A higher term deposes the leader. */
+/**
+ * The sender of a reply as its leader sees it; `undefined` if this replica does not lead in the reply's term.
+ * A higher term deposes the leader.
+ */
 export function repliedTo(s: RaftState, now: number, from: number, term: number): Progress | undefined {
   if (term > s.term) becomeFollower(s, now, term, -1, 'higher-term');
   return s.role === 'leader' && term === s.term ? s.progress[from] : undefined;

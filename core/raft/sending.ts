@@ -15,7 +15,8 @@ export function sendVote(s: RaftState, to: number, reply: VoteReply): void {
 /** Sends a message that names the current term once that term is durable; usually it already is. */
 export function sendWhenTermDurable(s: RaftState, to: number, message: RaftMessage): void {
   if (s.termDurable) return send(s, to, message);
-  // During a long fsync every heartbeat and pre-vote adds an answer. Only the last one to each replica matters.
+  // During a long fsync every heartbeat and pre-vote adds an answer. Only the last one to each replica
+  // matters.
   if (message.type === 'heartbeatReply' || message.type === 'preVoteReply') {
     const { type } = message;
     s.held = s.held.filter((held) => held.to !== to || held.message.type !== type);

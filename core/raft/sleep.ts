@@ -1,15 +1,19 @@
 /**
- * Sleep of an idle group: it sends nothing and has no deadline, until something is asked of it or a host changes.
+ * Sleep of an idle group: it sends nothing and has no deadline, until something is asked of it or a host
+ * changes.
  *
- * 1. The leader has had nothing to do for a while, and all members hold the whole log, except those whose hosts are gone.
+ * 1. The leader has had nothing to do for a while, and all members hold the whole log, except those whose
+ *    hosts are gone.
  * 2. It sends `sleep` in place of heartbeats. A follower that can sleep says so by answering the round.
  * 3. When all have answered whose hosts are there, a quorum among them, the leader sleeps too.
  *
- * A member wakes when a client asks, a message of the group arrives, or a host that it watches changes. A follower watches its leader's host; the leader
- * watches those of its followers. A leader that wakes sends heartbeats at once, and so wakes the others. A follower that wakes and hears no leader asks for
- * pre-votes, which wakes the leader, or leads to a new one.
+ * A member wakes when a client asks, a message of the group arrives, or a host that it watches changes. A
+ * follower watches its leader's host; the leader watches those of its followers. A leader that wakes sends
+ * heartbeats at once, and so wakes the others. A follower that wakes and hears no leader asks for pre-votes,
+ * which wakes the leader, or leads to a new one.
  *
- * Reads need no rule: a leader serves them after a round of heartbeats or within its lease, asleep or not. The decisions are in sleep-rules.ts.
+ * Reads need no rule: a leader serves them after a round of heartbeats or within its lease, asleep or not.
+ * The decisions are in sleep-rules.ts.
  */
 import type { ClientMessage } from '../client-messages.ts';
 import { sleepAfterUs } from '../errors.ts';
@@ -33,7 +37,8 @@ export function askForSleep(s: RaftState, now: number): boolean {
     return false;
   }
   if (sleeper.askedSince > 0) {
-    // A follower that does not agree may not know that its whole log is committed: older versions learn that only from an append.
+    // A follower that does not agree may not know that its whole log is committed: older versions learn that
+    // only from an append.
     for (const peer of s.peers) {
       if (s.reads.answered[peer]! < sleeper.askedSince && !isGone(s, peer)) probe(s, now, peer);
     }
@@ -131,7 +136,10 @@ function wakes(s: RaftState, isOfLeader: boolean, m: RaftMessage | ClientMessage
   }
 }
 
-/** Called with each message before it is handled. @returns whether it is a late copy of a heartbeat, which must not wake this member */
+/**
+ * Called with each message before it is handled.
+ * @returns whether it is a late copy of a heartbeat, which must not wake this member
+ */
 export function heedMessage(
   s: RaftState,
   now: number,
@@ -198,7 +206,8 @@ function wake(s: RaftState, now: number, sleeper: Sleeper, by: number): void {
     s.quietUntil = s.rules.quietWhileAsleep(s.quietUntil, sleeper.hosts.heardAt(s.leader), electionMinUs);
     rearmElection(s, now);
   } else {
-    // The leader's host is gone or has started again. This member waits no longer than it promised (lease.ts).
+    // The leader's host is gone or has started again. This member waits no longer than it promised
+    // (lease.ts).
     rearmElection(s, Math.max(now, s.quietUntil) - electionMinUs);
   }
 }

@@ -2,13 +2,19 @@
 
 /** A member's view of the hosts of its group. Without it, members never sleep. */
 export interface Hosts {
-  /** The hosts do not watch each other, so that members stay awake. Their leaders still send heartbeats together. */
+  /**
+   * The hosts do not watch each other, so that members stay awake. Their leaders still send heartbeats
+   * together.
+   */
   readonly stayAwake?: boolean;
   /** The boot that a host runs as far as it is heard; 0: it is gone. */
   bootOf(host: number): number;
   /** When it was heard last: local monotonic time. */
   heardAt(host: number): number;
-  /** From now on, a change of `bootOf` for one of these hosts brings this member's deadline forward. Replaces the hosts before. */
+  /**
+   * From now on, a change of `bootOf` for one of these hosts brings this member's deadline forward. Replaces
+   * the hosts before.
+   */
   watch(hosts: readonly number[]): void;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Receives a snapshot in chunks (paper section 7, figure 13; snapshot-sending.ts). Chunks that overtake others are kept. Two snapshots never
- * mix, and one is only installed if its checksum is right.
+ * Receives a snapshot in chunks (paper section 7, figure 13; snapshot-sending.ts). Chunks that overtake
+ * others are kept. Two snapshots never mix, and one is only installed if its checksum is right.
  */
 import { crc32c } from '../bytes.ts';
 import { assert, limits } from '../errors.ts';
@@ -28,7 +28,8 @@ export interface Assembly {
 
 export function onSnapshotChunk(s: RaftState, now: number, from: number, m: SnapshotChunk): void {
   if (m.term < s.term) {
-    // Do not echo the attempt: it belongs to another term. If the sender leads again, it would count as an answer to a later one.
+    // Do not echo the attempt: it belongs to another term. If the sender leads again, it would count as an
+    // answer to a later one.
     replyToChunk(s, from, { ...m, attempt: 0 }, 0);
     return;
   }
@@ -77,7 +78,10 @@ function take(assembly: Assembly, { offset, bytes }: SnapshotChunk, waitingMax: 
   for (const waiting of early.keys()) if (waiting < assembly.held) early.delete(waiting);
 }
 
-/** The snapshot that a chunk belongs to: the arriving one, or a new one if this is its first chunk; `null` for neither. */
+/**
+ * The snapshot that a chunk belongs to: the arriving one, or a new one if this is its first chunk; `null` for
+ * neither.
+ */
 function assemblyFor(s: RaftState, m: SnapshotChunk): Assembly | null {
   const { assembly } = s;
   if (

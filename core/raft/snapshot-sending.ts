@@ -1,9 +1,10 @@
 /**
  * Sends a snapshot to a follower that fell behind, in chunks (paper section 7, figure 13).
  *
- * The leader keeps a window of chunks in flight. The follower answers how much it holds without a gap. If several answers show the same gap,
- * or a round of heartbeats passes without an answer, the leader starts a new *attempt* there, and ignores answers to earlier attempts. A new
- * leader with the same snapshot continues where the old one stopped. A follower that is slow or away costs one chunk per heartbeat.
+ * The leader keeps a window of chunks in flight. The follower answers how much it holds without a gap. If
+ * several answers show the same gap, or a round of heartbeats passes without an answer, the leader starts a
+ * new *attempt* there, and ignores answers to earlier attempts. A new leader with the same snapshot continues
+ * where the old one stopped. A follower that is slow or away costs one chunk per heartbeat.
  */
 import { crc32c } from '../bytes.ts';
 import { assert } from '../errors.ts';
@@ -13,7 +14,10 @@ import { repliedTo } from './roles.ts';
 import { send } from './sending.ts';
 import type { RaftState } from './state.ts';
 
-/** A snapshot on its way to one follower. It stays the same one, whatever newer ones the leader takes meanwhile. */
+/**
+ * A snapshot on its way to one follower. It stays the same one, whatever newer ones the leader takes
+ * meanwhile.
+ */
 export interface Sending {
   readonly snapshot: Snapshot;
   readonly sum: number;
@@ -82,8 +86,8 @@ function sendChunk(s: RaftState, peer: number, sending: Sending): void {
 }
 
 /**
- * Called when a follower answers a heartbeat but was silent about its snapshot: a chunk or an answer is lost. A follower that has been sent
- * everything may be busy installing it, and gets more time.
+ * Called when a follower answers a heartbeat but was silent about its snapshot: a chunk or an answer is lost.
+ * A follower that has been sent everything may be busy installing it, and gets more time.
  */
 export function retrySnapshot(s: RaftState, now: number, peer: number, progress: Progress): void {
   const { sending } = progress;

@@ -54,7 +54,10 @@ export class RaftState {
   /** All members but this replica, and those of them that vote. */
   peers: readonly number[] = [];
   otherVoters: readonly number[] = [];
-  /** No change is half done, and this replica votes. Fields, because leaders look at them for each acknowledgement. */
+  /**
+   * No change is half done, and this replica votes. Fields, because leaders look at them for each
+   * acknowledgement.
+   */
   isSettled = true;
   latestMembersSince = 0;
 
@@ -95,7 +98,10 @@ export class RaftState {
 
   // Leader state.
   progress: (Progress | undefined)[] = [];
-  /** The last epoch of this term for each follower. One that leaves and comes back would take an old epoch for the one that it knows. */
+  /**
+   * The last epoch of this term for each follower. One that leaves and comes back would take an old epoch for
+   * the one that it knows.
+   */
   epochs: number[] = [];
   /** By replica id, for counting quorums; this replica's own entry is what is durable here. */
   readonly matchIndex: number[];
@@ -198,7 +204,10 @@ export class RaftState {
     this.adoptMembers();
   }
 
-  /** Called when the latest members in the log are others, or became committed. A leader keeps what it knows of those who stay. */
+  /**
+   * Called when the latest members in the log are others, or became committed. A leader keeps what it knows
+   * of those who stay.
+   */
   adoptMembers(): void {
     const { latest } = this.memberLog;
     const committed = this.memberLog.at(this.commitIndex);

@@ -56,7 +56,9 @@ export function acknowledge(s: RaftState, to: number, index: number): void {
   }
 }
 
-/** An acknowledgement covers all entries before it, so of those that wait for one write only the last is sent. */
+/**
+ * An acknowledgement covers all entries before it, so of those that wait for one write only the last is sent.
+ */
 function holdAcknowledgement(s: RaftState, to: number, reply: AppendReply, seq: number): void {
   const last = s.held.at(-1);
   if (last !== undefined && last.seq === seq && last.to === to && last.term === s.term) {

@@ -1,6 +1,7 @@
 /**
- * Leadership transfer at the leader (thesis 3.10). The leader refuses commands while it brings the target's log up to date. Then it tells the
- * target to campaign at once (TimeoutNow; election.ts). If the target does not lead within an election timeout, the leader continues.
+ * Leadership transfer at the leader (thesis 3.10). The leader refuses commands while it brings the target's
+ * log up to date. Then it tells the target to campaign at once (TimeoutNow; election.ts). If the target does
+ * not lead within an election timeout, the leader continues.
  */
 import type { CoreErrorCode } from '../errors.ts';
 import { isVoter } from './quorum.ts';
@@ -44,7 +45,10 @@ function emit(s: RaftState, { target }: Transfer): void {
   send(s, target, { type: 'timeoutNow', term: s.term });
 }
 
-/** Called with each round of heartbeats, because the message may be lost. A target that got it is in a later term, and ignores it. */
+/**
+ * Called with each round of heartbeats, because the message may be lost. A target that got it is in a later
+ * term, and ignores it.
+ */
 export function resendTimeoutNow(s: RaftState): void {
   if (s.transfer?.sentTimeoutNow === true) emit(s, s.transfer);
 }

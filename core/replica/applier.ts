@@ -78,7 +78,9 @@ export class Applier {
     return due.length === 0 ? null : this.proposalOf(this.machine.encode(this.machine.expire(due)));
   }
 
-  /** The command is what its bytes say. A field that the log leaves out must not count at the leader alone. */
+  /**
+   * The command is what its bytes say. A field that the log leaves out must not count at the leader alone.
+   */
   proposalOf(body: Uint8Array): ProposedCommand {
     return { kind: 'command', body, sum: crc32c(body), command: this.machine.decode(body) };
   }

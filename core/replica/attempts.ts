@@ -1,10 +1,10 @@
 /**
- * Decides which attempts a replica handles: each at most once, and only those for its current boot. Copies, and
- * attempts for an earlier boot, get no answer. Otherwise a copy could enter the log while the client hears that the
- * other one was refused, and concludes that nothing happened.
+ * Decides which attempts a replica handles: each at most once, and only those for its current boot. Copies,
+ * and attempts for an earlier boot, get no answer. Otherwise a copy could enter the log while the client
+ * hears that the other one was refused, and concludes that nothing happened.
  *
- * A client counts its attempts at each replica. Attempts may overtake one another. The replica remembers the last
- * 128, and drops older ones; the client tries again under the same number.
+ * A client counts its attempts at each replica. Attempts may overtake one another. The replica remembers the
+ * last 128, and drops older ones; the client tries again under the same number.
  */
 
 /** Attempts remembered below the highest: more than a client has in flight. */

@@ -1,4 +1,6 @@
-/** Requests to change the members of the group. The same wish, asked several times, gets one answer for each. */
+/**
+ * Requests to change the members of the group. The same wish, asked several times, gets one answer for each.
+ */
 import type { ChangeRequest, MembersRequest, ToldMembers } from '../client-messages.ts';
 import type { CoreErrorCode } from '../errors.ts';
 import { isKnown } from '../raft/members.ts';

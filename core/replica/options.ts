@@ -25,8 +25,9 @@ export interface ReplicaOptions {
   /** How to treat concurrent values. A machine from `machine` ignores it. */
   readonly conflicts?: ConflictConfiguration;
   /**
-   * The hosts that found a group whose members may change. Other servers stand by, and join when the group takes them. A replica that joins may know none. If missing, all servers are members for
-   * ever: older versions, which may run beside this one on real hosts, ignore changes.
+   * The hosts that found a group whose members may change. Other servers stand by, and join when the group
+   * takes them. A replica that joins may know none. If missing, all servers are members for ever: older
+   * versions, which may run beside this one on real hosts, ignore changes.
    */
   readonly founders?: readonly number[];
   readonly memberHosts?: MemberHosts;
@@ -42,8 +43,9 @@ export interface ReplicaOptions {
   /** Bound of the clocks' drift that deadlines and leases of leaders allow for, in parts per million. */
   readonly rhoPpm?: number;
   /**
-   * Whether a leader answers reads without asking the others, while its lease lasts (default: no, each batch of reads costs a round of heartbeats). If a clock
-   * drifts more than `rhoPpm`, or stands still while its machine is suspended, such a read may miss the newest writes. All replicas need the same `timings`.
+   * Whether a leader answers reads without asking the others, while its lease lasts (default: no, each batch
+   * of reads costs a round of heartbeats). If a clock drifts more than `rhoPpm`, or stands still while its
+   * machine is suspended, such a read may miss the newest writes. All replicas need the same `timings`.
    */
   readonly leaseReads?: boolean;
   /** Creates the deadlines of one boot; replaced to plant mistakes. */
@@ -51,7 +53,8 @@ export interface ReplicaOptions {
 }
 
 /**
- * @throws CoreError BAD_CONFIGURATION for limits with which a group could do nothing, or would be LOG_FULL for ever
+ * @throws CoreError BAD_CONFIGURATION for limits with which a group could do nothing, or would be LOG_FULL
+ *   for ever
  */
 export function requireLimits(options: ReplicaOptions, voters: number): void {
   const limits = { ...operatorLimits, ...options.limits };

@@ -1,6 +1,6 @@
 /**
- * Reads outside the log. Any replica accepts them. Raft finds out which index the answer must include, and this
- * replica answers when it has applied that entry.
+ * Reads outside the log. Any replica accepts them. Raft finds out which index the answer must include, and
+ * this replica answers when it has applied that entry.
  */
 import type { ReadRequest } from '../client-messages.ts';
 import type { ReadyReads } from '../raft/pending-reads.ts';

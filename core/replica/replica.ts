@@ -1,7 +1,7 @@
 /**
- * A replica: Raft, the log on disk and the replicated machine, connected over the ports. It gets one input at a
- * time (a message, a deadline, a completed fsync). Raft handles it; then `#flush` applies committed entries, starts
- * one write, sends messages and sets the next deadline.
+ * A replica: Raft, the log on disk and the replicated machine, connected over the ports. It gets one input at
+ * a time (a message, a deadline, a completed fsync). Raft handles it; then `#flush` applies committed
+ * entries, starts one write, sends messages and sets the next deadline.
  *
  * What survives a crash of the process. After a power cut, only what an fsync covered:
  *
@@ -69,8 +69,8 @@ export class Replica implements Process {
   #emittedDecided: Members | null = null;
 
   /**
-   * Opens the log and recovers. Other replicas repair a damaged log. If term and vote are lost, the replica stops,
-   * stays silent and says why in `stopped`.
+   * Opens the log and recovers. Other replicas repair a damaged log. If term and vote are lost, the replica
+   * stops, stays silent and says why in `stopped`.
    */
   constructor(ports: Ports, options: ReplicaOptions = {}) {
     const { group } = ports;
@@ -269,7 +269,10 @@ export class Replica implements Process {
     }
   }
 
-  /** Tells the world who decides now, and who will after a change that is under way, so that it heals a majority of each first. Only a leader knows. */
+  /**
+   * Tells the world who decides now, and who will after a change that is under way, so that it heals a
+   * majority of each first. Only a leader knows.
+   */
   #emitMembers(): void {
     const { members, wishedVoters, role, commitIndex } = this.#raft;
     if (role !== 'leader') return;
@@ -343,7 +346,10 @@ export class Replica implements Process {
     return true;
   }
 
-  /** An error of the disk or a named one of the core stops this replica. Any other error is a bug, and is thrown on. */
+  /**
+   * An error of the disk or a named one of the core stops this replica. Any other error is a bug, and is
+   * thrown on.
+   */
   #fail(thrown: unknown): void {
     const next = 'Replace the disk; the replica must not go on with this one.';
     const error = thrown instanceof DiskError ? new CoreError('DISK_FAILED', thrown.message, next) : thrown;
@@ -354,8 +360,8 @@ export class Replica implements Process {
   }
 
   /**
-   * Forgets a client that is gone and whose number will not be used again in this boot. Its requests stay in the
-   * log.
+   * Forgets a client that is gone and whose number will not be used again in this boot. Its requests stay in
+   * the log.
    */
   forgetClient(client: number): void {
     this.#replies.forgetClient(client);

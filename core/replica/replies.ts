@@ -21,8 +21,8 @@ export class Replies {
   /** Attempts whose command is in the log. */
   readonly waiters = new Waiters();
   /**
-   * The newest attempt of each request that waits for a lock or at a barrier, by session, then number. Answers are
-   * durable, so this replica sends them whether it leads or not.
+   * The newest attempt of each request that waits for a lock or at a barrier, by session, then number.
+   * Answers are durable, so this replica sends them whether it leads or not.
    */
   readonly #subscribers = new Map<number, Map<number, Attempt>>();
 
@@ -50,7 +50,9 @@ export class Replies {
     this.#ports.transport.send(to, { type: 'refusal', boot: this.#ports.boot, attempt, code, leader });
   }
 
-  /** An entry was applied. Its client gets the reply, unless another entry had been expected at this index. */
+  /**
+   * An entry was applied. Its client gets the reply, unless another entry had been expected at this index.
+   */
   applied(index: number, term: number, session: number, reply: Reply | null): void {
     const waiter = this.waiters.take(index);
     if (waiter === null || waiter.term !== term || reply === null) return;

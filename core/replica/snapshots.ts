@@ -1,6 +1,6 @@
 /**
- * Snapshots of this replica: when to take one, how a received one replaces the state, and how far the log on disk may
- * be shortened afterwards. One snapshot is saved at a time.
+ * Snapshots of this replica: when to take one, how a received one replaces the state, and how far the log on
+ * disk may be shortened afterwards. One snapshot is saved at a time.
  */
 import { limits as operatorLimits } from '../errors.ts';
 import { isKnown, listOfMembers } from '../raft/members.ts';
@@ -63,15 +63,16 @@ export class Snapshots {
   }
 
   /**
-   * A snapshot is due after a number of entries, and also before the log is full. Otherwise a log smaller than the
-   * interval would refuse commands for ever.
+   * A snapshot is due after a number of entries, and also before the log is full. Otherwise a log smaller
+   * than the interval would refuse commands for ever.
    */
   #isDue(): boolean {
     const { raft, applier } = this.#parts;
     const since = applier.applied - this.#last;
     const isNearlyFull = raft.lastIndex - raft.base >= this.#nearlyFull;
     if (since < this.#every && !(isNearlyFull && since >= Math.max(1, this.#nearlyFull >>> 3))) return false;
-    // A new member does not know the others before it has the entry that made it one. A snapshot must name them.
+    // A new member does not know the others before it has the entry that made it one. A snapshot must name
+    // them.
     return isKnown(raft.membersAt(applier.applied));
   }
 
@@ -86,7 +87,9 @@ export class Snapshots {
     return this.#received !== null || this.#compactTo > 0 || this.#parts.raft.snapshotsWait;
   }
 
-  /** Starts what Raft asks for: checking the snapshot that is sent to a follower, and saving a received one. */
+  /**
+   * Starts what Raft asks for: checking the snapshot that is sent to a follower, and saving a received one.
+   */
   attend(): void {
     const { raft } = this.#parts;
     if (raft.takeSnapshotBegun()) this.#check(raft.snapshot!);
@@ -99,8 +102,8 @@ export class Snapshots {
   }
 
   /**
-   * Checks the snapshot's file when a follower needs the snapshot, which is sent from memory. A restart would need
-   * the file, because the log before it is gone. If it has rotted, it is written again.
+   * Checks the snapshot's file when a follower needs the snapshot, which is sent from memory. A restart would
+   * need the file, because the log before it is gone. If it has rotted, it is written again.
    */
   #check(snapshot: Snapshot): void {
     if (this.#saving !== null || this.#received !== null || this.#parts.wal.snapshotIsWhole()) return;
@@ -119,8 +122,8 @@ export class Snapshots {
     else if (purpose === 'rewrite') ports.emit({ kind: 'snapshotRewritten', index, term, file });
     else {
       raft.step(now, { kind: 'snapshotTaken', snapshot });
-      // A follower that is being sent a snapshot needs the entries after it next. If they were compacted under load,
-      // it would get one snapshot after another.
+      // A follower that is being sent a snapshot needs the entries after it next. If they were compacted
+      // under load, it would get one snapshot after another.
       const full = raft.lastIndex - raft.base >= this.#nearlyFull;
       const keptFrom = index - this.#kept;
       this.#compactTo = full ? keptFrom : Math.min(keptFrom, raft.snapshotOnItsWay);

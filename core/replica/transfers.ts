@@ -16,7 +16,9 @@ export class Transfers {
     this.#parts = parts;
   }
 
-  /** The answer is `{ leader }` when the target leads or another replica leads a later term, else `{ error }`. */
+  /**
+   * The answer is `{ leader }` when the target leads or another replica leads a later term, else `{ error }`.
+   */
   start(now: number, to: number, { attempt, target }: TransferRequest): void {
     const { ports, raft, replies } = this.#parts;
     const asked = { to, attempt, term: raft.term };

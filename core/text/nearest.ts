@@ -1,6 +1,9 @@
 /** "Did you mean": the known names that are nearest to a mistyped one. */
 
-/** Letters inserted, left out, replaced, or swapped with their neighbour (restricted Damerau–Levenshtein distance). */
+/**
+ * Letters inserted, left out, replaced, or swapped with their neighbour (restricted Damerau–Levenshtein
+ * distance).
+ */
 export function editDistance(a: string, b: string): number {
   const rows: number[][] = [Array.from({ length: b.length + 1 }, (_, j) => j)];
   for (let i = 1; i <= a.length; i += 1) {
@@ -26,7 +29,10 @@ function wordsOf(name: string): readonly string[] {
   return name.split(/[-_/]|(?=[A-Z])/).map((word) => word.toLowerCase());
 }
 
-/** Up to `most` of the names, nearest first. A word in common counts as six letters; names that are too different are left out. */
+/**
+ * Up to `most` of the names, nearest first. A word in common counts as six letters; names that are too
+ * different are left out.
+ */
 export function nearest(word: string, names: readonly string[], most = 3): string[] {
   const given = word.slice(0, lengthMax);
   const words = new Set(wordsOf(given).filter((part) => part.length > 2));

@@ -1,4 +1,7 @@
-/** Recognises values that come from another realm. Jest gives each test file its own `Error`, `Promise` and `Map`, which this package's code does not share. */
+/**
+ * Recognises values that come from another realm. Jest gives each test file its own `Error`, `Promise` and
+ * `Map`, which this package's code does not share.
+ */
 
 export function isError(value: unknown): value is Error {
   return value instanceof Error || Object.prototype.toString.call(value) === '[object Error]';

@@ -1,8 +1,10 @@
 /**
- * Texts of unknown origin (names, values, messages of processes), made safe for terminals, logs and files that others parse.
+ * Texts of unknown origin (names, values, messages of processes), made safe for terminals, logs and files
+ * that others parse.
  *
- * Escaped are: control characters except line feed and tab, halves of surrogate pairs, the two code points that XML forbids
- * (https://www.w3.org/TR/xml/#charsets), and marks that change the direction of the text beside them (Unicode TR 36, 2.10).
+ * Escaped are: control characters except line feed and tab, halves of surrogate pairs, the two code points
+ * that XML forbids (https://www.w3.org/TR/xml/#charsets), and marks that change the direction of the text
+ * beside them (Unicode TR 36, 2.10).
  */
 export const misleading =
   /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ud800-\udfff\ufffe\uffff]/gu;

@@ -7,10 +7,12 @@ import type { Snapshot } from '../raft/messages.ts';
 /** The disk of a log. A host with many logs offers more than a plain disk does. */
 export interface LogDisk extends Disk {
   /**
-   * Appends `bytes[0, length)` and makes them durable with an fsync that other logs share. Completion: `Process.synced(token, error)`.
+   * Appends `bytes[0, length)` and makes them durable with an fsync that other logs share. Completion:
+   * `Process.synced(token, error)`.
    *
-   * The file's name and its earlier bytes must be durable. From now on the file may only grow, and may be removed once other durable files replace it. Damage
-   * may take these bytes without a trace in the file; then the folder gets the file `lostWritesName`.
+   * The file's name and its earlier bytes must be durable. From now on the file may only grow, and may be
+   * removed once other durable files replace it. Damage may take these bytes without a trace in the file;
+   * then the folder gets the file `lostWritesName`.
    * @throws DiskError `EIO` | `ENOSPC`
    */
   appendShared?(file: FileHandle, bytes: Uint8Array, length: number, token: number): void;
@@ -42,7 +44,10 @@ export interface RecoveredLog extends KeptLog {
   readonly entries: Entry[];
   /** The newest good snapshot, if any; its index ≥ base. */
   readonly snapshot: Snapshot | null;
-  /** The replica has lost acknowledged entries, now or before an earlier start, and does not vote until it has rejoined. */
+  /**
+   * The replica has lost acknowledged entries, now or before an earlier start, and does not vote until it has
+   * rejoined.
+   */
   readonly repairing: boolean;
   /** Damage that was found at this start, even if nothing is lost. */
   readonly damage: CoreError | null;

@@ -1,9 +1,14 @@
 /** The names of a log's files. Numbers are padded, so that the names sort by age. */
 
-/** The ending of temporary names. Files with it may remain after a crash, and are removed at the next start. */
+/**
+ * The ending of temporary names. Files with it may remain after a crash, and are removed at the next start.
+ */
 export const asideEnding = '.tmp';
 
-/** An empty file with this name says that the log may have lost acknowledged entries at its end, but not its term or vote. */
+/**
+ * An empty file with this name says that the log may have lost acknowledged entries at its end, but not its
+ * term or vote.
+ */
 export const lostWritesName = 'writes-lost';
 
 const segmentPrefix = 'segment-';

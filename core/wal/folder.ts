@@ -1,9 +1,9 @@
 /**
  * The folder with the segments and snapshots of one group.
  *
- * A file gets its name only when it is complete: it is written under a temporary name and synced, then renamed, then
- * the folder is synced. Only then may the files that it replaces be removed. The folder has one sync in flight at a
- * time, so that it is clear which name it covers.
+ * A file gets its name only when it is complete: it is written under a temporary name and synced, then
+ * renamed, then the folder is synced. Only then may the files that it replaces be removed. The folder has one
+ * sync in flight at a time, so that it is clear which name it covers.
  */
 import { assert } from '../errors.ts';
 import type { FileHandle } from '../ports.ts';

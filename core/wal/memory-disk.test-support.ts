@@ -1,6 +1,7 @@
 /**
- * A disk in memory for the tests of the log: fsyncs complete when the test says so, and a crash of either kind makes a *new* disk as it
- * would be found afterwards, so that one state can be crashed in every way there is.
+ * A disk in memory for the tests of the log: fsyncs complete when the test says so, and a crash of either
+ * kind makes a *new* disk as it would be found afterwards, so that one state can be crashed in every way
+ * there is.
  */
 import { DiskError } from '../ports.ts';
 import type { Disk, FileHandle } from '../ports.ts';

@@ -19,7 +19,8 @@ export class RecordBuffer {
   #buffer = new Uint8Array(1024);
   #words = new Int32Array(this.#buffer.buffer);
   /**
-   * Views of the buffer's start, by length. Creating one costs more than writing what it shows, and lengths recur.
+   * Views of the buffer's start, by length. Creating one costs more than writing what it shows, and lengths
+   * recur.
    */
   #views: (Uint8Array | undefined)[] = [];
 

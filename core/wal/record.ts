@@ -2,8 +2,8 @@
  * The bytes of records and of segment headers.
  *
  * - File, group and replica tell a record from one that the disk wrote to the wrong place.
- * - `durableSequence` says what was durable when the record was written. So recovery tells a torn tail from rot
- *   (recovery.ts).
+ * - `durableSequence` says what was durable when the record was written. So recovery tells a torn tail from
+ *   rot (recovery.ts).
  * - Term and vote are in every record, so that the last good one restores them.
  * - The header has its own checksum, because its length leads to the next record even if the body is damaged.
  *
@@ -84,17 +84,22 @@ export interface SegmentHeader {
   readonly file: number;
   readonly firstSequence: number;
   /**
-   * All records up to here were durable. This includes the first ones of the segment, because it gets its name only
-   * when it is complete.
+   * All records up to here were durable. This includes the first ones of the segment, because it gets its
+   * name only when it is complete.
    */
   readonly durableSequence: number;
-  /** Records of older segments count only below this sequence. 1: none counts, and the log starts at `base`. */
+  /**
+   * Records of older segments count only below this sequence. 1: none counts, and the log starts at `base`.
+   */
   readonly cut: number;
   readonly term: number;
   readonly votedFor: number;
   readonly base: number;
   readonly baseTerm: number;
-  /** The replica has lost acknowledged entries, and does not vote until it has rejoined. Only the newest segment's mark counts. */
+  /**
+   * The replica has lost acknowledged entries, and does not vote until it has rejoined. Only the newest
+   * segment's mark counts.
+   */
   readonly repairing: boolean;
 }
 
@@ -140,8 +145,9 @@ const sumTables = makeCrcTables(summedWords * 4);
 const sumOfZeros = crc32cOfWords(new Int32Array(summedWords), 0, summedWords);
 
 /**
- * What the word `at` (counted from `summedFrom`) adds to a header's checksum, by exclusive or. CRC32C is linear, so this
- * depends only on the word and its place. The common words of several records are summed once, and zeros add nothing.
+ * What the word `at` (counted from `summedFrom`) adds to a header's checksum, by exclusive or. CRC32C is
+ * linear, so this depends only on the word and its place. The common words of several records are summed
+ * once, and zeros add nothing.
  */
 function shareOf(at: number, word: number): number {
   const last = (summedWords - 1 - at) * 1024;
@@ -223,7 +229,10 @@ export function readSegmentHeader(
 /** Writes and reads the headers of one log's records. */
 export class RecordHeaders {
   readonly #identity: WalIdentity;
-  /** From the last record. Most records have the same, so their share of the checksum is kept, with group and replica. */
+  /**
+   * From the last record. Most records have the same, so their share of the checksum is kept, with group and
+   * replica.
+   */
   #file = 0;
   #term = 0;
   #votedFor = 0;
@@ -235,7 +244,8 @@ export class RecordHeaders {
   }
 
   /**
-   * Writes a record's header at `offset`, a multiple of the alignment. The caller adds the body and its padding.
+   * Writes a record's header at `offset`, a multiple of the alignment. The caller adds the body and its
+   * padding.
    * @param bodySum CRC32C of the body
    */
   put(

@@ -1,23 +1,23 @@
 /**
- * Reads the segments of a log after a crash: decides which records are kept, and whether the end is torn or the log
- * corrupt.
+ * Reads the segments of a log after a crash: decides which records are kept, and whether the end is torn or
+ * the log corrupt.
  *
- * Every record has a sequence, and says up to which sequence everything was durable when it was written. A bad
- * record at sequence s is
+ * Every record has a sequence, and says up to which sequence everything was durable when it was written. A
+ * bad record at sequence s is
  *
- * - **corrupt** if any good record vouches for s: an acknowledged record has rotted, and cutting it would break a
- *   promise ("Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018, section 3.3);
- * - else **torn**: its fsync never completed, so nothing was promised. The log is cut from s on. Good records after
- *   s belong to the same fsync and are cut too.
+ * - **corrupt** if any good record vouches for s: an acknowledged record has rotted, and cutting it would
+ *   break a promise ("Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018, section 3.3);
+ * - else **torn**: its fsync never completed, so nothing was promised. The log is cut from s on. Good records
+ *   after s belong to the same fsync and are cut too.
  *
- * A segment is durable before it gets its name, so its header vouches for its first records. A bad segment header
- * is always corrupt: only it held the base and the cut.
+ * A segment is durable before it gets its name, so its header vouches for its first records. A bad segment
+ * header is always corrupt: only it held the base and the cut.
  *
  * What is read may not be durable: after a crash of the process, the page cache also shows unsynced bytes. So
- * recovery never changes a segment in place or appends to it. It copies the records after the last vouched one,
- * under the same sequences, into a new segment. That segment's header has the *cut*: the sequence from which older
- * segments no longer count. The replica answers nothing until the new segment and its name are durable (wal.ts). So
- * a record that was cut never returns, and its sequence can be used again.
+ * recovery never changes a segment in place or appends to it. It copies the records after the last vouched
+ * one, under the same sequences, into a new segment. That segment's header has the *cut*: the sequence from
+ * which older segments no longer count. The replica answers nothing until the new segment and its name are
+ * durable (wal.ts). So a record that was cut never returns, and its sequence can be used again.
  */
 import { noBytes } from '../bytes.ts';
 import type { EntryKind } from '../observe.ts';
@@ -70,9 +70,9 @@ export interface CorruptLog {
   readonly file: number;
   readonly sequence: number;
   /**
-   * What is left: term and vote of the last good record (or of the newest segment's header), and the log before the
-   * first bad record. If a segment's header is bad, no entries are kept, because base and cut are lost. `null` if term
-   * and vote are lost.
+   * What is left: term and vote of the last good record (or of the newest segment's header), and the log
+   * before the first bad record. If a segment's header is bad, no entries are kept, because base and cut are
+   * lost. `null` if term and vote are lost.
    */
   readonly kept: KeptLog | null;
 }
@@ -144,8 +144,8 @@ function identityOf({ header, bytes }: CountedSegment, identity: WalIdentity): T
 }
 
 /**
- * Term and vote of the good record with the highest sequence. A misdirected write may have put an older record
- * after it. `null` for none.
+ * Term and vote of the good record with the highest sequence. A misdirected write may have put an older
+ * record after it. `null` for none.
  */
 function identityIn(bytes: Uint8Array, identity: WalIdentity, file: number): TermAndVote | null {
   const words = wordsOf(bytes);
@@ -227,8 +227,8 @@ class Replay {
         this.#replay(bodyAt(bytes, offset, record));
         this.#expected += 1;
       }
-      // A misdirected write may have put this header before another body. Its length is wrong then, and skipping by
-      // it could pass the record that vouches.
+      // A misdirected write may have put this header before another body. Its length is wrong then, and
+      // skipping by it could pass the record that vouches.
       offset = good ? offset + recordBytes(record.length) : nextMagic(words, offset + alignment);
     }
     // The next segment's header vouches for the records that are missing at this one's end.
@@ -242,7 +242,8 @@ class Replay {
     const entries = this.#entries;
     const newest = counted[counted.length - 1] as CountedSegment;
     if (this.#badSequence !== 0 && this.#badSequence <= this.#vouched) {
-      // A vote given after the damaged record is still binding, so take term and vote from the records after it.
+      // A vote given after the damaged record is still binding, so take term and vote from the records after
+      // it.
       const { term, votedFor } = identityOf(newest, this.#identity);
       const kept: KeptLog = { term, votedFor, base, baseTerm, entries };
       return { verdict: 'corrupt', file: this.#badFile, sequence: this.#badSequence, kept };

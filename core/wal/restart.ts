@@ -6,8 +6,8 @@ import type { KeptLog, RecoveredLog } from './contract.ts';
 import type { CorruptLog, ReadableLog } from './recovery.ts';
 
 /**
- * With so many segments, recovery writes the whole log into one. Otherwise a replica that restarts often would keep
- * them all.
+ * With so many segments, recovery writes the whole log into one. Otherwise a replica that restarts often
+ * would keep them all.
  */
 export const segmentsMax = 8;
 
@@ -25,7 +25,10 @@ export interface Restart {
   readonly continued: ReadableLog | null;
 }
 
-/** A replica without files. @throws CoreError IDENTITY_LOST if it had snapshots, because then it had a log, too */
+/**
+ * A replica without files.
+ * @throws CoreError IDENTITY_LOST if it had snapshots, because then it had a log, too
+ */
 export function firstStart(snapshots: readonly number[]): Restart {
   const newest = snapshots[snapshots.length - 1];
   if (newest !== undefined)
@@ -45,8 +48,8 @@ export function firstStart(snapshots: readonly number[]): Restart {
 }
 
 /**
- * Continues with what is left: term and vote, and the entries whose state before them is known. A damaged snapshot is
- * no loss if the log, or an older snapshot, still holds the whole state.
+ * Continues with what is left: term and vote, and the entries whose state before them is known. A damaged
+ * snapshot is no loss if the log, or an older snapshot, still holds the whole state.
  * @param mayRepair after a loss, continue under the mark *repairing*; for a replica with peers
  * @param hasLostWrites the log may lack acknowledged entries, even if it looks whole
  * @throws CoreError IDENTITY_LOST; without `mayRepair` also LOG_CORRUPT and SNAPSHOT_CORRUPT
@@ -70,7 +73,8 @@ export function restartWith(
   const { base, baseTerm } = counted;
   const entries = counted.entries as Entry[];
   const repairing = whole === null || whole.repairing;
-  // A segment that continues the log has the log's own term, which is durable. Messages must not name another one.
+  // A segment that continues the log has the log's own term, which is durable. Messages must not name another
+  // one.
   const continues = counted === whole && whole.counted.length < segmentsMax && term === whole.term;
   return {
     recovered: { term, votedFor, base, baseTerm, entries, snapshot, repairing, damage },
@@ -115,10 +119,10 @@ function loseIdentity(what: string): never {
 }
 
 /**
- * The log's term and vote, or the snapshot's term if that is higher. The snapshot may be durable first: entries
- * committed elsewhere are applied and saved here while the write with them is in flight. No vote of that term was
- * sent, because it would have been durable. If the last record of a damaged log rots, nothing vouches for it, and
- * it is cut as torn together with its vote (docs/about/guarantees.md).
+ * The log's term and vote, or the snapshot's term if that is higher. The snapshot may be durable first:
+ * entries committed elsewhere are applied and saved here while the write with them is in flight. No vote of
+ * that term was sent, because it would have been durable. If the last record of a damaged log rots, nothing
+ * vouches for it, and it is cut as torn together with its vote (docs/about/guarantees.md).
  */
 function termAndVoteOf(
   { term, votedFor }: KeptLog,

@@ -1,17 +1,19 @@
 /**
- * The log on disk: entries, term and vote as records in append-only segments, with snapshot files beside them.
+ * The log on disk: entries, term and vote as records in append-only segments, with snapshot files beside
+ * them.
  *
- * - One batch is in flight. A batch is appended only after the fsync of the one before, so every record knows what
- *   was durable before it (`durableSequence`). From that, recovery tells a torn tail from rot (recovery.ts).
- * - A batch may share its fsync with other logs, unless it changes term or vote. Peers can repair entries that a damaged
- *   journal has lost, but nobody can restore a vote.
+ * - One batch is in flight. A batch is appended only after the fsync of the one before, so every record knows
+ *   what was durable before it (`durableSequence`). From that, recovery tells a torn tail from rot
+ *   (recovery.ts).
+ * - A batch may share its fsync with other logs, unless it changes term or vote. Peers can repair entries
+ *   that a damaged journal has lost, but nobody can restore a vote.
  * - A new segment replaces older ones once it is complete (folder.ts).
- * - A failed write or fsync is final, and throws a `DiskError`. After a failed fsync the kernel may have dropped the
- *   dirty pages and marked them clean, so a retry would succeed without the bytes (Rebello and others, "Can
- *   Applications Recover from fsync Failures?", ATC 2020).
+ * - A failed write or fsync is final, and throws a `DiskError`. After a failed fsync the kernel may have
+ *   dropped the dirty pages and marked them clean, so a retry would succeed without the bytes (Rebello and
+ *   others, "Can Applications Recover from fsync Failures?", ATC 2020).
  *
- * Files are checked when a replica starts, and the newest snapshot also when a follower needs it. Rot in other
- * files shows at the next start.
+ * Files are checked when a replica starts, and the newest snapshot also when a follower needs it. Rot in
+ * other files shows at the next start.
  *
  * All calls return at once; `synced` says what became durable.
  */
@@ -100,12 +102,13 @@ export class Wal {
   }
 
   /**
-   * Reads the log, or creates that of a new replica. The log is `busy` until `ready`. Before that, the replica must
-   * not vote or acknowledge, since what was read may not have been durable.
+   * Reads the log, or creates that of a new replica. The log is `busy` until `ready`. Before that, the
+   * replica must not vote or acknowledge, since what was read may not have been durable.
    * @param decode turns the bytes of a body into a command; called once per entry
-   * @param mayRepair continue with what is left of a damaged log, marked *repairing*: for a replica with peers
-   * @throws CoreError `IDENTITY_LOST` (term and vote are gone); without `mayRepair` also `LOG_CORRUPT` (something
-   *   acknowledged is damaged) and `SNAPSHOT_CORRUPT` (no good snapshot for the log's start)
+   * @param mayRepair continue with what is left of a damaged log, marked *repairing*: for a replica with
+   *   peers
+   * @throws CoreError `IDENTITY_LOST` (term and vote are gone); without `mayRepair` also `LOG_CORRUPT`
+   *   (something acknowledged is damaged) and `SNAPSHOT_CORRUPT` (no good snapshot for the log's start)
    */
   static open(
     disk: Disk,
@@ -164,8 +167,8 @@ export class Wal {
   }
 
   /**
-   * Writes a snapshot and starts to make it durable; `snapshotSaved` follows. Batches may continue. Call `rebase`
-   * afterwards to shorten the log.
+   * Writes a snapshot and starts to make it durable; `snapshotSaved` follows. Batches may continue. Call
+   * `rebase` afterwards to shorten the log.
    * @returns the file that is being synced, before its rename
    */
   saveSnapshot(snapshot: Snapshot): string {
@@ -178,10 +181,10 @@ export class Wal {
   }
 
   /**
-   * Reads the newest durable snapshot back, and checks it. Not while one is being saved. A file that is missing or
-   * cannot be read counts as damaged, because rot often shows as a read error (Bairavasundaram and others, "An
-   * Analysis of Latent Sector Errors in Disk Drives", SIGMETRICS 2007). On a real host the page cache may hide rot
-   * until the file is evicted.
+   * Reads the newest durable snapshot back, and checks it. Not while one is being saved. A file that is
+   * missing or cannot be read counts as damaged, because rot often shows as a read error (Bairavasundaram and
+   * others, "An Analysis of Latent Sector Errors in Disk Drives", SIGMETRICS 2007). On a real host the page
+   * cache may hide rot until the file is evicted.
    */
   snapshotIsWhole(): boolean {
     assert(this.#nextSnapshot === null && this.#snapshotIndex > 0, () => 'no durable snapshot to read back');
@@ -194,8 +197,8 @@ export class Wal {
   }
 
   /**
-   * Starts a new segment after a compaction or an installed snapshot; `rebased` follows, and older segments and
-   * snapshots are gone then. Not while `busy`. A durable snapshot must cover the base.
+   * Starts a new segment after a compaction or an installed snapshot; `rebased` follows, and older segments
+   * and snapshots are gone then. Not while `busy`. A durable snapshot must cover the base.
    * @param base the log will hold entries from base + 1 on
    * @param entries the entries to keep
    */
@@ -326,7 +329,8 @@ export class Wal {
   }
 
   /**
-   * Starts a segment after the vouched records of the older ones. It repeats the others, under the same sequences.
+   * Starts a segment after the vouched records of the older ones. It repeats the others, under the same
+   * sequences.
    */
   #startTailSegment(number: number, log: ReadableLog): void {
     const { term, votedFor, base, baseTerm, vouched, lastSequence } = log;
@@ -354,8 +358,8 @@ export class Wal {
     this.#lastIndex = log.base + log.entries.length;
     const end = this.#records.length;
     const file = this.#folder.create(segmentName(number), this.#records.bytes(), end);
-    // `number` must not come first. It is a floating-point number here, and V8 would store the first field `number` of all
-    // other objects, such as replies, in the same way.
+    // `number` must not come first. It is a floating-point number here, and V8 would store the first field
+    // `number` of all other objects, such as replies, in the same way.
     this.#nextSegment = { file, number, end, oldest, event };
   }
 }

@@ -1,4 +1,7 @@
-/** Reads simple SQL statements: those with one table, whose `WHERE` compares columns with values. So facts and properties know which rows a program means. */
+/**
+ * Reads simple SQL statements: those with one table, whose `WHERE` compares columns with values. So facts and
+ * properties know which rows a program means.
+ */
 
 export interface Statement {
   /** An `INSERT … ON CONFLICT (id) DO UPDATE` is an update of the row with this id. */
@@ -7,15 +10,23 @@ export interface Statement {
   readonly table: string;
   /** The columns that a `SELECT` or a `RETURNING` names; `*` stands for all. */
   readonly reads: readonly string[];
-  /** The columns behind the names in a result that differ: `{ "m_points": "points" }`. Null: an expression. */
+  /**
+   * The columns behind the names in a result that differ: `{ "m_points": "points" }`. Null: an expression.
+   */
   readonly aliases: NewValues;
   /** What the rows have in common. Empty: all rows. */
   readonly where: Where;
-  /** The new values. Null: an expression, such as `points + 1`. Empty if an `INSERT` names no columns, or has several rows. */
+  /**
+   * The new values. Null: an expression, such as `points + 1`. Empty if an `INSERT` names no columns, or has
+   * several rows.
+   */
   readonly set: NewValues;
   /** What expressions add to their columns: -5 for `points = points - 5`. */
   readonly adds: Where;
-  /** Whether nobody else can change these rows before the transaction ends. Only a `SELECT` without `FOR UPDATE` or `FOR SHARE` allows it. */
+  /**
+   * Whether nobody else can change these rows before the transaction ends. Only a `SELECT` without
+   * `FOR UPDATE` or `FOR SHARE` allows it.
+   */
   readonly locks: boolean;
 }
 

@@ -6,8 +6,8 @@ import type { Handlers } from '../property.ts';
 /**
  * Passes observations to a recorder.
  *
- * @param groups whether the run has several groups. Their log indexes are not comparable, so operations get no place. The names
- * of their objects get the number of the group as a prefix: `2/k1`
+ * @param groups whether the run has several groups. Their log indexes are not comparable, so operations get
+ *   no place. The names of their objects get the number of the group as a prefix: `2/k1`
  */
 export function recordInto(recorder: HistoryRecorder, groups: boolean): Handlers {
   return {

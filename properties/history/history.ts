@@ -1,14 +1,16 @@
 /**
- * The history of a run: what clients asked and were answered. It is built from the observations `invoked` and `completed`.
- * `applied` shows where an operation of unknown result took effect, if it did.
+ * The history of a run: what clients asked and were answered. It is built from the observations `invoked` and
+ * `completed`. `applied` shows where an operation of unknown result took effect, if it did.
  *
- * An operation has one of three outcomes (Jepsen's terms). *ok*: it succeeded. *fail*: it certainly had no effect. *info*:
- * unknown; it may have taken effect at any point after its invocation, or never. An operation that never ended is *info*.
+ * An operation has one of three outcomes (Jepsen's terms). *ok*: it succeeded. *fail*: it certainly had no
+ * effect. *info*: unknown; it may have taken effect at any point after its invocation, or never. An operation
+ * that never ended is *info*.
  *
- * Processes are sequential: a client with k requests in flight is k processes. There is one exception. An operation that waits is
- * answered twice, first that it waits, and later with the result. Each answer reports an effect of its own. So such an operation
- * becomes two in the history, of one process and open at the same time: *enqueue* ends with the first answer, *grant* with the
- * final one. Both begin at the invocation, because the wait may be over before the client learns about it.
+ * Processes are sequential: a client with k requests in flight is k processes. There is one exception. An
+ * operation that waits is answered twice, first that it waits, and later with the result. Each answer reports
+ * an effect of its own. So such an operation becomes two in the history, of one process and open at the same
+ * time: *enqueue* ends with the first answer, *grant* with the final one. Both begin at the invocation,
+ * because the wait may be over before the client learns about it.
  */
 import { madeAt } from '../map-entries.ts';
 import { int32Table, int32With } from '../growing-table.ts';
@@ -16,8 +18,9 @@ import { IdTable } from './id-table.ts';
 import type { Envelope, ObservationOf, Outcome } from '../../core/observe.ts';
 
 /**
- * One operation of a history. `invokedAt` and `completedAt` are readings of one clock, in any unit. An operation precedes another
- * if it completed at a smaller reading than the other was invoked. Operations with equal readings are concurrent.
+ * One operation of a history. `invokedAt` and `completedAt` are readings of one clock, in any unit. An
+ * operation precedes another if it completed at a smaller reading than the other was invoked. Operations with
+ * equal readings are concurrent.
  */
 export interface Operation<Op = unknown, Value = unknown> {
   /** Unique within the history. */
@@ -30,11 +33,14 @@ export interface Operation<Op = unknown, Value = unknown> {
   readonly outcome: Outcome;
   /** The answer; `undefined` if there was none. */
   readonly value: Value | undefined;
-  /** The position in the system's own order (a log index), which may prove the history linearizable; 0: unknown. */
+  /**
+   * The position in the system's own order (a log index), which may prove the history linearizable; 0:
+   * unknown.
+   */
   readonly place: number;
   /**
-   * Where it took effect, if that was before its answer was determined: an arrival counts long before its barrier trips. Absent:
-   * at `place`, if at all.
+   * Where it took effect, if that was before its answer was determined: an arrival counts long before its
+   * barrier trips. Absent: at `place`, if at all.
    */
   readonly appliedAt?: number;
   /** The session of the request; 0 or absent: unknown. Never a guess, because models judge by it. */
@@ -50,13 +56,19 @@ export interface Waited {
   readonly of: number;
 }
 
-/** An operation that a world recorded: ordered by the position of its observations, with virtual times for reports. */
+/**
+ * An operation that a world recorded: ordered by the position of its observations, with virtual times for
+ * reports.
+ */
 export interface RecordedOperation extends Operation {
   readonly node: number;
   readonly session: number;
   /** Virtual microseconds. */
   readonly invokedUs: number;
-  /** Virtual microseconds; Infinity if it never completed. Can be finite for an unknown result: the client gave up then. */
+  /**
+   * Virtual microseconds; Infinity if it never completed. Can be finite for an unknown result: the client
+   * gave up then.
+   */
   readonly completedUs: number;
 }
 
@@ -78,8 +90,8 @@ type Open = { -readonly [K in keyof RecordedOperation]: RecordedOperation[K] } &
 };
 
 /**
- * Records a history from observations. Operations are ordered by the order of the observations. In one recorder that is real
- * time, at a finer resolution than microseconds.
+ * Records a history from observations. Operations are ordered by the order of the observations. In one
+ * recorder that is real time, at a finer resolution than microseconds.
  */
 export class HistoryRecorder {
   readonly #operations: Open[] = [];
@@ -122,8 +134,8 @@ export class HistoryRecorder {
   /**
    * The client was told that its request waits. A retry may be told again.
    *
-   * @throws Error if no operation with this id is open, or the id is negative: the other half of the operation gets the id −1 −
-   * id
+   * @throws Error if no operation with this id is open, or the id is negative: the other half of the
+   *   operation gets the id −1 − id
    */
   queued(o: ObservationOf<'queued'>, envelope: Envelope): void {
     const operation = this.#open.get(o.id);
@@ -207,8 +219,9 @@ export class HistoryRecorder {
   }
 
   /**
-   * The history in order of invocation. Operations of unknown result have the place where they were applied, if they were. An
-   * operation that waited becomes two (see above): the grant keeps the id, and the enqueue gets −1 − id, which no client uses.
+   * The history in order of invocation. Operations of unknown result have the place where they were applied,
+   * if they were. An operation that waited becomes two (see above): the grant keeps the id, and the enqueue
+   * gets −1 − id, which no client uses.
    */
   history(): readonly RecordedOperation[] {
     this.#placeUnknown();
@@ -247,16 +260,17 @@ export class HistoryRecorder {
         const session = this.#sessionAt[index]!;
         if (session === 0) continue;
         const operation = bySession.get(session)?.get(this.#numberAt[index]!);
-        // A request that is applied twice is another property's violation. The client may have heard of the first application.
+        // A request that is applied twice is another property's violation. The client may have heard of the
+        // first application.
         if (operation !== undefined && operation.place === 0) operation.place = index;
       }
     }
   }
 
   /**
-   * Guesses the request number of operations that never ended, or whose client crashed. A client that numbers its requests in
-   * order of invocation gave them the number next to a neighbour's. A wrong guess can only make a witness fail: every witness is
-   * checked.
+   * Guesses the request number of operations that never ended, or whose client crashed. A client that numbers
+   * its requests in order of invocation gave them the number next to a neighbour's. A wrong guess can only
+   * make a witness fail: every witness is checked.
    */
   #numberUnended(): void {
     if (this.#operations.every((o) => o.requestSession > 0 || o.outcome !== 'info')) return;

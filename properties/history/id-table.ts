@@ -1,14 +1,17 @@
 /**
  * A hash table with integer keys that come and go, such as requests in flight and open operations.
  *
- * A `Map` would do the same, but V8 rebuilds its table after enough insertions and deletions, and the old table keeps a link to
- * the new one for live iterators. In a long-lived map, these links keep deleted values alive until a full collection. This table
- * uses open addressing with linear probing. A deletion moves later entries into the gap (Knuth, The Art of Computer Programming
- * 3, 6.4, algorithm R), so nothing is left behind, and steady use allocates nothing.
+ * A `Map` would do the same, but V8 rebuilds its table after enough insertions and deletions, and the old
+ * table keeps a link to the new one for live iterators. In a long-lived map, these links keep deleted values
+ * alive until a full collection. This table uses open addressing with linear probing. A deletion moves later
+ * entries into the gap (Knuth, The Art of Computer Programming 3, 6.4, algorithm R), so nothing is left
+ * behind, and steady use allocates nothing.
  */
 
 const CAPACITY_MIN = 16;
-/** 2^32 / golden ratio: spreads consecutive numbers, and multiples of a number, over the table (Knuth 3, 6.4). */
+/**
+ * 2^32 / golden ratio: spreads consecutive numbers, and multiples of a number, over the table (Knuth 3, 6.4).
+ */
 const SPREAD = 0x9e3779b1;
 
 /** `V` must not include `undefined`. */

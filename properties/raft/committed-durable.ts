@@ -1,16 +1,20 @@
 /**
- * Committed entries survive: a quorum held them durably when they were committed (paper, section 5.3, with figure 2's "updated on stable
- * storage before responding"), and no replica loses an entry that it holds durably.
+ * Committed entries survive: a quorum held them durably when they were committed (paper, section 5.3, with
+ * figure 2's "updated on stable storage before responding"), and no replica loses an entry that it holds
+ * durably.
  *
- * The world decides what is durable, not the replica. For each batch the replica says which bytes of which file hold it, and the world says when
- * those bytes were synced, or their copy in the host's journal. A snapshot is durable when its file was synced, and then the folder that holds its name.
+ * The world decides what is durable, not the replica. For each batch the replica says which bytes of which
+ * file hold it, and the world says when those bytes were synced, or their copy in the host's journal. A
+ * snapshot is durable when its file was synced, and then the folder that holds its name.
  *
- * Recovery and compaction write entries again, to other files. Entries that were durable stay so, because the old files are removed only after
- * that. Entries that recovery found only in the page cache become durable with the first file that the new boot syncs, and that file's name: the
- * first sync of a folder after the sync of a file in it.
+ * Recovery and compaction write entries again, to other files. Entries that were durable stay so, because the
+ * old files are removed only after that. Entries that recovery found only in the page cache become durable
+ * with the first file that the new boot syncs, and that file's name: the first sync of a folder after the
+ * sync of a file in it.
  *
- * A replica may lose what the world damaged on its host, if it says that it repairs itself. This excuse ends when the file is whole again: when the
- * recovery that met the damage is durable, or when the replica has rewritten the snapshot.
+ * A replica may lose what the world damaged on its host, if it says that it repairs itself. This excuse ends
+ * when the file is whole again: when the recovery that met the damage is durable, or when the replica has
+ * rewritten the snapshot.
  */
 import { side, type Evidence } from '../finding.ts';
 import type { Envelope } from '../../core/observe.ts';
@@ -31,7 +35,10 @@ interface Pending {
   copy: { readonly file: string; readonly end: number } | null;
 }
 
-/** The last change of a durable log: the time, and the kind of observation that showed it ('' before the first). */
+/**
+ * The last change of a durable log: the time, and the kind of observation that showed it ('' before the
+ * first).
+ */
 interface Moment {
   readonly at: number;
   readonly by: string;
@@ -49,7 +56,10 @@ interface Removed extends Moment {
 class DurableLog {
   /** The log is durable up to here. */
   index = 0;
-  /** The part that the log itself held. A snapshot may be durable before the last entries that it covers; only those in the log are acknowledged. */
+  /**
+   * The part that the log itself held. A snapshot may be durable before the last entries that it covers; only
+   * those in the log are acknowledged.
+   */
   inLog = 0;
   /** When `index` last changed: it rises with the disk, and falls with entries that leave the log. */
   at = 0;
@@ -64,18 +74,26 @@ class DurableLog {
   recovering = -1;
   /** Folder of the first file that was synced since the recovery began; null before. */
   recoveryFolder: string | null = null;
-  /** Files that the world damaged since the last recovery read them, and that are not whole again. Their loss is not the replica's fault. */
+  /**
+   * Files that the world damaged since the last recovery read them, and that are not whole again. Their loss
+   * is not the replica's fault.
+   */
   readonly rotten = new Set<string>();
   /**
-   * The last recovery met damage, and is not durable yet. It may have used what only the page cache knew, such as a newer snapshot's name. After a power
-   * cut the next recovery finds only the damaged files.
+   * The last recovery met damage, and is not durable yet. It may have used what only the page cache knew,
+   * such as a newer snapshot's name. After a power cut the next recovery finds only the damaged files.
    */
   metDamage = false;
-  /** The entries that it held durably before the damage, until it has rejoined. Its acknowledgements still count, because it does not vote meanwhile. */
+  /**
+   * The entries that it held durably before the damage, until it has rejoined. Its acknowledgements still
+   * count, because it does not vote meanwhile.
+   */
   lost: { readonly index: number; readonly log: NodeLog } | null = null;
   /** The file that batches go to. */
   logFile = '';
-  /** Other files that were synced in this boot: those whose folder was not synced since, and those whose was. */
+  /**
+   * Other files that were synced in this boot: those whose folder was not synced since, and those whose was.
+   */
   readonly unnamed = new Set<string>();
   readonly named = new Set<string>();
 
@@ -120,8 +138,9 @@ class DurableLog {
   }
 
   /**
-   * A damaged file was replaced by `aside`: a new file under the same name with an ending. From now on nothing excuses its loss, unless the new file was
-   * damaged too, because it keeps its damage when it is renamed.
+   * A damaged file was replaced by `aside`: a new file under the same name with an ending. From now on
+   * nothing excuses its loss, unless the new file was damaged too, because it keeps its damage when it is
+   * renamed.
    */
   replaced(aside: string): void {
     for (const file of this.rotten) if (file !== aside && aside.startsWith(file)) this.rotten.delete(file);
@@ -170,7 +189,10 @@ function watchDurability(context: WatchContext): Watch {
   /** Whether this system reports its writes. Otherwise it cannot be judged. */
   let reportsWrites = false;
 
-  /** Whether a server holds the entry durably, or held it until the world damaged its disk, and has not rejoined since. */
+  /**
+   * Whether a server holds the entry durably, or held it until the world damaged its disk, and has not
+   * rejoined since.
+   */
   const holds = (server: number, index: number, chain: number): boolean => {
     const { index: durable, lost } = disks[server]!;
     if (durable >= index && book.log(server).holds(index, chain)) return true;
@@ -181,13 +203,18 @@ function watchDurability(context: WatchContext): Watch {
   /** Servers that hold the committed entry durably. */
   const holdersOf = (index: number): number[] => servers.filter((one) => holdsCommitted(one, index));
 
-  /** The replica says that a snapshot is durable. That is true if the world has synced its file and, after that, the folder that holds its name. */
+  /**
+   * The replica says that a snapshot is durable. That is true if the world has synced its file and, after
+   * that, the folder that holds its name.
+   */
   const snapshotSaved = (index: number, file: string, e: Envelope, by: string): void => {
     const disk = disks[e.node]!;
     if (disk.named.delete(file)) disk.raise(index, e.at, by);
   };
 
-  /** The removal by which a server lost this very entry, which it had held durably; null where there was none. */
+  /**
+   * The removal by which a server lost this very entry, which it had held durably; null where there was none.
+   */
   const removalOf = (server: number, index: number, chain: number): Removed | null => {
     const { removed } = disks[server]!;
     return removed?.chains[index - removed.from] === chain ? removed : null;
@@ -244,8 +271,8 @@ function watchDurability(context: WatchContext): Watch {
     const wasDurable = disk.index >= from;
     disk.cut(from, book.log(e.node), e.at, book.removedBy);
     if (!reportsWrites || !wasDurable || !book.removedCommitted) return;
-    // A follower of an older leader may have to remove entries that a later leader commits elsewhere. After it has reached the term of the
-    // commitment, it follows only leaders that hold the entry.
+    // A follower of an older leader may have to remove entries that a later leader commits elsewhere. After
+    // it has reached the term of the commitment, it follows only leaders that hold the entry.
     const inTerm = committed.inTermAt(from);
     const committedBy = committed.byAt(from);
     if (book.term[e.node]! < inTerm && members.isQuorum(committedBy, (one) => holdsCommitted(one, from)))
@@ -302,7 +329,8 @@ function watchDurability(context: WatchContext): Watch {
         disk.metDamage = false;
       },
       snapshotTaken: (o, e) => snapshotSaved(o.index, o.file, e, o.kind),
-      // If the replica did not really rewrite it, that shows when the snapshot is lost: then nothing excuses the loss.
+      // If the replica did not really rewrite it, that shows when the snapshot is lost: then nothing excuses
+      // the loss.
       snapshotRewritten({ file }, e) {
         const disk = disks[e.node]!;
         disk.named.delete(file);
@@ -338,8 +366,9 @@ function watchDurability(context: WatchContext): Watch {
       },
       committed({ index, leading }, e) {
         disks[e.node]!.commit = index;
-        // A follower usually learns of a commitment from its leader. If it is the first to declare one, a quorum must hold the entry, as for a leader. A
-        // node that declares again after its restart what it was the first to declare has only learned of it again.
+        // A follower usually learns of a commitment from its leader. If it is the first to declare one, a
+        // quorum must hold the entry, as for a leader. A node that declares again after its restart what it
+        // was the first to declare has only learned of it again.
         const first =
           committed.last === index && committed.byAt(index) === e.node && committed.atAt(index) === e.at;
         if (!(leading || first) || !reportsWrites) return;
@@ -357,7 +386,8 @@ function watchDurability(context: WatchContext): Watch {
         const log = book.log(node);
         // A damaged snapshot takes with it the entries that only it held: the node had not acknowledged them.
         const must = book.agreedUpTo(before, disk.damaged ? disk.inLog : disk.index);
-        // Damage excuses the loss only if the replica noticed it: after losing acknowledged entries it must not vote.
+        // Damage excuses the loss only if the replica noticed it: after losing acknowledged entries it must
+        // not vote.
         const excused = disk.damaged && repairing;
         if (must > 0 && reportsWrites && !excused && !book.holdsCommitted(log, must)) {
           const from = book.agreedUpTo(log, must) + 1;

@@ -1,7 +1,8 @@
 /**
- * The members of a group change step by step (paper, section 6): any majority of one committed configuration overlaps with any majority of the next. So two
- * configurations in a row have the same voters, or one of them is the joint configuration of both. A leader appends the next one when the one before is
- * committed: else there might be three at once.
+ * The members of a group change step by step (paper, section 6): any majority of one committed configuration
+ * overlaps with any majority of the next. So two configurations in a row have the same voters, or one of them
+ * is the joint configuration of both. A leader appends the next one when the one before is committed: else
+ * there might be three at once.
  */
 import { evidence, side } from '../finding.ts';
 import type { Envelope, ObservationOf } from '../../core/observe.ts';

@@ -1,7 +1,7 @@
 /**
- * Election safety (paper, figure 3): at most one leader can be elected in a term. The reason is that a leader needs the votes of
- * a majority in that term. So if votes are observed, they are counted as well. A vote from another term then shows at the first
- * election that it decides, even if there is no second leader.
+ * Election safety (paper, figure 3): at most one leader can be elected in a term. The reason is that a leader
+ * needs the votes of a majority in that term. So if votes are observed, they are counted as well. A vote from
+ * another term then shows at the first election that it decides, even if there is no second leader.
  */
 import { evidence, side } from '../finding.ts';
 import { namesOf } from '../words.ts';

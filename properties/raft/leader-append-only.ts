@@ -1,4 +1,7 @@
-/** Leader append-only (paper, figure 3): a leader never overwrites or deletes entries in its log; it only appends new entries. */
+/**
+ * Leader append-only (paper, figure 3): a leader never overwrites or deletes entries in its log; it only
+ * appends new entries.
+ */
 import type { Envelope } from '../../core/observe.ts';
 import { side } from '../finding.ts';
 import { namesOf } from '../words.ts';

@@ -1,9 +1,10 @@
 /**
- * Leader completeness (paper, figure 3): if a log entry is committed in a given term, then that entry will be present in the logs
- * of the leaders for all higher-numbered terms. The term in which an entry was *committed* counts, not its own (figure 8).
+ * Leader completeness (paper, figure 3): if a log entry is committed in a given term, then that entry will be
+ * present in the logs of the leaders for all higher-numbered terms. The term in which an entry
+ * was *committed* counts, not its own (figure 8).
  *
- * This judges the loss itself, not the rule of section 5.4.2 that prevents it, by which a leader counts replicas only for entries
- * of its own term.
+ * This judges the loss itself, not the rule of section 5.4.2 that prevents it, by which a leader counts
+ * replicas only for entries of its own term.
  */
 import { evidence, side } from '../finding.ts';
 import { namesOf } from '../words.ts';
@@ -25,7 +26,8 @@ export const leaderCompleteness: Property = {
         leaderElected: (o, e) => {
           const { committed } = book;
           let index = committed.last;
-          // An election may be observed late. What later leaders committed before that says nothing about this one.
+          // An election may be observed late. What later leaders committed before that says nothing about
+          // this one.
           while (index > 0 && committed.inTermAt(index) >= o.term) index -= 1;
           if (index === 0) return;
           const log = book.log(e.node);

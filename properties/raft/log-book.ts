@@ -1,13 +1,14 @@
 /**
- * The logs of all nodes, and the committed log. There is one book for each run, shared by the properties about logs.
+ * The logs of all nodes, and the committed log. There is one book for each run, shared by the properties
+ * about logs.
  *
- * For each index it keeps a *chain*: a 32-bit hash over the entries up to there. Two logs with the same chain at an index are the
- * same up to it (except for a chance of one in 2^32). So log matching, leader completeness and agreement on committed entries
- * become comparisons of integers, O(1) for an appended entry.
+ * For each index it keeps a *chain*: a 32-bit hash over the entries up to there. Two logs with the same chain
+ * at an index are the same up to it (except for a chance of one in 2^32). So log matching, leader
+ * completeness and agreement on committed entries become comparisons of integers, O(1) for an appended entry.
  *
- * The committed log contains what replicas declared committed. The first declaration of an index counts (`committed-durable`
- * judges whether it was right). A log that begins at a snapshot takes its first chain from the committed log, because a snapshot
- * contains only committed entries.
+ * The committed log contains what replicas declared committed. The first declaration of an index counts
+ * (`committed-durable` judges whether it was right). A log that begins at a snapshot takes its first chain
+ * from the committed log, because a snapshot contains only committed entries.
  */
 import type { Envelope } from '../../core/observe.ts';
 import type { Evidence } from '../finding.ts';
@@ -80,7 +81,10 @@ export class NodeLog {
     return !this.anchored || this.chains[index] === chain;
   }
 
-  /** Chains of the entries `from` … `last`. Also works for entries that were just removed, until others replace them. */
+  /**
+   * Chains of the entries `from` … `last`. Also works for entries that were just removed, until others
+   * replace them.
+   */
   chainsOf(from: number, last: number): Int32Array {
     return this.chains.slice(from, last + 1);
   }
@@ -159,9 +163,9 @@ export class CommittedLog {
 }
 
 /**
- * The book. As a shared watch it receives an observation before the properties that share it. During their calls, `gapAfter` and
- * `conflictAt` describe the effect of the *current* observation. Entries are rarely removed, so properties that need this use
- * `onRemoved`.
+ * The book. As a shared watch it receives an observation before the properties that share it. During their
+ * calls, `gapAfter` and `conflictAt` describe the effect of the *current* observation. Entries are rarely
+ * removed, so properties that need this use `onRemoved`.
  */
 export class LogBook implements Watch {
   readonly logs: NodeLog[] = [];
@@ -221,7 +225,10 @@ export class LogBook implements Watch {
     return context.shared('log-book', () => new LogBook(context.hosts));
   }
 
-  /** Calls `listener` after entries were removed from a log. `removedFrom` and the fields after it describe them. */
+  /**
+   * Calls `listener` after entries were removed from a log. `removedFrom` and the fields after it describe
+   * them.
+   */
   onRemoved(listener: (envelope: Envelope) => void): void {
     this.removals.push(listener);
   }
@@ -236,8 +243,8 @@ export class LogBook implements Watch {
   }
 
   /**
-   * The highest index, at most `upTo`, up to which `log` equals the committed log. This takes linear time, so use it only for
-   * messages and rare cases.
+   * The highest index, at most `upTo`, up to which `log` equals the committed log. This takes linear time, so
+   * use it only for messages and rare cases.
    */
   agreedUpTo(log: NodeLog, upTo: number): number {
     let index = Math.min(upTo, log.last, this.committed.last);
@@ -275,7 +282,10 @@ export class LogBook implements Watch {
     for (const listener of this.removals) listener(e);
   }
 
-  /** If the log agrees with the snapshot, its later entries stay (paper, section 7). Otherwise the snapshot replaces the log. */
+  /**
+   * If the log agrees with the snapshot, its later entries stay (paper, section 7). Otherwise the snapshot
+   * replaces the log.
+   */
   private restored(index: number, term: number, e: Envelope): void {
     const log = this.log(e.node);
     if (index <= log.base) return;

@@ -1,6 +1,7 @@
 /**
- * Log matching (paper, figure 3): if two logs contain an entry with the same index and term, then the logs are identical in
- * all entries up through the given index. So every (index, term) has one chain, the same in all logs. A log with a gap breaks this rule as well.
+ * Log matching (paper, figure 3): if two logs contain an entry with the same index and term, then the logs
+ * are identical in all entries up through the given index. So every (index, term) has one chain, the same in
+ * all logs. A log with a gap breaks this rule as well.
  */
 import { float64Table, float64With, int32Table, int32With } from '../growing-table.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
@@ -21,7 +22,8 @@ export const logMatching: Property = {
   watch(context) {
     const nameOf = namesOf(context);
     const book = LogBook.of(context);
-    // Tables hold the first term seen at each index. The few others, which conflicts leave behind, are in a map.
+    // Tables hold the first term seen at each index. The few others, which conflicts leave behind, are in a
+    // map.
     let terms = int32Table();
     let chains = int32Table();
     let holders = int32Table();

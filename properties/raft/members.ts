@@ -1,6 +1,7 @@
 /**
- * The voters of a group, as each server sees them: those of the latest configuration in its log. During a change there are two halves, and a quorum needs a
- * majority of each. In a group that never says who its members are, all servers vote.
+ * The voters of a group, as each server sees them: those of the latest configuration in its log. During a
+ * change there are two halves, and a quorum needs a majority of each. In a group that never says who its
+ * members are, all servers vote.
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import type { Watch, WatchContext } from '../property.ts';

@@ -1,9 +1,10 @@
 /**
- * Some values only grow within a boot: a node's term (paper, section 5.1), its commit index and its applied index (figure 2, volatile state), and what a
- * leader knows of a follower's log (matchIndex, there), which a refusal does not lower.
+ * Some values only grow within a boot: a node's term (paper, section 5.1), its commit index and its applied
+ * index (figure 2, volatile state), and what a leader knows of a follower's log (matchIndex, there), which a
+ * refusal does not lower.
  *
- * After a restart the commit index and the applied index begin again. A term that was only in memory may be forgotten, because no message carried it. A
- * term in which the node voted or led must survive.
+ * After a restart the commit index and the applied index begin again. A term that was only in memory may be
+ * forgotten, because no message carried it. A term in which the node voted or led must survive.
  */
 import type { Envelope } from '../../core/observe.ts';
 import { side, type About } from '../finding.ts';

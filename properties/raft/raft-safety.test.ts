@@ -267,7 +267,8 @@ describe('committed-durable', () => {
       const again = (durable: boolean): ObservedRun => {
         const script = led().store([0, 1], 2, 1).commit(0, 2, 1, true);
         script.see(1, { kind: 'damaged', file: 'snapshot-1', from: 0, to: 1 });
-        // Recovery finds a newer snapshot with all entries. It was only in the page cache, and the next power cut removes it.
+        // Recovery finds a newer snapshot with all entries. It was only in the page cache, and the next power
+        // cut removes it.
         script.restart(1, { term: 1, votedFor: 0, terms: [1, 1], repairing: true });
         if (durable) script.ready(1);
         return script.restart(1, { term: 1, votedFor: 0, terms: [], repairing: true });

@@ -1,11 +1,11 @@
 /**
- * State machine safety (paper, figure 3): if a server has applied a log entry at a given index to its state machine, no other
- * server will ever apply a different log entry for the same index. Comparing entries is not enough: a state machine that reads a
- * clock turns the same entries into different states. So this also compares the digests of the state and of the reply after each
- * index, and of snapshots.
+ * State machine safety (paper, figure 3): if a server has applied a log entry at a given index to its state
+ * machine, no other server will ever apply a different log entry for the same index. Comparing entries is not
+ * enough: a state machine that reads a clock turns the same entries into different states. So this also
+ * compares the digests of the state and of the reply after each index, and of snapshots.
  *
- * A commit index that covers entries other than the committed ones is reported at once, because those entries are about to be
- * applied.
+ * A commit index that covers entries other than the committed ones is reported at once, because those entries
+ * are about to be applied.
  */
 import type { EntryKind, Envelope } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
@@ -39,7 +39,8 @@ export const stateMachineSafety: Property = {
     const nameOf = namesOf(context);
     const book = LogBook.of(context);
     let highest = 0;
-    // By index: what the first node that applied it observed. A term of 0 means that no node has applied it yet.
+    // By index: what the first node that applied it observed. A term of 0 means that no node has applied it
+    // yet.
     let terms = int32Table();
     let kinds = int32Table();
     let digests = int32Table();
@@ -73,7 +74,10 @@ export const stateMachineSafety: Property = {
       });
     };
     const hex = (digest: number): string => (digest >>> 0).toString(16).padStart(8, '0');
-    /** An entry is applied, or part of a snapshot, only after it was committed. Systems that never declare a commitment are not judged. */
+    /**
+     * An entry is applied, or part of a snapshot, only after it was committed. Systems that never declare a
+     * commitment are not judged.
+     */
     const beyondCommitted = (index: number, { node, at }: Envelope, how: string): boolean => {
       const { committed } = book;
       const { last } = committed;

@@ -1,6 +1,7 @@
 /**
- * A server votes for at most one candidate in a term, first come first served (paper, section 5.2), and remembers its vote across restarts
- * (figure 2, persistent state). A server that comes back without a vote that it had sent could vote a second time: that is a violation already.
+ * A server votes for at most one candidate in a term, first come first served (paper, section 5.2), and
+ * remembers its vote across restarts (figure 2, persistent state). A server that comes back without a vote
+ * that it had sent could vote a second time: that is a violation already.
  */
 import { evidence, side, type Evidence } from '../finding.ts';
 import { namesOf } from '../words.ts';

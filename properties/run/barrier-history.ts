@@ -1,4 +1,7 @@
-/** The generations of a recorded run's barriers: which participants arrived in each, how each ended, and how many arrivals it took. */
+/**
+ * The generations of a recorded run's barriers: which participants arrived in each, how each ended, and how
+ * many arrivals it took.
+ */
 import { numberOf, textOf } from './fields.ts';
 import type { Transition } from './transitions.ts';
 
@@ -113,7 +116,8 @@ function follow(lane: Lane, { atUs, observation }: Transition, untilUs: number):
       );
       break;
     case 'barrierArrived': {
-      // An arrival belongs to the generation that it names. A participant that arrives again does not count again.
+      // An arrival belongs to the generation that it names. A participant that arrives again does not count
+      // again.
       const arrived = generationOf(lane, generation)?.arrived;
       if (arrived?.some((one) => one.participant === participant && one.untilUs < 0) === false)
         arrived.push({ atUs, untilUs: -1, participant });
@@ -136,8 +140,8 @@ function generationOf({ generations }: Lane, number: number): Generation | undef
 }
 
 /**
- * Records how many arrivals trip a barrier: `numerator` / `denominator` of the participants, rounded up. With fewer participants
- * than its minimum it cannot trip, so the minimum is used.
+ * Records how many arrivals trip a barrier: `numerator` / `denominator` of the participants, rounded up. With
+ * fewer participants than its minimum it cannot trip, so the minimum is used.
  */
 function count(lane: Lane, atUs: number, participants: readonly string[]): void {
   const registered = Math.max(participants.length, lane.minimum);

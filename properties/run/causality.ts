@@ -1,7 +1,8 @@
 /**
- * Happened-before in a recorded run (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978): a step
- * follows the previous step on its host, and the step that sent the message that it received. The end of an fsync is a step of
- * the host that started it, so program order covers it. So is a restart, because the host's disk survives.
+ * Happened-before in a recorded run (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed
+ * System", 1978): a step follows the previous step on its host, and the step that sent the message that it
+ * received. The end of an fsync is a step of the host that started it, so program order covers it. So is a
+ * restart, because the host's disk survives.
  *
  * Faults come from outside: two hosts that one fault took down are concurrent.
  */
@@ -46,8 +47,9 @@ export function causalPast(causes: Causes, of: readonly number[]): Uint8Array {
 }
 
 /**
- * The vector clocks of the chosen steps (Fidge 1988, Mattern 1989). A clock contains, for each host, how many of its chosen steps
- * happened before this one, or are this one. One step happened before another if and only if its clock is less than the other's.
+ * The vector clocks of the chosen steps (Fidge 1988, Mattern 1989). A clock contains, for each host, how many
+ * of its chosen steps happened before this one, or are this one. One step happened before another if and only
+ * if its clock is less than the other's.
  * @param hosts at most a few dozen, because a clock has an integer for each
  * @param chosen 1 for each chosen step
  * @returns clocks by chosen step

@@ -1,4 +1,7 @@
-/** What requests read and write, in the terms of the server that has the data: keys of Redis, files, rows of tables, resources of HTTP services. */
+/**
+ * What requests read and write, in the terms of the server that has the data: keys of Redis, files, rows of
+ * tables, resources of HTTP services.
+ */
 import { readsAndWrites } from '../data/sql.ts';
 import type { Request } from './requests.ts';
 

@@ -33,7 +33,10 @@ export class EntryAskers {
     }
   }
 
-  /** The host of a session's client; -1: unknown, because none of its requests was answered and no entry of it is known. */
+  /**
+   * The host of a session's client; -1: unknown, because none of its requests was answered and no entry of it
+   * is known.
+   */
   hostOf(group: number, session: number, index = 0): number {
     const known = this.#hostOfSession.get(`${group} ${session}`);
     if (known !== undefined) return known;

@@ -1,6 +1,6 @@
 /**
- * Tracks the leader of a group. A leader that is cut off does not notice it: it believes that it leads until it steps down, even
- * if another one has been elected in a newer term.
+ * Tracks the leader of a group. A leader that is cut off does not notice it: it believes that it leads until
+ * it steps down, even if another one has been elected in a newer term.
  */
 import type { Envelope, Observation } from '../../core/observe.ts';
 import { roleAfter } from './roles.ts';

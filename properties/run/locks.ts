@@ -46,7 +46,10 @@ export class Locks {
     return [...this.#locks].filter(([, { holder }]) => holder > 0 && this.#hosts.get(holder) === host);
   }
 
-  /** A client on a host received an answer. Selectors call this directly, because looking up the kind again for each answer would cost more. */
+  /**
+   * A client on a host received an answer. Selectors call this directly, because looking up the kind again
+   * for each answer would cost more.
+   */
   answered(session: number, host: number): void {
     if (session > 0) this.#hosts.set(session, host);
   }

@@ -1,15 +1,15 @@
 /**
- * The order of a replicated log. Each replica reports each transition of its state machine when it applies the entry. The first
- * report of an entry is enough: no replica applies an entry before its predecessors, and a snapshot covers only entries that were
- * applied somewhere.
+ * The order of a replicated log. Each replica reports each transition of its state machine when it applies
+ * the entry. The first report of an entry is enough: no replica applies an entry before its predecessors, and
+ * a snapshot covers only entries that were applied somewhere.
  */
 export class LogOrder {
   #top = 0;
   #seq = -1;
 
   /**
-   * Whether this is the first report of an entry. One entry may make several transitions. The first replica reports them all
-   * during one event.
+   * Whether this is the first report of an entry. One entry may make several transitions. The first replica
+   * reports them all during one event.
    * @param seq number of the event
    */
   isFirst(index: number, seq: number): boolean {

@@ -1,4 +1,7 @@
-/** Records the changes of the servers' logs in few rows, so that a run of millions of entries fits into memory. */
+/**
+ * Records the changes of the servers' logs in few rows, so that a run of millions of entries fits into
+ * memory.
+ */
 import type { Observation } from '../../core/observe.ts';
 import { logChanges, type LogColumns } from './run-record.ts';
 
@@ -25,8 +28,8 @@ export class LogRecorder {
   observe(step: number, host: number, group: number, observation: Observation): void {
     const { kind, index, term, from } = observation as Record<string, unknown>;
     if (kind === 'entryAppended' && isCount(index) && isCount(term)) {
-      // Otherwise this row would be merged with the previous one, which describes entries after the last one, not overwritten
-      // ones.
+      // Otherwise this row would be merged with the previous one, which describes entries after the last one,
+      // not overwritten ones.
       if (index <= this.#lastOf(host, group)) this.#add('truncated', step, group, index, 0);
       this.#add('appended', step, group, index, term);
       this.#setLast(host, group, index);
@@ -41,8 +44,8 @@ export class LogRecorder {
         this.#add('restored', step, group, index, ofTerm);
         this.#setLast(host, group, index);
       } else {
-        // At start, the log was read before the snapshot, and stays. Its base may be far lower. Everything in a snapshot is
-        // committed.
+        // At start, the log was read before the snapshot, and stays. Its base may be far lower. Everything in
+        // a snapshot is committed.
         this.#add('applied', step, group, index, ofTerm);
         this.#add('committed', step, group, index, ofTerm);
       }

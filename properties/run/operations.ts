@@ -9,7 +9,10 @@ export interface AskedOperation {
   /** The client's host. */
   readonly host: number;
   readonly group: number;
-  /** The lowest number, from 0, that no other open operation of the host has. Operations of one lane never overlap. */
+  /**
+   * The lowest number, from 0, that no other open operation of the host has. Operations of one lane never
+   * overlap.
+   */
   readonly lane: number;
   readonly op: unknown;
   readonly fromUs: number;

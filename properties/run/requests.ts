@@ -1,6 +1,7 @@
 /**
- * The requests of a recorded run of programs: who asked whom, because of which other request, what the answer was, and which data was read and changed.
- * Together they are trees: a client's call is the root, and all that its services did for it hangs below.
+ * The requests of a recorded run of programs: who asked whom, because of which other request, what the answer
+ * was, and which data was read and changed. Together they are trees: a client's call is the root, and all
+ * that its services did for it hangs below.
  */
 import type { ObservationOf } from '../../core/observe.ts';
 import { countWhile, type RunRecord } from './run-record.ts';
@@ -18,7 +19,10 @@ export interface DataUse {
 
 export interface Request {
   readonly id: string;
-  /** Another request, `call 12` (an operation of a client), `check NAME`, or what a program does by itself: `timer 3.1.4`, `boot 3.1`. */
+  /**
+   * Another request, `call 12` (an operation of a client), `check NAME`, or what a program does by itself:
+   * `timer 3.1.4`, `boot 3.1`.
+   */
   readonly cause: string;
   readonly asker: number;
   readonly server: number;
@@ -31,7 +35,10 @@ export interface Request {
   readonly values: readonly string[];
   /** Its place among all requests, in the order in which servers took them. One step may take several. */
   readonly order: number;
-  /** Steps: the asker sent it, the server took it, answered it, and the asker got the answer. -1: that did not happen. */
+  /**
+   * Steps: the asker sent it, the server took it, answered it, and the asker got the answer. -1: that did not
+   * happen.
+   */
   readonly sent: number;
   readonly taken: number;
   readonly answered: number;
@@ -164,8 +171,9 @@ function useOfFile(
 }
 
 /**
- * Some packages send again what a request wanted, by a timer of their own after a new connection. Then the request is the one that the program goes on with after
- * the answer. If it goes on with several at once, the one with the same values is right.
+ * Some packages send again what a request wanted, by a timer of their own after a new connection. Then the
+ * request is the one that the program goes on with after the answer. If it goes on with several at once, the
+ * one with the same values is right.
  */
 function withRightCauses(requests: readonly Request[]): readonly Request[] {
   const byId = new Map(requests.map((one) => [one.id, one]));

@@ -8,9 +8,9 @@ export interface RoleInTerm {
 }
 
 /**
- * The role after an observation; null: it does not show one. A new term ends every leadership and candidacy. A candidacy also
- * ends when the candidate hears from the leader of its term. There is no observation for that, but it then accepts what the
- * leader sent, which candidates do not.
+ * The role after an observation; null: it does not show one. A new term ends every leadership and candidacy.
+ * A candidacy also ends when the candidate hears from the leader of its term. There is no observation for
+ * that, but it then accepts what the leader sent, which candidates do not.
  * @param before the previous role; null: unknown
  */
 export function roleAfter(observation: Observation, before: RoleInTerm | null): RoleInTerm | null {
@@ -38,8 +38,8 @@ export function roleAfter(observation: Observation, before: RoleInTerm | null): 
 }
 
 /**
- * A role that a replica had. Spans include `fromUs` and exclude `toUs`. If the role lasted to the end of the run, `toUs` is a
- * microsecond after it.
+ * A role that a replica had. Spans include `fromUs` and exclude `toUs`. If the role lasted to the end of the
+ * run, `toUs` is a microsecond after it.
  */
 export interface RoleSpan extends RoleInTerm {
   readonly host: number;

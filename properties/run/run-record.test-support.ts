@@ -13,7 +13,9 @@ export interface StepSpec {
   readonly text?: string;
 }
 
-/** Builds a record. Steps are a millisecond apart, and each is an event of its own unless it says otherwise. */
+/**
+ * Builds a record. Steps are a millisecond apart, and each is an event of its own unless it says otherwise.
+ */
 export class RecordBuilder {
   readonly #servers: number;
   readonly #hosts: number;
@@ -98,8 +100,8 @@ export class RecordBuilder {
 }
 
 /**
- * Happened-before by its definition: the transitive closure of "next on the same host" and "receives its message". It
- * takes time n³ for n steps.
+ * Happened-before by its definition: the transitive closure of "next on the same host" and "receives its
+ * message". It takes time n³ for n steps.
  */
 export function happenedBefore({ steps, messages }: RunRecord): boolean[][] {
   const count = steps.seq.length;

@@ -1,9 +1,10 @@
 /**
- * A recorded run: columns of steps and messages, with the observations of hosts. It is plain data, compact enough for runs of
- * millions of events.
+ * A recorded run: columns of steps and messages, with the observations of hosts. It is plain data, compact
+ * enough for runs of millions of events.
  *
- * A step is what one host did during one event of the world: it received a message, a timer fired, an fsync finished, or a fault
- * took it down. An event is a step of one host, except for faults, which may be steps of several hosts or of none.
+ * A step is what one host did during one event of the world: it received a message, a timer fired, an fsync
+ * finished, or a fault took it down. An event is a step of one host, except for faults, which may be steps of
+ * several hosts or of none.
  */
 import type { Observation } from '../../core/observe.ts';
 import type { RunHosts } from './hosts.ts';
@@ -41,8 +42,8 @@ export interface MessageColumns {
 export const logChanges = ['appended', 'truncated', 'committed', 'applied', 'restored'] as const;
 
 /**
- * All changes of the servers' logs. (The observations of these changes are too many to keep.) In the order of the run; all
- * columns have the same length.
+ * All changes of the servers' logs. (The observations of these changes are too many to keep.) In the order of
+ * the run; all columns have the same length.
  */
 export interface LogColumns {
   readonly step: readonly number[];
@@ -50,9 +51,9 @@ export interface LogColumns {
   /** Index in `logChanges`. */
   readonly change: readonly number[];
   /**
-   * `appended`: the entries after the log's last one up to this one, all of `term`. `truncated`: this entry and all later ones
-   * were removed. `committed`, `applied`: all entries up to this one. `restored`: a snapshot covers all entries up to this one,
-   * and the log has none after it.
+   * `appended`: the entries after the log's last one up to this one, all of `term`. `truncated`: this entry
+   * and all later ones were removed. `committed`, `applied`: all entries up to this one. `restored`: a
+   * snapshot covers all entries up to this one, and the log has none after it.
    */
   readonly index: readonly number[];
   /** The entry's term; 0: none. */
@@ -90,7 +91,10 @@ export interface RunRecord extends RunHosts {
   readonly untilUs: number;
   readonly steps: StepColumns;
   readonly messages: MessageColumns;
-  /** In the order of their steps. Of a long run, frequent kinds (of every entry and every fsync) are left out at the beginning. */
+  /**
+   * In the order of their steps. Of a long run, frequent kinds (of every entry and every fsync) are left out
+   * at the beginning.
+   */
   readonly observations: readonly ObservedStep[];
   readonly faults: readonly RecordedFault[];
   readonly log: LogColumns;
@@ -103,8 +107,8 @@ export interface RunRecord extends RunHosts {
 }
 
 /**
- * A record that the recorder has made, or one that a program has written without its two newer maps. Their type is `any`, because only that lets one program
- * leave them out and another read them without a check.
+ * A record that the recorder has made, or one that a program has written without its two newer maps. Their
+ * type is `any`, because only that lets one program leave them out and another read them without a check.
  */
 export interface AnyRunRecord extends Omit<RunRecord, 'lostTexts' | 'firstCopies'> {
   /* eslint-disable @typescript-eslint/no-explicit-any */
@@ -114,8 +118,8 @@ export interface AnyRunRecord extends Omit<RunRecord, 'lostTexts' | 'firstCopies
 }
 
 /**
- * The end of whatever lasts until the end of the run. It is after the last instant, so that it differs from the end of something
- * that ended in the last event.
+ * The end of whatever lasts until the end of the run. It is after the last instant, so that it differs from
+ * the end of something that ended in the last event.
  */
 export function behindEnd({ untilUs }: Pick<RunRecord, 'untilUs'>): number {
   return untilUs + 1;

@@ -1,6 +1,6 @@
 /**
- * Tasks: what a program did for one request that came from outside, or in one round of its own loop. Two tasks that run at the same time can disturb
- * each other; within one, things happen in the order of its code.
+ * Tasks: what a program did for one request that came from outside, or in one round of its own loop. Two
+ * tasks that run at the same time can disturb each other; within one, things happen in the order of its code.
  */
 import type { ObservationOf } from '../../core/observe.ts';
 import { requestsOf, type Request } from './requests.ts';
@@ -83,7 +83,10 @@ function rootOf(byId: ReadonlyMap<string, Request>, request: Request): readonly 
   return [top.cause, top];
 }
 
-/** Splits the work of endless loops: a program that fetches again what it had fetched before begins a new round. */
+/**
+ * Splits the work of endless loops: a program that fetches again what it had fetched before begins a new
+ * round.
+ */
 class Rounds {
   readonly #known = new Map<string, { round: number; readonly fetched: Set<string> }>();
 
@@ -115,7 +118,9 @@ function callEnds({ observations }: RunRecord): ReadonlyMap<number, number> {
   return ends;
 }
 
-/** By task: the lines that programs printed for it. What a program prints in its own loop belongs to no task. */
+/**
+ * By task: the lines that programs printed for it. What a program prints in its own loop belongs to no task.
+ */
 function linesOf(
   record: RunRecord,
   taskOf: (request: string) => string,

@@ -1,4 +1,7 @@
-/** Finds a mistake that needs no knowledge of the program: it writes data that it had read before others changed it, so their change is lost. */
+/**
+ * Finds a mistake that needs no knowledge of the program: it writes data that it had read before others
+ * changed it, so their change is lost.
+ */
 import { badProperty } from '../property.ts';
 import type { Property } from '../property.ts';
 import { KeyUpdates } from './key-updates.ts';
@@ -10,14 +13,16 @@ import { Tasks } from './tasks.ts';
 /** Options of `lostUpdates()`. */
 export interface LostUpdatesOptions {
   /**
-   * What may be overwritten: keys of Redis, tables (`sessions`), columns (`members.last_seen`), fields (`cart:*.note`) and files. `*` stands for any text.
+   * What may be overwritten: keys of Redis, tables (`sessions`), columns (`members.last_seen`), fields
+   * (`cart:*.note`) and files. `*` stands for any text.
    */
   readonly except?: readonly string[];
 }
 
 /**
- * No change of data in Redis, PostgreSQL or files is lost: no request writes what it had read before another one changed it. Atomic commands, locks, transactions that
- * refuse, and compared versions prevent that. Only for `services()`.
+ * No change of data in Redis, PostgreSQL or files is lost: no request writes what it had read before another
+ * one changed it. Atomic commands, locks, transactions that refuse, and compared versions prevent that. Only
+ * for `services()`.
  *
  * ```ts
  * properties: [lostUpdates({ except: ['last-seen:*'] })]

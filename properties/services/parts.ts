@@ -1,4 +1,7 @@
-/** Compares stored values part by part: a request that changes one field of a document undoes no change of another field. */
+/**
+ * Compares stored values part by part: a request that changes one field of a document undoes no change of
+ * another field.
+ */
 
 /** The parts of a document by path, `cart.count`. A value without parts has the path ''. */
 type Parts = ReadonlyMap<string, string>;

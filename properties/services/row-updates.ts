@@ -1,6 +1,7 @@
 /**
- * Finds lost updates of rows in PostgreSQL. Only the text of a statement says what it means, so this follows rows by the values that simple statements name and return.
- * Changes count from their commit on, and so does the update that undoes them.
+ * Finds lost updates of rows in PostgreSQL. Only the text of a statement says what it means, so this follows
+ * rows by the values that simple statements name and return. Changes count from their commit on, and so does
+ * the update that undoes them.
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { readsAndWrites, rowOf, sum } from '../data/sql.ts';
@@ -199,7 +200,10 @@ function fits(where: Statement['where'], row: Row): boolean {
   return Object.entries(where).every(([column, value]) => row.has(column) && isSame(row.get(column), value));
 }
 
-/** Whether a statement that is not simple may read this table. Without a table it may call a function that does. */
+/**
+ * Whether a statement that is not simple may read this table. Without a table it may call a function that
+ * does.
+ */
 function names(text: string, table: string): boolean {
   const words = text.toLowerCase();
   return !/\b(from|into|update)\b/.test(words) || words.includes(table.toLowerCase().split('.').at(-1)!);

@@ -1,6 +1,6 @@
 /**
- * Whose work a request is. All that follows from one call of a client is one task, over all hosts. So is what follows from one timer of a program, and one job that a
- * program takes from a queue.
+ * Whose work a request is. All that follows from one call of a client is one task, over all hosts. So is what
+ * follows from one timer of a program, and one job that a program takes from a queue.
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import type { WatchContext } from '../property.ts';
@@ -12,7 +12,10 @@ export interface Task {
   readonly by: string;
   /** `pay amount 16`. */
   readonly what: string;
-  /** Whether a client's call or check caused it. Other work of a program may be a repetition: clients of databases send requests again after a lost connection. */
+  /**
+   * Whether a client's call or check caused it. Other work of a program may be a repetition: clients of
+   * databases send requests again after a lost connection.
+   */
   readonly isAsked: boolean;
 }
 

@@ -17,7 +17,10 @@ interface Command {
   readonly message: string;
 }
 
-/** Reads a line like the runner (`ActionCommand.TryParseV2` of actions/runner): properties between commas, with escapes. */
+/**
+ * Reads a line like the runner (`ActionCommand.TryParseV2` of actions/runner): properties between commas,
+ * with escapes.
+ */
 function parse(line: string): Command {
   const match = /^::(\w+) (.*?)::([\s\S]*)$/.exec(line);
   if (match === null) throw new Error(`no workflow command: ${line}`);

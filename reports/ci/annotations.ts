@@ -1,6 +1,7 @@
 /**
- * A campaign as workflow commands of GitHub: lines that its runner turns into annotations, at the check that failed, otherwise at the line where the
- * scenario is defined, where that is known (https://docs.github.com/actions/reference/workflow-commands-for-github-actions).
+ * A campaign as workflow commands of GitHub: lines that its runner turns into annotations, at the check that
+ * failed, otherwise at the line where the scenario is defined, where that is known
+ * (https://docs.github.com/actions/reference/workflow-commands-for-github-actions).
  */
 import { counted, exact } from '../words/figures.ts';
 import { rerunCommand } from '../words/commands.ts';
@@ -24,8 +25,9 @@ interface Annotation {
 }
 
 /**
- * One line a command: an error for each kind of violation and each seed that cannot be trusted, a warning for what is undecided, was never
- * tried, or was not run. At most ten of each: the last one says how many more there are. Empty where all held.
+ * One line a command: an error for each kind of violation and each seed that cannot be trusted, a warning for
+ * what is undecided, was never tried, or was not run. At most ten of each: the last one says how many more
+ * there are. Empty where all held.
  */
 export function formatAnnotations(campaign: CampaignTally, inRepository: InRepository): string[] {
   const all = [
@@ -117,7 +119,9 @@ function command({ level, place, title, message }: Annotation, inRepository: InR
   return `::${level} ${properties}::${escapeData(cut(message, 2 * maxMessage))}`;
 }
 
-/** As `@actions/core` escapes what stands behind `::`. A line feed would end the command, and begin another. */
+/**
+ * As `@actions/core` escapes what stands behind `::`. A line feed would end the command, and begin another.
+ */
 function escapeData(text: string): string {
   return visible(text).replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 }

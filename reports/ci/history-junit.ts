@@ -1,4 +1,7 @@
-/** Recorded histories as JUnit XML: a case a history. What is not linearizable fails; what was not decided, or could not be judged, is an error. */
+/**
+ * Recorded histories as JUnit XML: a case a history. What is not linearizable fails; what was not decided, or
+ * could not be judged, is an error.
+ */
 import { countsOf, junitFile, lines, seconds, testCase, type Case, type Outcome } from './junit-cases.ts';
 import { element } from './xml.ts';
 

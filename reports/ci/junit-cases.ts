@@ -1,4 +1,7 @@
-/** Cases of a JUnit report, whatever they tell of: what each came to, and how that is written so that every reader takes it. */
+/**
+ * Cases of a JUnit report, whatever they tell of: what each came to, and how that is written so that every
+ * reader takes it.
+ */
 import { cut } from '../words/visible-text.ts';
 import { element } from './xml.ts';
 

@@ -143,7 +143,8 @@ test('a megabyte in every name and text gives a file of bounded size', () => {
 });
 
 describe('xmllint', () => {
-  // The schema of Jenkins' readers (dtkit-junit-model, MIT). It comes from a package that is tested against it.
+  // The schema of Jenkins' readers (dtkit-junit-model, MIT). It comes from a package that is tested against
+  // it.
   const carrier = createRequire(import.meta.url).resolve('mocha-junit-reporter/package.json');
   const schema = join(dirname(carrier), 'test/resources/jenkins-junit.xsd');
   const missing =

@@ -1,7 +1,8 @@
 /**
- * A campaign as JUnit XML, as Jenkins, GitLab and others read it: a suite a scenario, a case a property. A violation is a failure; a search
- * that came to no answer, coverage that was not met and a run that cannot be trusted are errors; a property that was switched off in every seed is
- * skipped, with what it assumes. There is a failure or an error exactly where the verdict is not "held".
+ * A campaign as JUnit XML, as Jenkins, GitLab and others read it: a suite a scenario, a case a property. A
+ * violation is a failure; a search that came to no answer, coverage that was not met and a run that cannot be
+ * trusted are errors; a property that was switched off in every seed is skipped, with what it assumes. There
+ * is a failure or an error exactly where the verdict is not "held".
  */
 import { boundedKind } from './bounded-violation.ts';
 import { asItIs, formatForCheckout, type InRepository } from './for-checkout.ts';
@@ -17,7 +18,10 @@ import { element } from './xml.ts';
 /** Undecided searches, seeds that cannot be trusted, and things untried that are told one by one. */
 const listedMax = 5;
 
-/** The file `junit.xml`: one document, UTF-8. Names and texts of any length and characters; times are wall time in seconds. */
+/**
+ * The file `junit.xml`: one document, UTF-8. Names and texts of any length and characters; times are wall
+ * time in seconds.
+ */
 export function formatJunit(campaign: CampaignTally, inRepository: InRepository = asItIs): string {
   const suites = campaign.scenarios.map((tally) => ({
     tally,
@@ -132,7 +136,9 @@ function troubleCase(name: string, type: string, troubles: readonly Trouble[]): 
   return [{ name, outcome: { as: 'error', type, message: `Seed ${exact(one.seed)}: ${one.message}`, body } }];
 }
 
-/** Seeds that were asked for and not run: an error after an interruption; a time limit is the user's own wish. */
+/**
+ * Seeds that were asked for and not run: an error after an interruption; a time limit is the user's own wish.
+ */
 function seedsCase(campaign: CampaignTally, tally: ScenarioTally): Case[] {
   const failed = (one: ScenarioTally): number =>
     campaign.failures.filter(({ scenario }) => scenario === one.about.name).length;

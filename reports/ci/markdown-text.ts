@@ -1,14 +1,15 @@
 /**
- * Texts of unknown origin in Markdown, as GitHub and GitLab render it. They stand in code only: there, nothing is a tag, a link, a mention of a
- * person, a reference to an issue, a formula or an emoji.
+ * Texts of unknown origin in Markdown, as GitHub and GitLab render it. They stand in code only: there,
+ * nothing is a tag, a link, a mention of a person, a reference to an issue, a formula or an emoji.
  */
 import { oneLine, visible } from '../words/visible-text.ts';
 
 const maxName = 60;
 
 /**
- * A name within a line, a heading or a cell of a table, cut at 60 characters. With a backtick, a pipe or a backslash in it (renderers differ on
- * how these escape one another) it is an element with every such character as a reference.
+ * A name within a line, a heading or a cell of a table, cut at 60 characters. With a backtick, a pipe or a
+ * backslash in it (renderers differ on how these escape one another) it is an element with every such
+ * character as a reference.
  */
 export function codeName(text: string): string {
   const line = oneLine(text, maxName);
@@ -17,7 +18,9 @@ export function codeName(text: string): string {
   return `<code>${line.replace(/[!-/:-@[-`{-~]/g, (one) => `&#${one.charCodeAt(0)};`)}</code>`;
 }
 
-/** A block of code: as long a fence as no run of backticks inside is. Control characters are written visibly. */
+/**
+ * A block of code: as long a fence as no run of backticks inside is. Control characters are written visibly.
+ */
 export function fenced(language: string, lines: readonly string[]): string {
   const text = visible(lines.join('\n'));
   const longest = Math.max(2, ...(text.match(/`{3,}/g) ?? []).map((run) => run.length));

@@ -1,6 +1,7 @@
 /**
- * A campaign in Markdown, for the summary of a job and for a merge request: verdict, matrix, then each kind of violation with its text and
- * its sequence diagram. At most 60 kB: a comment of GitHub takes 65,536 characters.
+ * A campaign in Markdown, for the summary of a job and for a merge request: verdict, matrix, then each kind
+ * of violation with its text and its sequence diagram. At most 60 kB: a comment of GitHub takes 65,536
+ * characters.
  */
 import { boundedKind } from './bounded-violation.ts';
 import { counted, exact } from '../words/figures.ts';
@@ -114,8 +115,8 @@ const rank: { readonly [S in Cell['state']]: number } = {
 const isPlain = (cell: Cell): boolean => cell.state === 'held' && cell.offIn === 0;
 
 /**
- * Scenario × property. A column for each property that did not simply hold everywhere, worst first; the others share one. A row for each
- * scenario; where there are too many, those that held go first.
+ * Scenario × property. A column for each property that did not simply hold everywhere, worst first; the
+ * others share one. A row for each scenario; where there are too many, those that held go first.
  */
 function matrix(scenarios: readonly ScenarioTally[]): string[] {
   const rows = scenarios.map((tally) => ({ tally, cells: cellsOf(tally) }));

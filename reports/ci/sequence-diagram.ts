@@ -1,6 +1,7 @@
 /**
- * A violation as a Mermaid sequence diagram: who sent what to whom, and what happened where, down to the violation. Small enough for the places
- * that show it: GitLab renders no diagram above 2,000 characters without being asked.
+ * A violation as a Mermaid sequence diagram: who sent what to whom, and what happened where, down to the
+ * violation. Small enough for the places that show it: GitLab renders no diagram above 2,000 characters
+ * without being asked.
  */
 import { deliveryOf } from '../words/event-text.ts';
 import { instant } from '../words/figures.ts';
@@ -14,7 +15,10 @@ export const maxCharacters = 1_900;
 /** Characters of one text, the longest that leaves the diagram within its bound is taken. */
 const textLengths = [90, 70, 50, 35, 20, 10];
 
-/** A step of a story: its number, when, which host (null: a fault of the plan), and the message that it received. */
+/**
+ * A step of a story: its number, when, which host (null: a fault of the plan), and the message that it
+ * received.
+ */
 export interface DiagramStep {
   readonly number: number;
   readonly at: number;
@@ -31,9 +35,9 @@ interface Line extends Spoken {
 }
 
 /**
- * The diagram, without the fence around it: at most 12 messages and 1,900 characters, whatever the texts are. It shows the story of the
- * violation under the same numbers as everywhere; where there is none, the last events before it, the oldest left out (a note says how
- * many).
+ * The diagram, without the fence around it: at most 12 messages and 1,900 characters, whatever the texts are.
+ * It shows the story of the violation under the same numbers as everywhere; where there is none, the last
+ * events before it, the oldest left out (a note says how many).
  */
 export function sequenceDiagram(
   reported: Omit<ExplainedViolation, 'story'> & { readonly story?: readonly DiagramStep[] | undefined },
@@ -110,8 +114,8 @@ function lineOf({ at, host, kind, text }: ExplainedViolation['lastEvents'][numbe
 }
 
 /**
- * A text behind a colon: in one line, with entity codes (https://mermaid.js.org/syntax/sequenceDiagram.html) for what ends a statement, opens a
- * directive, a formula, a tag or a comment.
+ * A text behind a colon: in one line, with entity codes (https://mermaid.js.org/syntax/sequenceDiagram.html)
+ * for what ends a statement, opens a directive, a formula, a tag or a comment.
  */
 function mermaidText(text: string, max: number): string {
   const line = oneLine(text, max).replace(/[#;%$<>&`\\{}]/g, (one) => `#${one.charCodeAt(0)};`);

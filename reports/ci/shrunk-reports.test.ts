@@ -1,4 +1,7 @@
-/** A violation that was shrunk: every report shows the smallest run, how it relates to the whole one, and how to run it again. */
+/**
+ * A violation that was shrunk: every report shows the smallest run, how it relates to the whole one, and how
+ * to run it again.
+ */
 import { describe, expect, test } from 'vitest';
 import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts';
 import type { CampaignTally, ExplainedViolation } from '../result/tally.ts';

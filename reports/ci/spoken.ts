@@ -1,4 +1,7 @@
-/** Who sent what to whom in a step of a story. A diagram shows that as an arrow, so its text does not name the hosts again. */
+/**
+ * Who sent what to whom in a step of a story. A diagram shows that as an arrow, so its text does not name the
+ * hosts again.
+ */
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { DiagramStep } from './sequence-diagram.ts';
 
@@ -12,11 +15,17 @@ export interface Spoken {
   readonly text: string;
 }
 
-/** `answered shop: GET price → 100`, `got from client-1, sent at 3.148 s: POST /pay`, `sent n1 a message that was lost: append` */
+/**
+ * `answered shop: GET price → 100`, `got from client-1, sent at 3.148 s: POST /pay`,
+ * `sent n1 a message that was lost: append`
+ */
 const said = /^(answered|sent|got from|heard from) ([^\s:,]+)([^:]*): (.+)$/;
 /** `appended entry 8 (term 3), on append from n0` */
 const caused = /^(.*), on (\S+) from (\S+)$/;
-/** `ran for client-2: SELECT …`, `read cart:1 for client-2: GET cart:1`: what a server did with data on a request */
+/**
+ * `ran for client-2: SELECT …`, `read cart:1 for client-2: GET cart:1`: what a server did with data on a
+ * request
+ */
 const carriedOut = /^(ran|read .+|changed .+|committed) for \S+/;
 
 export function spokenIn({ node, text, message }: DiagramStep, run: RunHosts): Spoken {

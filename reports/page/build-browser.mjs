@@ -1,6 +1,7 @@
 /**
- * Bundles what runs in the browser, with the d3 modules that it uses, into one script and one style sheet for each page:
- * dist/reports/page/page.js and page.css. They are put into the HTML files that the package writes; nothing is fetched.
+ * Bundles what runs in the browser, with the d3 modules that it uses, into one script and one style sheet for
+ * each page: dist/reports/page/page.js and page.css. They are put into the HTML files that the package
+ * writes; nothing is fetched.
  */
 import { build } from 'esbuild';
 import { existsSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** Reads a page's data again, where it is drawn: browsers inflate by themselves (Compression Streams, https://compression.spec.whatwg.org). */
+/**
+ * Reads a page's data again, where it is drawn: browsers inflate by themselves (Compression Streams,
+ * https://compression.spec.whatwg.org).
+ */
 import { pageOfBytes } from './page-columns.ts';
 import type { RunPage } from './run-page.ts';
 

@@ -1,6 +1,7 @@
 /**
- * The repro that a page of a run carries, read back from the bytes of a file that may be anything: another page, a cut one, one that was made to
- * mislead. Nothing of the page is run or trusted: the repro is checked like that of a repro file.
+ * The repro that a page of a run carries, read back from the bytes of a file that may be anything: another
+ * page, a cut one, one that was made to mislead. Nothing of the page is run or trusted: the repro is checked
+ * like that of a repro file.
  */
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { readRepro, type Repro, type ReproReading } from '../result/repro.ts';
@@ -9,12 +10,21 @@ import { plainJson } from '../words/visible-text.ts';
 /** Bytes of a page that are read at most: many times what the biggest page has. */
 export const pageBytesMax = 64 * 1024 * 1024;
 
-/** UTF-16 units from which on a repro is packed: the plan of a long run is bigger than all that its page draws. */
+/**
+ * UTF-16 units from which on a repro is packed: the plan of a long run is bigger than all that its page
+ * draws.
+ */
 const packedFrom = 65_536;
-/** Bytes that a packed one may have: what a page made to mislead unpacks to must not take the machine's memory. */
+/**
+ * Bytes that a packed one may have: what a page made to mislead unpacks to must not take the machine's
+ * memory.
+ */
 const unpackedMax = 128 * 1024 * 1024;
 
-/** The text of a page's element `#repro`: JSON of the repro, or of `{ "packed": … }`, its JSON deflated, in base 64. */
+/**
+ * The text of a page's element `#repro`: JSON of the repro, or of `{ "packed": … }`, its JSON deflated, in
+ * base 64.
+ */
 export function embeddedRepro(repro: Repro): string {
   const text = plainJson(repro);
   if (text.length < packedFrom) return text;
@@ -32,11 +42,17 @@ function unpacked(json: string): Uint8Array | null {
   }
 }
 
-/** As of a repro file; `pages`: it is the page of a campaign, and these are the pages of runs that it links to. */
+/**
+ * As of a repro file; `pages`: it is the page of a campaign, and these are the pages of runs that it links
+ * to.
+ */
 export type PageReading = ReproReading | { readonly pages: readonly string[] };
 
 const generator = /<meta name="generator" content="Stormglass/;
-/** An element that holds JSON: no text of the page holds a `<` that is not markup, and no JSON in it holds one at all. */
+/**
+ * An element that holds JSON: no text of the page holds a `<` that is not markup, and no JSON in it holds one
+ * at all.
+ */
 const opening = /<script type="application\/json" id="repro">/g;
 const link = /href="((?:[A-Za-z0-9._%/-]*\/)?runs\/[A-Za-z0-9._%-]+\.html)"/g;
 
@@ -46,7 +62,10 @@ export function looksLikePage(bytes: Uint8Array): boolean {
   return /^(<!doctype html|<html|<!--)/i.test(beginning);
 }
 
-/** Reads the repro of a page. Never throws; a problem is the rest of a sentence that begins with the name of the file. */
+/**
+ * Reads the repro of a page. Never throws; a problem is the rest of a sentence that begins with the name of
+ * the file.
+ */
 export function readPageRepro(bytes: Uint8Array): PageReading {
   if (bytes.length > pageBytesMax) return { problem: 'is larger than any page of a run' };
   const text = new TextDecoder().decode(bytes);

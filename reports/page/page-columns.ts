@@ -1,9 +1,10 @@
 /**
- * A page as bytes: its columns of numbers apart from the rest. A column is written as variable-length integers, each number or its distance from the
- * one before, whichever is shorter; columns that others tell are left out. What is not a column is JSON. Deflated it is a
- * tenth of the JSON of the whole.
+ * A page as bytes: its columns of numbers apart from the rest. A column is written as variable-length
+ * integers, each number or its distance from the one before, whichever is shorter; columns that others tell
+ * are left out. What is not a column is JSON. Deflated it is a tenth of the JSON of the whole.
  *
- * Layout: length of the JSON as four bytes, little end first; the JSON, in UTF-8; the columns in the order in which it names them.
+ * Layout: length of the JSON as four bytes, little end first; the JSON, in UTF-8; the columns in the order in
+ * which it names them.
  */
 import { runPageSchemaVersion, type EventTable, type MessageTable, type RunPage } from './run-page.ts';
 

@@ -1,9 +1,10 @@
 /**
- * All that the page of a run draws: plain data, made of a recorded run and its finding by `run-page-of.ts`, carried in the page as JSON. The page
- * itself decides nothing about the run: what is told, selected or left out is decided when this is made.
+ * All that the page of a run draws: plain data, made of a recorded run and its finding by `run-page-of.ts`,
+ * carried in the page as JSON. The page itself decides nothing about the run: what is told, selected or left
+ * out is decided when this is made.
  *
- * Times are virtual microseconds. `event` is a place in `timeline.events`, not the number of an event of the world. Big parts are columns: all
- * columns of one table have one length.
+ * Times are virtual microseconds. `event` is a place in `timeline.events`, not the number of an event of the
+ * world. Big parts are columns: all columns of one table have one length.
  */
 import type { RunHosts } from '../../properties/run/hosts.ts';
 import type { BarrierHistory } from '../../properties/run/barrier-history.ts';
@@ -25,7 +26,10 @@ export interface RunPage {
   readonly story: Story;
   /** What to do about it, if transactions that overlap are the cause. */
   readonly isolation?: string;
-  /** By step of the story, its place in `timeline.events`; -1 where it is none (a fault that was a step of no host). */
+  /**
+   * By step of the story, its place in `timeline.events`; -1 where it is none (a fault that was a step of no
+   * host).
+   */
   readonly storyEvents: readonly number[];
   readonly timeline: Timeline;
   readonly linearizability: PlacedHistory | null;
@@ -98,11 +102,17 @@ export interface RunAbout extends RunHosts {
   /** Events of the whole run, and when it ended. */
   readonly events: number;
   readonly untilUs: number;
-  /** Where it was the lowest of several seeds of its scenario that came to this kind of violation in a campaign: of how many; else null. */
+  /**
+   * Where it was the lowest of several seeds of its scenario that came to this kind of violation in a
+   * campaign: of how many; else null.
+   */
   readonly failingSeeds: number | null;
   readonly command: string;
   readonly vitestTest: string;
-  /** Set if the run was shrunk: how much of the whole run is left, in a sentence, and the command that replays the whole one. */
+  /**
+   * Set if the run was shrunk: how much of the whole run is left, in a sentence, and the command that replays
+   * the whole one.
+   */
   readonly shrunk?: { readonly sentence: string; readonly command: string };
 }
 
@@ -142,7 +152,10 @@ export interface ConflictSide {
 }
 
 export interface Timeline {
-  /** Within it every event and message is there; outside, those of the causal past and of the story, and `density`. */
+  /**
+   * Within it every event and message is there; outside, those of the causal past and of the story, and
+   * `density`.
+   */
   readonly window: TimeWindow;
   readonly events: EventTable;
   readonly messages: MessageTable;
@@ -176,7 +189,10 @@ export interface EventTable {
   readonly kinds: readonly string[];
   /** Place in `messages` of the message that was received; -1 where none was. */
   readonly message: readonly number[];
-  /** The event before it on its host that is in this table; -1 where there is none. With `message` this is happened-before. */
+  /**
+   * The event before it on its host that is in this table; -1 where there is none. With `message` this is
+   * happened-before.
+   */
   readonly previous: readonly number[];
   /** 1 where it is in the causal past of the conflict, or is the conflict. */
   readonly past: readonly (0 | 1)[];
@@ -222,7 +238,10 @@ export interface OperationTable {
   /** Place in `words`: the answer; -1: none. */
   readonly answered: readonly number[];
   readonly words: readonly string[];
-  /** When it took effect (the first replica applied its entry, or a read was served); -1 where that is not known. */
+  /**
+   * When it took effect (the first replica applied its entry, or a read was served); -1 where that is not
+   * known.
+   */
   readonly pointUs: readonly number[];
   /** The fencing token that it named or was given; 0: none. */
   readonly token: readonly number[];
@@ -233,12 +252,18 @@ export interface OperationTable {
   readonly violating: readonly number[];
 }
 
-/** A fault in force. A partition has `sides`: hosts that hear one another; it is drawn as a wall between lanes. */
+/**
+ * A fault in force. A partition has `sides`: hosts that hear one another; it is drawn as a wall between
+ * lanes.
+ */
 export interface FaultSpan {
   readonly fault: string;
   readonly hosts: readonly number[];
   readonly sides: readonly (readonly number[])[] | null;
-  /** The cut links as `[from, to]`, if the fault has no two sides: it cuts in one direction, or a host reaches both. The lanes of nodes mark them. */
+  /**
+   * The cut links as `[from, to]`, if the fault has no two sides: it cuts in one direction, or a host reaches
+   * both. The lanes of nodes mark them.
+   */
   readonly cut: readonly (readonly [from: number, to: number])[];
   readonly fromUs: number;
   /** Behind the end of the run where it lasted. */
@@ -251,7 +276,10 @@ export interface FaultSpan {
 export interface LockLane extends LockHistory {
   /** The verdict is about it. */
   readonly violating: boolean;
-  /** From when to when a client went on under a token: from the answer that gave it, to its own release or its last use. */
+  /**
+   * From when to when a client went on under a token: from the answer that gave it, to its own release or its
+   * last use.
+   */
   readonly beliefs: readonly {
     readonly host: number;
     readonly token: number;
@@ -284,8 +312,8 @@ export interface KeyLane {
 }
 
 /**
- * Changes of the servers' logs, in the order of the run. Those of steps that are no events stand at the next event: so that the logs are known at every
- * event, though not all steps are there.
+ * Changes of the servers' logs, in the order of the run. Those of steps that are no events stand at the next
+ * event: so that the logs are known at every event, though not all steps are there.
  */
 export interface LogTable {
   readonly event: readonly number[];
@@ -297,7 +325,9 @@ export interface LogTable {
   readonly index: readonly number[];
   /** The entry's term; 0 where it has none. */
   readonly term: readonly number[];
-  /** The kind of each entry in a word, for the head of its column: `noop`, `put`, `grant`. By `GROUP:INDEX`. */
+  /**
+   * The kind of each entry in a word, for the head of its column: `noop`, `put`, `grant`. By `GROUP:INDEX`.
+   */
   readonly labels: { readonly [groupAndIndex: string]: string };
   /** The index that the verdict is about; 0: none. The group that it is about. */
   readonly violating: number;
@@ -311,24 +341,36 @@ export interface PlacedHistory {
   /** The object: `l0`, `k3`; null where the model has one object only. */
   readonly key: string | null;
   readonly verdict: 'ok' | 'not-linearizable' | 'undecided';
-  /** Operations on it, and those of the smallest part of them that is still not linearizable (0 where all fit). */
+  /**
+   * Operations on it, and those of the smallest part of them that is still not linearizable (0 where all
+   * fit).
+   */
   readonly operations: number;
   readonly smaller: number;
-  /** Operations of the longest linearizable prefix; where all fit, of the whole; 0 where no order was found in time. */
+  /**
+   * Operations of the longest linearizable prefix; where all fit, of the whole; 0 where no order was found in
+   * time.
+   */
   readonly fit: number;
   /** The last of these, in an order that explains them, with the model's state after each. */
   readonly placed: readonly PlacedOperation[];
   readonly unplaced: readonly PlacedOperation[];
   /** The last of the smaller history, the unplaced one among them, in the order of asking. */
   readonly history: readonly PlacedOperation[];
-  /** The states of which one would allow the answer of the operation that cannot be placed; empty where all fit. */
+  /**
+   * The states of which one would allow the answer of the operation that cannot be placed; empty where all
+   * fit.
+   */
   readonly possible: readonly string[];
   /** Which operation cannot be placed, and why; '' where all fit. */
   readonly reason: string;
 }
 
 export interface PlacedOperation {
-  /** As in `operations` of the timeline; −1 − id for the half that was answered by *queued*; far below that, the end of a session. */
+  /**
+   * As in `operations` of the timeline; −1 − id for the half that was answered by *queued*; far below that,
+   * the end of a session.
+   */
   readonly id: number;
   /** −1: nobody's (the end of a session). */
   readonly process: number;
@@ -356,7 +398,9 @@ export interface WithoutFault {
   readonly fault: string;
   /** When it began: reseeded runs from before then tell how much the run depends on chance alone. */
   readonly fromUs: number;
-  /** `still`: the same violation. `again`: the same property, by another violation. `other`: another property. */
+  /**
+   * `still`: the same violation. `again`: the same property, by another violation. `other`: another property.
+   */
   readonly outcome: 'held' | 'still' | 'again' | 'other' | 'undecided';
   /** The difference, for `again`, in a word or two: `elsewhere, 1.027 s later`. */
   readonly difference?: string;
@@ -365,7 +409,10 @@ export interface WithoutFault {
   readonly atUs: number | null;
 }
 
-/** The run up to and with an event, then with other streams of random numbers, judged up to a little after the violation. */
+/**
+ * The run up to and with an event, then with other streams of random numbers, judged up to a little after the
+ * violation.
+ */
 export interface Reseeded {
   readonly runs: number;
   /** Whether every second run has no faults from the instant on. */
@@ -376,7 +423,9 @@ export interface Reseeded {
     readonly seq: number;
     /** How many broke the same property. */
     readonly violated: number;
-    /** How many neither broke it nor held: judged undecided, not run to their end, or ended by something else. */
+    /**
+     * How many neither broke it nor held: judged undecided, not run to their end, or ended by something else.
+     */
     readonly undecided: number;
   }[];
   /** The step of the story from which on every reseeded run breaks; null where there is none. */

@@ -1,7 +1,7 @@
 /**
- * The hash of a campaign: the sum of its seeds' trace hashes modulo their width (48 bits, 12 hex digits). A sum does not
- * depend on order, so any number of workers, and shards merged later, give the same one. It is added in two integer halves of
- * 24 bits, which a double holds exactly.
+ * The hash of a campaign: the sum of its seeds' trace hashes modulo their width (48 bits, 12 hex digits). A
+ * sum does not depend on order, so any number of workers, and shards merged later, give the same one. It is
+ * added in two integer halves of 24 bits, which a double holds exactly.
  */
 
 export const emptyHash = '000000000000';

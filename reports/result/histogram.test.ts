@@ -12,7 +12,10 @@ import {
   quantileUs,
 } from './histogram.ts';
 
-/** The most by which a quantile is off, as a part of it: half of the widest bin, from 141 to 150 µs, whose edges are rounded. */
+/**
+ * The most by which a quantile is off, as a part of it: half of the widest bin, from 141 to 150 µs, whose
+ * edges are rounded.
+ */
 const quantileError = 0.032;
 
 const anyUs = fc.oneof(fc.nat({ max: 200_000 }), fc.nat({ max: 20_000_000_000 }));

@@ -1,8 +1,10 @@
 /**
- * How long something took, of many: counts in fixed bins that are equally wide on a log scale. Fixed, so that the histograms of runs, workers
- * and shards add up to the same one in whatever order they are added; counts and the longest are exact, quantiles from 100 µs to 10,000 s are good to 3.2 %.
+ * How long something took, of many: counts in fixed bins that are equally wide on a log scale. Fixed, so that
+ * the histograms of runs, workers and shards add up to the same one in whatever order they are added; counts
+ * and the longest are exact, quantiles from 100 µs to 10,000 s are good to 3.2 %.
  *
- * Edges are integers out of a table (R40 of ISO 3 in four digits: 40 a decade): logarithms differ between versions of Node in the last digit.
+ * Edges are integers out of a table (R40 of ISO 3 in four digits: 40 a decade): logarithms differ between
+ * versions of Node in the last digit.
  */
 
 /** Counts by bin, plain data. `bins` holds those that are not 0, by their number in decimal. */
@@ -23,7 +25,10 @@ export const binsPerDecade = mantissas.length;
 /** Decades from 100 µs to 10,000 s. */
 const scales = [0.1, 1, 10, 100, 1_000, 10_000, 100_000, 1_000_000];
 
-/** Lower edges of the bins from 1 on, in microseconds, and the upper edge of the last but one. Bin 0 is below them all, the last above. */
+/**
+ * Lower edges of the bins from 1 on, in microseconds, and the upper edge of the last but one. Bin 0 is below
+ * them all, the last above.
+ */
 export const edgesUs: readonly number[] = [
   ...scales.flatMap((scale) => mantissas.map((mantissa) => Math.round(mantissa * scale))),
   10_000_000_000,
@@ -54,7 +59,10 @@ export function addHistograms(a: Histogram, b: Histogram): Histogram {
   return { count: a.count + b.count, maxUs: Math.max(a.maxUs, b.maxUs), bins };
 }
 
-/** Whether its counts add up, and the longest lies in the highest bin that counts any: what others wrote may not. */
+/**
+ * Whether its counts add up, and the longest lies in the highest bin that counts any: what others wrote may
+ * not.
+ */
 export function isConsistent({ count, maxUs, bins }: Histogram): boolean {
   const used = Object.keys(bins).map(Number);
   const sum = Object.values(bins).reduce((total, one) => total + one, 0);
@@ -62,7 +70,8 @@ export function isConsistent({ count, maxUs, bins }: Histogram): boolean {
 }
 
 /**
- * The length of time that the given part of all does not exceed, in microseconds: the geometric middle of its bin, at most the longest.
+ * The length of time that the given part of all does not exceed, in microseconds: the geometric middle of its
+ * bin, at most the longest.
  * @param part above 0, at most 1: 0.95
  * @returns null of none
  */

@@ -39,7 +39,10 @@ export function toRunDocument(campaign: CampaignTally): Unwritten<RunDocument> {
   };
 }
 
-/** In the order of scenarios and seeds: that in which they were found depends on how a campaign was cut into shards. */
+/**
+ * In the order of scenarios and seeds: that in which they were found depends on how a campaign was cut into
+ * shards.
+ */
 function toTroubles({ scenarios }: CampaignTally, troubles: readonly Trouble[]): TroubleDocument[] {
   const place = new Map(scenarios.map((tally, i) => [tally.about.name, i]));
   return troubles
@@ -118,7 +121,8 @@ function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<Violation
 
 /**
  * The campaign of a document, as it was: what is told of it reads the same.
- * @throws Error where a violation is told of which no seed is listed, or the other way round, and where a measure contradicts itself.
+ * @throws Error where a violation is told of which no seed is listed, or the other way round, and where a
+ *   measure contradicts itself.
  */
 export function fromRunDocument(document: RunDocument): CampaignTally {
   const fileOf = (name: string): string | null =>

@@ -1,4 +1,7 @@
-/** The result of each property in each scenario, and of the scenario's coverage: the cells of JUnit's cases and of Markdown's table. */
+/**
+ * The result of each property in each scenario, and of the scenario's coverage: the cells of JUnit's cases
+ * and of Markdown's table.
+ */
 import { coverageJudged, missedIn, untriedIn, type ScenarioTally, type ViolationKind } from './tally.ts';
 
 /** The result of a property in a scenario. An undecided or disabled property never counts as held. */
@@ -12,7 +15,10 @@ export type Cell = { readonly property: string } & (
   | { readonly state: 'held'; readonly offIn: number; readonly assumes: readonly string[] }
 );
 
-/** The cells of a scenario: its properties in their order, then others that were violated (of a process that died, say). */
+/**
+ * The cells of a scenario: its properties in their order, then others that were violated (of a process that
+ * died, say).
+ */
 export function cellsOf(tally: ScenarioTally): readonly Cell[] {
   const { about, kinds, undecided } = tally;
   const more = [...kinds, ...undecided].map(({ property }) => property);
@@ -31,7 +37,10 @@ function cellOf(tally: ScenarioTally, property: string): Cell {
     : { property, state: 'held', offIn, assumes };
 }
 
-/** Whether a scenario tried all that it names; it is not judged before its `minSeeds`. Null where it names nothing. */
+/**
+ * Whether a scenario tried all that it names; it is not judged before its `minSeeds`. Null where it names
+ * nothing.
+ */
 export type Coverage =
   | { readonly state: 'met' }
   | { readonly state: 'missed' | 'not-judged'; readonly untried: readonly string[] };

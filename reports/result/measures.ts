@@ -5,9 +5,10 @@ import { addHistograms, emptyHistogram, type Histogram } from './histogram.ts';
 export const measures: readonly Measure[] = ['leader', 'unavailable', 'operation', 'lease', 'barrier'];
 
 /**
- * `leader`: from when a group lost its leader, or the start, to the next election. `unavailable`: from then to the first entry that a new leader
- * committed, or until a leader that had stood still went on. `operation`: from asking to the answer, of those that ended ok. `lease`: from the grant of a lock
- * to its end. `barrier`: from arriving to the outcome. What the end of a run cut short is not counted.
+ * `leader`: from when a group lost its leader, or the start, to the next election. `unavailable`: from then
+ * to the first entry that a new leader committed, or until a leader that had stood still went on.
+ * `operation`: from asking to the answer, of those that ended ok. `lease`: from the grant of a lock to its
+ * end. `barrier`: from arriving to the outcome. What the end of a run cut short is not counted.
  */
 export type Measure = 'leader' | 'unavailable' | 'operation' | 'lease' | 'barrier';
 

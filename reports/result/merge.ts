@@ -1,6 +1,7 @@
 /**
- * The shards of a campaign added up: the same hash and counts as of one run. What does not belong together is refused by the names of its
- * files, since a sum over half of the seeds, or over two versions of the code, would be a verdict on nothing.
+ * The shards of a campaign added up: the same hash and counts as of one run. What does not belong together is
+ * refused by the names of its files, since a sum over half of the seeds, or over two versions of the code,
+ * would be a verdict on nothing.
  */
 import { exact } from '../words/figures.ts';
 import { fromRunDocument } from './json.ts';
@@ -36,10 +37,12 @@ interface Part {
 }
 
 /**
- * Adds up all shards of a campaign; of one that was not sharded, the single result. Order does not matter. Virtual time, events, seeds,
- * violations and hash are those of one run; wall time is that of the longest shard, workers are summed.
- * @throws ShardError BAD_RESULT: none, or a document that contradicts itself; SHARD_OTHER_COMMIT, SHARD_OTHER_CONFIGURATION: not from one
- * campaign; SHARD_OVERLAP: a shard is there twice; SHARD_MISSING: one is not there.
+ * Adds up all shards of a campaign; of one that was not sharded, the single result. Order does not matter.
+ * Virtual time, events, seeds, violations and hash are those of one run; wall time is that of the longest
+ * shard, workers are summed.
+ * @throws ShardError BAD_RESULT: none, or a document that contradicts itself; SHARD_OTHER_COMMIT,
+ *   SHARD_OTHER_CONFIGURATION: not from one campaign; SHARD_OVERLAP: a shard is there twice; SHARD_MISSING:
+ *   one is not there.
  */
 export function mergeShards(results: readonly NamedResult[]): CampaignTally {
   const [first] = results;

@@ -1,6 +1,7 @@
 /**
- * The repro file: all that is needed to run a failing seed again, also after the code changed. It replays from the plan, which is
- * never drawn again; the seed still feeds the streams of what is decided during the run.
+ * The repro file: all that is needed to run a failing seed again, also after the code changed. It replays
+ * from the plan, which is never drawn again; the seed still feeds the streams of what is decided during the
+ * run.
  */
 import { z } from 'zod';
 import { reproSchemaVersion } from './schema-versions.ts';
@@ -130,7 +131,10 @@ export const repro = z.looseObject({
   /** The rolling hash every 1,000 events. */
   checkpoints: z.array(hex),
   event: count,
-  /** Digest of the built files and the scenario's own. Equal digests with different hashes mean nondeterminism. */
+  /**
+   * Digest of the built files and the scenario's own. Equal digests with different hashes mean
+   * nondeterminism.
+   */
   digest: hex,
   /** The same for Stormglass alone, and for the scenario's own files. Older releases do not write it. */
   parts: z.looseObject({ stormglass: hex, own: hex }).optional(),
@@ -148,7 +152,9 @@ export const repro = z.looseObject({
       without: z.array(z.string()).optional(),
     })
     .optional(),
-  /** How often the same faults and operations showed the violation with other seeds, when the repro was made. */
+  /**
+   * How often the same faults and operations showed the violation with other seeds, when the repro was made.
+   */
   otherSeeds: z.looseObject({ runs: count, violated: count }).optional(),
 });
 
@@ -157,7 +163,10 @@ export type Repro = z.infer<typeof repro>;
 /** The repro in a file, or the reason why there is none, as the rest of a sentence. */
 export type ReproReading = { readonly repro: Repro } | { readonly problem: string; readonly newer?: true };
 
-/** Reads the bytes of a repro file. Says in words what is wrong with others: empty, binary, cut, of a newer schema. */
+/**
+ * Reads the bytes of a repro file. Says in words what is wrong with others: empty, binary, cut, of a newer
+ * schema.
+ */
 export function readRepro(bytes: Uint8Array): ReproReading {
   const reading = readVersioned(bytes, 'a repro file', reproSchemaVersion, repro);
   return 'document' in reading ? { repro: reading.document } : reading;

@@ -1,6 +1,7 @@
 /**
- * The result of a campaign as a document for machines: the schema of what `run --json` prints, of what `run --out` writes (`result.json`, of a
- * shard `result-1of4.json`), and of what `report` reads. It holds all that reports tell, so that shards can be added up, and told, later.
+ * The result of a campaign as a document for machines: the schema of what `run --json` prints, of what
+ * `run --out` writes (`result.json`, of a shard `result-1of4.json`), and of what `report` reads. It holds all
+ * that reports tell, so that shards can be added up, and told, later.
  */
 import { z } from 'zod';
 import { binCount } from './histogram.ts';
@@ -19,7 +20,9 @@ const seed = z.int().positive();
 /** Virtual time in microseconds. */
 const us = z.number().nonnegative();
 
-/** One seed that violated one property. `repro` is the path of its file, null past the files that a run keeps. */
+/**
+ * One seed that violated one property. `repro` is the path of its file, null past the files that a run keeps.
+ */
 const violation = z.strictObject({
   seed,
   property: z.string(),
@@ -54,7 +57,10 @@ const finding = z.looseObject({
   expected: side.optional(),
   observed: side.optional(),
   details: z.array(z.string()).optional(),
-  /** The client's operation whose answer is wrong: what a right one would have shown, and what it was answered. */
+  /**
+   * The client's operation whose answer is wrong: what a right one would have shown, and what it was
+   * answered.
+   */
   wrongAnswer: z.looseObject({ operation: whole, expected: z.string(), observed: z.string() }).optional(),
 });
 
@@ -98,7 +104,9 @@ const violationRun = z.strictObject({
 
 /** For each violated property, the violation of the lowest seed. */
 const reported = violationRun.extend({
-  /** The same violation in the smallest run that shows it, if it was shrunk. `seed` feeds its random streams. */
+  /**
+   * The same violation in the smallest run that shows it, if it was shrunk. `seed` feeds its random streams.
+   */
   smallest: violationRun
     .extend({
       shrunkFrom: z.strictObject({
@@ -184,7 +192,10 @@ const scenario = z.strictObject({
   slowest: z
     .array(z.strictObject({ seed, events: count, elapsedMs: z.number().nonnegative() }))
     .max(maxSlowest),
-  /** How often each fault class fired, how often it touched anything (not in schema 4), and how often each reach was reached. */
+  /**
+   * How often each fault class fired, how often it touched anything (not in schema 4), and how often each
+   * reach was reached.
+   */
   faults: byName,
   touched: byName.optional(),
   reach: byName,
@@ -228,7 +239,10 @@ export type RunDocument = z.infer<typeof runDocument>;
 /** Such data before it is written: it may share parts with what it was made of. */
 export type Unwritten<T> = T extends object ? { readonly [K in keyof T]: Unwritten<T[K]> } : T;
 
-/** Reads the bytes of a result document. Says in words what is wrong with others: empty, binary, cut, of another schema. */
+/**
+ * Reads the bytes of a result document. Says in words what is wrong with others: empty, binary, cut, of
+ * another schema.
+ */
 export function readResult(bytes: Uint8Array): Reading<RunDocument> {
   return readVersioned(bytes, 'a result document', resultSchemaVersion, runDocument);
 }

@@ -1,4 +1,6 @@
-/** Numbers of the schemas of the documents that are written. Apart from the schemas, which only readers load. */
+/**
+ * Numbers of the schemas of the documents that are written. Apart from the schemas, which only readers load.
+ */
 
 /** The schema of repro files. Raise it if an older reader would misunderstand a file. */
 export const reproSchemaVersion = 1;

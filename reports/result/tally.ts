@@ -1,6 +1,7 @@
 /**
- * The sums of a campaign for each scenario, as plain data. Seeds are added one by one, and their order does not matter. For each kind of
- * violation (a property in a scenario), the details are those of the lowest seed.
+ * The sums of a campaign for each scenario, as plain data. Seeds are added one by one, and their order does
+ * not matter. For each kind of violation (a property in a scenario), the details are those of the lowest
+ * seed.
  */
 import type { StoryCalls } from '../story/programs/calls-of-story.ts';
 import { addHashes, emptyHash } from './campaign-hash.ts';
@@ -24,7 +25,10 @@ export interface EventData {
   readonly seq: number;
   readonly at: number;
   readonly host: number;
-  /** `deliver` · `timer` · `fsynced` · `fault` · `start` · `invoke` …; `printed` of what a program printed during the event before. */
+  /**
+   * `deliver` · `timer` · `fsynced` · `fault` · `start` · `invoke` …; `printed` of what a program printed
+   * during the event before.
+   */
   readonly kind: string;
   readonly text: string;
 }
@@ -134,9 +138,14 @@ export interface ScenarioAbout {
   readonly line: number | null;
   /** The assumptions of properties about a plan: `drift<=rho`. */
   readonly assumptions: readonly { readonly property: string; readonly assumes: readonly string[] }[];
-  /** Under which heading reports group properties, of those that name one. Unknown in documents of schema 5 and before. */
+  /**
+   * Under which heading reports group properties, of those that name one. Unknown in documents of schema 5
+   * and before.
+   */
   readonly families?: readonly { readonly property: string; readonly family: string }[] | undefined;
-  /** Digest of the code that runs it, hex: shards of another one are not added up. Null where nobody will ask. */
+  /**
+   * Digest of the code that runs it, hex: shards of another one are not added up. Null where nobody will ask.
+   */
   readonly digest: string | null;
   /** The test that ran it, where one did: `file` and `line` are then the test's. */
   readonly test?: ScenarioTest | undefined;
@@ -290,7 +299,8 @@ export function addSeed(
     hash: outcome.hash ?? emptyHash,
     switchedOff: outcome.switchedOff.map((property) => ({ property, seeds: 1 })),
     unserved: why === undefined ? undefined : { seed, why },
-    // Rounded before they are compared: a document holds tenths, and shards are to come to what one run comes to.
+    // Rounded before they are compared: a document holds tenths, and shards are to come to what one run comes
+    // to.
     slowest: [{ seed, events, elapsedMs: Math.round(outcome.elapsedMs * 10) / 10 }],
     kinds: findings.map((finding) => ({
       property: finding.property,
@@ -387,8 +397,8 @@ export function untriedIn({ faults, touched, reach }: ScenarioTally): readonly s
 }
 
 /**
- * Why runs that violated nothing say nothing: nobody was served who asked, no process did anything, or no model knows what was asked for. Null where they do say
- * something.
+ * Why runs that violated nothing say nothing: nobody was served who asked, no process did anything, or no
+ * model knows what was asked for. Null where they do say something.
  * @param unserved why no operation succeeded, where that is known
  */
 export function whyIdle(counts: CountData, unserved?: string): string | null {
@@ -406,12 +416,18 @@ export function coverageJudged(tally: ScenarioTally): boolean {
   return tally.seeds >= tally.about.minSeeds;
 }
 
-/** Why the runs of a scenario say nothing of what clients were answered; null where they do, or a violation says enough. */
+/**
+ * Why the runs of a scenario say nothing of what clients were answered; null where they do, or a violation
+ * says enough.
+ */
 export function idleIn({ seeds, kinds, counts, unserved }: ScenarioTally): string | null {
   return seeds === 0 || kinds.length > 0 ? null : whyIdle(counts, unserved?.why);
 }
 
-/** Whether runs that say nothing are judged. One seed, or a run that its author wrote (`exactly()`), may well be short and have few operations. */
+/**
+ * Whether runs that say nothing are judged. One seed, or a run that its author wrote (`exactly()`), may well
+ * be short and have few operations.
+ */
 export function idlenessJudged(tally: ScenarioTally): boolean {
   return tally.seeds > 1 && tally.about.minSeeds < Number.MAX_SAFE_INTEGER;
 }

@@ -1,7 +1,10 @@
 /** The verdict of a campaign, and the exit code that says it to a shell. */
 import { coverageMissed, type CampaignTally } from './tally.ts';
 
-/** Exit codes by verdict: 0 held, 1 violated, 2 bad input (never a verdict), 3 not to be trusted, 4 open, 130 interrupted. */
+/**
+ * Exit codes by verdict: 0 held, 1 violated, 2 bad input (never a verdict), 3 not to be trusted, 4 open, 130
+ * interrupted.
+ */
 export const exitCodes = {
   held: 0,
   'coverage-not-met': 4,
@@ -15,8 +18,8 @@ export const exitCodes = {
 export type Verdict = keyof typeof exitCodes;
 
 /**
- * Nondeterminism outweighs a violation: what cannot be replayed proves nothing. A campaign that ran nothing of a scenario is undecided,
- * never held.
+ * Nondeterminism outweighs a violation: what cannot be replayed proves nothing. A campaign that ran nothing
+ * of a scenario is undecided, never held.
  */
 export function verdictOf(campaign: CampaignTally): Verdict {
   if (campaign.interrupted) return 'interrupted';

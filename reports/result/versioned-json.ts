@@ -1,4 +1,7 @@
-/** Reads documents that carry the number of their schema, and says in words what is wrong with bytes that are none. */
+/**
+ * Reads documents that carry the number of their schema, and says in words what is wrong with bytes that are
+ * none.
+ */
 import type { z } from 'zod';
 
 /** The document in these bytes, or the reason why there is none, as the rest of a sentence. */

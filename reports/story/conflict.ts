@@ -1,6 +1,6 @@
 /**
- * Where a violation happened in a recorded run, and what it is about: the steps at which its evidence was observed, and the entries, terms, objects and
- * operations of these observations.
+ * Where a violation happened in a recorded run, and what it is about: the steps at which its evidence was
+ * observed, and the entries, terms, objects and operations of these observations.
  */
 import type { Observation } from '../../core/observe.ts';
 import { isReferredTo, type Evidence, type Finding } from '../../properties/finding.ts';
@@ -32,7 +32,10 @@ const nothing = () => ({
 type Gathered = ReturnType<typeof nothing>;
 
 export interface Subject extends Readonly<Gathered> {
-  /** Whether transitions of the replicated machine or answers to clients conflict. The way of the entries then matters little. */
+  /**
+   * Whether transitions of the replicated machine or answers to clients conflict. The way of the entries then
+   * matters little.
+   */
   readonly ofMachine: boolean;
   readonly ofElection: boolean;
 }
@@ -49,7 +52,8 @@ export interface StorySources {
 }
 
 /**
- * The steps of a finding's evidence, in order, each once. Without evidence: the last step of the hosts that the finding names, or of the run.
+ * The steps of a finding's evidence, in order, each once. Without evidence: the last step of the hosts that
+ * the finding names, or of the run.
  */
 export function conflictOf(record: RunRecord, finding: Finding): ConflictStep[] {
   const { steps } = record;
@@ -68,8 +72,9 @@ export function conflictOf(record: RunRecord, finding: Finding): ConflictStep[] 
 }
 
 /**
- * The step of an evidence, with the observation that it refers to. Users' properties may give evidence without a reference, and a client may still wait
- * for its operation. That is about the last step of the host up to that instant.
+ * The step of an evidence, with the observation that it refers to. Users' properties may give evidence
+ * without a reference, and a client may still wait for its operation. That is about the last step of the host
+ * up to that instant.
  */
 function stepOfEvidence(record: RunRecord, evidence: Evidence, finding: Finding): ConflictStep | null {
   const { steps, observations } = record;
@@ -112,7 +117,9 @@ const numberFields: {
   generation: 'generations',
 };
 
-/** Collects what a violation is about from the data of the finding and from the observations that prove it. */
+/**
+ * Collects what a violation is about from the data of the finding and from the observations that prove it.
+ */
 export function subjectOf(record: RunRecord, conflict: readonly ConflictStep[], finding: Finding): Subject {
   const { steps, messages } = record;
   const subject = nothing();

@@ -1,6 +1,6 @@
 /**
- * Says by which members a step of a conflict was decided, where they have changed before: two hosts that go by different members are then the
- * likely cause.
+ * Says by which members a step of a conflict was decided, where they have changed before: two hosts that go
+ * by different members are then the likely cause.
  */
 import type { Observation, ObservationOf } from '../../core/observe.ts';
 import { hostName } from '../../properties/run/hosts.ts';
@@ -8,7 +8,10 @@ import type { RunRecord } from '../../properties/run/run-record.ts';
 
 const decisions = new Set(['leaderElected', 'committed']);
 
-/** @returns `, by a majority of n0, n1, n2`, or nothing if the step decides nothing or the members never changed */
+/**
+ * @returns `, by a majority of n0, n1, n2`, or nothing if the step decides nothing or the members never
+ *   changed
+ */
 export function deciders(record: RunRecord, step: number, observation: Observation): string {
   if (!decisions.has(observation.kind)) return '';
   const { steps, observations } = record;

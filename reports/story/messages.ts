@@ -1,4 +1,7 @@
-/** The rule `message`: messages that the hosts of the conflict received, and messages of theirs that were lost. */
+/**
+ * The rule `message`: messages that the hosts of the conflict received, and messages of theirs that were
+ * lost.
+ */
 import type { Observation } from '../../core/observe.ts';
 import type { Causes } from '../../properties/run/causality.ts';
 import { hostName } from '../../properties/run/hosts.ts';
@@ -35,15 +38,18 @@ export function heard(sources: StorySources): Candidate[] {
   return [...found, ...counted, ...lastHeard(sources)];
 }
 
-/** Whether a step may be a decision that needed the answers of several hosts. Changes of a log and of its objects are not. */
+/**
+ * Whether a step may be a decision that needed the answers of several hosts. Changes of a log and of its
+ * objects are not.
+ */
 function countsAnswers({ observation }: ConflictStep, subject: Subject): boolean {
   const rule = observation === null ? undefined : weigh(observation, true, subject)?.rule;
   return rule !== 'entry' && rule !== 'object';
 }
 
 /**
- * The other answers that a decision counted, for example votes: since the host sent its request, the last answer of each other host that has the label of
- * the deciding one.
+ * The other answers that a decision counted, for example votes: since the host sent its request, the last
+ * answer of each other host that has the label of the deciding one.
  */
 function countedWith(record: RunRecord, causes: Causes, decided: number): Candidate[] {
   const { steps, messages } = record;
@@ -75,8 +81,8 @@ function questionBefore({ steps, messages }: RunRecord, causes: Causes, answered
 }
 
 /**
- * The last messages between the hosts of the conflict, each before the receiver's last step in it. If a host received none of them, the last message from any
- * other server counts.
+ * The last messages between the hosts of the conflict, each before the receiver's last step in it. If a host
+ * received none of them, the last message from any other server counts.
  */
 function lastHeard({ record, causes, conflict, subject }: StorySources): Candidate[] {
   const { steps, messages } = record;
@@ -131,7 +137,10 @@ function sentText(record: RunRecord, received: number): string {
 /** Further kinds that explain a message, the best one last. */
 const explaining = ['applied', 'entryAppended', 'voted', 'readServed'];
 
-/** A loss matters if nothing else arrives on the link for this long: until then, the receiver knows nothing of it. */
+/**
+ * A loss matters if nothing else arrives on the link for this long: until then, the receiver knows nothing of
+ * it.
+ */
 const silenceMinUs = 40_000;
 /** Losses that ended earlier than this before the conflict do not matter. */
 const lossLingersUs = 500_000;
@@ -145,8 +154,8 @@ interface Silence {
 }
 
 /**
- * Lost messages of the hosts of the conflict, if a silence followed. If a host lost its links to several others until the end, that is one step: the loss on
- * the last of these links.
+ * Lost messages of the hosts of the conflict, if a silence followed. If a host lost its links to several
+ * others until the end, that is one step: the loss on the last of these links.
  */
 export function sentInVain(sources: StorySources): Candidate[] {
   const { record, conflict } = sources;
@@ -176,7 +185,10 @@ export function sentInVain(sources: StorySources): Candidate[] {
   return found;
 }
 
-/** For each link between hosts of the conflict and servers: the silence that lasted until the end, otherwise the longest one. */
+/**
+ * For each link between hosts of the conflict and servers: the silence that lasted until the end, otherwise
+ * the longest one.
+ */
 function silences({ record, conflict, subject }: StorySources): Iterable<Silence> {
   const { steps, messages, servers } = record;
   const untilUs = steps.at[conflict.at(-1)!.step]!;

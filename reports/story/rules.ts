@@ -1,19 +1,23 @@
 /**
- * Decides which steps of the causal past matter to a violation. Each rule selects steps, and gives them a weight. If several rules select a step, the greatest
- * weight counts. Steps without a rule are noise: heartbeats, operations of other clients, unrelated entries.
+ * Decides which steps of the causal past matter to a violation. Each rule selects steps, and gives them a
+ * weight. If several rules select a step, the greatest weight counts. Steps without a rule are noise:
+ * heartbeats, operations of other clients, unrelated entries.
  *
  * The rules, the strongest first:
  * - `conflict`: the steps that the finding's evidence names.
  * - `operation`: requests and answers of the operations of the conflict.
- * - `entry`: changes of the log entries that the conflict is about: appended, removed, durable, committed, in a snapshot, applied. Changes of the members by
- *   such an entry, or on a host of the conflict.
- * - `election`: elections in the terms of the conflict, and the last one before it; leaders that stepped down. If the conflict is about an election, also
- *   votes and candidacies of these terms.
+ * - `entry`: changes of the log entries that the conflict is about: appended, removed, durable, committed, in
+ *   a snapshot, applied. Changes of the members by such an entry, or on a host of the conflict.
+ * - `election`: elections in the terms of the conflict, and the last one before it; leaders that stepped
+ *   down. If the conflict is about an election, also votes and candidacies of these terms.
  * - `host`: crashes, restarts, pauses, damage and stops of the hosts of the conflict.
- * - `fault`: faults of the plan that were in force. They are not steps, so the causal past does not contain them.
- * - `object`: transitions of the lock, barrier or key that the conflict is about, above all those of its token, session and generation.
- * - `message`: the senders of the messages that the conflict's steps received; other answers that such a step counted; the last messages between the hosts of
- *   the conflict, except heartbeats; lost messages (`messages.ts`).
+ * - `fault`: faults of the plan that were in force. They are not steps, so the causal past does not contain
+ *   them.
+ * - `object`: transitions of the lock, barrier or key that the conflict is about, above all those of its
+ *   token, session and generation.
+ * - `message`: the senders of the messages that the conflict's steps received; other answers that such a step
+ *   counted; the last messages between the hosts of the conflict, except heartbeats; lost messages
+ *   (`messages.ts`).
  * - `near`: the last steps before the conflict, only to fill up a story of fewer than five.
  */
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
@@ -137,8 +141,8 @@ function ofObject(observation: Observation, s: Subject): Weighed | null {
 }
 
 /**
- * Requests and answers of clients. Other operations on the same object have small weights, because there are many. Clients and tokens of the conflict add
- * weight.
+ * Requests and answers of clients. Other operations on the same object have small weights, because there are
+ * many. Clients and tokens of the conflict add weight.
  */
 function ofClient(observation: Observation, mine: boolean, s: Subject): Weighed | null {
   const { kind, id, op } = observation as { kind: string; id?: unknown; op?: unknown };
@@ -159,7 +163,8 @@ function ofClient(observation: Observation, mine: boolean, s: Subject): Weighed 
 const byKind: Weigh = { ...entry, ...election, ...host };
 
 /**
- * Weighs an observation of the causal past by the rules `operation`, `entry`, `election`, `host` and `object`; null: it does not matter.
+ * Weighs an observation of the causal past by the rules `operation`, `entry`, `election`, `host` and
+ * `object`; null: it does not matter.
  * @param mine whether the host that made it is one of the conflict
  */
 export function weigh(observation: Observation, mine: boolean, subject: Subject): Weighed | null {
@@ -175,8 +180,8 @@ export function weigh(observation: Observation, mine: boolean, subject: Subject)
 }
 
 /**
- * These events of a host lose weight for each second between them and the conflict, up to a maximum. Pauses do not, because they may last until the
- * conflict.
+ * These events of a host lose weight for each second between them and the conflict, up to a maximum. Pauses
+ * do not, because they may last until the conflict.
  */
 const fadingPerSecond = 4;
 const fadingMax = 30;
@@ -194,7 +199,8 @@ const betweenGain = 26;
 
 /**
  * The weight that an observation has lost.
- * @param beforeUs its time before the first step of the conflict. If it came after that step, this is negative, and the observation gains weight
+ * @param beforeUs its time before the first step of the conflict. If it came after that step, this is
+ *   negative, and the observation gains weight
  */
 export function faded({ kind }: Observation, beforeUs: number): number {
   if (!fading.has(kind) || beforeUs === 0) return 0;

@@ -6,7 +6,10 @@ import { story as schema } from '../result/result.ts';
 import { sentenceMax, storySentence } from './step.ts';
 import type { Finding } from '../../properties/finding.ts';
 
-/** n1 acknowledges entry 8 before it is durable, n0 commits it, and n1 loses it in a power cut. n2 is not involved. */
+/**
+ * n1 acknowledges entry 8 before it is durable, n0 commits it, and n1 loses it in a power cut. n2 is not
+ * involved.
+ */
 function lostEntry() {
   const run = new RecordBuilder(3, 4);
   const asked = run.step(3, {

@@ -1,9 +1,10 @@
 /**
- * The story of a violation: five to twelve steps from the causal past of the observations that conflict, each as a sentence, in the order of the run.
- * Terminal, JUnit, Markdown and pages show the same steps with the same numbers.
+ * The story of a violation: five to twelve steps from the causal past of the observations that conflict, each
+ * as a sentence, in the order of the run. Terminal, JUnit, Markdown and pages show the same steps with the
+ * same numbers.
  *
- * All steps happened before the conflict in the sense of `causality.ts`, so they may have led to it. Faults of the plan come from outside, and are
- * added. `rules.ts` decides which steps matter.
+ * All steps happened before the conflict in the sense of `causality.ts`, so they may have led to it. Faults
+ * of the plan come from outside, and are added. `rules.ts` decides which steps matter.
  */
 import type { Observation } from '../../core/observe.ts';
 import { causalPast, causesOf } from '../../properties/run/causality.ts';
@@ -98,7 +99,10 @@ function buildProgramStory(record: RunRecord, conflict: readonly ConflictStep[],
   return inOrder(record, [...found, ...reported], []);
 }
 
-/** Faults of the network between hosts of the cause, up to the step that decides. If that is a request, up to its answer. */
+/**
+ * Faults of the network between hosts of the cause, up to the step that decides. If that is a request, up to
+ * its answer.
+ */
 function networkFaults(
   { steps, faults, ...run }: RunRecord,
   why: readonly { readonly step: number; readonly decides?: true; readonly waitedUntil?: number }[],
@@ -128,8 +132,8 @@ const ruleOf: { readonly [K in HappeningKind]: StoryRule } = {
 };
 
 /**
- * The last steps of the servers of the conflict, if the run ended with the violation. Their state at that time belongs to the conflict, even if no message
- * had reported it.
+ * The last steps of the servers of the conflict, if the run ended with the violation. Their state at that
+ * time belongs to the conflict, even if no message had reported it.
  */
 function lastSteps(record: RunRecord, conflict: readonly ConflictStep[], finding: Finding): number[] {
   const { steps, servers } = record;
@@ -149,7 +153,10 @@ function isWaiting(conflict: readonly ConflictStep[]): boolean {
   return kind === 'invoked' || (kind === 'completed' && outcome === 'info');
 }
 
-/** Earlier transitions of the object in the last step of the conflict, for example the arrival that tripped the barrier. */
+/**
+ * Earlier transitions of the object in the last step of the conflict, for example the arrival that tripped
+ * the barrier.
+ */
 function didBefore({ record, conflict, subject }: StorySources): Candidate[] {
   const { step, observation: reported } = conflict.at(-1)!;
   const observed = observationsOf(record, step).map(({ observation }) => observation);
@@ -218,7 +225,10 @@ function operationText(
     : observationText(record, step, observation);
 }
 
-/** Applies the rules about observations. Every replica reports a transition when it applies the entry, and only the first report counts. */
+/**
+ * Applies the rules about observations. Every replica reports a transition when it applies the entry, and
+ * only the first report counts.
+ */
 function observed({ record, causes, past, conflict, subject }: StorySources): Candidate[] {
   const { steps, observations } = record;
   const from = steps.at[conflict[0]!.step]!;
@@ -261,7 +271,10 @@ function observed({ record, causes, past, conflict, subject }: StorySources): Ca
   ];
 }
 
-/** Transitions that change the holder of a lock or the generation of a barrier. The last ones before the conflict show the state that it is about. */
+/**
+ * Transitions that change the holder of a lock or the generation of a barrier. The last ones before the
+ * conflict show the state that it is about.
+ */
 const changesOwner = /^(lock(Granted|Freed)|barrier(Tripped|Broken|Moved))$/;
 /** Two, because the last one may belong to the conflict itself. */
 const changesMax = 2;
@@ -293,7 +306,8 @@ function strongest(found: readonly Candidate[]): Candidate[] {
 }
 
 /**
- * Chooses the steps with the greatest weights, and the latest of equal ones. Each rule has a maximum. Steps that matter little only fill a story up to five.
+ * Chooses the steps with the greatest weights, and the latest of equal ones. Each rule has a maximum. Steps
+ * that matter little only fill a story up to five.
  * @param reported the number of steps that the story has already
  */
 function choose(
@@ -338,7 +352,10 @@ function near({ record, past, conflict }: StorySources, chosen: readonly Candida
   return found;
 }
 
-/** The last faults in force around the conflict, if possible those that affect its hosts. Crashes are steps of their hosts already. */
+/**
+ * The last faults in force around the conflict, if possible those that affect its hosts. Crashes are steps of
+ * their hosts already.
+ */
 function faultsInForce({ record, conflict, subject }: StorySources): StoryFault[] {
   const { steps, faults } = record;
   const from = steps.at[conflict[0]!.step]!;

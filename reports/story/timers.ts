@@ -1,6 +1,6 @@
 /**
- * Timers of programs that ran between two observations that conflict. Such a timer is the most likely reason for the conflict, and its line is the place to
- * look at.
+ * Timers of programs that ran between two observations that conflict. Such a timer is the most likely reason
+ * for the conflict, and its line is the place to look at.
  */
 import type { StorySources } from './conflict.ts';
 import type { Candidate } from './rules.ts';
@@ -11,8 +11,8 @@ const placesMax = 2;
 const weight = 63;
 
 /**
- * The last run of each timer between the first and the last step of the conflict. Timeouts come before intervals, which are mostly routine, and rare timers
- * before frequent ones.
+ * The last run of each timer between the first and the last step of the conflict. Timeouts come before
+ * intervals, which are mostly routine, and rare timers before frequent ones.
  */
 export function timersBetween(sources: Omit<StorySources, 'causes' | 'subject'>): Candidate[] {
   const { record, past, conflict } = sources;

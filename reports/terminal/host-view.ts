@@ -1,4 +1,7 @@
-/** A host as it stands at an event, told for people: its process's state first, then disk, clocks, timers, links. */
+/**
+ * A host as it stands at an event, told for people: its process's state first, then disk, clocks, timers,
+ * links.
+ */
 import { columns, exact, hanging, instant } from '../words/figures.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Style } from '../words/style.ts';

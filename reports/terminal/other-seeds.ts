@@ -1,4 +1,7 @@
-/** Whether a violation is gone after a change of the code, or only hidden: the same faults and operations were run with other seeds. */
+/**
+ * Whether a violation is gone after a change of the code, or only hidden: the same faults and operations were
+ * run with other seeds.
+ */
 import { counted, exact } from '../words/figures.ts';
 
 interface Count {

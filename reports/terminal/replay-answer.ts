@@ -1,6 +1,6 @@
 /**
- * The answer of a replay: the same run · the code changed and it still violates · the code changed and it holds now. A fourth is an alarm:
- * the code is the same and the run is not.
+ * The answer of a replay: the same run · the code changed and it still violates · the code changed and it
+ * holds now. A fourth is an alarm: the code is the same and the run is not.
  */
 import { counted, exact } from '../words/figures.ts';
 
@@ -28,13 +28,17 @@ export interface RunFacts {
 
 export type ReplayAnswer = 'same' | 'still-violates' | 'violates-another' | 'holds-now' | 'nondeterministic';
 
-/** Decides the answer. Equal hashes and checkpoints are the same run, whatever the files; a violation of the recorded property belongs to it. */
+/**
+ * Decides the answer. Equal hashes and checkpoints are the same run, whatever the files; a violation of the
+ * recorded property belongs to it.
+ */
 export function replayAnswer({ recorded, replayed }: ReplayFacts): ReplayAnswer {
   const violated = replayed.violation?.property;
   const same =
     recorded.hash === replayed.hash && firstDifference(recorded.checkpoints, replayed.checkpoints) === null;
   if (same && violated === recorded.property) return 'same';
-  // A run that ends where the host's patience does has no hash, and the machine's speed decides whether it comes to that.
+  // A run that ends where the host's patience does has no hash, and the machine's speed decides whether it
+  // comes to that.
   if (recorded.digest === replayed.digest && recorded.hash !== null) return 'nondeterministic';
   if (violated === undefined) return 'holds-now';
   return violated === recorded.property ? 'still-violates' : 'violates-another';

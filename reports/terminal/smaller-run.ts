@@ -8,7 +8,8 @@ import { advice, formatViolation } from './why.ts';
 
 export interface Search {
   /**
-   * `complete`: nothing more can be removed. `work`, `time`: a limit was reached. `not-shown`: the violation did not occur again. `lost`: a run did not end.
+   * `complete`: nothing more can be removed. `work`, `time`: a limit was reached. `not-shown`: the violation
+   * did not occur again. `lost`: a run did not end.
    */
   readonly ended: 'complete' | 'work' | 'time' | 'interrupted' | 'not-shown' | 'lost';
   /** How many runs were tried, if that is known. */

@@ -1,6 +1,6 @@
 /**
- * The text of a campaign for the terminal: first the verdict, then the evidence, then the next command. Pure functions from plain data to
- * lines. Times are virtual unless they say "wall".
+ * The text of a campaign for the terminal: first the verdict, then the evidence, then the next command. Pure
+ * functions from plain data to lines. Times are virtual unless they say "wall".
  */
 import { rollup, sum as sumOf } from 'd3-array';
 import { counted, duration, exact, hanging, label, short, columns, wrap } from '../words/figures.ts';
@@ -56,7 +56,10 @@ function mark(tally: ScenarioTally, style: Style): string {
   return tally.seeds < tally.planned ? style.faint('·') : style.good('✓');
 }
 
-/** A progress bar with the rate, for a terminal's last line; `done` of `planned` seeds of the scenario at work. */
+/**
+ * A progress bar with the rate, for a terminal's last line; `done` of `planned` seeds of the scenario at
+ * work.
+ */
 export function formatProgress(at: {
   readonly scenario: string;
   readonly done: number;
@@ -139,7 +142,10 @@ function formatTrouble(trouble: Trouble, what: string, style: Style, more: reado
   ];
 }
 
-/** An error in what a scenario's author wrote outside its processes (a property, a workload), or of the testbed: the trace tells which. */
+/**
+ * An error in what a scenario's author wrote outside its processes (a property, a workload), or of the
+ * testbed: the trace tells which.
+ */
 function whereItBroke({ scenario, file, seed, trace }: Trouble, traces: boolean): string[] {
   if (traces && trace !== null) return [...trace.split('\n').map((line) => `  ${line}`), ''];
   return [`  See where:  ${seedCommand('run', scenario, file)} --seed ${seed} --debug`, ''];
@@ -150,7 +156,10 @@ function formatLostRepros({ reproLost }: CampaignTally): string[] {
   return [...wrap(`Repro files are missing: ${reproLost} Replay these seeds by number.`, columns), ''];
 }
 
-/** The summary: verdict, then what was watched, what the weather did, what was reached, the hash, what to type next. */
+/**
+ * The summary: verdict, then what was watched, what the weather did, what was reached, the hash, what to type
+ * next.
+ */
 export function formatSummary(campaign: CampaignTally, style: Style): string[] {
   return [
     ...wrap(verdictSentence(campaign), columns).map((line, i) =>
@@ -288,7 +297,10 @@ function totals(
   );
 }
 
-/** Faults and reaches that were never tried: by name if coverage is judged, otherwise as a count. Then the undecided searches. */
+/**
+ * Faults and reaches that were never tried: by name if coverage is judged, otherwise as a count. Then the
+ * undecided searches.
+ */
 function openSentences(campaign: CampaignTally): string[] {
   const missed = campaign.scenarios.filter(coverageMissed);
   const unjudged = campaign.scenarios.filter(

@@ -1,6 +1,6 @@
 /**
- * A violation told: the sentence, the observations that conflict, the faults in force, the story of what led to it, and the
- * command that runs it again.
+ * A violation told: the sentence, the observations that conflict, the faults in force, the story of what led
+ * to it, and the command that runs it again.
  */
 import { counted, exact, hanging, instant, label, wrap, columns } from '../words/figures.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
@@ -23,7 +23,10 @@ const maxHostsFocused = 3;
 /** What to type next, as the last lines. */
 type NextSteps = (violation: ExplainedViolation) => readonly string[];
 
-/** Tells a violation that several seeds may show; `runs` is the number of seeds of its scenario that were done. */
+/**
+ * Tells a violation that several seeds may show; `runs` is the number of seeds of its scenario that were
+ * done.
+ */
 export function formatKind(
   kind: ViolationKind,
   runs: number,
@@ -73,7 +76,10 @@ function replayHere(violation: ExplainedViolation): string[] {
   ];
 }
 
-/** Options for the replay to stop at the event, with the hosts involved. If a step of the story decides, these are its event and its hosts. */
+/**
+ * Options for the replay to stop at the event, with the hosts involved. If a step of the story decides, these
+ * are its event and its hosts.
+ */
 function debugOptions(violation: ExplainedViolation): string {
   const { finding, lastEvents, story = [] } = violation;
   const deciding = story.find(({ decides }) => decides === true);

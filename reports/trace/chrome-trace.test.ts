@@ -4,7 +4,10 @@ import type { ChromeEvent } from './chrome-trace.ts';
 import { readByEngine } from './chrome-trace.test-support.ts';
 import { RecordBuilder } from '../../properties/run/run-record.test-support.ts';
 
-/** Two servers and a client: an election, two writes at once, a pause, a crash, a partition, a lost message and one that arrives twice. */
+/**
+ * Two servers and a client: an election, two writes at once, a pause, a crash, a partition, a lost message
+ * and one that arrives twice.
+ */
 function smallRun(): RecordBuilder {
   const run = new RecordBuilder(2, 3);
   run.step(0, { at: 10, observed: [{ kind: 'started' }, { kind: 'termChanged', term: 1 }] });

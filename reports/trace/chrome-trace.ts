@@ -1,12 +1,15 @@
 /**
- * A recorded run in the Trace Event Format of Chrome ("JSON Object Format"), which Perfetto (https://ui.perfetto.dev), speedscope and the DevTools read.
+ * A recorded run in the Trace Event Format of Chrome ("JSON Object Format"), which Perfetto
+ * (https://ui.perfetto.dev), speedscope and the DevTools read.
  *
- * Each node and client is a process, the faults of the plan are one more: roles and terms, crashes and pauses, operations and faults are complete
- * events ("X") on threads of it. Messages are flow events ("s", "f") between one-microsecond events of sender and receiver; lost ones an instant
- * ("i") at the sender. Timestamps are microseconds of virtual time.
+ * Each node and client is a process, the faults of the plan are one more: roles and terms, crashes and
+ * pauses, operations and faults are complete events ("X") on threads of it. Messages are flow events ("s",
+ * "f") between one-microsecond events of sender and receiver; lost ones an instant ("i") at the sender.
+ * Timestamps are microseconds of virtual time.
  *
- * A run may have millions of messages. At most 200,000 are drawn: those within a second of the violation, then those of its causal past, the
- * latest first, then any. The others are counted, a counter ("C") a host and two thousandth of the run.
+ * A run may have millions of messages. At most 200,000 are drawn: those within a second of the violation,
+ * then those of its causal past, the latest first, then any. The others are counted, a counter ("C") a host
+ * and two thousandth of the run.
  */
 import { group } from 'd3-array';
 import { causalPast, causesOf } from '../../properties/run/causality.ts';

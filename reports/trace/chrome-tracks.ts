@@ -1,6 +1,6 @@
 /**
- * The spans of a recorded run: leaders and their terms, crashes and pauses, operations of clients, and faults. Spans of one track never overlap, because
- * trace viewers need that within a thread.
+ * The spans of a recorded run: leaders and their terms, crashes and pauses, operations of clients, and
+ * faults. Spans of one track never overlap, because trace viewers need that within a thread.
  */
 import { hostSpans } from '../../properties/run/host-states.ts';
 import { askedOperations } from '../../properties/run/operations.ts';

@@ -8,7 +8,10 @@ interface ReadEvent {
   readonly clock: Readonly<Record<string, number>>;
 }
 
-/** Reads a log as ShiViz does: the first line is the expression, and each match is an event (js/model/parser.js). */
+/**
+ * Reads a log as ShiViz does: the first line is the expression, and each match is an event
+ * (js/model/parser.js).
+ */
 function read(log: string): ReadEvent[] {
   const [expression, delimiter, ...rest] = log.split('\n');
   expect(expression).toBe(shivizExpression);

@@ -1,13 +1,15 @@
 /**
- * A recorded run as a log for ShiViz (https://bestchai.bitbucket.io/shiviz/), which draws who heard what from whom: each step with its vector clock.
+ * A recorded run as a log for ShiViz (https://bestchai.bitbucket.io/shiviz/), which draws who heard what from
+ * whom: each step with its vector clock.
  *
- * The file is as ShiViz takes it for upload: its first line is the regular expression that reads the log, the second, empty, is the delimiter of
- * several executions, and the rest is the log, two lines a step:
+ * The file is as ShiViz takes it for upload: its first line is the regular expression that reads the log, the
+ * second, empty, is the delimiter of several executions, and the rest is the log, two lines a step:
  *
  *     4.182 s #3911 deliver: recovered term 3 and a log up to 117
  *     n2 {"n0":412,"n2":977}
  *
- * A host's own count begins with 1 and rises by one a step, as ShiViz demands. Clocks leave out hosts that were not heard of.
+ * A host's own count begins with 1 and rises by one a step, as ShiViz demands. Clocks leave out hosts that
+ * were not heard of.
  */
 import { causalPast, causesOf, vectorClocks } from '../../properties/run/causality.ts';
 import { exact, instant } from '../words/figures.ts';
@@ -21,7 +23,9 @@ import type { Finding } from '../../properties/finding.ts';
 /** The regular expression that reads the log, in ShiViz' syntax (and JavaScript's). */
 export const shivizExpression = String.raw`(?<date>\S+ s) #(?<seq>\d+) (?<kind>\S+): (?<event>.*)\n(?<host>\S+) (?<clock>\{.*\})`;
 
-/** Steps that a log holds at most: ShiViz draws each as a circle, and more than a few thousand are no picture. */
+/**
+ * Steps that a log holds at most: ShiViz draws each as a circle, and more than a few thousand are no picture.
+ */
 export const shivizStepsMax = 10_000;
 
 const observationsListed = 3;
@@ -29,8 +33,9 @@ const observationsListed = 3;
 const dull = new Set(['fsyncStarted', 'recordsWritten', 'journaled', 'applied', 'folderSynced']);
 
 /**
- * The log. Of a run of more than 10,000 steps the last ones that led to the finding, or of a run that held the last ones; how many are left out
- * stands in a line of its own, which the expression passes over. Clocks then count the steps that are there, and order them as the run did.
+ * The log. Of a run of more than 10,000 steps the last ones that led to the finding, or of a run that held
+ * the last ones; how many are left out stands in a line of its own, which the expression passes over. Clocks
+ * then count the steps that are there, and order them as the run did.
  */
 export function shivizLog(record: RunRecord, finding: Finding | null): string {
   const { steps, hosts } = record;

@@ -5,7 +5,10 @@ export function shellWord(word: string): string {
   return /^[A-Za-z0-9_./:@%+=,-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 
-/** A test that runs a scenario: its file as people type it, and its own name, without those of the suites around it; empty where that is not known. */
+/**
+ * A test that runs a scenario: its file as people type it, and its own name, without those of the suites
+ * around it; empty where that is not known.
+ */
 export interface ScenarioTest {
   readonly file: string;
   readonly name: string;
@@ -40,8 +43,8 @@ export interface FailingRun {
 }
 
 /**
- * The commands that replay a violation, with their labels: the run that is shown, and the whole run if that one was shrunk. Without a repro, a shrunk run
- * cannot be replayed, because no seed draws it.
+ * The commands that replay a violation, with their labels: the run that is shown, and the whole run if that
+ * one was shrunk. Without a repro, a shrunk run cannot be replayed, because no seed draws it.
  */
 export function replayCommands(
   run: FailingRun & { readonly shrunkFrom?: Pick<FailingRun, 'seed' | 'repro'> },
@@ -52,7 +55,10 @@ export function replayCommands(
   return repro === null ? [whole] : [['Replay', replayCommand({ ...run, test: undefined })], whole];
 }
 
-/** Replays a violation: by its test where one ran it, from its repro, or from scenario and seed where there is none. */
+/**
+ * Replays a violation: by its test where one ran it, from its repro, or from scenario and seed where there is
+ * none.
+ */
 export function replayCommand(run: FailingRun): string {
   if (run.test !== undefined) return testCommand(run.test, run.seed);
   if (run.repro === null) return `${seedCommand('replay', run.scenario, run.file)} --seed ${run.seed}`;
@@ -60,7 +66,10 @@ export function replayCommand(run: FailingRun): string {
   return run.isOtherSeed === true ? `${replay} --seed ${run.seed}` : replay;
 }
 
-/** Finds a violation again in any checkout: by its test or its seed, without a repro. Of a shrunk run, the whole one. */
+/**
+ * Finds a violation again in any checkout: by its test or its seed, without a repro. Of a shrunk run, the
+ * whole one.
+ */
 export function rerunCommand(
   run: FailingRun & { readonly shrunkFrom?: Pick<FailingRun, 'seed'> },
   eventLimitMs?: number,

@@ -1,4 +1,7 @@
-/** An observation of a host, as the rest of a sentence that begins with its name: `n2` "appended entry 118 (term 3)". */
+/**
+ * An observation of a host, as the rest of a sentence that begins with its name: `n2` "appended entry 118
+ * (term 3)".
+ */
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { exact } from './figures.ts';
@@ -168,7 +171,8 @@ const world = {
 const words: Words = { ...raft, ...locks, ...barriers, ...clients, ...programs, ...world };
 
 /**
- * Tells an observation, without its host's name; one of an unknown kind by its fields. Values are cut at 40 characters and hold no control characters.
+ * Tells an observation, without its host's name; one of an unknown kind by its fields. Values are cut at 40
+ * characters and hold no control characters.
  * @param run whose hosts the observation names
  */
 export function formatObservation(observation: Observation, run: RunHosts): string {

@@ -41,7 +41,10 @@ export function isWhole({ before, after }: Pick<ShrunkFrom, 'before' | 'after'>)
   );
 }
 
-/** With as many faults and operations as before, a run may still be shorter. So the sentence speaks of what it contains. */
+/**
+ * With as many faults and operations as before, a run may still be shorter. So the sentence speaks of what it
+ * contains.
+ */
 export function shrunkSentence(from: ShrunkFrom): string {
   const limit = from.isSmallest ? '' : ' A limit ended the search, so a smaller one may exist.';
   const { without = [] } = from;

@@ -26,7 +26,10 @@ export function stepText(record: RunRecord, step: number): string {
   return `went on: ${text ?? steps.kind[step]!}`;
 }
 
-/** An observation with what else is known of it: what was asked in an operation that got no answer, what a power cut took. */
+/**
+ * An observation with what else is known of it: what was asked in an operation that got no answer, what a
+ * power cut took.
+ */
 export function observationText(record: RunRecord, step: number, observation: Observation): string {
   const { kind, id, outcome, power } = observation as { readonly [field: string]: unknown };
   const text = formatObservation(observation, record);

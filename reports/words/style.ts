@@ -1,6 +1,7 @@
 /**
- * Colour, used for meaning only and never alone: each coloured mark is also a word or a sign. What is painted carries marks, which `printed` turns into
- * the codes of terminals: so it can tell our codes from those in texts of users, which stay text.
+ * Colour, used for meaning only and never alone: each coloured mark is also a word or a sign. What is painted
+ * carries marks, which `printed` turns into the codes of terminals: so it can tell our codes from those in
+ * texts of users, which stay text.
  */
 import picocolors from 'picocolors';
 import { logLines } from './visible-text.ts';
@@ -17,7 +18,10 @@ export interface Style {
   strong(text: string): string;
 }
 
-/** Code points that are no characters, and free for use within a program (Unicode 16.0, 23.7): one begins each colour, one ends it. */
+/**
+ * Code points that are no characters, and free for use within a program (Unicode 16.0, 23.7): one begins each
+ * colour, one ends it.
+ */
 const begin = { bad: '\ufdd0', warn: '\ufdd1', good: '\ufdd2', faint: '\ufdd3', strong: '\ufdd4' } as const;
 const end = '\ufddf';
 const painted = /([\ufdd0-\ufdd4])([^\ufdd0-\ufddf]*)\ufddf/g;
@@ -49,7 +53,8 @@ export function printed(lines: readonly string[]): string {
 }
 
 /**
- * Whether to use colour: on a terminal, unless `NO_COLOR` (any text but the empty one), `--no-color` or a dumb terminal says otherwise.
+ * Whether to use colour: on a terminal, unless `NO_COLOR` (any text but the empty one), `--no-color` or a
+ * dumb terminal says otherwise.
  */
 export function wantsColour(
   isTerminal: boolean,

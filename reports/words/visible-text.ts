@@ -1,12 +1,16 @@
-/** Texts of unknown origin for files and logs that others parse: escaped (core/text/visible.ts) and bounded. */
+/**
+ * Texts of unknown origin for files and logs that others parse: escaped (core/text/visible.ts) and bounded.
+ */
 import { escapeOf, misleading, visible } from '../../core/text/visible.ts';
 import { exact } from './figures.ts';
 
 export { visible };
 
 /**
- * The same for the log of a CI job, where runners take lines for commands: GitHub's those that begin with `::error`, whatever stands before in blanks, and
- * what has `##[error]` in it; Azure's `##vso[task.complete]`, TeamCity's `##teamcity[…]`. The first of the signs is written as JavaScript writes it.
+ * The same for the log of a CI job, where runners take lines for commands: GitHub's those that begin with
+ * `::error`, whatever stands before in blanks, and what has `##[error]` in it; Azure's
+ * `##vso[task.complete]`, TeamCity's `##teamcity[…]`. The first of the signs is written as JavaScript writes
+ * it.
  */
 export function logLines(text: string): string {
   return visible(text)
@@ -14,7 +18,10 @@ export function logLines(text: string): string {
     .replace(/#(?=#\w*\[)/gu, '\\u0023');
 }
 
-/** A JSON document whose text holds nothing of that either: the same data for who parses it. @param indent blanks a level */
+/**
+ * A JSON document whose text holds nothing of that either: the same data for who parses it.
+ * @param indent blanks a level
+ */
 export function plainJson(value: unknown, indent = 0): string {
   // Such characters stand within texts only, where a reference means the same.
   return JSON.stringify(value, null, indent)

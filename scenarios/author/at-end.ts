@@ -1,4 +1,7 @@
-/** Properties that are functions of the clients' module: each runs at the end of a run, and rejects if something is wrong. */
+/**
+ * Properties that are functions of the clients' module: each runs at the end of a run, and rejects if
+ * something is wrong.
+ */
 import { evidence } from '../../properties/finding.ts';
 import type { Property } from '../../properties/property.ts';
 
@@ -12,8 +15,9 @@ export function isAtEnd(property: Property): property is AtEndProperty {
 }
 
 /**
- * A property that is a plain assertion. A client calls the function once, after all faults are healed and all calls have ended. If the function throws or
- * rejects, that is a violation. It may wait or retry while the services recover, for up to half a minute of virtual time.
+ * A property that is a plain assertion. A client calls the function once, after all faults are healed and all
+ * calls have ended. If the function throws or rejects, that is a violation. It may wait or retry while the
+ * services recover, for up to half a minute of virtual time.
  * @param name a function that the clients' module exports; also the id of the property
  */
 export function atEnd(name: string): AtEndProperty {

@@ -18,7 +18,10 @@ import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 const SERVERS_MAX = 64;
 /** Longest virtual time of a run: one day. */
 const LONGEST_MS = 86_400_000;
-/** Time after the faults for `atEnd` functions; half of it is for calls that hang. The run ends as soon as the functions have ended. */
+/**
+ * Time after the faults for `atEnd` functions; half of it is for calls that hang. The run ends as soon as the
+ * functions have ended.
+ */
 const JUDGED_MS = 60_000;
 const fields: NamesOf<ScenarioSpec> = {
   name: true,

@@ -1,6 +1,6 @@
 /**
- * Draws the plan of a seed: everything about a run that is decided before it starts. Each part draws from its own random stream, so a change to one part
- * (one more client, another fault) does not change the others.
+ * Draws the plan of a seed: everything about a run that is decided before it starts. Each part draws from its
+ * own random stream, so a change to one part (one more client, another fault) does not change the others.
  *
  * | stream | decides |
  * |---|---|
@@ -65,7 +65,10 @@ function drawOrder(servers: number, random: Stream): number[] {
   return order;
 }
 
-/** Whether these hosts are a minority of every group, or of all servers if there are no groups. The other hosts can then make progress. */
+/**
+ * Whether these hosts are a minority of every group, or of all servers if there are no groups. The other
+ * hosts can then make progress.
+ */
 export function isMinority(
   hosts: readonly number[],
   servers: number,
@@ -77,7 +80,10 @@ export function isMinority(
   );
 }
 
-/** The servers whose durable data may be damaged in this run: at least one, and at most a minority of every group; none if no fault damages data. */
+/**
+ * The servers whose durable data may be damaged in this run: at least one, and at most a minority of every
+ * group; none if no fault damages data.
+ */
 function drawAtlas(
   source: PlanSource,
   seed: number,
@@ -117,7 +123,10 @@ function drawServersOfQuorum(
   return order.filter((host) => !away.includes(host));
 }
 
-/** Draws a majority of undamaged servers, of each group if there are several, and each client with probability 3/4. The first client is always in. */
+/**
+ * Draws a majority of undamaged servers, of each group if there are several, and each client with probability
+ * 3/4. The first client is always in.
+ */
 function drawQuorum(
   servers: number,
   groups: readonly Group[] | undefined,

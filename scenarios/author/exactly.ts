@@ -27,8 +27,8 @@ import { hostNamesOf } from './host-names.ts';
 import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
 
 /**
- * All that happens in a run. Hosts have the names that reports show: servers n0, n1 …, clients c0, c1 …, or the names that the system gives them. Times are
- * in milliseconds of virtual time, and may have fractions.
+ * All that happens in a run. Hosts have the names that reports show: servers n0, n1 …, clients c0, c1 …, or
+ * the names that the system gives them. Times are in milliseconds of virtual time, and may have fractions.
  */
 export interface ExactRun {
   readonly servers: number;
@@ -48,7 +48,10 @@ export interface ExactRun {
   readonly messageMs?: number;
   /** How long every fsync takes. Default: the shortest time of the scenario. */
   readonly fsyncMs?: number;
-  /** Permanent behaviour of links, as in `scenario()`, for a run that needs noise. Default: no message is lost, copied or held back by chance. */
+  /**
+   * Permanent behaviour of links, as in `scenario()`, for a run that needs noise. Default: no message is
+   * lost, copied or held back by chance.
+   */
   readonly network?: Partial<NetworkPlan>;
   /** A varying duration of fsyncs, as in `scenario()`. */
   readonly fsync?: DelaySpec;
@@ -152,9 +155,11 @@ const messageFields: NamesOf<ExactMessage> = {
 };
 
 /**
- * The same system and properties in a run where only this happens: for a test that keeps a bug fixed. What `run` leaves open, such as election timeouts, is
- * drawn from the seed, so that `expectHolds(exactly(…), { seeds: 50 })` tries it with 50 different choices.
- * @throws ScenarioError (`BAD_SCENARIO`) if the scenario cannot run this, with the entry and the reason: `operations[1]: …`
+ * The same system and properties in a run where only this happens: for a test that keeps a bug fixed. What
+ * `run` leaves open, such as election timeouts, is drawn from the seed, so that
+ * `expectHolds(exactly(…), { seeds: 50 })` tries it with 50 different choices.
+ * @throws ScenarioError (`BAD_SCENARIO`) if the scenario cannot run this, with the entry and the reason:
+ *   `operations[1]: …`
  */
 export function exactly(scenario: Scenario, run: ExactRun): Scenario {
   return new Exactly(scenario, run).scenario();

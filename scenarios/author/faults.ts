@@ -8,8 +8,10 @@ function isNemesis(item: Fault | Nemesis): item is Nemesis {
 }
 
 /**
- * The fault classes of a scenario, each once. If a quorum is healed first, the class that cuts off the other hosts is included.
- * @throws ScenarioError if an item is not a fault, if two classes have the same id, or if nothing draws a class
+ * The fault classes of a scenario, each once. If a quorum is healed first, the class that cuts off the other
+ * hosts is included.
+ * @throws ScenarioError if an item is not a fault, if two classes have the same id, or if nothing draws a
+ *   class
  */
 export function flattenFaults(
   scenario: string,

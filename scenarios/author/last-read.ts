@@ -1,6 +1,7 @@
 /**
- * Operations as templates. A plan is drawn before anything has happened, so a compare-and-set in it cannot contain a version. It contains a placeholder for
- * the version that the client saw last, which is replaced when the operation is invoked.
+ * Operations as templates. A plan is drawn before anything has happened, so a compare-and-set in it cannot
+ * contain a version. It contains a placeholder for the version that the client saw last, which is replaced
+ * when the operation is invoked.
  */
 
 /** Placeholder for the version that this client last saw of the key (0 before it saw any). */
@@ -9,7 +10,10 @@ export const LAST_READ = 'last-read';
 /** Placeholder for the last token that this client got for the lock (0 before any). */
 export const LAST_TOKEN = 'last-token';
 
-/** Placeholders for the last creation index of the barrier that this client saw, and for the generation to arrive in next. */
+/**
+ * Placeholders for the last creation index of the barrier that this client saw, and for the generation to
+ * arrive in next.
+ */
 export const LAST_CREATION = 'last-creation';
 export const LAST_GENERATION = 'last-generation';
 

@@ -7,7 +7,10 @@ export interface Reach {
   readonly sentence: string;
   /** Watch all groups of a run together. Default: each group separately, and the hits are added. */
   readonly acrossGroups?: boolean;
-  /** @param stats counters of the world at the current observation. Call it only in handlers, because the world does not exist earlier */
+  /**
+   * @param stats counters of the world at the current observation. Call it only in handlers, because the
+   *   world does not exist earlier
+   */
   watch(
     hit: () => void,
     stats: () => WorldStats,

@@ -1,4 +1,7 @@
-/** The types of a scenario: its system, load, faults and properties. `scenario()` in define.ts checks and completes what an author wrote. */
+/**
+ * The types of a scenario: its system, load, faults and properties. `scenario()` in define.ts checks and
+ * completes what an author wrote.
+ */
 import type { Group } from '../../core/groups/host.ts';
 import type { Envelope, Observation, Outcome } from '../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../core/ports.ts';
@@ -12,7 +15,10 @@ import type { Reach } from './reach.ts';
 /** A fixed number, or a range [min, max] from which each seed draws. */
 export type Range = number | readonly [min: number, max: number];
 
-/** Ends an operation. `place`: log index where it took effect, 0 if unknown. `session` and `number` identify the request, 0 without. */
+/**
+ * Ends an operation. `place`: log index where it took effect, 0 if unknown. `session` and `number` identify
+ * the request, 0 without.
+ */
 export type Done = (
   id: number,
   outcome: Outcome,
@@ -22,17 +28,29 @@ export type Done = (
   number?: number,
 ) => void;
 
-/** Reports that an operation waits (in a queue, at a barrier) since the entry at `place`. Called at most once, before the operation ends. */
+/**
+ * Reports that an operation waits (in a queue, at a barrier) since the entry at `place`. Called at most once,
+ * before the operation ends.
+ */
 export type Waits = (id: number, place: number) => void;
 
-/** Starts an extra operation that the client needs for a given one. It becomes part of the history and ends by `done` with the returned id. */
+/**
+ * Starts an extra operation that the client needs for a given one. It becomes part of the history and ends by
+ * `done` with the returned id.
+ */
 export type Ask = (operation: unknown, group?: number) => number;
 
-/** A client: a process that also executes operations, and ends each exactly once through `done`. It may use the timer keys 0–59. */
+/**
+ * A client: a process that also executes operations, and ends each exactly once through `done`. It may use
+ * the timer keys 0–59.
+ */
 export interface ClientProcess extends Process {
   /** @param group group that the operation is for; 0 if the system has only one */
   invoke(id: number, operation: unknown, group: number): void;
-  /** Calls a function that judges the system at the end (`atEnd`). @param ended receives the thrown error, or null, and what to do about it */
+  /**
+   * Calls a function that judges the system at the end (`atEnd`).
+   * @param ended receives the thrown error, or null, and what to do about it
+   */
   judge?(name: string, ended: (error: unknown, advice?: readonly string[]) => void): void;
 }
 
@@ -50,15 +68,18 @@ export interface System<C = unknown> {
   readonly servers?: number;
   /** Names of the functions that its clients have, if known before a run. */
   readonly functions?: () => { readonly of: string; readonly names: readonly string[] } | null;
-  /** Names of its servers, in order; its clients are then client-1, client-2 … Default: n0, n1 … and c0, c1 … */
+  /**
+   * Names of its servers, in order; its clients are then client-1, client-2 … Default: n0, n1 … and c0, c1 …
+   */
   readonly hostNames?: readonly string[];
   /** Most servers that it can run; absent: any number. */
   readonly serversMax?: number;
   /** Draws the system's configuration for a seed (batch limit …). */
   configure?(random: Random, servers: number): C;
   /**
-   * Draws the groups of a run, for a system that runs several on the same hosts. They never change during the run. Observations must carry the number of
-   * the group, and its files must be in a folder with that name (`2/…`). Default: one group of all servers.
+   * Draws the groups of a run, for a system that runs several on the same hosts. They never change during the
+   * run. Observations must carry the number of the group, and its files must be in a folder with that name
+   * (`2/…`). Default: one group of all servers.
    */
   groups?(random: Random, servers: number): readonly Group[];
   /** @param groups the groups of this run; empty if the system draws none */
@@ -74,11 +95,15 @@ export interface System<C = unknown> {
   /** Without a codec, messages are hashed as plain data and cannot be sent as bytes. */
   readonly codec?: Codec;
   /**
-   * Part of the paths of files that have their own checksum (snapshots), so that each is valid or invalid as a whole. Damage may hit them as soon as they
-   * are durable. Other files are damaged only in the part that was durable before the last fsync of their folder.
+   * Part of the paths of files that have their own checksum (snapshots), so that each is valid or invalid as
+   * a whole. Damage may hit them as soon as they are durable. Other files are damaged only in the part that
+   * was durable before the last fsync of their folder.
    */
   readonly rotsAtOnce?: string;
-  /** Names that faults may aim at (`leader`, `follower`, `most-behind`), computed from observations. Created anew for each run. */
+  /**
+   * Names that faults may aim at (`leader`, `follower`, `most-behind`), computed from observations. Created
+   * anew for each run.
+   */
   selectors?(
     groups: readonly Group[],
   ): Selectors & { observe(observation: Observation, envelope: Envelope, kind: string): void };
@@ -135,25 +160,29 @@ export interface ScenarioSpec {
   readonly clients?: Range;
   /** How long faults may start. */
   readonly durationMs: number;
-  /** Lengths of the healed phases. Default 0; with a `progress` property, the bound + 1 s each; with `atEnd()`, up to a minute after all is healed. */
+  /**
+   * Lengths of the healed phases. Default 0; with a `progress` property, the bound + 1 s each; with
+   * `atEnd()`, up to a minute after all is healed.
+   */
   readonly healMs?: { readonly quorum: number; readonly all: number };
   /** Number of seeds from which coverage is judged (default 50). */
   readonly minSeeds?: number;
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- a scenario does not care about its system's configuration type
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- any configuration will do
   readonly process: System<any> | ((ports: Ports) => Process);
   readonly workload?: Workload;
   /** Fault classes that draw their own episodes, or nemeses (crashes(), partitions() …). */
   readonly faults?: readonly (Fault | Nemesis)[];
   /**
-   * Permanent behaviour of links. Missing fields are drawn for each seed: up to 2 % of messages each are lost, duplicated, reordered; of `services()` up to
-   * 0.01 %. With `{ lossPpm: 0 }` only faults lose messages.
+   * Permanent behaviour of links. Missing fields are drawn for each seed: up to 2 % of messages each are
+   * lost, duplicated, reordered; of `services()` up to 0.01 %. With `{ lossPpm: 0 }` only faults lose
+   * messages.
    */
   readonly network?: Partial<NetworkPlan>;
   /** Duration of an fsync (default 0.1–1 ms, one in 200 up to 20 ms more). */
   readonly fsync?: DelaySpec;
   /**
-   * Bound of the clocks' drift in ppm (default 10,000: 1 %). Each host draws its drift within it. Clocks of `services()` drift only if you set it, or by a
-   * fault.
+   * Bound of the clocks' drift in ppm (default 10,000: 1 %). Each host draws its drift within it. Clocks of
+   * `services()` drift only if you set it, or by a fault.
    */
   readonly rhoPpm?: number;
   readonly properties: readonly Property[];

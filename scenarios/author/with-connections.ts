@@ -25,7 +25,8 @@ export interface ConnectedSystem<C = unknown> extends Omit<System<C>, 'process' 
 }
 
 /**
- * Makes a system of processes that use connections: messages arrive in order and exactly once, or the connection breaks and both ends are notified.
+ * Makes a system of processes that use connections: messages arrive in order and exactly once, or the
+ * connection breaks and both ends are notified.
  *
  * ```ts
  * process: withConnections(({ connect, node }) => ({

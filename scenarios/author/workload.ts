@@ -1,4 +1,7 @@
-/** Workloads: operations on the versioned registers, drawn by weight. All written values of a run are distinct, so a read identifies the write that it saw. */
+/**
+ * Workloads: operations on the versioned registers, drawn by weight. All written values of a run are
+ * distinct, so a read identifies the write that it saw.
+ */
 import { drawExponential, type Words } from '../../sim/distributions.ts';
 import { checkNames } from './check-names.ts';
 import type { ClientPlan, PlannedOperation, Range, Workload } from './scenario.ts';
@@ -17,21 +20,32 @@ export interface Mix {
 export interface MixOptions {
   /** Number of keys `k0` …, shared by all clients (default 1–24). */
   readonly keys?: Range;
-  /** Mean time between operations in ms, exponentially distributed: after the previous one ended (closed loop) or began (open loop). Default 10–200. */
+  /**
+   * Mean time between operations in ms, exponentially distributed: after the previous one ended (closed loop)
+   * or began (open loop). Default 10–200.
+   */
   readonly thinkMs?: Range;
-  /** `closed`: one operation at a time. `open`: start operations whether or not earlier ones have ended. `drawn` (default): one client in three is open. */
+  /**
+   * `closed`: one operation at a time. `open`: start operations whether or not earlier ones have ended.
+   * `drawn` (default): one client in three is open.
+   */
   readonly mode?: 'closed' | 'open' | 'drawn';
   /** Operations in one burst of an open loop; bursts come about every two seconds (default 8–160). */
   readonly burst?: Range;
   /** Mean time between operations in µs instead of `thinkMs`, for fractions of a ms. */
   readonly thinkUs?: number;
-  /** If set, the first client always runs a closed loop, and about this often asks for leadership to move to a server drawn at random. */
+  /**
+   * If set, the first client always runs a closed loop, and about this often asks for leadership to move to a
+   * server drawn at random.
+   */
   readonly transferEveryMs?: Range;
 }
 
 /** Mean time between the bursts of an open loop. */
 const BURST_EVERY_US = 2_000_000;
-/** A client draws at most one operation for each millisecond of the run, but this many are always allowed … */
+/**
+ * A client draws at most one operation for each millisecond of the run, but this many are always allowed …
+ */
 const OPERATIONS_FLOOR = 20_000;
 /** … and never more than this, so that the plan of a run of hours fits into memory. */
 const OPERATIONS_CEILING = 1_000_000;
@@ -41,7 +55,10 @@ export function operationsMax(totalUs: number): number {
   return Math.min(OPERATIONS_CEILING, Math.max(OPERATIONS_FLOOR, Math.ceil(totalUs / 1_000)));
 }
 
-/** Draws operations of a closed loop until its client is busy for the whole run. @param draw adds operations, and says how long they take */
+/**
+ * Draws operations of a closed loop until its client is busy for the whole run.
+ * @param draw adds operations, and says how long they take
+ */
 export function closedLoop(totalUs: number, draw: (operations: PlannedOperation[]) => number): ClientPlan {
   const operations: PlannedOperation[] = [];
   const most = operationsMax(totalUs);
@@ -50,8 +67,8 @@ export function closedLoop(totalUs: number, draw: (operations: PlannedOperation[
 }
 
 /**
- * Spreads a workload over the groups of a run. Each operation goes to a drawn group; operations under a lock go to the group of the lock. An operation that
- * names a server (`target`) gets a voter of its group.
+ * Spreads a workload over the groups of a run. Each operation goes to a drawn group; operations under a lock
+ * go to the group of the lock. An operation that names a server (`target`) gets a voter of its group.
  * @throws RangeError if the system has no groups
  */
 export function acrossGroups(workload: Workload): Workload {
@@ -120,7 +137,8 @@ export function mix(weights: Mix, options: MixOptions = {}): Workload {
       const openOnes = common.below(clients + 1);
       const meanUs = thinkUs ?? drawRange(thinkMs, random) * 1_000;
       const open = mode === 'open' || (mode === 'drawn' && client < openOnes && random.below(2) === 0);
-      // An operator waits until one transfer ends before it asks for the next. Several transfers in a row would block writes for too long.
+      // An operator waits until one transfer ends before it asks for the next. Several transfers in a row
+      // would block writes for too long.
       const isOperator = client === 0 && transferEveryMs !== undefined;
       const operations: PlannedOperation[] = [];
       // One string object for each key: its hash is computed only once.

@@ -58,7 +58,8 @@ describe('each section', () => {
       for (const { id, unit, spread } of figures) {
         expect(spread.samples, id).toBeGreaterThan(0);
         expect(Number.isFinite(spread.median), id).toBe(true);
-        // A small share can be below the noise, two followers may commit while the leader's own disk stalls, and some bugs need no fault.
+        // A small share can be below the noise, two followers may commit while the leader's own disk stalls,
+        // and some bugs need no fault.
         const mayBeNothing =
           unit === 'percentOfRun' || unit === 'leftAfterShrinking' || id.endsWith('-fsyncs');
         if (!mayBeNothing) expect(spread.median, id).toBeGreaterThan(0);

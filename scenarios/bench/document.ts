@@ -1,4 +1,7 @@
-/** Converts the figures to a JSON document. Field names end in their units. Under `schema` 1, existing fields keep their names and meanings. */
+/**
+ * Converts the figures to a JSON document. Field names end in their units. Under `schema` 1, existing fields
+ * keep their names and meanings.
+ */
 import type { BuildIdentity } from '../project/build-identity.ts';
 import type { Distribution, Figure, Measured, Section } from './section.ts';
 
@@ -12,7 +15,10 @@ export interface RunFacts {
   readonly seeds: number;
 }
 
-/** `{ schema, version, commit, node, machine, repeats, seeds, held, sections: { NAME: { about, figures, distributions, notes?, violations } } }` */
+/**
+ * `{ schema, version, commit, node, machine, repeats, seeds,
+ * held, sections: { NAME: { about, figures, distributions, notes?, violations } } }`
+ */
 export function toBenchDocument(
   { identity, cpu, cores, repeats, seeds }: RunFacts,
   results: ReadonlyMap<Section, Measured>,
@@ -47,7 +53,10 @@ function ofWorlds({ id, label, virtualMs, missed, histogramMs }: Distribution): 
   return { id, label, virtualMs, missed, histogram };
 }
 
-/** The name of the unit is the key of the spread: `{ id, label, pairsPerSecond: { samples, min, p25, median, p75, max } }`. */
+/**
+ * The name of the unit is the key of the spread: `{ id, label, pairsPerSecond: { samples, min, p25, median,
+ * p75, max } }`.
+ */
 function toDocument({ id, label, unit, spread }: Figure): object {
   return { id, label, [unit]: spread };
 }

@@ -10,7 +10,9 @@ const WORLDS = 1_000;
 /** Number of worlds between two checks for an interruption. */
 const WORLDS_A_BREATH = 25;
 
-/** For the process of a section that measures its heap. The young generation is that of a campaign's workers. */
+/**
+ * For the process of a section that measures its heap. The young generation is that of a campaign's workers.
+ */
 export const heapFlags = ['--expose-gc', '--max-semi-space-size=32', largeFromTheBeginning];
 
 /** Runs 1,000 worlds. @param prefix of the ids of the figures */

@@ -1,11 +1,13 @@
 /**
- * `npm run bench`: measures speed, section by section. No figure is a pass or a failure, but figures are void if a world did too little.
+ * `npm run bench`: measures speed, section by section. No figure is a pass or a failure, but figures are void
+ * if a world did too little.
  *
  * - `--only checker,host`, `--repeats`, `--seeds` and `--json` as in `stormglass consensus-bench`.
  * - `--only-chaos` is short for `--only standard-chaos`.
  * - `--clients 64 --bytes 100 --seconds 0.6` is the load of the section `host`.
  * - `--bugs vote-not-persisted,no-fence` are the planted bugs for the section `shrink`, instead of all.
- * - An argument without an option is a folder of recorded histories for the section `checker` (checker/recorded.ts).
+ * - An argument without an option is a folder of recorded histories for the section `checker`
+ *   (checker/recorded.ts).
  * - `--renew` commits the hash of standard-chaos. Use it only after a change that is meant to change runs.
  */
 import { writeFileSync } from 'node:fs';

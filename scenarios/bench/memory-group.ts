@@ -1,6 +1,7 @@
 /**
- * Runs three replicas in memory, in one process and without a simulated world, to measure the core alone. Messages are delivered in the order of sending, an fsync completes
- * after its event, and time advances by one microsecond for each event.
+ * Runs three replicas in memory, in one process and without a simulated world, to measure the core alone.
+ * Messages are delivered in the order of sending, an fsync completes after its event, and time advances by
+ * one microsecond for each event.
  */
 import type { ClientMessage } from '../../core/client-messages.ts';
 import type { Operation } from '../../core/machine/operations.ts';
@@ -18,7 +19,10 @@ interface MemoryFile {
 
 const FILE_BYTES = 65_536;
 
-/** Files as growing arrays, durable at once. New files reuse the memory of removed ones, like pages of a real cache. */
+/**
+ * Files as growing arrays, durable at once. New files reuse the memory of removed ones, like pages of a real
+ * cache.
+ */
 class MemoryDisk implements Disk {
   readonly #files = new Map<string, MemoryFile>();
   readonly #room: Uint8Array[] = [];
@@ -202,7 +206,10 @@ export class MemoryGroup {
     return this.#answers;
   }
 
-  /** Sends all operations at once and waits for the answers. If an operation has to wait, its last answer counts, or the first if there is no other yet. */
+  /**
+   * Sends all operations at once and waits for the answers. If an operation has to wait, its last answer
+   * counts, or the first if there is no other yet.
+   */
   ask(operations: readonly Operation[]): readonly unknown[] {
     const floor = this.#number;
     const commands = operations.map((op) => {

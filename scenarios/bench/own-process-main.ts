@@ -1,4 +1,7 @@
-/** Entry of a process that measures: calls `measure` of the file that its first argument names, and sends the result. */
+/**
+ * Entry of a process that measures: calls `measure` of the file that its first argument names, and sends the
+ * result.
+ */
 import { pathToFileURL } from 'node:url';
 import { tuneEngine } from '../campaign/engine.ts';
 import { built } from './own-process.ts';

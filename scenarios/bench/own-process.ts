@@ -1,6 +1,7 @@
 /**
- * Measures in a new process. The engine optimizes code for what it has seen, so earlier work in the same process would change figures severalfold. A new process also has
- * a clean heap, its own flags of Node, and only the code that it needs.
+ * Measures in a new process. The engine optimizes code for what it has seen, so earlier work in the same
+ * process would change figures severalfold. A new process also has a clean heap, its own flags of Node, and
+ * only the code that it needs.
  */
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

@@ -29,8 +29,9 @@ const OWN = 'dispatch';
 
 /**
  * Runs `work` under the profiler, and returns the share of each part of the code.
- * @param partOf returns the part of a function by its name and the place of its source; `null`: none. A sample counts for the innermost function on the stack that has a part.
- *   Garbage collection is a function without a file, `(garbage collector)`
+ * @param partOf returns the part of a function by its name and the place of its source; `null`: none. A
+ *   sample counts for the innermost function on the stack that has a part. Garbage collection is a function
+ *   without a file, `(garbage collector)`
  * @returns share of all samples by part, 0 … 1, without functions that have no part
  */
 export function sharesOf(

@@ -44,7 +44,10 @@ export function groupOf(name: string, url: string): string | null {
   return (propertyGroups.find((group) => group.family === family && family !== undefined) ?? sharedGroup).id;
 }
 
-/** A property has a file of its own, with its id as the name. Files that properties of a family share begin with its name: `barrier-states`. */
+/**
+ * A property has a file of its own, with its id as the name. Files that properties of a family share begin
+ * with its name: `barrier-states`.
+ */
 function familyOf(file: string): string | undefined {
   if (/^raft\/[^/]+$/.test(file)) return 'raft';
   if (file.startsWith('history/linearizability/')) return 'histories';

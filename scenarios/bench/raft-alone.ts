@@ -1,6 +1,6 @@
 /**
- * Measures Raft alone: three replicas in one process, driven through `step`, with 16-byte commands and three machines that apply them. No checkers and no simulated
- * world.
+ * Measures Raft alone: three replicas in one process, driven through `step`, with 16-byte commands and three
+ * machines that apply them. No checkers and no simulated world.
  */
 import { crc32c, getU32, putU32 } from '../../core/bytes.ts';
 import { limits, timings } from '../../core/errors.ts';

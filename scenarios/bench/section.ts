@@ -174,7 +174,11 @@ export async function figuresOf(measuring: Measuring, measures: readonly Measure
   return figures;
 }
 
-/** How many things a second `round` does. @param each things of a round @param warmUp rounds that are not measured */
+/**
+ * How many things a second `round` does.
+ * @param each things of a round
+ * @param warmUp rounds that are not measured
+ */
 export function ratePerSecond(things: number, each: number, warmUp: number, round: () => void): number {
   for (let i = 0; i < warmUp; i += 1) round();
   const startedAt = performance.now();

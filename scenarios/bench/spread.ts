@@ -1,4 +1,7 @@
-/** Statistics of measurements: medians and quartiles, because the fastest run is too optimistic, and other processes distort the mean. */
+/**
+ * Statistics of measurements: medians and quartiles, because the fastest run is too optimistic, and other
+ * processes distort the mean.
+ */
 import { bin, max, min, quantile, range } from 'd3-array';
 
 /** Quantiles of repeated measurements, in their unit. */

@@ -6,7 +6,8 @@ import { InputError } from '../input/input-error.ts';
 
 /**
  * Makes an empty temporary folder.
- * @returns the folder, and a function that removes it. It is also removed when the process exits, for example after a second Ctrl-C
+ * @returns the folder, and a function that removes it. It is also removed when the process exits, for example
+ *   after a second Ctrl-C
  * @throws InputError TEMP_NOT_WRITABLE
  */
 export function makeTemporaryFolder(): { readonly folder: string; readonly remove: () => void } {

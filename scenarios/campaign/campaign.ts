@@ -1,7 +1,8 @@
 /**
- * A campaign runs every seed of every scenario in long-lived workers. Results are added up in the order of the tasks (scenario by scenario, seed
- * by seed), not in the order of arrival, so that the outcome does not depend on the number of workers. Under a time limit each seed runs in all
- * scenarios before the next seed starts, so that no scenario is left out.
+ * A campaign runs every seed of every scenario in long-lived workers. Results are added up in the order of
+ * the tasks (scenario by scenario, seed by seed), not in the order of arrival, so that the outcome does not
+ * depend on the number of workers. Under a time limit each seed runs in all scenarios before the next seed
+ * starts, so that no scenario is left out.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addLedTo, addSeed, emptyTally, noCounts } from '../../reports/result/tally.ts';
@@ -56,7 +57,10 @@ export interface CampaignWatch {
   onSeed?(scenario: number, virtualUs: number, violated: boolean): void;
   /** The first violation of the campaign has its story. Reports can show it while other seeds still run. */
   onFirstStory?(kind: ViolationKind): void;
-  /** All seeds of a scenario have ended; called in the order of the scenarios, and not before the story of an earlier violation. */
+  /**
+   * All seeds of a scenario have ended; called in the order of the scenarios, and not before the story of an
+   * earlier violation.
+   */
   onScenario?(tally: ScenarioTally): void;
   /** Keeps the repro of a violation; returns its path, null where it is not kept. */
   keep?(repro: Repro): string | null;
@@ -71,7 +75,10 @@ export function shardSeeds(
   return { count, seed: (i) => first + i * shard.of + (shard.index - 1) };
 }
 
-/** Describes the scenarios of some sources. A worker loads them, because it can be terminated if a file never finishes loading. */
+/**
+ * Describes the scenarios of some sources. A worker loads them, because it can be terminated if a file never
+ * finishes loading.
+ */
 export async function describeSources(
   sources: readonly Source[],
   acquire: AcquireWorker,
@@ -172,7 +179,9 @@ class Campaign {
   readonly #workers = new Set<RunWorker>();
   readonly #arrived = new Map<number, Arrival>();
   readonly #withoutStory: PendingStory[] = [];
-  /** The first violation, while it waits for its story. Undefined: there is none yet. Null: it has its story. */
+  /**
+   * The first violation, while it waits for its story. Undefined: there is none yet. Null: it has its story.
+   */
   #first: PendingStory | null | undefined;
   /** Scenarios that have ended meanwhile. */
   #ended: ScenarioTally[] = [];
@@ -230,7 +239,10 @@ class Campaign {
     return this.#tally;
   }
 
-  /** Starts the other workers, unless the campaign is over by then: each takes about half a second of a core to load. */
+  /**
+   * Starts the other workers, unless the campaign is over by then: each takes about half a second of a core
+   * to load.
+   */
   async #help(first: Promise<void>, workers: number): Promise<void> {
     await Promise.race([first, sleep(helpAfterMs, undefined, { ref: false })]);
     if (this.#stopped || this.#next >= this.#end) return;
@@ -324,8 +336,9 @@ class Campaign {
   }
 
   /**
-   * Runs the seed of a lost worker again in another worker. If the run ends this time, the machine was only slow. Else `process-alive` is
-   * violated, at the last event that the second run reported. Null when the campaign is stopping.
+   * Runs the seed of a lost worker again in another worker. If the run ends this time, the machine was only
+   * slow. Else `process-alive` is violated, at the last event that the second run reported. Null when the
+   * campaign is stopping.
    */
   async #runLostAgain(task: number, lost: WorkerLost): Promise<Arrival | null> {
     const { ref } = this.#description(task);
@@ -478,7 +491,10 @@ export async function orLost<T>(work: Promise<T>): Promise<T | WorkerLost> {
   }
 }
 
-/** The result of a run whose worker was lost: `process-alive` is violated at that event, or at the last sign of life. */
+/**
+ * The result of a run whose worker was lost: `process-alive` is violated at that event, or at the last sign
+ * of life.
+ */
 export function lifelessResult(
   ref: ScenarioRef,
   seed: number,

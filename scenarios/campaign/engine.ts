@@ -5,18 +5,21 @@ import { setFlagsFromString } from 'node:v8';
 export const largeFromTheBeginning = '--min-semi-space-size=16';
 
 /**
- * Always allocates new objects in the young generation, in the whole process, from its first worker on. By default V8 learns which places in the code create
- * long-lived objects, and allocates those in the old generation. The objects of a world live as long as the world, so V8 learns that for worlds. But a dead
- * old object keeps everything that it refers to alive until the next full collection. Hundreds of short worlds were copied and promoted that way, which took
- * half of the time to set up a world.
+ * Always allocates new objects in the young generation, in the whole process, from its first worker on. By
+ * default V8 learns which places in the code create long-lived objects, and allocates those in the old
+ * generation. The objects of a world live as long as the world, so V8 learns that for worlds. But a dead old
+ * object keeps everything that it refers to alive until the next full collection. Hundreds of short worlds
+ * were copied and promoted that way, which took half of the time to set up a world.
  *
- * Also remembers sixteen object shapes, not four, at each place that reads a field, because there are about as many types of messages, commands and
- * observations. Long worlds run a few per cent faster.
+ * Also remembers sixteen object shapes, not four, at each place that reads a field, because there are about
+ * as many types of messages, commands and observations. Long worlds run a few per cent faster.
  *
- * Also gives workers a young generation that is large from the beginning. It would grow only after many collections. Short worlds of services run a twentieth faster.
+ * Also gives workers a young generation that is large from the beginning. It would grow only after many
+ * collections. Short worlds of services run a twentieth faster.
  *
- * Only for campaigns and benchmarks: a user's test runner and a server keep the defaults. More inlining (four times V8's limit) made long worlds a ninth faster
- * but campaigns a quarter slower, because most code that they run is not optimized yet.
+ * Only for campaigns and benchmarks: a user's test runner and a server keep the defaults. More inlining (four
+ * times V8's limit) made long worlds a ninth faster but campaigns a quarter slower, because most code that
+ * they run is not optimized yet.
  */
 export function tuneEngine(): void {
   setFlagsFromString('--no-allocation-site-pretenuring');

@@ -21,7 +21,9 @@ interface OtherSeedsOutcome {
   readonly unfinished: number | null;
 }
 
-/** @throws InputError if the scenario cannot run the plan; Error if a run failed outside the simulated world */
+/**
+ * @throws InputError if the scenario cannot run the plan; Error if a run failed outside the simulated world
+ */
 export async function askOtherSeeds(worker: RunWorker, task: OtherSeedsTask): Promise<OtherSeedsOutcome> {
   const { ref, pinned, found, runs, watchdogMs, onTried } = task;
   let soFar: OtherSeedsOutcome = { tried: { runs: 0, violated: 0, example: null }, unfinished: 1 };

@@ -1,4 +1,6 @@
-/** A replay whose worker stops answering. Only an event that is seen twice without an end counts as endless. */
+/**
+ * A replay whose worker stops answering. Only an event that is seen twice without an end counts as endless.
+ */
 import { describe, expect, test } from 'vitest';
 import { WorkerLost } from './worker-thread.ts';
 import type { AcquireWorker } from './worker-thread.ts';

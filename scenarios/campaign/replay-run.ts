@@ -1,4 +1,7 @@
-/** Runs one seed again, from a repro or from its number, in a worker with the same time limits as in a campaign. */
+/**
+ * Runs one seed again, from a repro or from its number, in a worker with the same time limits as in a
+ * campaign.
+ */
 import type { Finding } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
 import type { ReplayFacts } from '../../reports/terminal/replay-answer.ts';
@@ -34,8 +37,8 @@ export interface ReplayOptions extends Pick<
 }
 
 /**
- * The result of a replay, with what was requested. For a run that never ended, `page` covers the time before the endless event, and is missing if that event
- * is not known.
+ * The result of a replay, with what was requested. For a run that never ended, `page` covers the time before
+ * the endless event, and is missing if that event is not known.
  */
 export interface Replayed
   extends RunHosts, Pick<RanReply, 'result' | 'history' | 'exports' | 'page' | 'whatIf' | 'notPrinted'> {
@@ -44,7 +47,10 @@ export interface Replayed
   readonly drawn: { readonly plan: ScenarioPlan; readonly seedEpoch: number } | null;
 }
 
-/** @throws InputError if the scenario can no longer be loaded; Error if the run failed outside the simulated world. */
+/**
+ * @throws InputError if the scenario can no longer be loaded; Error if the run failed outside the simulated
+ *   world.
+ */
 export async function replayRun(options: ReplayOptions, acquire: AcquireWorker): Promise<Replayed> {
   const { ref, seed, repro, watchdogMs, onEvents } = options;
   const pinned: Pinned | null = repro === null ? null : pinnedOf(repro);
@@ -80,7 +86,10 @@ function replayedOf(reply: RanReply, known: RunHosts & Pick<Replayed, 'drawn'>):
   return { ...known, result, ended: true, history, exports, page, whatIf, notPrinted };
 }
 
-/** Requests a run that is known to end, with a larger time limit. Its trace was already reported. Null if its worker is lost again. */
+/**
+ * Requests a run that is known to end, with a larger time limit. Its trace was already reported. Null if its
+ * worker is lost again.
+ */
 async function askPatiently(
   worker: RunWorker,
   request: ReplayRequest,
@@ -157,7 +166,8 @@ async function recordBefore(
     if (reply.type !== 'ran') throw unexpected(reply);
     return { ...replayed, page: reply.page };
   } catch (error) {
-    // Lost again at events that had ended before, so the machine is slow. The result is known, but the page is missing.
+    // Lost again at events that had ended before, so the machine is slow. The result is known, but the page
+    // is missing.
     if (!(error instanceof WorkerLost)) throw error;
     return replayed;
   } finally {

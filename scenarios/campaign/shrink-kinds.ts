@@ -1,6 +1,6 @@
 /**
- * Shrinks the violations that a campaign tells: for each kind, the one of the lowest seed. They share a limit of processor time. A violation for which no smaller run is
- * found in its share is told as it was found.
+ * Shrinks the violations that a campaign tells: for each kind, the one of the lowest seed. They share a limit
+ * of processor time. A violation for which no smaller run is found in its share is told as it was found.
  */
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
 import type { Search } from '../../reports/terminal/smaller-run.ts';
@@ -20,11 +20,15 @@ export interface ShrinkKindsOptions {
   readonly refs: ReadonlyMap<string, ScenarioRef>;
   readonly workers: number;
   readonly watchdogMs: number;
-  /** Processor time for all violations together. On a busy machine, little can be done in a given wall time. */
+  /**
+   * Processor time for all violations together. On a busy machine, little can be done in a given wall time.
+   */
   readonly cpuMs: number;
   /** Called with each smaller run of a violation. */
   readonly onSmaller: (kind: ViolationKind, smaller: SmallerRun) => void;
-  /** Writes the repro of a shrunk run; `seed` is the one in which the violation was found. Returns its path. */
+  /**
+   * Writes the repro of a shrunk run; `seed` is the one in which the violation was found. Returns its path.
+   */
   readonly keep: (repro: Repro, seed: number) => string;
 }
 
@@ -38,7 +42,10 @@ export function canShrink({ told }: ViolationKind): boolean {
   return told.finding.rule !== undefined;
 }
 
-/** Adds the smallest run to each kind of violation for which one is found. Returns what came of each search, in the order of the kinds. */
+/**
+ * Adds the smallest run to each kind of violation for which one is found. Returns what came of each search,
+ * in the order of the kinds.
+ */
 export async function shrinkKinds(
   tally: CampaignTally,
   options: ShrinkKindsOptions,

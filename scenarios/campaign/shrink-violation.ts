@@ -1,4 +1,7 @@
-/** Shrinks a failing run in a worker, with limits of time. The smallest run so far is kept whole, whatever happens to the worker. */
+/**
+ * Shrinks a failing run in a worker, with limits of time. The smallest run so far is kept whole, whatever
+ * happens to the worker.
+ */
 import type { StoryCalls } from '../../reports/story/programs/calls-of-story.ts';
 import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
 import type { SeedCount } from '../shrink/other-seeds.ts';
@@ -25,12 +28,17 @@ interface ShrinkTask extends FoundRun {
 /** Why a search ended without an answer of its worker. */
 type Stopped = 'time' | 'interrupted' | 'lost';
 
-/** `none`: the worker was stopped before it had found a smaller run. `stopped`: after that. How many runs it had tried is then not known. */
+/**
+ * `none`: the worker was stopped before it had found a smaller run. `stopped`: after that. How many runs it
+ * had tried is then not known.
+ */
 export type ShrinkOutcome =
   | (ShrinkAnswer & { readonly otherSeeds?: SeedCount; readonly stopped?: Stopped })
   | { readonly answer: 'none'; readonly reason: Stopped; readonly lost?: WorkerLost };
 
-/** @throws InputError if the scenario cannot run the plan; Error if a run failed outside the simulated world */
+/**
+ * @throws InputError if the scenario cannot run the plan; Error if a run failed outside the simulated world
+ */
 export async function shrinkViolation(
   task: ShrinkTask,
   acquire: AcquireWorker,

@@ -1,11 +1,15 @@
-/** Requests served in the main thread. In a file of its own, so that the main thread loads the simulator only when it needs it. */
+/**
+ * Requests served in the main thread. In a file of its own, so that the main thread loads the simulator only
+ * when it needs it.
+ */
 import type { AcquireWorker } from './worker-thread.ts';
 import { loadRef } from '../project/load-scenario.ts';
 import { heartbeats, type Part } from './worker-messages.ts';
 import { WorkerService } from './worker-service.ts';
 
 /**
- * Runs requests in this thread, so that a debugger can stop in them. An event that never ends is not detected.
+ * Runs requests in this thread, so that a debugger can stop in them. An event that never ends is not
+ * detected.
  * @param onBeforeLast called right before the last event of a replay with `until`
  */
 export function workerInThisThread(onBeforeLast: () => void): AcquireWorker {

@@ -1,12 +1,16 @@
 /**
- * Decides whether a worker without a heartbeat is stuck. On a busy machine its thread waits for a processor, and so do other
- * processes that it waits for. So only processor time counts, and time in which the thread slept: a file may wait for something that never comes.
+ * Decides whether a worker without a heartbeat is stuck. On a busy machine its thread waits for a processor,
+ * and so do other processes that it waits for. So only processor time counts, and time in which the thread
+ * slept: a file may wait for something that never comes.
  */
 import type { Worker } from 'node:worker_threads';
 import { threadTimeMs } from '../run/thread-time.ts';
 import { heartbeats } from './worker-messages.ts';
 
-/** Making files and pages of a run always ends, but takes longer for a long run: the limit is multiplied by this. */
+/**
+ * Making files and pages of a run always ends, but takes longer for a long run: the limit is multiplied by
+ * this.
+ */
 const reportFactor = 30;
 /** Sleep counts as a part of its length, because files and other threads are slower on a busy machine. */
 const sleepPart = 1 / 4;

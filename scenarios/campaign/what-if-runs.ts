@@ -25,7 +25,10 @@ export async function withWhatIf(
   return whatIf === undefined ? page : { ...page, whatIf: await whatIfInWorkers(whatIf, runs, acquire) };
 }
 
-/** Executes all runs of a question and adds up the results. @throws InputError if the scenario can no longer be loaded */
+/**
+ * Executes all runs of a question and adds up the results.
+ * @throws InputError if the scenario can no longer be loaded
+ */
 export async function whatIfInWorkers(
   question: WhatIfQuestion,
   { ref, workers, watchdogMs, onRun }: WhatIfRuns,

@@ -1,6 +1,6 @@
 /**
- * Requests of the main thread and replies of a worker, as plain data. Functions cannot be sent to a worker, so scenarios are sent as references: by name for
- * the catalogue, by file and export for a user's scenario.
+ * Requests of the main thread and replies of a worker, as plain data. Functions cannot be sent to a worker,
+ * so scenarios are sent as references: by name for the catalogue, by file and export for a user's scenario.
  */
 import type { StoryCalls } from '../../reports/story/programs/calls-of-story.ts';
 import type { Finding } from '../../properties/finding.ts';
@@ -30,7 +30,10 @@ export interface RecordedHistory {
   readonly operations: readonly RecordedOperation[];
   /** Observed ends of sessions, as operations without a client. */
   readonly sessionEnds: readonly RecordedOperation[];
-  /** The models by which the scenario judges the history. `builtIn`: exactly the built-in model of that name, not a variant and not a user's. */
+  /**
+   * The models by which the scenario judges the history. `builtIn`: exactly the built-in model of that name,
+   * not a variant and not a user's.
+   */
   readonly judgedBy: readonly { readonly name: string; readonly builtIn: boolean }[];
 }
 
@@ -45,7 +48,10 @@ export interface FoundRun {
 
 export type Request =
   | { readonly type: 'describe'; readonly sources: readonly Source[] }
-  /** Without a story. `verify`: run the seed twice more in lockstep. `locate`: report each event, to find one that does not end; slower. */
+  /**
+   * Without a story. `verify`: run the seed twice more in lockstep. `locate`: report each event, to find one
+   * that does not end; slower.
+   */
   | {
       readonly type: 'run';
       readonly ref: ScenarioRef;
@@ -96,7 +102,9 @@ export type Request =
     })
   /** Runs the same faults and operations with other seeds. A `seed-begins` message comes before each run. */
   | (FoundRun & { readonly type: 'other-seeds'; readonly runsMax: number; readonly eventsMax: number })
-  /** Write the run as a test that shows this violation. `eventsMax`: of all runs that look for a simple form. */
+  /**
+   * Write the run as a test that shows this violation. `eventsMax`: of all runs that look for a simple form.
+   */
   | (FoundRun & { readonly type: 'write-test'; readonly eventsMax: number })
   /** Runs schedules of a small world. Without any, it completes the bounds. */
   | {
@@ -151,7 +159,10 @@ export type Reply =
   /** An error outside the simulated world. */
   | { readonly type: 'failed'; readonly message: string; readonly trace: string };
 
-/** Messages of a worker before its reply: a part of a trace; the smallest run so far; the counts so far, and the seed that runs next. */
+/**
+ * Messages of a worker before its reply: a part of a trace; the smallest run so far; the counts so far, and
+ * the seed that runs next.
+ */
 export type Part =
   | { readonly type: 'traced'; readonly events: readonly TracedEvent[] }
   | (SmallerRun & { readonly type: 'smaller' })
@@ -161,9 +172,10 @@ export type Part =
 export type ThreadState = { readonly type: 'busy' } | { readonly type: 'rested' };
 
 /**
- * Slots of the shared life signs of a worker: a count that rises while it runs, and the virtual time reached, in ms. With `locate` also the number of the
- * current event (0: none yet), its host, and the part of its time below one ms. `telling` is 1 when the run is over and its reports are being made. `thread` is
- * the worker's thread, as the system knows it.
+ * Slots of the shared life signs of a worker: a count that rises while it runs, and the virtual time reached,
+ * in ms. With `locate` also the number of the current event (0: none yet), its host, and the part of its time
+ * below one ms. `telling` is 1 when the run is over and its reports are being made. `thread` is the worker's
+ * thread, as the system knows it.
  */
 export const heartbeats = {
   beats: 0,

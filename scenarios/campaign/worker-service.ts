@@ -1,4 +1,7 @@
-/** Handles the requests of the main thread: one reply for each. It does not use threads, so tests can call it directly. */
+/**
+ * Handles the requests of the main thread: one reply for each. It does not use threads, so tests can call it
+ * directly.
+ */
 import { recordInto } from '../../properties/history/history-handlers.ts';
 import { HistoryRecorder } from '../../properties/history/history.ts';
 import { isLinearizability } from '../../properties/history/linearizability/linearizable.ts';
@@ -61,7 +64,10 @@ export class WorkerService {
     return new Promise((resolve) => void this.serve(request, resolve));
   }
 
-  /** Sends the reply as soon as it is ready. Work that a process left to the runtime runs right after, and may never end. */
+  /**
+   * Sends the reply as soon as it is ready. Work that a process left to the runtime runs right after, and may
+   * never end.
+   */
   async serve(request: Request, give: (reply: Reply) => void): Promise<void> {
     this.#beat(0);
     Atomics.store(this.#life, heartbeats.telling, 0);
@@ -300,8 +306,9 @@ function checkFit(scenario: Scenario, pinned: Pinned): void {
 }
 
 /**
- * Some errors of a user appear only when a plan is drawn (a fault aims at an unknown selector), when a run is checked (a property returns no state), or when
- * its history is judged (the model does not fit an operation). They have a code and advice.
+ * Some errors of a user appear only when a plan is drawn (a fault aims at an unknown selector), when a run is
+ * checked (a property returns no state), or when its history is judged (the model does not fit an operation).
+ * They have a code and advice.
  */
 function problemOf(error: unknown): Reply {
   if (error instanceof InputError) return { type: 'refused', problem: error.problem };

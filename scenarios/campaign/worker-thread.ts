@@ -1,6 +1,6 @@
 /**
- * A worker thread as the main thread uses it: one request at a time. A synchronous event that never ends can be stopped only from outside,
- * so a worker that shows no sign of life for too long is terminated.
+ * A worker thread as the main thread uses it: one request at a time. A synchronous event that never ends can
+ * be stopped only from outside, so a worker that shows no sign of life for too long is terminated.
  */
 import { Worker } from 'node:worker_threads';
 import { whereBusy } from '../run/where-busy.ts';
@@ -49,7 +49,10 @@ export interface RunWorker {
   ask(request: Request, watchdogMs: number, onPart?: (part: Part) => void): Promise<Reply>;
   /** Terminates the worker; a request under way is rejected with WorkerLost. */
   stop(): Promise<void>;
-  /** Gives an idle worker back. The next `acquireWorker` in this turn of the event loop reuses it, with all that it has loaded; else it is stopped. */
+  /**
+   * Gives an idle worker back. The next `acquireWorker` in this turn of the event loop reuses it, with all
+   * that it has loaded; else it is stopped.
+   */
   release(): void;
 }
 
@@ -66,8 +69,9 @@ export const acquireWorker: AcquireWorker = () => {
 };
 
 /**
- * Size of the young generation in a worker's heap: three semi-spaces of 32 MB, twice the default of Node. A world creates many short-lived objects (queue
- * entries, messages, observations). With the default, copying the live ones took an eighth of the time.
+ * Size of the young generation in a worker's heap: three semi-spaces of 32 MB, twice the default of Node. A
+ * world creates many short-lived objects (queue entries, messages, observations). With the default, copying
+ * the live ones took an eighth of the time.
  */
 const youngGenerationMb = 96;
 

@@ -1,4 +1,7 @@
-/** The entry of a worker thread: answers the main thread's requests one by one. Importing it anywhere else does nothing useful. */
+/**
+ * The entry of a worker thread: answers the main thread's requests one by one. Importing it anywhere else
+ * does nothing useful.
+ */
 import { parentPort, workerData } from 'node:worker_threads';
 import { ownThread } from '../run/thread-time.ts';
 import { leakDetector } from '../runtimes/leak-detector.ts';
@@ -35,8 +38,8 @@ function restIfDone(): void {
 }
 
 /**
- * An error between two requests belongs to no run. It must not stop the worker, because then the number of workers would decide which run is lost. The verdict
- * already reports work that a process left behind.
+ * An error between two requests belongs to no run. It must not stop the worker, because then the number of
+ * workers would decide which run is lost. The verdict already reports work that a process left behind.
  */
 function reportBackgroundError(error: unknown): void {
   if (leakDetector.any) return;

@@ -14,7 +14,8 @@ interface TestedRun extends FoundRun {
 }
 
 /**
- * Returns the text of the test, which was run and fails as the code is; null if the violation needs more than a test can say.
+ * Returns the text of the test, which was run and fails as the code is; null if the violation needs more than
+ * a test can say.
  * @param folder the folder of the test file
  */
 export async function writeTest(

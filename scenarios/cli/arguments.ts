@@ -5,10 +5,16 @@ import { InputError } from '../input/input-error.ts';
 import { wholeNumber } from '../input/whole-number.ts';
 import type { ArgumentsOf } from './commands.ts';
 
-/** Default number of seeds for each scenario: enough to judge the coverage of every scenario, in under a minute on two cores. */
+/**
+ * Default number of seeds for each scenario: enough to judge the coverage of every scenario, in under a
+ * minute on two cores.
+ */
 export const standardSeeds = 50;
 
-/** Returns the range of seeds. `random` draws the first seed, which the header of the run prints. @throws InputError BAD_SEEDS, BAD_SEED, BAD_FIRST */
+/**
+ * Returns the range of seeds. `random` draws the first seed, which the header of the run prints.
+ * @throws InputError BAD_SEEDS, BAD_SEED, BAD_FIRST
+ */
 export function seedRange(
   given: Pick<ArgumentsOf<'run'>, 'seeds' | 'seed' | 'first'>,
   standard: number,
@@ -92,7 +98,10 @@ const units: { readonly [unit: string]: number } = { ms: 1, s: 1_000, m: 60_000,
 /** The longest delay that a Node timer accepts: 24 days. */
 const longestMs = 2 ** 31 - 1;
 
-/** Parses a time to ms: `500ms`, `60s`, `5m`, `2h`; a bare number is seconds. @throws InputError with the code */
+/**
+ * Parses a time to ms: `500ms`, `60s`, `5m`, `2h`; a bare number is seconds.
+ * @throws InputError with the code
+ */
 export function wallTime(text: string | undefined, option: string, code: string): number | undefined {
   if (text === undefined) return undefined;
   const match = /^(\d+(?:\.\d+)?)(ms|s|m|h)?$/.exec(text);

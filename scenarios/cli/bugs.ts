@@ -1,4 +1,7 @@
-/** `stormglass bugs`: measures how many seeds it takes to catch each planted bug, in three separate ranges of seeds, and checks that the same seeds hold without the bug. */
+/**
+ * `stormglass bugs`: measures how many seeds it takes to catch each planted bug, in three separate ranges of
+ * seeds, and checks that the same seeds hold without the bug.
+ */
 import { tuneEngine } from '../campaign/engine.ts';
 import { bugs as planted } from '../raft/bugs/all.ts';
 import type { PlantedBug } from '../raft/bugs/bug.ts';

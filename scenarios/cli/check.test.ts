@@ -1,4 +1,7 @@
-/** `stormglass check`. Most tests call the command in this process, some run the built package. `npm test` builds first. */
+/**
+ * `stormglass check`. Most tests call the command in this process, some run the built package. `npm test`
+ * builds first.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -77,7 +80,9 @@ function fed(input: string, ...words: readonly string[]): Ran {
   return { code: ran.status, out: ran.stdout, err: ran.stderr };
 }
 
-/** Runs the command in this process, which is faster. In the text that it prints, line breaks become spaces. */
+/**
+ * Runs the command in this process, which is faster. In the text that it prints, line breaks become spaces.
+ */
 async function checked(
   files: readonly string[],
   options: Partial<ArgumentsOf<'check'>> = {},

@@ -1,4 +1,7 @@
-/** `stormglass check`: checks whether recorded histories are linearizable, in the formats of `properties/history/formats`. */
+/**
+ * `stormglass check`: checks whether recorded histories are linearizable, in the formats of
+ * `properties/history/formats`.
+ */
 import { createReadStream } from 'node:fs';
 import { historyFormats, type HistoryFormat } from '../../properties/history/formats/history-event.ts';
 import { counted } from '../../reports/words/figures.ts';

@@ -1,6 +1,7 @@
 /**
- * Runs the built command line again and again in one process, for `runCommand` of `installed-package.test-support.ts`. Node loads the package once, which is most
- * of the work of a short command.
+ * Runs the built command line again and again in one process, for `runCommand` of
+ * `installed-package.test-support.ts`. Node loads the package once, which is most of the work of a short
+ * command.
  */
 import { setTimeout as later } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';

@@ -2,7 +2,10 @@
 import type { InferredOptionType, Options } from 'yargs';
 import { standardSeeds } from './arguments.ts';
 
-/** If an option is repeated, the last value counts. (yargs' own setting would also keep only the last of several scenario names.) */
+/**
+ * If an option is repeated, the last value counts. (yargs' own setting would also keep only the last of
+ * several scenario names.)
+ */
 const last = (value: string | readonly string[]): string => {
   const given: unknown = [value].flat().at(-1);
   if (typeof given === 'string') return given;

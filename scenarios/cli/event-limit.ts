@@ -1,4 +1,7 @@
-/** How long one event may take. A repro keeps the limit that its run needed, so that its replay needs no option. */
+/**
+ * How long one event may take. A repro keeps the limit that its run needed, so that its replay needs no
+ * option.
+ */
 import type { Repro } from '../../reports/result/repro.ts';
 import { defaultWatchdogMs } from '../campaign/campaign.ts';
 import { wallTime } from './arguments.ts';

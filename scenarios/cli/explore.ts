@@ -123,7 +123,10 @@ interface Asks {
   stop(): Promise<void>;
 }
 
-/** Asks a worker. If it is lost, another one tries again with more patience, because the machine may only be slow. */
+/**
+ * Asks a worker. If it is lost, another one tries again with more patience, because the machine may only be
+ * slow.
+ */
 function askOf(ref: ScenarioRef, bounds: Partial<Bounds>, watchdogMs: number): Asks {
   let worker = acquireWorker();
   const ask = async (request: Request): Promise<Reply> => {

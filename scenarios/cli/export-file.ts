@@ -17,7 +17,10 @@ const howToOpen: { readonly [F in ExportFormat]: string } = {
   shiviz: 'a ShiViz log: upload it at bestchai.bitbucket.io/shiviz',
 };
 
-/** Parses `--export chrome=FILE`, `--export shiviz=FILE`, once or several times. @throws InputError BAD_EXPORT */
+/**
+ * Parses `--export chrome=FILE`, `--export shiviz=FILE`, once or several times.
+ * @throws InputError BAD_EXPORT
+ */
 export function exportTargets(given: readonly string[]): ExportTarget[] {
   return given.map((text) => {
     const at = text.indexOf('=');
@@ -34,7 +37,8 @@ export function exportTargets(given: readonly string[]): ExportTarget[] {
 }
 
 /**
- * Writes the files and prints their names. Each file is written under a temporary name and renamed, so an older file survives an error.
+ * Writes the files and prints their names. Each file is written under a temporary name and renamed, so an
+ * older file survives an error.
  * @throws InputError EXPORT_NOT_RECORDED if there is no record of the run, OUT_NOT_WRITABLE
  */
 export function writeExports(

@@ -1,6 +1,7 @@
 /**
- * Finds missing information that would make a history linearizable: the initial value, and whether a failed compare-and-set compared anything. Recorders often
- * leave both out, so a violation that depends on them says so.
+ * Finds missing information that would make a history linearizable: the initial value, and whether a failed
+ * compare-and-set compared anything. Recorders often leave both out, so a violation that depends on them says
+ * so.
  */
 import type { ParsedHistory } from '../../properties/history/formats/parse-history.ts';
 import { checkLinearizable } from '../../properties/history/linearizability/check.ts';
@@ -27,7 +28,10 @@ export function hintSentence(
     : '';
 }
 
-/** Operations unknown to the model are skipped, although they may have changed the object. @param names of these operations */
+/**
+ * Operations unknown to the model are skipped, although they may have changed the object.
+ * @param names of these operations
+ */
 export function unjudgedSentence(model: AnyModel, names: readonly string[]): string {
   return ` The model ${model.name} ignores ${names.join(', ')}. If these operations change the object, the verdict may be wrong.`;
 }

@@ -1,4 +1,7 @@
-/** `replay --history FILE`: writes the operations of clients, for `stormglass check`, Porcupine and Jepsen's checkers. */
+/**
+ * `replay --history FILE`: writes the operations of clients, for `stormglass check`, Porcupine and Jepsen's
+ * checkers.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, extname } from 'node:path';
 import { HistoryError } from '../../properties/history/formats/history-error.ts';
@@ -76,9 +79,10 @@ export function writeHistoryFile(
 }
 
 /**
- * The model to name in the file, so that `check` judges by the scenario's own model: another model could report a violation in a run that held. A
- * user's model is named too, and `check` then asks for its file. So is a variant of a built-in model (`semaphoreOf(5)`), because `check` would guess the
- * plain one. `null` where `check` does not guess: for locks and barriers it asks for the model, and `howToJudge` prints it.
+ * The model to name in the file, so that `check` judges by the scenario's own model: another model could
+ * report a violation in a run that held. A user's model is named too, and `check` then asks for its file. So
+ * is a variant of a built-in model (`semaphoreOf(5)`), because `check` would guess the plain one. `null`
+ * where `check` does not guess: for locks and barriers it asks for the model, and `howToJudge` prints it.
  */
 function modelToName({ judgedBy }: RecordedHistory, operations: readonly Operation[]): string | null {
   const [only] = judgedBy;

@@ -1,11 +1,17 @@
-/** Texts of users cannot send codes to a terminal or commands to a CI runner, whatever prints them. `npm test` builds first. */
+/**
+ * Texts of users cannot send codes to a terminal or commands to a CI runner, whatever prints them. `npm test`
+ * builds first.
+ */
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { installPackage, runCommand } from './installed-package.test-support.ts';
 
-/** Commands of CI runners at several places of a line, terminal codes, and marks that change the direction of text. */
+/**
+ * Commands of CI runners at several places of a line, terminal codes, and marks that change the direction of
+ * text.
+ */
 const hostile =
   'saw\n::error file=a::one\r\n  ::stop-commands::two ##[error]three ##vso[task.complete]four \u001b[31mred\u001b]0;title\u0007 \u202Eturned\u202C \u0000\u0008\u0085 \u2028 </script><script>five()</script> ]]>';
 const misleading = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028-\u202e\ufdd0-\ufddf]/u;

@@ -1,4 +1,7 @@
-/** The files that `init` writes: a small correct system, with a comment at the place of a typical mistake. `init.test.ts` type-checks and runs them. */
+/**
+ * The files that `init` writes: a small correct system, with a comment at the place of a typical mistake.
+ * `init.test.ts` type-checks and runs them.
+ */
 
 /** A file to write, with a short description. */
 export interface Template {

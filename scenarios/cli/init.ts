@@ -19,7 +19,8 @@ interface PackageFile {
 /**
  * Writes all files or none.
  * @param given a folder below the current one
- * @throws InputError `NO_PACKAGE` | `BAD_PACKAGE` | `BAD_FOLDER` | `FILES_EXIST` | `OUT_NOT_WRITABLE`: nothing was written
+ * @throws InputError `NO_PACKAGE` | `BAD_PACKAGE` | `BAD_FOLDER` | `FILES_EXIST` | `OUT_NOT_WRITABLE`:
+ *   nothing was written
  */
 export function init(kind: keyof typeof examples, given: string, outlet: Outlet): number {
   const folder = slashed(given);

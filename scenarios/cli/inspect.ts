@@ -1,4 +1,6 @@
-/** Looks inside a replayed run: prints or writes its events and the state of hosts, or stops in the debugger. */
+/**
+ * Looks inside a replayed run: prints or writes its events and the state of hosts, or stops in the debugger.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import * as inspector from 'node:inspector';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * Installs the built package once for all tests that use it, with the files that npm would publish. The repository itself would hide wrong paths, because there
- * the sources are beside `dist`.
+ * Installs the built package once for all tests that use it, with the files that npm would publish. The
+ * repository itself would hide wrong paths, because there the sources are beside `dist`.
  */
 import {
   cpSync,

@@ -46,8 +46,9 @@ let inTurn: ChildProcess | undefined;
 let commands = 0;
 
 /**
- * Runs the command line in a process that the worker of Vitest keeps for all its commands. Use `runNode` for what depends on the process: signals,
- * standard input, or a file that Node has already loaded and that changed since.
+ * Runs the command line in a process that the worker of Vitest keeps for all its commands. Use `runNode` for
+ * what depends on the process: signals, standard input, or a file that Node has already loaded and that
+ * changed since.
  */
 export async function runCommand(folder: string, words: readonly string[]): Promise<Ran> {
   if (inTurn === undefined) {
@@ -75,7 +76,10 @@ export async function runCommand(folder: string, words: readonly string[]): Prom
   });
 }
 
-/** Runs the command line with a limit on the size of files. A write ends there in its middle, as on a full disk. */
+/**
+ * Runs the command line with a limit on the size of files. A write ends there in its middle, as on a full
+ * disk.
+ */
 export function runOnFullDisk(folder: string, limitKiB: number, words: readonly string[]): Ran {
   const script = ['-c', `ulimit -f ${limitKiB}; exec "$@"`, 'bash', process.execPath, program, ...words];
   const ran = spawnSync('bash', script, { cwd: folder, encoding: 'utf8' });

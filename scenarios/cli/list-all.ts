@@ -1,4 +1,7 @@
-/** `stormglass list --all`: every name that reports, repros and scenarios use, with a sentence from its definition. */
+/**
+ * `stormglass list --all`: every name that reports, repros and scenarios use, with a sentence from its
+ * definition.
+ */
 import { barrierProperties, lockProperties, raftSafety } from '../../properties/index.ts';
 import { hanging } from '../../reports/words/figures.ts';
 import { builtInFaults } from '../../sim/nemesis/built-in.ts';

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** The command line: runs commands, and prints errors. `reports/result/verdict.ts` defines the exit codes; 2 is bad input. */
+/**
+ * The command line: runs commands, and prints errors. `reports/result/verdict.ts` defines the exit codes; 2
+ * is bad input.
+ */
 import { hideBin } from 'yargs/helpers';
 import yargs from 'yargs';
 import type { PositionalOptions } from 'yargs';
@@ -27,7 +30,10 @@ Runs your Node services on simulated hosts that crash, pause and lose messages. 
 Without a command, it runs the scenarios of your project. If there are none, it runs those of the built-in Raft core.`;
 const known = Object.entries<Command>(commands).flatMap(([name, { aliases = [] }]) => [name, ...aliases]);
 
-/** A command is imported when it runs: all commands together take half a second to load, and `--help` needs none of them. */
+/**
+ * A command is imported when it runs: all commands together take half a second to load, and `--help` needs
+ * none of them.
+ */
 const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<number> } = {
   list: async (args) => (await import('./list.ts')).list(args),
   run: async (args) => (await import('./run.ts')).run(args),
@@ -134,7 +140,10 @@ function notUnderstood(message: string, words: readonly string[]): InputError {
   ]);
 }
 
-/** Deno and older versions of Node fail while a command is loaded, with errors that do not say why. Bun can run all but programs. */
+/**
+ * Deno and older versions of Node fail while a command is loaded, with errors that do not say why. Bun can
+ * run all but programs.
+ */
 function checkMachine(): void {
   try {
     if (process.versions['bun'] === undefined) checkRuntime();

@@ -1,6 +1,7 @@
 /**
- * Ends this process when npm ends. `npx stormglass …` is three processes: npm, a shell, and this one. A signal that ends npm may not reach this one:
- * a supervisor that stopped its replica would then find the port still in use. So a thread checks whether npm still runs, and sends SIGTERM if not.
+ * Ends this process when npm ends. `npx stormglass …` is three processes: npm, a shell, and this one. A
+ * signal that ends npm may not reach this one: a supervisor that stopped its replica would then find the port
+ * still in use. So a thread checks whether npm still runs, and sends SIGTERM if not.
  *
  * Only npm is watched. A script may start a replica and leave it running on purpose.
  */
@@ -29,10 +30,13 @@ function processOf(pid: number): Ancestor | null {
   }
 }
 
-/** Ids of the npm process that started this one, and of the processes between. Empty if npm did not start it. */
+/**
+ * Ids of the npm process that started this one, and of the processes between. Empty if npm did not start it.
+ */
 export function npmAbove(): readonly number[] {
   const parent = processOf(process.ppid);
-  // Without /proc only the parent is known. That is npm if the shell replaced itself with the command, as on macOS.
+  // Without /proc only the parent is known. That is npm if the shell replaced itself with the command, as on
+  // macOS.
   if (parent === null) return process.env['npm_command'] === 'exec' ? [process.ppid] : [];
   if (isNpm(parent)) return [parent.pid];
   const above = parent.name === 'sh' ? processOf(parent.parent) : null;

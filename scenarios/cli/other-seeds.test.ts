@@ -1,4 +1,7 @@
-/** A repro that holds after a change of the code: is the violation gone, or only hidden? `npm test` builds first. */
+/**
+ * A repro that holds after a change of the code: is the violation gone, or only hidden? `npm test` builds
+ * first.
+ */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';

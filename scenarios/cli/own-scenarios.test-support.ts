@@ -1,4 +1,7 @@
-/** Scenario files such as users write, for tests of the command line: laid out in a folder of their own beside the built package. */
+/**
+ * Scenario files such as users write, for tests of the command line: laid out in a folder of their own beside
+ * the built package.
+ */
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -83,7 +86,10 @@ const files: { readonly [name: string]: string } = {
   'bad/file': '',
 };
 
-/** Writes the files into a new folder that finds `stormglass` as an installed package would be found; returns the folder. */
+/**
+ * Writes the files into a new folder that finds `stormglass` as an installed package would be found; returns
+ * the folder.
+ */
 export function layOut(): string {
   const folder = mkdtempSync(join(tmpdir(), 'stormglass-'));
   for (const [name, text] of Object.entries(files)) {

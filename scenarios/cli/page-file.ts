@@ -21,7 +21,8 @@ import { sayProblem, type Outlet } from '../output/outlet.ts';
 const notWritten = 2;
 
 /**
- * Checks `--report FILE` before anything runs: the what-if takes some hundred runs, which a bad file name would waste.
+ * Checks `--report FILE` before anything runs: the what-if takes some hundred runs, which a bad file name
+ * would waste.
  * @throws InputError BAD_REPORT_FILE, OUT_NOT_WRITABLE
  */
 export function pageTarget(file: string, until: string | undefined): string {
@@ -55,7 +56,8 @@ function ofReport(error: unknown): unknown {
 }
 
 /**
- * Writes the page and prints its name. If that fails, an older file stays, and the reason goes to standard error.
+ * Writes the page and prints its name. If that fails, an older file stays, and the reason goes to standard
+ * error.
  * @param code exit code for the result of the run
  * @returns 2 if the run held and its page could not be written, else `code`
  */

@@ -1,4 +1,7 @@
-/** Report pages as the command line of the built package writes, links and replays them. `npm test` builds first. */
+/**
+ * Report pages as the command line of the built package writes, links and replays them. `npm test` builds
+ * first.
+ */
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -29,7 +32,9 @@ const violating = [
   ...['run', '--scenario', 'own/violates.mjs', '--workers', '1', '--no-shrink'],
   ...['--reporter', 'terminal,html'],
 ];
-/** The scenario's name has a slash. Six digits distinguish its page from that of a scenario `own-violates`. */
+/**
+ * The scenario's name has a slash. Six digits distinguish its page from that of a scenario `own-violates`.
+ */
 const pageName = expect.stringMatching(/^own-violates-1-seen-[0-9a-f]{6}\.html$/) as string;
 
 beforeAll(async () => {

@@ -1,4 +1,7 @@
-/** What `init services` writes: a shop of ordinary code that charges some orders twice, and the scenario that finds it. README.md shows the same files. */
+/**
+ * What `init services` writes: a shop of ordinary code that charges some orders twice, and the scenario that
+ * finds it. README.md shows the same files.
+ */
 import type { Example } from './init-templates.ts';
 
 const shop = `/** Takes the payment for an order, once, whichever replica is asked. */

@@ -11,7 +11,10 @@ import type { Outlet } from '../output/outlet.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { pinnedOf } from '../replay/repro-file.ts';
 
-/** Wall time, for processes that take very long for each event. A number of runs that was asked for has no limit. */
+/**
+ * Wall time, for processes that take very long for each event. A number of runs that was asked for has no
+ * limit.
+ */
 const standardTimeMs = 30_000;
 
 export interface OtherSeedsArguments {

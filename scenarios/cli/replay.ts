@@ -100,7 +100,10 @@ function fileOf({ from, file }: ScenarioRef): string | null {
   return from === 'file' ? shownPath(file) : null;
 }
 
-/** Whether the argument is a repro: it ends in .json, is a page with a repro, or is an existing file and no seed is given. */
+/**
+ * Whether the argument is a repro: it ends in .json, is a page with a repro, or is an existing file and no
+ * seed is given.
+ */
 function isRepro({ what, seed }: ArgumentsOf<'replay'>): boolean {
   return /\.(json|html?)$/i.test(what) || (seed === undefined && existsSync(what));
 }

@@ -47,7 +47,9 @@ function merged(paths: readonly string[]): CampaignTally {
   }
 }
 
-/** The result documents in a folder and its subfolders, because CI services unpack artifacts into subfolders. */
+/**
+ * The result documents in a folder and its subfolders, because CI services unpack artifacts into subfolders.
+ */
 function resultsIn(path: string): string[] {
   const notFound = (what: string): InputError =>
     new InputError('RESULT_NOT_FOUND', what, [

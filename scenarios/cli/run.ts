@@ -1,4 +1,7 @@
-/** `stormglass run`: runs a campaign. Without a command, `stormglass` runs one over the project's scenarios, or over the catalogue. */
+/**
+ * `stormglass run`: runs a campaign. Without a command, `stormglass` runs one over the project's scenarios,
+ * or over the catalogue.
+ */
 import { availableParallelism } from 'node:os';
 import { tuneEngine } from '../campaign/engine.ts';
 import type * as Shrinking from '../campaign/shrink-kinds.ts';
@@ -63,7 +66,9 @@ export async function run(
   return report(tally, plan, () => makePages(tally, options, plan, args['what-if'], stop));
 }
 
-/** Looks for the smallest run of each kind of violation, and writes its repro beside the one of the whole run. */
+/**
+ * Looks for the smallest run of each kind of violation, and writes its repro beside the one of the whole run.
+ */
 async function shrinkViolations(
   { canShrink, shrinkKinds }: typeof Shrinking,
   tally: CampaignTally,

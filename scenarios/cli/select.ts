@@ -1,4 +1,6 @@
-/** Finds the scenarios for a command: by name, in a file, in the configuration's files, or in the catalogue. */
+/**
+ * Finds the scenarios for a command: by name, in a file, in the configuration's files, or in the catalogue.
+ */
 import { resolve } from 'node:path';
 import { describeSources } from '../campaign/campaign.ts';
 import type { LoadedConfig } from '../project/config.ts';
@@ -8,8 +10,8 @@ import { nearest } from '../../core/text/nearest.ts';
 import type { ScenarioDescription, Source } from '../project/scenario-ref.ts';
 
 /**
- * With `--scenario FILE`, only that file counts; else the files of the configuration; else the catalogue. Names that are not found there are looked up in the
- * catalogue.
+ * With `--scenario FILE`, only that file counts; else the files of the configuration; else the catalogue.
+ * Names that are not found there are looked up in the catalogue.
  * @throws InputError UNKNOWN_SCENARIO, SCENARIO_TWICE, and errors of loading a file
  */
 export async function selectScenarios(
@@ -25,7 +27,10 @@ export async function selectScenarios(
   return pick(names, await describeSources(sources, acquire, watchdogMs));
 }
 
-/** Returns the scenarios with these names, in this order; all without names. A user's scenario takes precedence over one of the catalogue. */
+/**
+ * Returns the scenarios with these names, in this order; all without names. A user's scenario takes
+ * precedence over one of the catalogue.
+ */
 export function pick(
   names: readonly string[],
   known: readonly ScenarioDescription[],

@@ -1,4 +1,7 @@
-/** A scenario that sells one ticket twice, with later versions of its code: one is mended, one only has another timing. */
+/**
+ * A scenario that sells one ticket twice, with later versions of its code: one is mended, one only has
+ * another timing.
+ */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

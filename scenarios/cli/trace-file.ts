@@ -1,4 +1,7 @@
-/** Trace files: JSON Lines with a header and one line for each event. `replay --out` writes them, `diff` reads them (open-trace.ts). */
+/**
+ * Trace files: JSON Lines with a header and one line for each event. `replay --out` writes them, `diff` reads
+ * them (open-trace.ts).
+ */
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import type { SeedResult, TracedEvent } from '../run/run-contract.ts';

@@ -1,4 +1,6 @@
-/** The stubs of docs/servers/http-stubs.md answer as the page says, to a client with a fixed HTTPS address. */
+/**
+ * The stubs of docs/servers/http-stubs.md answer as the page says, to a client with a fixed HTTPS address.
+ */
 import { expect, test } from 'vitest';
 import { projectOf } from './manual.test-support.ts';
 

@@ -1,6 +1,7 @@
 /**
- * `npm ci` refuses a lock that no longer satisfies what packages ask for. One that asks for a tag (`latest`) asks for another version from the day that one is
- * published: a clean clone then cannot be installed, though nothing in it has changed.
+ * `npm ci` refuses a lock that no longer satisfies what packages ask for. One that asks for a tag (`latest`)
+ * asks for another version from the day that one is published: a clean clone then cannot be installed, though
+ * nothing in it has changed.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,4 +1,7 @@
-/** Reads the examples of the manual, and runs them in a project. README.md in this folder explains the markers. */
+/**
+ * Reads the examples of the manual, and runs them in a project. README.md in this folder explains the
+ * markers.
+ */
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -22,7 +25,10 @@ function filesOf(text: string): Map<string, string> {
   ]);
 }
 
-/** The output has the lines of the excerpt. A line `…` stands for any lines, and a line with `$` is the command. */
+/**
+ * The output has the lines of the excerpt. A line `…` stands for any lines, and a line with `$` is the
+ * command.
+ */
 export function expectExcerpt(output: string, excerpt: string | undefined): void {
   expect(excerpt).toMatch(/\w/);
   for (const part of excerpt!.replace(/^\$ .*\n/, '').split(/^…\n/m)) expect(output).toContain(part);

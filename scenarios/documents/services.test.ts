@@ -1,4 +1,6 @@
-/** The examples of services in the manual print what their pages show, and hold with the fixes of these pages. */
+/**
+ * The examples of services in the manual print what their pages show, and hold with the fixes of these pages.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

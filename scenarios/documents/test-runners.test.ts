@@ -1,4 +1,7 @@
-/** The tests that the manual shows pass or fail under Vitest as their pages say. One process of Vitest runs them all. */
+/**
+ * The tests that the manual shows pass or fail under Vitest as their pages say. One process of Vitest runs
+ * them all.
+ */
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';

@@ -25,7 +25,10 @@ const text = pages.map(readPage).join('\n');
 const fixes = markedBlocks('fix', text);
 const forJest = markedBlocks('jest', text);
 
-/** The blocks that are neither a file nor a fix, as modules. A file that another of its name hides is among them. */
+/**
+ * The blocks that are neither a file nor a fix, as modules. A file that another of its name hides is among
+ * them.
+ */
 function fragments(): string[] {
   const known = new Set([project.files, fixes, forJest].flatMap((blocks) => [...blocks.values()]));
   return [...text.matchAll(/^ *```(?:ts|typescript)\n([^]*?)^ *```$/gm)]

@@ -1,7 +1,8 @@
 /**
- * An example that shares no code with the built-in replica: primary–backup replication with a typical bug. A backup that receives nothing from the primary for 300 ms takes
- * over, but nothing stops the old primary. If the primary is only cut off, both answer clients: a split brain. The history of the clients shows it, because a read misses an
- * acknowledged write.
+ * An example that shares no code with the built-in replica: primary–backup replication with a typical bug. A
+ * backup that receives nothing from the primary for 300 ms takes over, but nothing stops the old primary. If
+ * the primary is only cut off, both answer clients: a split brain. The history of the clients shows it,
+ * because a read misses an acknowledged write.
  */
 import type { Ports, Process } from '../../core/ports.ts';
 import { partitions } from '../../sim/nemesis/partitions.ts';
@@ -17,7 +18,10 @@ type Message =
 
 const [BEAT, SUSPECT, RETRY] = [0, 1, 2];
 
-/** Host 0 starts as the primary of one counter. The others take over when it is silent; those with lower numbers wait less. */
+/**
+ * Host 0 starts as the primary of one counter. The others take over when it is silent; those with lower
+ * numbers wait less.
+ */
 function server(ports: Ports): Process {
   let primary = ports.node === 0 && ports.boot === 1;
   let value = 0;

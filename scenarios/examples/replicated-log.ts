@@ -1,8 +1,9 @@
 /**
- * An example with connections: a primary replicates its log to followers. A client that appends an entry gets the answer when every follower has it.
+ * An example with connections: a primary replicates its log to followers. A client that appends an entry gets
+ * the answer when every follower has it.
  *
- * An option adds a typical bug: the primary treats entries that it wrote to a connection as received. If the connection breaks, entries are lost, and the primary continues
- * after them.
+ * An option adds a typical bug: the primary treats entries that it wrote to a connection as received. If the
+ * connection breaks, entries are lost, and the primary continues after them.
  */
 import type {
   Codec,

@@ -19,7 +19,9 @@ export interface Explored {
   readonly possible: readonly Deviation[];
   /** When it violated a property, in virtual microseconds; null: it held. */
   readonly violatedUs: number | null;
-  /** The first event that was another one when the same schedule ran again; null: none was, or it ran once. */
+  /**
+   * The first event that was another one when the same schedule ran again; null: none was, or it ran once.
+   */
   readonly difference: string | null;
   /** Properties that are not judged, or not in the end. */
   readonly switchedOff: readonly string[];

@@ -1,9 +1,10 @@
 /**
- * Tries all schedules within the bounds: first the calm one, then all with one deviation, with two, and so on. So the first
- * violation has the fewest deviations. The result does not depend on the number of workers.
+ * Tries all schedules within the bounds: first the calm one, then all with one deviation, with two, and so
+ * on. So the first violation has the fewest deviations. The result does not depend on the number of workers.
  *
- * Each run begins at the start of the world. Going back instead would mean to rebuild hosts from their inputs, and a run moves
- * all hosts, so it would handle the same events again. One core makes some 3,000 runs of 75 events a second.
+ * Each run begins at the start of the world. Going back instead would mean to rebuild hosts from their
+ * inputs, and a run moves all hosts, so it would handle the same events again. One core makes some 3,000 runs
+ * of 75 events a second.
  */
 import type { Deviation } from '../../sim/explore/schedule.ts';
 import type { Bounds } from './bounds.ts';
@@ -97,7 +98,10 @@ export async function search(bounds: Bounds, { workers, isOver, onProgress }: Se
   return { ...found, complete: true };
 }
 
-/** Spreads schedules over workers, and takes their answers in the order of the schedules. @returns whether it was stopped */
+/**
+ * Spreads schedules over workers, and takes their answers in the order of the schedules.
+ * @returns whether it was stopped
+ */
 async function runInOrder(
   schedules: Iterator<readonly Deviation[]>,
   workers: readonly Ask[],

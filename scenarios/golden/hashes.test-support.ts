@@ -11,7 +11,10 @@ export const committedRuns = committed('runs.txt')
   .split('\n')
   .map((line) => line.split(' '));
 
-/** A difference means that the same plans now run differently. If that is intended: `npm run golden -- --renew`. */
+/**
+ * A difference means that the same plans now run differently. If that is intended:
+ * `npm run golden -- --renew`.
+ */
 export function testCommittedRuns(seeds: readonly number[]): void {
   test.each(catalogue.map((entry, i) => [entry.name, entry, committedRuns[i]!] as const))(
     '%s has the committed hashes, and holds',

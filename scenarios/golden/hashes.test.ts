@@ -4,7 +4,8 @@ import { committed, committedRuns, testCommittedRuns } from './hashes.test-suppo
 import { differences, planHashes } from './hashes.ts';
 
 describe('the committed hashes', () => {
-  // A difference means that old seeds now have other plans: raise seedEpoch, explain it in CHANGELOG.md, and run `npm run golden -- --renew`.
+  // A difference means that old seeds now have other plans: raise seedEpoch, explain it in CHANGELOG.md, and
+  // run `npm run golden -- --renew`.
   test('match the plans', () => {
     expect(differences(committed('plans.txt'), planHashes())).toEqual([]);
   });

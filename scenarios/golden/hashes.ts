@@ -1,6 +1,7 @@
 /**
- * Computes the committed hashes of plans and runs. If the hash of a plan differs, old seeds now mean other runs. If the hash of a run differs, the system or the world
- * behaves differently. Both must be the same on every supported version of Node, on any machine.
+ * Computes the committed hashes of plans and runs. If the hash of a plan differs, old seeds now mean other
+ * runs. If the hash of a run differs, the system or the world behaves differently. Both must be the same on
+ * every supported version of Node, on any machine.
  */
 import { createHash } from 'node:crypto';
 import { catalogue } from '../raft/catalogue/index.ts';

@@ -1,6 +1,7 @@
 /**
- * `npm run golden`: compares the committed hashes of plans, runs and packages with those of this build, on the current version of Node. Exit code 0: all are the same; 3:
- * some differ. `npm run golden -- --renew` replaces the committed hashes. `npm run golden -- packages` takes only that file.
+ * `npm run golden`: compares the committed hashes of plans, runs and packages with those of this build, on
+ * the current version of Node. Exit code 0: all are the same; 3: some differ. `npm run golden -- --renew`
+ * replaces the committed hashes. `npm run golden -- packages` takes only that file.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';

@@ -1,4 +1,7 @@
-/** Writes output files completely or not at all, so that an error such as a full disk leaves the old file unchanged. */
+/**
+ * Writes output files completely or not at all, so that an error such as a full disk leaves the old file
+ * unchanged.
+ */
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, renameSync, rmdirSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -7,7 +10,8 @@ import { InputError } from './input-error.ts';
 import { shownPath } from './shown-path.ts';
 
 /**
- * Writes a temporary file, flushes it, and renames it. Creates the folder if it is missing. After an error an existing file is unchanged and no temporary file remains.
+ * Writes a temporary file, flushes it, and renames it. Creates the folder if it is missing. After an error an
+ * existing file is unchanged and no temporary file remains.
  * @returns the path relative to the current folder
  * @throws InputError OUT_NOT_WRITABLE
  */
@@ -25,7 +29,10 @@ export function writeWhole(folder: string, name: string, text: string): string {
   return slashed(path);
 }
 
-/** The name of the temporary file. It is random, because processes in two containers that share a volume may have the same id. */
+/**
+ * The name of the temporary file. It is random, because processes in two containers that share a volume may
+ * have the same id.
+ */
 export function asideOf(path: string): string {
   return `${path}.${randomUUID()}.tmp`;
 }
@@ -54,7 +61,10 @@ export function checkWritable(folder: string): void {
   }
 }
 
-/** Removes folders that were created, given in order from the outermost. Keeps a folder if another process, such as another shard, has written to it. */
+/**
+ * Removes folders that were created, given in order from the outermost. Keeps a folder if another process,
+ * such as another shard, has written to it.
+ */
 function removeEmpty(folders: readonly string[]): void {
   for (const path of folders.toReversed()) {
     try {
@@ -70,8 +80,9 @@ function removeEmpty(folders: readonly string[]): void {
 const triesMax = 5;
 
 /**
- * Creates a folder and its missing parents, and returns the created ones from the outermost. It does not use Node's recursive option, which never returns if a file system
- * such as /proc answers ENOENT. Shards that start at the same time may create and remove the same parent.
+ * Creates a folder and its missing parents, and returns the created ones from the outermost. It does not use
+ * Node's recursive option, which never returns if a file system such as /proc answers ENOENT. Shards that
+ * start at the same time may create and remove the same parent.
  */
 export function makeFolders(folder: string): string[] {
   const made: string[] = [];

@@ -1,4 +1,7 @@
-/** Output of commands: standard output and error, with or without colour. On a terminal it can redraw the last line. */
+/**
+ * Output of commands: standard output and error, with or without colour. On a terminal it can redraw the last
+ * line.
+ */
 import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import type { InputProblem } from '../input/input-error.ts';
 import { printed, style, wantsColour, type Style } from '../../reports/words/style.ts';
@@ -28,7 +31,10 @@ export class Outlet {
     this.style = style(wantsColour(this.#report.isTTY === true, process.env, colour));
   }
 
-  /** Prints lines for users. Escapes their content, so that it cannot send codes to the terminal or commands to a CI runner. */
+  /**
+   * Prints lines for users. Escapes their content, so that it cannot send codes to the terminal or commands
+   * to a CI runner.
+   */
   say(lines: readonly string[]): void {
     this.#print(lines, printed);
   }
@@ -67,8 +73,9 @@ export function sayProblem(problem: InputProblem, colour?: boolean): void {
 const notWritten = 2;
 
 /**
- * If the reader of the output closes it (`| head`), ends the command quietly, as an interruption if there is no verdict yet. Another error, such as a full disk, is reported once
- * on standard error. The command then continues, because its exit code and files are still useful.
+ * If the reader of the output closes it (`| head`), ends the command quietly, as an interruption if there is
+ * no verdict yet. Another error, such as a full disk, is reported once on standard error. The command then
+ * continues, because its exit code and files are still useful.
  */
 export function endWithReader(): void {
   let isLost = false;

@@ -9,7 +9,8 @@
  * | `html`     | people: what failed, and why           | `report.html` in `--out`, and a page for each violation in `runs` |
  * | `github`   | annotations in the code                | standard output, as commands   |
  *
- * The result document is written to the same folder: `result.json` (`result-1of4.json` for a shard, `merged.json` for merged shards), also if only `--out` is given.
+ * The result document is written to the same folder: `result.json` (`result-1of4.json` for a shard,
+ * `merged.json` for merged shards), also if only `--out` is given.
  */
 import { dirname, join, relative, resolve } from 'node:path';
 import { formatAnnotations } from '../../reports/ci/annotations.ts';
@@ -74,10 +75,12 @@ export function wordsOutlet({ reporters, json, color }: ReportPlan): Outlet {
 }
 
 /**
- * Writes the files, then prints annotations and the JSON document. If a file cannot be written, the error goes to standard error, the old file stays, and the other files are
- * still written.
- * @param makePages makes or finds the pages of runs; called for the `html` reporter after all quick files are written
- * @returns the exit code of the verdict; 2 if everything held but a file could not be written; 130 if making pages was interrupted. Then the old page of the campaign stays
+ * Writes the files, then prints annotations and the JSON document. If a file cannot be written, the error
+ * goes to standard error, the old file stays, and the other files are still written.
+ * @param makePages makes or finds the pages of runs; called for the `html` reporter after all quick files are
+ *   written
+ * @returns the exit code of the verdict; 2 if everything held but a file could not be written; 130 if making
+ *   pages was interrupted. Then the old page of the campaign stays
  */
 export async function report(
   tally: CampaignTally,
@@ -103,7 +106,8 @@ export async function report(
   const paths = written.filter((path) => path !== null);
   if (plan.json) outlet.document(document);
   const forPeople = plan.reporters.has('terminal');
-  // Also printed without the terminal reporter, so that the log of a failed job says where the reports are. Annotations are printed alone.
+  // Also printed without the terminal reporter, so that the log of a failed job says where the reports are.
+  // Annotations are printed alone.
   if (paths.length > 0 && (forPeople || !plan.reporters.has('github')))
     outlet.say([...(forPeople ? [''] : []), `Written: ${paths.join(', ')}${formatLinked(plan, pages)}`]);
   if (plan.reporters.has('github')) outlet.command(formatAnnotations(tally, inRepository));
@@ -157,7 +161,10 @@ function write({ out, color }: ReportPlan, name: string, text: string): string |
   }
 }
 
-/** GitHub needs paths relative to the root of the repository, not to the current folder. Readers of other reports need them, too. */
+/**
+ * GitHub needs paths relative to the root of the repository, not to the current folder. Readers of other
+ * reports need them, too.
+ */
 function inRepository(file: string): string {
   const root = process.env['GITHUB_WORKSPACE'];
   const path = relative(root === undefined || root === '' ? process.cwd() : root, resolve(file));

@@ -5,7 +5,10 @@ import type { Page } from 'playwright-core';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** The rules that read colours. Light and dark pages differ in nothing else: see `prefers-color-scheme` in `reports/page/browser/*.css`. */
+/**
+ * The rules that read colours. Light and dark pages differ in nothing else: see `prefers-color-scheme` in
+ * `reports/page/browser/*.css`.
+ */
 export const colourRules = ['color-contrast', 'link-in-text-block'];
 
 /** What to check. */

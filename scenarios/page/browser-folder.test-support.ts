@@ -1,4 +1,7 @@
-/** Provides a folder for the profiles of browsers, and removes it after all tests, when the workers and their browsers have ended. */
+/**
+ * Provides a folder for the profiles of browsers, and removes it after all tests, when the workers and their
+ * browsers have ended.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

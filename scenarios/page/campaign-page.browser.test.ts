@@ -1,4 +1,7 @@
-/** The page of a campaign in a real browser: accessibility, keys, copying, and that it fetches nothing and runs no hostile text. */
+/**
+ * The page of a campaign in a real browser: accessibility, keys, copying, and that it fetches nothing and
+ * runs no hostile text.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';

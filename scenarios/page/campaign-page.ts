@@ -1,4 +1,7 @@
-/** Makes the report page of a campaign: its results, links to the pages of its runs, and the reasons for missing pages. */
+/**
+ * Makes the report page of a campaign: its results, links to the pages of its runs, and the reasons for
+ * missing pages.
+ */
 import { campaignHtml } from '../../reports/page/campaign/campaign-html.ts';
 import { runKey } from '../../reports/page/campaign/campaign-kinds.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';

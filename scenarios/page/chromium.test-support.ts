@@ -1,4 +1,7 @@
-/** A real Chromium for tests of pages. It opens files from disk, and records their requests, errors and warnings. */
+/**
+ * A real Chromium for tests of pages. It opens files from disk, and records their requests, errors and
+ * warnings.
+ */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -59,12 +62,15 @@ interface Tab {
 }
 
 /**
- * The tab of all test files that run in this worker: a browser takes as long to start as ten pages to open, and a tab as long as four. It ends with the
- * worker.
+ * The tab of all test files that run in this worker: a browser takes as long to start as ten pages to open,
+ * and a tab as long as four. It ends with the worker.
  */
 let running: Promise<Tab> | null = null;
 
-/** Playwright puts the profile of a browser into the folder for temporary files. It cannot remove it when Vitest ends the worker. */
+/**
+ * Playwright puts the profile of a browser into the folder for temporary files. It cannot remove it when
+ * Vitest ends the worker.
+ */
 async function launch(executablePath: string): Promise<Browser> {
   const before = process.env['TMPDIR'];
   process.env['TMPDIR'] = inject('browserFolder');
@@ -99,7 +105,10 @@ export class TestBrowser {
   /** Removed after the tests. */
   readonly folder = mkdtempSync(join(tmpdir(), 'stormglass-page-'));
 
-  /** Opens a file, and waits until its scripts, if they run, have drawn it. This closes the page opened before. */
+  /**
+   * Opens a file, and waits until its scripts, if they run, have drawn it. This closes the page opened
+   * before.
+   */
   async openPage(file: string, opening: Opening = {}): Promise<OpenedPage> {
     const { width = 1440, height = 1000, scripts = true, touch = false, dark = false, fragment } = opening;
     const tab = await running!;
@@ -142,7 +151,9 @@ export async function drawn(page: Page): Promise<void> {
 /** The fragment of the address, including `#`. `page.url()` learns of a change later. */
 export const fragmentOf = (page: Page): Promise<string> => page.evaluate('location.hash');
 
-/** A page takes back its "Copied" after a short time. This keeps the word there until a slow test has seen it. */
+/**
+ * A page takes back its "Copied" after a short time. This keeps the word there until a slow test has seen it.
+ */
 export async function stopTimers(page: Page): Promise<void> {
   await page.evaluate('globalThis.setTimeout = () => 0; 0');
 }

@@ -8,7 +8,8 @@ import { runPageName, runPagesFolder, type PagedViolation } from './page-names.t
 import type { LinkedPage, RunPages } from './run-pages.ts';
 
 /**
- * Returns the pages of the violations that the page of the campaign shows. Pages of an older campaign, of another commit or of another violation are skipped.
+ * Returns the pages of the violations that the page of the campaign shows. Pages of an older campaign, of
+ * another commit or of another violation are skipped.
  * @param folders folders of the results
  * @param out folder of the campaign's page, to which links are relative
  */

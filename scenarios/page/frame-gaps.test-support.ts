@@ -1,8 +1,9 @@
 /**
- * Measures what the page of a run of an hour costs in a real Chromium: how long it takes to open, and the gaps between frames of a scripted pan, by
- * the density of what is in view. Prints figures and asserts nothing: a loaded machine is no defect of the page.
- * `npx jiti scenarios/page/frame-gaps.test-support.ts` runs it, after `npm run build`: on drawn data with 200,000 messages; with `real` behind it on a
- * run of an hour that is simulated first, of which it prints the size too.
+ * Measures what the page of a run of an hour costs in a real Chromium: how long it takes to open, and the
+ * gaps between frames of a scripted pan, by the density of what is in view. Prints figures and asserts
+ * nothing: a loaded machine is no defect of the page. `npx jiti scenarios/page/frame-gaps.test-support.ts`
+ * runs it, after `npm run build`: on drawn data with 200,000 messages; with `real` behind it on a run of an
+ * hour that is simulated first, of which it prints the size too.
  */
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +19,10 @@ import { writeRunPage } from './write-page.ts';
 /** Frames of one pan. */
 const frames = 240;
 
-/** In the page: pans by shift and wheel once a frame, back and forth, and keeps the gaps. A text, as these types know no browser. */
+/**
+ * In the page: pans by shift and wheel once a frame, back and forth, and keeps the gaps. A text, as these
+ * types know no browser.
+ */
 const pan = `new Promise((done) => {
   const surface = document.querySelector('.lanes-surface');
   const gaps = [];

@@ -1,4 +1,7 @@
-/** The page of a recorded history in a real browser: the violation is in view, and keyboards and screen readers can use the page. */
+/**
+ * The page of a recorded history in a real browser: the violation is in view, and keyboards and screen
+ * readers can use the page.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

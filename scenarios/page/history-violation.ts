@@ -101,7 +101,10 @@ function placesOf(
   return places;
 }
 
-/** The smallest history as text; null if it is too long, or if no format can express an operation of a user's model. */
+/**
+ * The smallest history as text; null if it is too long, or if no format can express an operation of a user's
+ * model.
+ */
 function textOf(model: AnyModel, history: readonly Operation[]): string | null {
   if (history.length > smallestMax) return null;
   try {

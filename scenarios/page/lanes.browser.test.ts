@@ -1,4 +1,7 @@
-/** The lanes in a real browser: pointer, dimming, the two scales and search. The tests read pixels, the address and texts. */
+/**
+ * The lanes in a real browser: pointer, dimming, the two scales and search. The tests read pixels, the
+ * address and texts.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -14,7 +17,10 @@ import { runPageText } from './write-page.ts';
 
 const browser = testBrowser();
 
-/** c0 asks n0, which asks n1 and n2 and answers; n2 goes on alone two seconds later. The conflict is n0's answer. */
+/**
+ * c0 asks n0, which asks n1 and n2 and answers; n2 goes on alone two seconds later. The conflict is n0's
+ * answer.
+ */
 const hostile = '<img src=x onerror="window.ran = 1">';
 const run = lanesPage({
   servers: 3,
@@ -60,8 +66,9 @@ function longSlice(): RunPage {
 }
 
 /**
- * Dots, numbers and a cross where labels would stand: the story has three steps within a millisecond, c0 asks and n0 leads where steps stand, and a
- * message is lost in the middle of a wall. Of the barrier two more join before anybody arrives.
+ * Dots, numbers and a cross where labels would stand: the story has three steps within a millisecond, c0 asks
+ * and n0 leads where steps stand, and a message is lost in the middle of a wall. Of the barrier two more join
+ * before anybody arrives.
  */
 const crowded = lanesPage({
   servers: 3,

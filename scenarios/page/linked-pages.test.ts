@@ -1,4 +1,7 @@
-/** The pages of a campaign, opened in a browser from disk, with hostile texts in everything that its processes name. `npm test` builds first. */
+/**
+ * The pages of a campaign, opened in a browser from disk, with hostile texts in everything that its processes
+ * name. `npm test` builds first.
+ */
 import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

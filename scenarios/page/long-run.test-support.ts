@@ -1,6 +1,6 @@
 /**
- * Runs as long as one likes, with crashes and partitions all the while, and a violation at the end: what the page of an hour of virtual time with
- * 100,000 operations is measured with.
+ * Runs as long as one likes, with crashes and partitions all the while, and a violation at the end: what the
+ * page of an hour of virtual time with 100,000 operations is measured with.
  */
 import type { Property } from '../../properties/property.ts';
 import type { RunPageInput } from '../../reports/page/data/run-page-of.ts';

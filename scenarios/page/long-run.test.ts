@@ -1,4 +1,7 @@
-/** Pages of long runs: what is drawn of them, what is counted, and that both together are all; and how large they become. */
+/**
+ * Pages of long runs: what is drawn of them, what is counted, and that both together are all; and how large
+ * they become.
+ */
 import { expect, test } from 'vitest';
 import { decodePage } from '../../reports/page/decode-page.ts';
 import { encodePage } from '../../reports/page/encode-page.ts';

@@ -20,8 +20,9 @@ export interface PagedViolation {
 }
 
 /**
- * For example `zombie-holder-1-no-stale-write.html`. Six digits of a digest are added if a name had to be changed to be safe (a slash, capitals, great length), or if
- * it contains a number that could be mistaken for the seed. They keep names unique.
+ * For example `zombie-holder-1-no-stale-write.html`. Six digits of a digest are added if a name had to be
+ * changed to be safe (a slash, capitals, great length), or if it contains a number that could be mistaken for
+ * the seed. They keep names unique.
  */
 export function runPageName({ scenario, seed, property }: PagedViolation): string {
   const [first, last] = [safe(scenario), safe(property)];

@@ -1,4 +1,7 @@
-/** State, object and linearizability of a real run in a real browser: they follow the cursor, answer, and stand without scripts too. */
+/**
+ * State, object and linearizability of a real run in a real browser: they follow the cursor, answer, and
+ * stand without scripts too.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';

@@ -46,7 +46,10 @@ export function plantedPage(property: string, bugId: string, name: string, known
   throw new Error(`${bugId} was not caught`);
 }
 
-/** That the evidence of a finding is in the recorded run, and that the page names the host and the operation that the finding names. */
+/**
+ * That the evidence of a finding is in the recorded run, and that the page names the host and the operation
+ * that the finding names.
+ */
 export function expectNamed({ page, record, finding }: PlantedPage): void {
   const { steps, observations, servers } = record;
   for (const { at, node, observation: reference } of finding.evidence) {

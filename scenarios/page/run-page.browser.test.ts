@@ -1,4 +1,7 @@
-/** The page of a run in a real browser: what is visible without scrolling, keys, address, accessibility, and that it fetches nothing and runs no hostile text. */
+/**
+ * The page of a run in a real browser: what is visible without scrolling, keys, address, accessibility, and
+ * that it fetches nothing and runs no hostile text.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';

@@ -1,6 +1,8 @@
 /**
- * Makes pages for the violations of a campaign. Each kind of violation that the campaign's page shows gets one page: its smallest run, or else its lowest seed, runs
- * again with a recorder, in a worker with the same time limits as in the campaign. If a page cannot be made, the reason is reported and the others are still made.
+ * Makes pages for the violations of a campaign. Each kind of violation that the campaign's page shows gets
+ * one page: its smallest run, or else its lowest seed, runs again with a recorder, in a worker with the same
+ * time limits as in the campaign. If a page cannot be made, the reason is reported and the others are still
+ * made.
  */
 import { join } from 'node:path';
 import { replayCommand, seedCommand } from '../../reports/words/commands.ts';
@@ -130,7 +132,8 @@ async function makePage(
   try {
     return { ...violation, href: await makeAndWrite(kind, found, plan, acquire) };
   } catch (error) {
-    // The scenario no longer loads, the disk is full, or the worker died: the campaign's page lists the violation without a link.
+    // The scenario no longer loads, the disk is full, or the worker died: the campaign's page lists the
+    // violation without a link.
     return { ...violation, problem: error instanceof Error ? error.message : String(error) };
   }
 }
@@ -179,7 +182,10 @@ async function makeAndWrite(
   return `${runPagesFolder}/${name}`;
 }
 
-/** The repro if its run reached an event that never ends. Then the campaign knows that event, and need not wait for it again. */
+/**
+ * The repro if its run reached an event that never ends. Then the campaign knows that event, and need not
+ * wait for it again.
+ */
 function endlessRun(path: string | null): Repro | null {
   const repro = path === null ? null : openRepro(path);
   return repro?.hash === null && repro.event > 0 ? repro : null;

@@ -1,4 +1,7 @@
-/** The page of a shrunk run says how much of the whole run is left, how to replay that one, and has a test of what is left. */
+/**
+ * The page of a shrunk run says how much of the whole run is left, how to replay that one, and has a test of
+ * what is left.
+ */
 import { replayCommand } from '../../reports/words/commands.ts';
 import { shareOf, shrunkSentence } from '../../reports/words/shrunk-words.ts';
 import type { RunPage } from '../../reports/page/run-page.ts';
@@ -28,7 +31,8 @@ export async function withShrunkRun(
   const command = replayCommand({ scenario: ref.name, seed, repro: from.repro, file });
   const run = { ref, pinned: pinnedOf(repro), found: repro.violation, eventsMax, share: shareOf(from) };
   const test = await orLost(writeTest(run, process.cwd(), watchdogMs, acquire));
-  // The seed of the shrunk run draws another plan, so the page and its test name the seed in which the violation was found.
+  // The seed of the shrunk run draws another plan, so the page and its test name the seed in which the
+  // violation was found.
   const vitestTest = test === null || test instanceof WorkerLost ? vitestText(ref, seed, true) : test;
   const about = { ...page.about, seed, vitestTest };
   return { ...page, about: { ...about, shrunk: { sentence: shrunkSentence(from), command } } };

@@ -11,7 +11,8 @@ import { writeWhole } from '../input/whole-file.ts';
 export type PageExtras = Pick<RunFile, 'repro' | 'campaign'>;
 
 /**
- * Returns a bundle that `npm run build` made. It is next to this module in the package, and in `dist/` if the sources run directly.
+ * Returns a bundle that `npm run build` made. It is next to this module in the package, and in `dist/` if the
+ * sources run directly.
  * @param name name of the bundle: `page`
  * @throws Error if the package was not built
  */

@@ -1,6 +1,7 @@
 /**
- * Identifies the running code: version, commit, Node, and a digest of all built files that can influence a trace hash. Equal digests with different hashes mean
- * nondeterminism, so the digest also covers a user's scenario and the files that it imports.
+ * Identifies the running code: version, commit, Node, and a digest of all built files that can influence a
+ * trace hash. Equal digests with different hashes mean nondeterminism, so the digest also covers a user's
+ * scenario and the files that it imports.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -57,8 +58,9 @@ function currentCommit(): string {
 }
 
 /**
- * SHA-256 over the built files. For a scenario in a file, also over that file and all files that it names by relative path: imports, and programs that it
- * runs. The lock file identifies the installed packages. 32 hex digits.
+ * SHA-256 over the built files. For a scenario in a file, also over that file and all files that it names by
+ * relative path: imports, and programs that it runs. The lock file identifies the installed packages. 32 hex
+ * digits.
  */
 export function digestOfBuild(scenarioFile: string | null): string {
   // Reading the built files takes longer than many runs.
@@ -116,8 +118,8 @@ function lockFileAbove(folder: string): string | null {
 }
 
 /**
- * Returns a file and, depth first, all files that it names by relative path. It reads the source and does not run it. Any string may be a path, because
- * services are run, not imported.
+ * Returns a file and, depth first, all files that it names by relative path. It reads the source and does not
+ * run it. Any string may be a path, because services are run, not imported.
  */
 export function importedFiles(file: string, seen = new Set<string>()): string[] {
   if (seen.has(file)) return [...seen];

@@ -1,4 +1,6 @@
-/** Loads `stormglass.config.js`, `.mjs`, `.ts` …: where scenarios are, where repros go, how many workers run. */
+/**
+ * Loads `stormglass.config.js`, `.mjs`, `.ts` …: where scenarios are, where repros go, how many workers run.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StormglassConfig } from './config-schema.ts';

@@ -1,14 +1,14 @@
 /**
- * Finds the line that defines a scenario, for annotations. It reads the source and does not run it: line numbers in stack traces refer to the code that a
- * loader made from TypeScript.
+ * Finds the line that defines a scenario, for annotations. It reads the source and does not run it: line
+ * numbers in stack traces refer to the code that a loader made from TypeScript.
  */
 import { readFileSync } from 'node:fs';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
 import type { ScenarioRef } from './scenario-ref.ts';
 
 /**
- * Returns the line, counted from 1, with the property `name: '…'` of the scenario. If the name is computed, returns the line of the export. Null if the file has
- * neither or cannot be read.
+ * Returns the line, counted from 1, with the property `name: '…'` of the scenario. If the name is computed,
+ * returns the line of the export. Null if the file has neither or cannot be read.
  */
 export function definitionLine(ref: Pick<ScenarioRef, 'file' | 'name' | 'exportName'>): number | null {
   const lines = linesOf(ref.file);
@@ -18,7 +18,10 @@ export function definitionLine(ref: Pick<ScenarioRef, 'file' | 'name' | 'exportN
   return exported >= 0 ? exported + 1 : null;
 }
 
-/** Returns the first line, counted from 1, with the name of the test in quotes; null if there is none, as with `test.each`. */
+/**
+ * Returns the first line, counted from 1, with the name of the test in quotes; null if there is none, as with
+ * `test.each`.
+ */
 export function testLine({ file, name }: ScenarioTest): number | null {
   const quoted = ["'", '"', '`'].map((quote) => quote + name + quote);
   const found = linesOf(file).findIndex((line) => quoted.some((text) => line.includes(text)));

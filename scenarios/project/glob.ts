@@ -1,6 +1,6 @@
 /**
- * Matches the file patterns of `stormglass.config`: `*` and `?` within a folder, `**` across folders. Own code, because the oldest supported Node has no
- * matcher.
+ * Matches the file patterns of `stormglass.config`: `*` and `?` within a folder, `**` across folders. Own
+ * code, because the oldest supported Node has no matcher.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +23,10 @@ export function globExpression(pattern: string): RegExp {
   return new RegExp(`^${source}$`);
 }
 
-/** Files under `folder` that match, as absolute paths sorted by name. Skips `node_modules` and folders that start with a dot. */
+/**
+ * Files under `folder` that match, as absolute paths sorted by name. Skips `node_modules` and folders that
+ * start with a dot.
+ */
 export function filesMatching(folder: string, pattern: string): string[] {
   const expression = globExpression(pattern.replace(/^\.\//, ''));
   const found: string[] = [];

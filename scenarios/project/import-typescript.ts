@@ -18,8 +18,9 @@ export async function importTypeScript(file: string): Promise<unknown> {
 }
 
 /**
- * Maps the package's public entries to its files, so that a scenario file finds them from any folder. They are loaded natively, so a scenario in TypeScript runs
- * the same compiled code as one in JavaScript. When tests run from source, there is no compiled code to map to.
+ * Maps the package's public entries to its files, so that a scenario file finds them from any folder. They
+ * are loaded natively, so a scenario in TypeScript runs the same compiled code as one in JavaScript. When
+ * tests run from source, there is no compiled code to map to.
  */
 function ownModules(): { alias?: { [name: string]: string }; virtualModules?: { [name: string]: unknown } } {
   if (import.meta.url.endsWith('.ts')) return {};

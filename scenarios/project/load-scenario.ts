@@ -1,6 +1,6 @@
 /**
- * Loads scenarios: from the catalogue, from a file (`--scenario FILE`), or from the files of `stormglass.config`. It runs inside workers, so that a file that never
- * finishes loading can be stopped.
+ * Loads scenarios: from the catalogue, from a file (`--scenario FILE`), or from the files of
+ * `stormglass.config`. It runs inside workers, so that a file that never finishes loading can be stopped.
  */
 import { existsSync, statSync } from 'node:fs';
 import { extname } from 'node:path';

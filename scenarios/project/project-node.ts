@@ -19,7 +19,10 @@ const readers: readonly (readonly [file: string, read: (text: string) => string 
   ['package.json', fromManifest],
 ];
 
-/** The nearest folder that says it counts, up to the root of the repository. Programs cannot see a Node older than 20. */
+/**
+ * The nearest folder that says it counts, up to the root of the repository. Programs cannot see a Node older
+ * than 20.
+ */
 export function projectNode(folder: string, running = process.versions.node): ProjectNode {
   for (let at = folder; ; at = dirname(at)) {
     for (const [file, read] of readers) {

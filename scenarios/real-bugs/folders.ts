@@ -42,7 +42,10 @@ export function install(): boolean {
   return true;
 }
 
-/** Makes the folder of one version anew. Its programs find that version under the package's own name. @returns the folder */
+/**
+ * Makes the folder of one version anew. Its programs find that version under the package's own name.
+ * @returns the folder
+ */
 export function prepare(bug: RealBug, version: string): string {
   const folder = join(out, `${bug.name}-${version}`);
   rmSync(folder, { recursive: true, force: true });

@@ -1,4 +1,7 @@
-/** The twenty bugs. The list was committed before the first run, and no entry is replaced: a bug that is not found stays. */
+/**
+ * The twenty bugs. The list was committed before the first run, and no entry is replaced: a bug that is not
+ * found stays.
+ */
 
 /** A public bug report of an npm package. */
 export interface RealBug {

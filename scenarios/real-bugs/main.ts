@@ -1,4 +1,7 @@
-/** `npm run real-bugs`: runs public bugs of npm packages in their bad and their mended version, and prints the table. `--help` has the options and exit codes. */
+/**
+ * `npm run real-bugs`: runs public bugs of npm packages in their bad and their mended version, and prints the
+ * table. `--help` has the options and exit codes.
+ */
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import { style } from '../../reports/words/style.ts';

@@ -60,7 +60,10 @@ async function reached(text: string): Promise<void> {
   await expect.poll(() => heard, { interval: 1 }).toBe(text);
 }
 
-/** Sends requests one after the other, and returns a sign for each: `.` answered, `?` received but not answered, `x` not received. */
+/**
+ * Sends requests one after the other, and returns a sign for each: `.` answered, `?` received but not
+ * answered, `x` not received.
+ */
 async function fates(seed: number, count: number): Promise<string> {
   const through = await proxy({ seed, cutOneIn: 5 });
   let socket = await connected(through);

@@ -1,6 +1,7 @@
 /**
- * A proxy that makes the connections between a client and a real server unreliable: it delays data, and cuts connections before a request is forwarded or instead of its
- * reply. The client cannot distinguish the two cases, so it does not know whether the server executed the request.
+ * A proxy that makes the connections between a client and a real server unreliable: it delays data, and cuts
+ * connections before a request is forwarded or instead of its reply. The client cannot distinguish the two
+ * cases, so it does not know whether the server executed the request.
  *
  * It never changes, reorders or repeats bytes, because TCP prevents that.
  */
@@ -10,14 +11,19 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { streamOf } from '../../sim/random.ts';
 import type { Stream } from '../../sim/random.ts';
 
-/** Faults of a proxy. All are whole numbers; the default is 0. A chunk is the data that arrives at once: mostly one request or one reply. */
+/**
+ * Faults of a proxy. All are whole numbers; the default is 0. A chunk is the data that arrives at once:
+ * mostly one request or one reply.
+ */
 export interface ProxyFaults {
   /** Largest delay of a chunk in milliseconds. */
   readonly delayMsMax?: number;
   /** One in this many chunks is delayed by `stallMs` instead; 0: none. */
   readonly stallOneIn?: number;
   readonly stallMs?: number;
-  /** For one in this many requests the connection is cut, before the request or instead of its reply; 0: none. */
+  /**
+   * For one in this many requests the connection is cut, before the request or instead of its reply; 0: none.
+   */
   readonly cutOneIn?: number;
 }
 
@@ -51,8 +57,9 @@ interface Passage {
  * await proxy.close();
  * ```
  *
- * The seed decides the faults for each connection, in order of connecting, and for each chunk. It does not decide when data arrives, nor how TCP splits long messages. So the
- * faults repeat exactly only for a client with one connection and one request at a time. Other clients get similar faults.
+ * The seed decides the faults for each connection, in order of connecting, and for each chunk. It does not
+ * decide when data arrives, nor how TCP splits long messages. So the faults repeat exactly only for a client
+ * with one connection and one request at a time. Other clients get similar faults.
  */
 export class FaultProxy {
   readonly #server: Server;

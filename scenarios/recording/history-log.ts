@@ -1,8 +1,10 @@
 /**
  * Stores recorded operations in the order in which they begin and end.
  *
- * The order comes from a counter, not from the clock. In one thread events are sequential, but with a clock in microseconds some would look concurrent. The start is counted
- * before the call and the end after its answer, so the recorded interval contains the real one. The verdict can therefore miss a violation, but never report a false one.
+ * The order comes from a counter, not from the clock. In one thread events are sequential, but with a clock
+ * in microseconds some would look concurrent. The start is counted before the call and the end after its
+ * answer, so the recorded interval contains the real one. The verdict can therefore miss a violation, but
+ * never report a false one.
  */
 import type { Operation } from '../../properties/history/history.ts';
 import { RecordingError } from './recording-error.ts';
@@ -97,8 +99,8 @@ export class HistoryLog<Op, Value> {
 }
 
 /**
- * Converts an answer for the model. `undefined` becomes `null`, which models use for "no value": in an operation, `undefined` means an unknown answer, which is always
- * allowed.
+ * Converts an answer for the model. `undefined` becomes `null`, which models use for "no value": in an
+ * operation, `undefined` means an unknown answer, which is always allowed.
  */
 function answerOf<Value>(value: Value): Value {
   return value === undefined ? (null as Value) : dataOf(value, 'The answer');

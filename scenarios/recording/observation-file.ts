@@ -1,8 +1,10 @@
 /**
- * Stores the observations of a real replica as JSON Lines: `[at, seq, boot, observation]`, with `at` in microseconds of the machine's monotonic clock.
+ * Stores the observations of a real replica as JSON Lines: `[at, seq, boot, observation]`, with `at` in
+ * microseconds of the machine's monotonic clock.
  *
- * Lines are passed to the operating system before other processes can react to the observed events, so a killed process has recorded everything that matters. They are not
- * fsynced: this is for tests that kill processes, not machines.
+ * Lines are passed to the operating system before other processes can react to the observed events, so a
+ * killed process has recorded everything that matters. They are not fsynced: this is for tests that kill
+ * processes, not machines.
  */
 import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
 import type { Envelope, Observation } from '../../core/observe.ts';
@@ -50,7 +52,8 @@ export class ObservationFile {
 }
 
 /**
- * Reads a file. Skips an incomplete last line: the process was killed while writing it, before another process could react.
+ * Reads a file. Skips an incomplete last line: the process was killed while writing it, before another
+ * process could react.
  * @param node the host that made the observations
  * @throws Error if any other line is invalid
  */

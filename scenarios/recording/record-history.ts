@@ -1,9 +1,12 @@
 /**
- * Records operations of clients on a real system, as a history for `checkLinearizable` and `expectLinearizable`.
+ * Records operations of clients on a real system, as a history for `checkLinearizable` and
+ * `expectLinearizable`.
  *
- * Outcomes follow the rules of Jepsen. An answer is *ok*. An error is *unknown*, because the request may still have been executed, or may be later: for example after a broken
- * connection or a time-out. Only errors that the caller declares as certain, and failed operations without an effect, are *fail*. After an unknown operation, the client
- * continues under a new process number (Jepsen's documentation of histories: "processes which crash … never perform another operation").
+ * Outcomes follow the rules of Jepsen. An answer is *ok*. An error is *unknown*, because the request may
+ * still have been executed, or may be later: for example after a broken connection or a time-out. Only errors
+ * that the caller declares as certain, and failed operations without an effect, are *fail*. After an unknown
+ * operation, the client continues under a new process number (Jepsen's documentation of histories: "processes
+ * which crash … never perform another operation").
  */
 import type { Operation } from '../../properties/history/history.ts';
 import type { ModelName, OpOf, ValueOf } from '../../properties/history/linearizability/models-by-name.ts';
@@ -12,7 +15,10 @@ import { HistoryLog } from './history-log.ts';
 import type { OpenOperation } from './history-log.ts';
 import { RecordingError } from './recording-error.ts';
 
-/** The parts of a model that a recorder uses: its types, and which operations have no effect. Every `Model` fits. */
+/**
+ * The parts of a model that a recorder uses: its types, and which operations have no effect. Every `Model`
+ * fits.
+ */
 export interface RecordedModel<Op, Value> {
   step(state: never, op: Op, value: Value | undefined): unknown;
   readOnly?(op: Op, value: Value | undefined): boolean;
@@ -20,18 +26,28 @@ export interface RecordedModel<Op, Value> {
 
 /** How `recordHistory` judges the end of a call. */
 export interface RecordOptions<Op = unknown, Value = unknown> {
-  /** The model that will judge the history, or its name. It defines the types of operations and the default for `readOnly`. */
+  /**
+   * The model that will judge the history, or its name. It defines the types of operations and the default
+   * for `readOnly`.
+   */
   readonly model?: RecordedModel<Op, Value> | ModelName;
   /** Time limit for an answer in milliseconds: more than 0, at most 2^31 − 1. Default: none. */
   readonly timeoutMs?: number;
   /**
-   * Whether an error proves that the operation had no effect and never will: the server refused it, or it was not sent. If in doubt, return `false`, because a wrong `true`
-   * appears as a violation of the system. Default: never.
+   * Whether an error proves that the operation had no effect and never will: the server refused it, or it was
+   * not sent. If in doubt, return `false`, because a wrong `true` appears as a violation of the system.
+   * Default: never.
    */
   readonly failed?: (error: unknown, op: Op) => boolean;
-  /** Whether the operation has no effect, so that an error or a time-out counts as *fail*. Default: as the model says, else none. */
+  /**
+   * Whether the operation has no effect, so that an error or a time-out counts as *fail*. Default: as the
+   * model says, else none.
+   */
   readonly readOnly?: (op: Op) => boolean;
-  /** A monotonic clock in milliseconds, with fractions. Only reports and models of leases use these times, not the order of events. Default: `performance.now`. */
+  /**
+   * A monotonic clock in milliseconds, with fractions. Only reports and models of leases use these times, not
+   * the order of events. Default: `performance.now`.
+   */
   readonly nowMs?: () => number;
   /** Most operations to record. Default: 1,000,000. */
   readonly operationsMax?: number;
@@ -42,7 +58,8 @@ const operationsMaxDefault = 1_000_000;
 const timerMsMax = 2 ** 31 - 1;
 
 /**
- * Makes a recorder for one history. All clients must run in one thread, because the order of events is the order in this thread.
+ * Makes a recorder for one history. All clients must run in one thread, because the order of events is the
+ * order in this thread.
  *
  * ```ts
  * const history = recordHistory({ model: 'cas-register', timeoutMs: 500 });
@@ -93,7 +110,10 @@ export class RecordedHistory<Op = unknown, Value = unknown> {
     this.#options = options;
   }
 
-  /** Makes a client, which runs one operation at a time. For concurrent operations use several clients; they may share a connection. */
+  /**
+   * Makes a client, which runs one operation at a time. For concurrent operations use several clients; they
+   * may share a connection.
+   */
   client(): RecordedClient<Op, Value> {
     return new RecordedClient(this.#log, this.#options);
   }
@@ -124,15 +144,16 @@ export class RecordedClient<Op = unknown, Value = unknown> {
   }
 
   /**
-   * Makes the call and records it. Resolves and rejects exactly like the call, so the surrounding code needs no change.
+   * Makes the call and records it. Resolves and rejects exactly like the call, so the surrounding code needs
+   * no change.
    *
-   * After `timeoutMs` the operation counts as unknown (or as failed, if it has no effect), and a later answer is ignored. The call itself is not stopped. A result of
-   * `undefined` is recorded as `null`.
+   * After `timeoutMs` the operation counts as unknown (or as failed, if it has no effect), and a later answer
+   * is ignored. The call itself is not stopped. A result of `undefined` is recorded as `null`.
    *
    * @param op the operation, in the form that the model expects
    * @param call calls the system; invoked once, immediately
-   * @throws RecordingError (as a rejection) `TIMED_OUT`; `CLIENT_BUSY` and `HISTORY_FULL`, if the call was not made; `NOT_DATA` and `CLOCK_WENT_BACK`, if the call was not made
-   * or its result stays unknown
+   * @throws RecordingError (as a rejection) `TIMED_OUT`; `CLIENT_BUSY` and `HISTORY_FULL`, if the call was
+   *   not made; `NOT_DATA` and `CLOCK_WENT_BACK`, if the call was not made or its result stays unknown
    */
   do<Result extends Value>(op: Op, call: () => Result | PromiseLike<Result>): Promise<Result>;
   /**
@@ -166,7 +187,10 @@ export class RecordedClient<Op = unknown, Value = unknown> {
     return result;
   }
 
-  /** Ends an operation. If its result stays unknown, also because `close` throws, the client gets a new process number. */
+  /**
+   * Ends an operation. If its result stays unknown, also because `close` throws, the client gets a new
+   * process number.
+   */
   #end(close: () => void, open: OpenOperation<Op, Value>): void {
     try {
       close();

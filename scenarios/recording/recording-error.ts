@@ -1,4 +1,7 @@
-/** Errors while recording a history: wrong use of the recorder, or `TIMED_OUT` for a system that does not answer. */
+/**
+ * Errors while recording a history: wrong use of the recorder, or `TIMED_OUT` for a system that does not
+ * answer.
+ */
 
 /**
  * - `CLIENT_BUSY`: a client got an operation while another one was open
@@ -11,7 +14,10 @@
 export type RecordingCode =
   'CLIENT_BUSY' | 'TIMED_OUT' | 'HISTORY_FULL' | 'NOT_DATA' | 'CLOCK_WENT_BACK' | 'BAD_OPTION';
 
-/** Thrown, or rejected with, by a recorder and its clients. The message says what happened with which value, and what to do. */
+/**
+ * Thrown, or rejected with, by a recorder and its clients. The message says what happened with which value,
+ * and what to do.
+ */
 export class RecordingError extends Error {
   readonly code: RecordingCode;
   constructor(code: RecordingCode, message: string, next: string, cause?: unknown) {

@@ -1,8 +1,9 @@
 import { createClient } from '@redis/client';
 
 /**
- * A client as applications use it, with three settings that a recorder depends on: it connects again after a broken connection, reports
- * the commands that were in flight instead of sending them again, and refuses commands while it is offline (`ClientOfflineError`).
+ * A client as applications use it, with three settings that a recorder depends on: it connects again after a
+ * broken connection, reports the commands that were in flight instead of sending them again, and refuses
+ * commands while it is offline (`ClientOfflineError`).
  */
 export async function redisClient(port: number) {
   const client = createClient({

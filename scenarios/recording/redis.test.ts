@@ -1,6 +1,6 @@
 /**
- * Judges a real system: clients of Redis on loopback, recorded through a proxy that delays and cuts. The seed draws the cuts, but the
- * times depend on the machine. So each assertion must hold for any history.
+ * Judges a real system: clients of Redis on loopback, recorded through a proxy that delays and cuts. The seed
+ * draws the cuts, but the times depend on the machine. So each assertion must hold for any history.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -166,7 +166,8 @@ describe('one Redis, two clients', () => {
     const operations = history.operations();
     expect(ended(operations, 'ok')).toBe(600);
 
-    // The verdict depends on the answers: the same history is refused if the last read of x returned its first value.
+    // The verdict depends on the answers: the same history is refused if the last read of x returned its
+    // first value.
     const written = operations.find((o) => o.op.f === 'write' && o.op.key === 'x')!.op as { value: number };
     const read = operations.findLast((o) => o.op.f === 'read' && o.op.key === 'x')!;
     const changed = operations.map((o) => (o === read ? { ...o, value: written.value } : o));

@@ -1,4 +1,7 @@
-/** Programs that were written for released commits compile against today's types, and run. `npm test` builds first. */
+/**
+ * Programs that were written for released commits compile against today's types, and run. `npm test` builds
+ * first.
+ */
 import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** Files of the first release still open. README.md in this folder says what each file is. `npm test` builds first. */
+/**
+ * Files of the first release still open. README.md in this folder says what each file is. `npm test` builds
+ * first.
+ */
 import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

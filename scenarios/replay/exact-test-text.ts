@@ -1,4 +1,6 @@
-/** The text of a test that runs a shrunk run: its faults and operations as code that people read and change. */
+/**
+ * The text of a test that runs a shrunk run: its faults and operations as code that people read and change.
+ */
 import type { ExactRun } from '../author/exactly.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { literal, scenarioImport } from './vitest-text.ts';

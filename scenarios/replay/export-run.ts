@@ -4,7 +4,9 @@ import type { RunRecord } from '../../properties/run/run-record.ts';
 import { shivizLog } from '../../reports/trace/shiviz.ts';
 import type { Finding } from '../../properties/finding.ts';
 
-/** `chrome`: Trace Event Format, for Perfetto, speedscope and DevTools. `shiviz`: a log with vector clocks. */
+/**
+ * `chrome`: Trace Event Format, for Perfetto, speedscope and DevTools. `shiviz`: a log with vector clocks.
+ */
 export const exportFormats = ['chrome', 'shiviz'] as const;
 
 export type ExportFormat = (typeof exportFormats)[number];

@@ -13,7 +13,8 @@ const pagesNamed = 4;
 
 /**
  * Reads a repro from its own file, or from the page of a run, which contains one.
- * @throws InputError REPRO_NOT_FOUND; BAD_REPRO if it is empty, binary, incomplete, of a newer schema, or a page without a repro
+ * @throws InputError REPRO_NOT_FOUND; BAD_REPRO if it is empty, binary, incomplete, of a newer schema, or a
+ *   page without a repro
  */
 export function openRepro(path: string): Repro {
   const bytes = bytesOf(path);

@@ -22,7 +22,10 @@ export interface PageRequest {
   readonly property: string | null;
   /** The violation, if the run has to stop before it: an event that never ends. */
   readonly finding: Finding | null;
-  /** If this is the lowest of several seeds of a campaign with the same kind of violation: the number of those seeds. */
+  /**
+   * If this is the lowest of several seeds of a campaign with the same kind of violation: the number of those
+   * seeds.
+   */
   readonly failingSeeds: number | null;
   readonly command: string;
   /** Also run the seed without each fault, and with other random numbers. */

@@ -7,7 +7,10 @@ import { bugs } from '../raft/bugs/all.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { placedHistory } from './placed-history.ts';
 
-/** Runs the bug from a seed on until the property reports it, and judges that history by all models of the scenario. */
+/**
+ * Runs the bug from a seed on until the property reports it, and judges that history by all models of the
+ * scenario.
+ */
 function placedRun(property: string, bugId: string, name: string, known: number) {
   const bug = bugs.find((one) => one.id === bugId)!;
   const scenario = plant(catalogued(name), bug);
@@ -25,7 +28,10 @@ function endOf({ toUs }: PlacedOperation): number {
   return toUs < 0 ? Infinity : toUs;
 }
 
-/** Checks a linearization: the model allows each operation, and no operation comes after one that began when it had ended. */
+/**
+ * Checks a linearization: the model allows each operation, and no operation comes after one that began when
+ * it had ended.
+ */
 function isInOrder(placed: readonly PlacedOperation[]): void {
   expect(placed.length).toBeGreaterThan(0);
   let latest = 0;

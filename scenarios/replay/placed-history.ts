@@ -1,8 +1,10 @@
 /**
- * Explains linearizability on the page of a run: the operations on one object, an order that explains as many as possible, and the operation that fits nowhere.
+ * Explains linearizability on the page of a run: the operations on one object, an order that explains as many
+ * as possible, and the operation that fits nowhere.
  *
- * A violation of another property ends a run at once. At that point the affected client may not have its answer yet, and a model must allow any result for an open
- * operation. So the seed runs again to its end without that property.
+ * A violation of another property ends a run at once. At that point the affected client may not have its
+ * answer yet, and a model must allow any result for an open operation. So the seed runs again to its end
+ * without that property.
  */
 import { recordInto } from '../../properties/history/history-handlers.ts';
 import { HistoryRecorder, type Operation, type RecordedOperation } from '../../properties/history/history.ts';
@@ -148,7 +150,10 @@ function openHistory(model: AnyModel, operations: number, message: string): Plac
   return { model: model.name, key: null, verdict: 'undecided', operations, ...nothing, reason: message };
 }
 
-/** The result if the history up to the violation is correct: the order for the object of the violation, or for the busiest one. */
+/**
+ * The result if the history up to the violation is correct: the order for the object of the violation, or for
+ * the busiest one.
+ */
 function explained(
   models: readonly AnyModel[],
   heard: readonly Heard[],

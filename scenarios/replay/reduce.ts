@@ -1,6 +1,7 @@
 /**
- * Makes plans smaller, to reduce a failing run to the essential steps. Pure and lazy, the largest steps first. Each result is a valid plan with no fewer hosts
- * than its scenario declares. Only running it shows whether it still fails.
+ * Makes plans smaller, to reduce a failing run to the essential steps. Pure and lazy, the largest steps
+ * first. Each result is a valid plan with no fewer hosts than its scenario declares. Only running it shows
+ * whether it still fails.
  *
  * | step | removes |
  * |---|---|
@@ -23,7 +24,8 @@ const shortestEpisodeUs = 2_000;
 const shortestWeatherUs = 200_000;
 
 /**
- * Yields smaller plans, each one step from `plan`, always in the same order. Yields none if nothing can be removed.
+ * Yields smaller plans, each one step from `plan`, always in the same order. Yields none if nothing can be
+ * removed.
  * @param plan as returned by `scenario.plan(seed)`; it is not changed
  * @param declared the scenario, whose smallest number of servers and clients is kept (default: one of each)
  */
@@ -57,7 +59,10 @@ export function sizeOf(plan: ScenarioPlan): {
   };
 }
 
-/** Ranges to remove: everything, then halves, quarters … down to single items, but at most 64 parts. Repeated steps then reach single items. */
+/**
+ * Ranges to remove: everything, then halves, quarters … down to single items, but at most 64 parts. Repeated
+ * steps then reach single items.
+ */
 function* parts(length: number): Generator<{ readonly from: number; readonly to: number }> {
   const smallest = Math.max(1, Math.ceil(length / 64));
   for (let size = length; size >= smallest; size = size === 1 ? 0 : Math.ceil(size / 2)) {
@@ -99,7 +104,10 @@ function* fewerGroups(plan: ScenarioPlan): Generator<ScenarioPlan> {
   }
 }
 
-/** Removes the host `gone` from a plan and renumbers those after it. Null if a fault refers to it, or to hosts in an unknown way. */
+/**
+ * Removes the host `gone` from a plan and renumbers those after it. Null if a fault refers to it, or to hosts
+ * in an unknown way.
+ */
 export function withoutHost(plan: ScenarioPlan, gone: number): ScenarioPlan | null {
   const { world, groups } = plan;
   const isClient = gone >= world.servers;

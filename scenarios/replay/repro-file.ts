@@ -61,7 +61,9 @@ export function makeRepro(
   return JSON.parse(JSON.stringify(repro)) as Repro;
 }
 
-/** Paths of users' files are relative to the current folder, so that repros can be committed to a repository. */
+/**
+ * Paths of users' files are relative to the current folder, so that repros can be committed to a repository.
+ */
 function portablePath(ref: ScenarioRef): string {
   return ref.from === 'file' ? shownPath(ref.file) : ref.file;
 }

@@ -1,6 +1,6 @@
 /**
- * Checks whether a repro still fits the current code. Otherwise a scenario that lost a fault class, or an edited file, would fail in the middle of a run with an
- * error that looks like a bug in Stormglass.
+ * Checks whether a repro still fits the current code. Otherwise a scenario that lost a fault class, or an
+ * edited file, would fail in the middle of a run with an error that looks like a bug in Stormglass.
  */
 import type { Decision, Episode, Resolution, WorldPlan } from '../../sim/plan.ts';
 import { selectorOf } from '../../sim/targets.ts';

@@ -1,4 +1,7 @@
-/** Writes the test that a page offers to copy into a project, checks its types, and runs it with Vitest. Needs `npm run build`. */
+/**
+ * Writes the test that a page offers to copy into a project, checks its types, and runs it with Vitest. Needs
+ * `npm run build`.
+ */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';

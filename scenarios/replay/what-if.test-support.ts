@@ -37,7 +37,10 @@ export function violating(property: string | null, bugId: string, name: string, 
   };
 }
 
-/** Chooses, executes and adds up the runs in this thread. `onProgress` gets the number of finished runs and the total. */
+/**
+ * Chooses, executes and adds up the runs in this thread. `onProgress` gets the number of finished runs and
+ * the total.
+ */
 export function whatIf(
   scenario: Scenario,
   facts: WhatIfFacts,

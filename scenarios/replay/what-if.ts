@@ -1,15 +1,20 @@
 /**
- * What if: repeats a run that violated a property under other circumstances. One run leaves out each fault of the plan in turn. Others replay the beginning up to
- * an instant and continue with other random numbers. If all runs from an instant fail, the violation had become inevitable.
+ * What if: repeats a run that violated a property under other circumstances. One run leaves out each fault of
+ * the plan in turn. Others replay the beginning up to an instant and continue with other random numbers. If
+ * all runs from an instant fail, the violation had become inevitable.
  *
- * All runs stop `graceUs` after the violation: a violation that another fault causes a minute later says nothing about this one. For `progress` they continue for
- * the scenario's bound, because it is only detected then. In a run that stops early, only judgements of histories are valid, because they hold for any beginning of
- * a run. If the violation comes from another judgement at the end, the runs go on to the end of the plan.
+ * All runs stop `graceUs` after the violation: a violation that another fault causes a minute later says
+ * nothing about this one. For `progress` they continue for the scenario's bound, because it is only detected
+ * then. In a run that stops early, only judgements of histories are valid, because they hold for any
+ * beginning of a run. If the violation comes from another judgement at the end, the runs go on to the end of
+ * the plan.
  *
- * Other faults strike the same hosts at the same time (`resolutions`, as pinned in a repro), so that only one thing changes. In a run with other random numbers
- * that is true only up to the instant: later, a fault that aims at the leader hits the current one.
+ * Other faults strike the same hosts at the same time (`resolutions`, as pinned in a repro), so that only one
+ * thing changes. In a run with other random numbers that is true only up to the instant: later, a fault that
+ * aims at the leader hits the current one.
  *
- * For programs, all faults also end at the instant in every second run. Their faults have fixed times, so other random numbers alone would never avoid them.
+ * For programs, all faults also end at the instant in every second run. Their faults have fixed times, so
+ * other random numbers alone would never avoid them.
  */
 import type { Finding } from '../../properties/finding.ts';
 import type { Property } from '../../properties/property.ts';
@@ -25,7 +30,10 @@ import type { RunOptions, SeedResult } from '../run/run-contract.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { faultOnHosts } from '../../reports/words/fault-words.ts';
 
-/** Virtual time after the violation in which another run may fail too; for `progress`, at least the scenario's bound. */
+/**
+ * Virtual time after the violation in which another run may fail too; for `progress`, at least the scenario's
+ * bound.
+ */
 export const graceUs = 2_000_000;
 /** Without an irrelevant fault, messages arrive slightly earlier or later, and so does the same violation. */
 const sameInstantUs = 100_000;
@@ -36,7 +44,9 @@ export const instantsMax = 10;
 export const runsPerInstant = 20;
 /** Long runs get fewer runs for each instant, reduced by this step; then fewer instants. */
 const runsPerInstantStep = 5;
-/** Most events of all runs together: at most a minute on one core. A quarter is for the runs without faults. */
+/**
+ * Most events of all runs together: at most a minute on one core. A quarter is for the runs without faults.
+ */
 export const standardEventsMax = 8_000_000;
 
 /** The run that the question is about: plain data. */
@@ -62,7 +72,10 @@ export interface Violation {
   readonly atUs: number;
 }
 
-/** One run: without an episode of the plan (by id), or reseeded at an event, after an instant. `isCalm`: there are no faults from then on. */
+/**
+ * One run: without an episode of the plan (by id), or reseeded at an event, after an instant. `isCalm`: there
+ * are no faults from then on.
+ */
 export type WhatIfRun =
   | { readonly without: number }
   | { readonly reseedAt: ReseedAt; readonly atUs: number; readonly isCalm?: boolean };
@@ -102,7 +115,8 @@ export interface WhatIfFacts {
 
 /**
  * Chooses the runs for the first finding of a run.
- * @param eventsMax limit for the events of all runs together. If single runs have many events, there are fewer runs, or none
+ * @param eventsMax limit for the events of all runs together. If single runs have many events, there are
+ *   fewer runs, or none
  * @throws Error if the run has no finding
  */
 export function askWhatIf(facts: WhatIfFacts, eventsMax: number = standardEventsMax): WhatIfQuestion {
@@ -114,7 +128,8 @@ export function askWhatIf(facts: WhatIfFacts, eventsMax: number = standardEvents
   // A finding during the run ends it there.
   const atEnd = result.virtualUs >= lengthUs && !ofHistory;
   const reported = story.at(-1) ?? finding;
-  // A server that stopped receiving may have done nothing for a long time, so its story can end long before the violation.
+  // A server that stopped receiving may have done nothing for a long time, so its story can end long before
+  // the violation.
   const isShownWhole = reported.at >= (finding.evidence.at(-1)?.at ?? finding.at);
   const conflict = atEnd || ofHistory || isShownWhole ? reported : finding;
   const foundUs = ofHistory ? conflict.at : finding.at;
@@ -155,7 +170,10 @@ function wholeSteps(runs: number): number {
   return Math.floor(runs / runsPerInstantStep) * runsPerInstantStep;
 }
 
-/** Whether the property judges histories, so that its verdict is valid for any beginning of a run: open operations may still end. */
+/**
+ * Whether the property judges histories, so that its verdict is valid for any beginning of a run: open
+ * operations may still end.
+ */
 function judgesHistories(property: string): boolean {
   return property.startsWith('linearizable-');
 }
@@ -265,7 +283,8 @@ export function runWhatIf(
   const finding = findings.find((one) => one.property === property) ?? findings[0];
   if (finding !== undefined) {
     const found = violationOf(finding);
-    // If a system makes no progress in the same healed phase, that is the same violation; the first affected operation is chance.
+    // If a system makes no progress in the same healed phase, that is the same violation; the first affected
+    // operation is chance.
     const anyCounts = reseeded || property === 'progress';
     if (finding.property === property)
       return anyCounts
@@ -284,7 +303,10 @@ function violationOf({ rule = '', about = {}, wrongAnswer, nodes, at, evidence }
   return { rule, places: [...hosts, ...objects], atUs: evidence.at(-1)?.at ?? at };
 }
 
-/** The run violated the same property: by the same violation, or by another one, for example because of a later fault. */
+/**
+ * The run violated the same property: by the same violation, or by another one, for example because of a
+ * later fault.
+ */
 export function brokenAgain(before: Violation, now: Violation): WhatIfOutcome {
   const { atUs } = now;
   const difference = differenceOf(before, now);

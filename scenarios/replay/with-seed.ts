@@ -1,7 +1,10 @@
 /** The same faults and operations with other random choices. */
 import type { Repro } from '../../reports/result/repro.ts';
 
-/** A shrunk run ends at its violation. With other random choices the first election alone may take this much longer. */
+/**
+ * A shrunk run ends at its violation. With other random choices the first election alone may take this much
+ * longer.
+ */
 const moreUs = 1_000_000;
 
 interface World {
@@ -19,7 +22,10 @@ export function worldWithSeed<W extends World>(world: W, seed: number): W {
   };
 }
 
-/** Faults that wait for an event or aim at a role choose again: their recorded choices belong to the recorded run. */
+/**
+ * Faults that wait for an event or aim at a role choose again: their recorded choices belong to the recorded
+ * run.
+ */
 export function reproWithSeed(repro: Repro, seed: number): Repro {
   const { plan } = repro;
   return { ...repro, seed, plan: { ...plan, world: worldWithSeed(plan.world, seed) }, resolutions: [] };

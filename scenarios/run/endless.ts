@@ -1,7 +1,8 @@
 /**
- * Stops a program that blocks its thread for ever, by a loop or by promises without end. For a worker, the main thread does that. For a test that runs on the
- * main thread only the JavaScript engine can: it ends a script after a limit of wall time. On a busy machine the program may have got little of that time. Then the run is
- * repeated with a longer limit, because a seed always runs the same way.
+ * Stops a program that blocks its thread for ever, by a loop or by promises without end. For a worker, the
+ * main thread does that. For a test that runs on the main thread only the JavaScript engine can: it ends a
+ * script after a limit of wall time. On a busy machine the program may have got little of that time. Then the
+ * run is repeated with a longer limit, because a seed always runs the same way.
  */
 import { url as inspectorUrl } from 'node:inspector';
 import { createContext, Script } from 'node:vm';

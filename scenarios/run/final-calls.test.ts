@@ -21,7 +21,10 @@ const client = `
   export const holds = () => assert(0, 'order 7 was not charged');
   export const data = () => { throw Object.assign(new Error('charged twice'), { about: { order: 8, left: null } }); };`;
 
-/** The first violation of a run whose clients call `pay({ order: 7 })`, and whose end is judged by a function of the client. */
+/**
+ * The first violation of a run whose clients call `pay({ order: 7 })`, and whose end is judged by a function
+ * of the client.
+ */
 async function judgedBy(name: string): Promise<Finding> {
   const from = mkdtempSync(join(tmpdir(), 'assertions-'));
   try {

@@ -1,6 +1,6 @@
 /**
- * Calls the `atEnd` functions of a run one after another on the first client. That begins when all faults are healed, clients start nothing more, and all
- * their operations have ended. Then the run is over.
+ * Calls the `atEnd` functions of a run one after another on the first client. That begins when all faults are
+ * healed, clients start nothing more, and all their operations have ended. Then the run is over.
  */
 import type { AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../core/observe.ts';
@@ -76,7 +76,10 @@ export class FinalCalls {
   }
 }
 
-/** Assertion messages can be long: the first lines become the message, a comparison of long values goes below it. */
+/**
+ * Assertion messages can be long: the first lines become the message, a comparison of long values goes below
+ * it.
+ */
 function problemOf(error: unknown, advice: readonly string[]): ObservationOf<'judged'>['problem'] {
   const { message: text } = formatError(error);
   const lines = text.split('\n').filter((line) => line.trim() !== '');
@@ -91,7 +94,9 @@ function problemOf(error: unknown, advice: readonly string[]): ObservationOf<'ju
   };
 }
 
-/** The values that `assert.equal` or `assert.strictEqual` compared, if a report can show them in a few words. */
+/**
+ * The values that `assert.equal` or `assert.strictEqual` compared, if a report can show them in a few words.
+ */
 function comparedBy(error: unknown): NonNullable<ObservationOf<'judged'>['problem']>['compared'] {
   const { operator, expected, actual } = (error ?? {}) as Partial<AssertionError>;
   const isShown = (value: unknown): value is string | number =>

@@ -1,6 +1,8 @@
 /**
- * Finds out whether a violation comes from transactions of PostgreSQL that overlap, by running the seed again. SERIALIZABLE names the statement. But PostgreSQL then
- * refuses harmless transactions, too, for example two that count up. So the seed also runs with these transactions one after the other: the violation must be gone.
+ * Finds out whether a violation comes from transactions of PostgreSQL that overlap, by running the seed
+ * again. SERIALIZABLE names the statement. But PostgreSQL then refuses harmless transactions, too, for
+ * example two that count up. So the seed also runs with these transactions one after the other: the violation
+ * must be gone.
  */
 import type { Finding } from '../../properties/finding.ts';
 import { requestsOf, type Request } from '../../properties/run/requests.ts';

@@ -1,8 +1,9 @@
 /**
  * Drives one client host: invokes its planned operations and records them as a history.
  *
- * A process of a history is sequential, so a client with k requests in flight is recorded as k processes, numbered client + clients · slot. After an operation
- * ends *info*, its slot is not used again, because the operation may still take effect. If a host goes down, its open operations end *info* at the next boot:
+ * A process of a history is sequential, so a client with k requests in flight is recorded as k processes,
+ * numbered client + clients · slot. After an operation ends *info*, its slot is not used again, because the
+ * operation may still take effect. If a host goes down, its open operations end *info* at the next boot:
  * their results are unknown.
  */
 import type { Outcome } from '../../core/observe.ts';
@@ -15,7 +16,10 @@ import { LOAD_TIMER } from '../runtimes/load-timer.ts';
 
 /** An open loop pauses at this many operations in flight: the window of a session is 128 numbers. */
 const IN_FLIGHT_MAX = 120;
-/** Operation ids are `client · ID_SPAN + n`: n from 1 for planned operations, from FIRST_ASKED for extra ones of the client. */
+/**
+ * Operation ids are `client · ID_SPAN + n`: n from 1 for planned operations, from FIRST_ASKED for extra ones
+ * of the client.
+ */
 const ID_SPAN = 1_000_000;
 const FIRST_ASKED = 500_001;
 

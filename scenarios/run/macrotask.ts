@@ -1,6 +1,7 @@
 /**
- * Runs a function outside of any promise, because only there can simulated programs run their promises to the end within one event. `runSeed`, `verifySeed`
- * and `fc.assert` need it for worlds with programs: `await inMacrotask(() => runSeed(scenario, 1))`.
+ * Runs a function outside of any promise, because only there can simulated programs run their promises to the
+ * end within one event. `runSeed`, `verifySeed` and `fc.assert` need it for worlds with programs:
+ * `await inMacrotask(() => runSeed(scenario, 1))`.
  */
 export function inMacrotask<T>(work: () => T): Promise<T> {
   return new Promise((resolve, reject) => {

@@ -1,4 +1,7 @@
-/** The story of a custom system contains the cause, although the package knows neither its messages nor its observations. */
+/**
+ * The story of a custom system contains the cause, although the package knows neither its messages nor its
+ * observations.
+ */
 import { describe, expect, test } from 'vitest';
 import type { Ports, Process } from '../../core/ports.ts';
 import { storySentence } from '../../reports/story/step.ts';

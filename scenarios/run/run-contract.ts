@@ -15,26 +15,34 @@ export interface RunOptions {
   readonly decisions?: readonly Decision[];
   /** Recorded results of triggers and selectors, from a repro. */
   readonly resolutions?: readonly Resolution[];
-  /** Continue with other random numbers after an event. The plan and the clients' operations stay the same. */
+  /**
+   * Continue with other random numbers after an event. The plan and the clients' operations stay the same.
+   */
   readonly reseedAt?: ReseedAt;
   /** Stop at this virtual time in microseconds, and judge what happened until then. */
   readonly untilUs?: number;
   /** Run a seed again after a violation, to tell what led to it; default true. */
   readonly tellStory?: boolean;
-  /** With the story: run the seed up to three times more, to find out whether transactions that overlap are the cause; default true. */
+  /**
+   * With the story: run the seed up to three times more, to find out whether transactions that overlap are
+   * the cause; default true.
+   */
   readonly findIsolation?: boolean;
   /** Called with every message that is sent. */
   readonly onSend?: (sent: SentMessage) => void;
   /** Called with the text of every event (replay --trace). */
   readonly onEvent?: (event: TracedEvent) => void;
   /**
-   * Called once a virtual second, several times a second while the history is judged, and every few thousand events while a violation is replayed for its
-   * story. A worker uses it to show that it is alive.
+   * Called once a virtual second, several times a second while the history is judged, and every few thousand
+   * events while a violation is replayed for its story. A worker uses it to show that it is alive.
    */
   readonly onProgress?: (virtualUs: number) => void;
   /** Runs each virtual second by calling `run`, so that a caller can stop an endless one. */
   readonly eachSecond?: (run: () => void) => void;
-  /** Called right before each event is passed to a process; 0: the run is over and judged. If an event never ends, it is the last one reported. Costs time. */
+  /**
+   * Called right before each event is passed to a process; 0: the run is over and judged. If an event never
+   * ends, it is the last one reported. Costs time.
+   */
   readonly onEntering?: (seq: number, atUs: number, host: number) => void;
   /** Receives the observations too, after the properties. */
   readonly listener?: Handlers;

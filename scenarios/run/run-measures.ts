@@ -1,6 +1,7 @@
 /**
- * Measures a run from its observations: how long groups had no leader or could not commit, and how long operations, leases and barriers took. It does not
- * judge. Intervals that do not end within the run are not counted.
+ * Measures a run from its observations: how long groups had no leader or could not commit, and how long
+ * operations, leases and barriers took. It does not judge. Intervals that do not end within the run are not
+ * counted.
  */
 import type { Envelope, Observation, ObservationOf } from '../../core/observe.ts';
 import { IdTable } from '../../properties/history/id-table.ts';
@@ -45,8 +46,9 @@ export class RunMeasures {
 const never = -1;
 
 /**
- * Tracks the newest leader of a group. It is lost when it steps down, crashes, stops or pauses. A leader that is cut off notices nothing until it steps down,
- * and another one may lead by then. In that case it counts as lost from the first candidacy after the last entry that it committed.
+ * Tracks the newest leader of a group. It is lost when it steps down, crashes, stops or pauses. A leader that
+ * is cut off notices nothing until it steps down, and another one may lead by then. In that case it counts as
+ * lost from the first candidacy after the last entry that it committed.
  */
 function watchLeaders(toLeader: HistogramRecorder, unavailable: HistogramRecorder): Handlers {
   const leaders = new Leaders();
@@ -127,8 +129,8 @@ function watchOperations(latency: HistogramRecorder): Handlers {
 }
 
 /**
- * Times from a beginning to its end, each as the first replica reports it. The trackers of `properties/run/` also follow queues and participants, and every run
- * of a campaign would pay for that.
+ * Times from a beginning to its end, each as the first replica reports it. The trackers of `properties/run/`
+ * also follow queues and participants, and every run of a campaign would pay for that.
  */
 function watchSpans<B extends Begun, E extends Ended>(
   [begun, ended]: readonly [B, E],

@@ -1,4 +1,7 @@
-/** Records a run for reports as plain data: steps of hosts, messages with their causes, and observations. It listens to the observations, messages and events of a world. */
+/**
+ * Records a run for reports as plain data: steps of hosts, messages with their causes, and observations. It
+ * listens to the observations, messages and events of a world.
+ */
 import type { Envelope, Observation } from '../../core/observe.ts';
 import type { Codec } from '../../core/ports.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
@@ -31,7 +34,10 @@ const worldWide = new Set(['faultStarted', 'faultEnded', 'healed']);
 /** Kinds of events that are not a step of the host with their number. */
 const ofNobody = new Set(['fault', 'fault-end', 'fault-tick', 'heal']);
 
-/** A short label for a message: its type, the type of its content for group messages, or the first word of its description. */
+/**
+ * A short label for a message: its type, the type of its content for group messages, or the first word of its
+ * description.
+ */
 function labelOf(message: unknown, describe: (message: unknown) => string): string {
   if (typeof message === 'object' && message !== null) {
     const { type, message: inner } = message as { type?: unknown; message?: unknown };
@@ -52,7 +58,10 @@ export class RunRecorder {
   readonly #describe: (message: unknown) => string;
   readonly #labelOf: (message: unknown) => string;
   readonly #identityOf: (message: unknown) => string | null;
-  /** Messages that may be sent again: first copy by sender, receiver and identity; first copy by place; first copies that arrived. */
+  /**
+   * Messages that may be sent again: first copy by sender, receiver and identity; first copy by place; first
+   * copies that arrived.
+   */
   readonly #firstCopies = new Map<string, number>();
   readonly #copyOf = new Map<number, number>();
   readonly #arrived = new Set<number>();

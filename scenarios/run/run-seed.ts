@@ -1,4 +1,7 @@
-/** Runs one seed from its plan to a verdict: builds the world, checks the scenario's properties, stops at the first violation, and counts. */
+/**
+ * Runs one seed from its plan to a verdict: builds the world, checks the scenario's properties, stops at the
+ * first violation, and counts.
+ */
 import type { Finding } from '../../properties/finding.ts';
 import { perGroup, routed } from '../../properties/per-group.ts';
 import type { Handlers } from '../../properties/property.ts';
@@ -22,9 +25,11 @@ export const STATES_MAX = 8_000_000;
 /**
  * Runs one seed of a scenario and judges it.
  * @param seed 1 … 2^53−1; with `options.plan`, the seed of the random streams
- * @throws GuestError (`GUEST_IN_PROMISE`) if the system runs programs and the call is inside a promise: use `await inMacrotask(() => runSeed(…))`. CannotRun if a
- *   program needs what is not simulated (`UNSUPPORTED`), if this Node is not supported (`UNSUPPORTED_NODE`), or if Stormglass fails (`CANNOT_RUN`). Errors of
- *   the scenario while it draws its plan are thrown too; errors of its processes are violations of `process-alive`
+ * @throws GuestError (`GUEST_IN_PROMISE`) if the system runs programs and the call is inside a promise: use
+ *   `await inMacrotask(() => runSeed(…))`. CannotRun if a program needs what is not simulated
+ *   (`UNSUPPORTED`), if this Node is not supported (`UNSUPPORTED_NODE`), or if Stormglass fails
+ *   (`CANNOT_RUN`). Errors of the scenario while it draws its plan are thrown too; errors of its processes
+ *   are violations of `process-alive`
  */
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
   return runtimeOf(scenario.system).aroundRun(() => runAndJudge(scenario, seed, options));

@@ -10,7 +10,10 @@ import { bugs } from '../raft/bugs/all.ts';
 import { runSeed } from './run-seed.ts';
 import { recorderOf } from './what-led-to.ts';
 
-/** Runs the bug until the property reports it, and records that run. (`runSeed` makes its story from a repeated run.) */
+/**
+ * Runs the bug until the property reports it, and records that run. (`runSeed` makes its story from a
+ * repeated run.)
+ */
 function runOf(property: string, bugId: string, name: string, known: number) {
   const scenario = catalogued(name);
   const alone = scenario.properties.filter((one) => one.id === property);

@@ -1,4 +1,7 @@
-/** The processor time of a thread. Time limits for the user's code count it, because on a busy machine wall time says nothing about that code. */
+/**
+ * The processor time of a thread. Time limits for the user's code count it, because on a busy machine wall
+ * time says nothing about that code.
+ */
 import { readFileSync, readlinkSync } from 'node:fs';
 
 /** Linux counts it in ticks of this length. */
@@ -13,12 +16,16 @@ export function ownThread(): number {
   }
 }
 
-/** In milliseconds since the thread began; null where the system does not tell. @param thread of this process, as `ownThread` gave it */
+/**
+ * In milliseconds since the thread began; null where the system does not tell.
+ * @param thread of this process, as `ownThread` gave it
+ */
 export function threadTimeMs(thread: number): number | null {
   if (thread === 0) return null;
   try {
     const stat = readFileSync(`/proc/self/task/${thread}/stat`, 'latin1');
-    // The second field, a name in brackets, may contain spaces. Fields 14 and 15 are the time in user mode and in the kernel.
+    // The second field, a name in brackets, may contain spaces. Fields 14 and 15 are the time in user mode
+    // and in the kernel.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     return (Number(fields[11]) + Number(fields[12])) * TICK_MS;
   } catch {
@@ -26,7 +33,10 @@ export function threadTimeMs(thread: number): number | null {
   }
 }
 
-/** Processor time of the current thread, in milliseconds; where the system does not tell, that of the whole process. */
+/**
+ * Processor time of the current thread, in milliseconds; where the system does not tell, that of the whole
+ * process.
+ */
 export function usedMs(): number {
   const own = threadTimeMs(ownThread());
   if (own !== null) return own;

@@ -34,7 +34,8 @@ function underCrashes(workload: Workload, properties: Scenario['properties']): S
   });
 }
 
-// The log has the fields in a fixed order, so a restarted replica sees another order than the leader that got the request.
+// The log has the fields in a fixed order, so a restarted replica sees another order than the leader that got
+// the request.
 test('replicas agree on guards with fields in another order, or with an additional field', () => {
   const guarded = underCrashes(
     changed(lockTurns(), (op) => {

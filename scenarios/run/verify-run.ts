@@ -9,8 +9,8 @@ import { makeWorld } from './make-world.ts';
 import type { RunOptions } from './run-contract.ts';
 
 /**
- * Whether two worlds of a seed did the same, event by event; else the first event that differs. `divergence` is null if the two agree with each other, but not
- * with the run that was judged.
+ * Whether two worlds of a seed did the same, event by event; else the first event that differs. `divergence`
+ * is null if the two agree with each other, but not with the run that was judged.
  */
 export type Verification =
   | { readonly same: true }
@@ -20,8 +20,9 @@ export type Verification =
 export type RunChoices = Pick<RunOptions, 'decisions' | 'resolutions'> & { readonly plan: ScenarioPlan };
 
 /**
- * Steps two worlds of the same run in lockstep, to find code that depends on anything but the seed. State that outlives a run (a counter in a module) may
- * affect both worlds alike, so they are also compared with the run that was judged.
+ * Steps two worlds of the same run in lockstep, to find code that depends on anything but the seed. State
+ * that outlives a run (a counter in a module) may affect both worlds alike, so they are also compared with
+ * the run that was judged.
  * @param onProgress called now and then with the virtual time, so that a worker can show that it is alive
  * @param judged hash of that run if it reached its end, else null
  */
@@ -38,7 +39,8 @@ export function verifyRun(
   const runtime = runtimeOf(scenario.system);
   const divergence = runtime.aroundRun(() => {
     const found = lockstep(make, make, onProgress);
-    // Two worlds at once disturb one another if they leave state in the thread. One after the other, they do not.
+    // Two worlds at once disturb one another if they leave state in the thread. One after the other, they do
+    // not.
     return found !== null && runtime.reset() ? oneByOne(runtime, make) : found;
   });
   if (divergence !== null) return { same: false, message: divergence.message, divergence };

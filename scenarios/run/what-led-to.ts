@@ -1,4 +1,7 @@
-/** Finds what led to a violation by repeating the run with a recorder. Recording costs more than running, and most runs hold. */
+/**
+ * Finds what led to a violation by repeating the run with a recorder. Recording costs more than running, and
+ * most runs hold.
+ */
 import type { Finding } from '../../properties/finding.ts';
 import { callsOfStory, type StoryCalls } from '../../reports/story/programs/calls-of-story.ts';
 import type { Story } from '../../reports/story/step.ts';

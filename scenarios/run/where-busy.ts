@@ -1,5 +1,6 @@
 /**
- * Finds the line at which a blocked worker loops. Its thread answers no message, but a debugger can stop it. The main thread uses Node's inspector for that.
+ * Finds the line at which a blocked worker loops. Its thread answers no message, but a debugger can stop it.
+ * The main thread uses Node's inspector for that.
  */
 import type { Session } from 'node:inspector';
 import { isAbsolute } from 'node:path';
@@ -9,7 +10,10 @@ import { slashed } from '../../sim/platform/real-paths.ts';
 
 /** Longest wall time to wait for the next answer, in ms. */
 const patienceMs = 10_000;
-/** Most steps to the user's code. A loop of promises may be between two turns, when only Node's frames are visible. */
+/**
+ * Most steps to the user's code. A loop of promises may be between two turns, when only Node's frames are
+ * visible.
+ */
 const looksMax = 200;
 const framesMax = 4;
 /** Frames of this package are skipped. */
@@ -29,7 +33,10 @@ interface CallFrame {
   readonly location: { readonly scriptId: string; readonly lineNumber: number };
 }
 
-/** The innermost frames of the user's code that a worker executes: `at spin (/home/me/shop.ts:6)`. Empty if they cannot be found. */
+/**
+ * The innermost frames of the user's code that a worker executes: `at spin (/home/me/shop.ts:6)`. Empty if
+ * they cannot be found.
+ */
 export async function whereBusy(worker: Worker): Promise<readonly string[]> {
   const { Session } = await import('node:inspector');
   const session = new Session();

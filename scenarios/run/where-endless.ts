@@ -1,13 +1,17 @@
 /**
- * Finds the line at which a program looped that was stopped in this thread. A thread cannot debug itself, and stopping the program loses its stack. But a seed always runs the
- * same way, so the run is repeated under the profiler.
+ * Finds the line at which a program looped that was stopped in this thread. A thread cannot debug itself, and
+ * stopping the program loses its stack. But a seed always runs the same way, so the run is repeated under the
+ * profiler.
  */
 import { Session, type Profiler } from 'node:inspector';
 import { usersFile } from './where-busy.ts';
 
 const SAMPLE_US = 5_000;
 
-/** @param again repeats the run, and is stopped again. @returns `at spin (/home/me/shop.ts:6)`; null if the line cannot be found */
+/**
+ * @param again repeats the run, and is stopped again.
+ * @returns `at spin (/home/me/shop.ts:6)`; null if the line cannot be found
+ */
 export function whereEndless(again: () => void): string | null {
   const session = new Session();
   let place: string | null = null;

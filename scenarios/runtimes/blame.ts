@@ -5,7 +5,8 @@ import { internalError, takeSimulatorError } from '../../sim/guest/index.ts';
 import { ProcessFailure } from '../../sim/runtime.ts';
 
 /**
- * @param thrown the last error that a host of the world threw. A kernel reports the errors of its programs as `ProcessFailure`, so any other is its own
+ * @param thrown the last error that a host of the world threw. A kernel reports the errors of its programs as
+ *   `ProcessFailure`, so any other is its own
  * @throws CannotRun if the run has no verdict
  */
 export function checkBlame([first]: readonly Finding[], thrown: unknown): void {

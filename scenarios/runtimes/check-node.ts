@@ -1,4 +1,7 @@
-/** Refuses a Node on which programs would not run as they should, before the first of them runs. Its failures would look like theirs. */
+/**
+ * Refuses a Node on which programs would not run as they should, before the first of them runs. Its failures
+ * would look like theirs.
+ */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
@@ -56,7 +59,10 @@ function rememberedSelfTest(): string | null {
   return problem;
 }
 
-/** Changes with Node, with its options, and with the build of Stormglass, whose chunks the test names by their hashes. */
+/**
+ * Changes with Node, with its options, and with the build of Stormglass, whose chunks the test names by their
+ * hashes.
+ */
 function keyOf(main: string): string {
   const { size, mtimeMs } = statSync(process.execPath);
   const node = [process.versions.node, process.execPath, size, mtimeMs, process.env['NODE_OPTIONS']];

@@ -1,4 +1,6 @@
-/** Violations that may be no mistake of the services, because one of their programs has disturbed the others. */
+/**
+ * Violations that may be no mistake of the services, because one of their programs has disturbed the others.
+ */
 import type { Finding } from '../../properties/finding.ts';
 import type { SeedOutcome } from '../../reports/result/tally.ts';
 

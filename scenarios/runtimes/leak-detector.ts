@@ -1,9 +1,10 @@
 /**
- * Finds work that code under test leaves to the JavaScript runtime: timers, sockets, callbacks of promises. A world handles each event synchronously, so such
- * work would run after the run or never, and the verdict would miss it.
+ * Finds work that code under test leaves to the JavaScript runtime: timers, sockets, callbacks of promises. A
+ * world handles each event synchronously, so such work would run after the run or never, and the verdict
+ * would miss it.
  *
- * `node:async_hooks` reports such work. Code that creates none has no cost. A promise that nothing waits for is no error, nor is a timer that is cleared in the
- * same event.
+ * `node:async_hooks` reports such work. Code that creates none has no cost. A promise that nothing waits for
+ * is no error, nor is a timer that is cleared in the same event.
  */
 import { createHook, executionAsyncId } from 'node:async_hooks';
 import { inspect } from 'node:util';
@@ -39,7 +40,9 @@ const framesMax = 50;
 interface Made {
   readonly type: string;
   readonly resource: object;
-  /** Where it was created; null for a promise that does not wait for another, because programs create many. */
+  /**
+   * Where it was created; null for a promise that does not wait for another, because programs create many.
+   */
   readonly trace: string | null;
 }
 
@@ -167,7 +170,10 @@ function kindOf(type: string, trace: string): Kind {
   }
 }
 
-/** Why a promise was rejected, with the trace of an error; null: it was not. `inspect` is the only synchronous way to find out. */
+/**
+ * Why a promise was rejected, with the trace of an error; null: it was not. `inspect` is the only synchronous
+ * way to find out.
+ */
 function rejectionOf(promise: object): string | null {
   const shown = inspect(promise, {
     depth: 0,

@@ -14,7 +14,8 @@ const WORK_PER_HOST = 15_000;
 const WORK_PER_EVENT = 300;
 
 export const programRuntime: SystemRuntime = {
-  // Their timeouts are right in a data centre whose clocks follow NTP. Only faults may break what they rely on.
+  // Their timeouts are right in a data centre whose clocks follow NTP. Only faults may break what they rely
+  // on.
   conditions: { ratePpm: 100, offsetUs: 2_000, driftPpm: 1, tears: 'ends' },
   isAsynchronous: true,
   tracesRequests: true,

@@ -7,17 +7,23 @@ import type { World } from '../../sim/world.ts';
 
 export interface SystemRuntime {
   readonly conditions: Conditions;
-  /** Whether its processes use promises. Then an event may never end, and its schedules cannot be explored. */
+  /**
+   * Whether its processes use promises. Then an event may never end, and its schedules cannot be explored.
+   */
   readonly isAsynchronous: boolean;
   /** Whether a recorded run says which request led to which. */
   readonly tracesRequests: boolean;
   /** Whether a run costs far more than judging it. Then searches avoid runs, not checks. */
   readonly isSlow: boolean;
-  /** The cost of a run, in events of the built-in Raft, which handles about 1,200 of them in a millisecond. */
+  /**
+   * The cost of a run, in events of the built-in Raft, which handles about 1,200 of them in a millisecond.
+   */
   workOf(hosts: number, events: number): number;
   /** Sets up the thread, calls `work`, and cleans up. Every world of the system runs inside it. */
   aroundRun<T>(work: () => T): T;
-  /** Wraps an observer that the world calls during an event, so that it is not taken for a part of a process. */
+  /**
+   * Wraps an observer that the world calls during an event, so that it is not taken for a part of a process.
+   */
   observer<A extends unknown[]>(call: (...args: A) => void): (...args: A) => void;
   /** Call it before each world that is judged. @param listener the user's */
   beginWorld(listener: Handlers | undefined): WorldReview;

@@ -1,4 +1,7 @@
-/** Explains why no operation succeeded: a service refuses connections, because its program does not listen on that port, or clients ask for a host that does not exist. */
+/**
+ * Explains why no operation succeeded: a service refuses connections, because its program does not listen on
+ * that port, or clients ask for a host that does not exist.
+ */
 import type { Finding } from '../../properties/finding.ts';
 import type { MachineState } from '../../sim/guest/index.ts';
 import type { World } from '../../sim/world.ts';
@@ -14,7 +17,10 @@ export function whyUnserved(world: World, hosts: number): string | null {
   return states.find((state) => state?.strangers?.[0] !== undefined)?.strangers[0] ?? null;
 }
 
-/** Adds that reason to a violation, because an assertion may fail only since nothing was done. A process that failed has reasons of its own. */
+/**
+ * Adds that reason to a violation, because an assertion may fail only since nothing was done. A process that
+ * failed has reasons of its own.
+ */
 export function withReason(finding: Finding, unserved: string): Finding {
   if (finding.property === 'process-alive') return finding;
   const { details = [] } = finding;

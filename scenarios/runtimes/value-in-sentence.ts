@@ -1,7 +1,8 @@
 /**
- * Finds the value that an assertion's sentence names. A finding says what it is about, and errors can carry that too. But most users' assertions are plain
- * sentences: `order 7 was charged twice`. If a client passed that value in a call, the finding gets `about: { order: 7 }` here, so that a story can find the
- * events about it.
+ * Finds the value that an assertion's sentence names. A finding says what it is about, and errors can carry
+ * that too. But most users' assertions are plain sentences: `order 7 was charged twice`. If a client passed
+ * that value in a call, the finding gets `about: { order: 7 }` here, so that a story can find the events
+ * about it.
  */
 import type { About, Finding } from '../../properties/finding.ts';
 import { placeOf, references, withoutCompared, wordsOf } from '../../reports/story/programs/topic.ts';
@@ -20,7 +21,10 @@ function belowZero({ message }: Finding): About | null {
   return name === undefined || references.has(name) ? null : { [name]: Number(value) };
 }
 
-/** Prefers a value that appears with its name, or that is a name itself. A bare number may be a count, so a wrong answer is better evidence. */
+/**
+ * Prefers a value that appears with its name, or that is a name itself. A bare number may be a count, so a
+ * wrong answer is better evidence.
+ */
 function namedValue({ message, wrongAnswer }: Finding, { clients, world }: PlannedRun): About | null {
   // The 1 of `shop-1` is no value, nor is the 7 of `the balance is -7`.
   const hosts = world.hostNames ?? [];

@@ -5,7 +5,10 @@ import { inMacrotask } from '../run/macrotask.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { services } from '../services/services.ts';
 
-/** The same on every supported Node. A change of the kernel may change it: `self-test.test.ts` then prints the new one. */
+/**
+ * The same on every supported Node. A change of the kernel may change it: `self-test.test.ts` then prints the
+ * new one.
+ */
 const HASH = '9b2672475e33';
 
 /** @returns what went wrong, without a full stop; null if nothing did */

@@ -1,11 +1,17 @@
-/** Finds the folder of the code that calls a function of this package. Relative paths that it passes start there, like those of its imports. */
+/**
+ * Finds the folder of the code that calls a function of this package. Relative paths that it passes start
+ * there, like those of its imports.
+ */
 import { statSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { realPath } from '../../sim/platform/real-paths.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 
-/** @param called the called function of this package. Returns the working directory if the caller is not a file */
+/**
+ * @param called the called function of this package. Returns the working directory if the caller is not a
+ *   file
+ */
 export function callerFolder(called: (...args: never[]) => unknown): string {
   const { prepareStackTrace, stackTraceLimit } = Error;
   const holder: { stack?: string | null } = {};

@@ -26,7 +26,10 @@ export interface CallContext {
 export interface CallsOptions {
   /** Mean time between the end of a client's call and its next one, in ms (default 10–200). */
   readonly thinkMs?: Range;
-  /** Calls per second of all clients together, started whether or not earlier ones have ended; replaces `thinkMs`. */
+  /**
+   * Calls per second of all clients together, started whether or not earlier ones have ended; replaces
+   * `thinkMs`.
+   */
   readonly perSecond?: number;
   /** Relative frequency of functions (default 1 each): `{ pay: 5 }`. */
   readonly weights?: { readonly [name: string]: number };
@@ -34,8 +37,8 @@ export interface CallsOptions {
 
 /**
  * A workload of calls: `calls({ pay: ({ random }) => ({ order: random.below(50) }), balance: {} })`.
- * @param functions functions that the clients' module exports, each with its argument. A field `f` sets the name of the operation for models:
- *   `{ nextInvoice: { f: 'addAndGet', value: 1 } }`
+ * @param functions functions that the clients' module exports, each with its argument. A field `f` sets the
+ *   name of the operation for models: `{ nextInvoice: { f: 'addAndGet', value: 1 } }`
  */
 export function calls(
   functions: { readonly [name: string]: CallFields | ((context: CallContext) => CallFields) },
@@ -71,7 +74,8 @@ export function calls(
         const given = functions[f] as (typeof functions)[string];
         const fields =
           typeof given === 'function' ? given({ client, clients, calls: operations.length, random }) : given;
-        // Models identify an operation by `f`. If the author sets it, the name of the function moves to `function`.
+        // Models identify an operation by `f`. If the author sets it, the name of the function moves to
+        // `function`.
         const op = 'f' in fields ? { ...fields, function: f } : { f, ...fields };
         operations.push({ waitUs, op });
       }

@@ -1,5 +1,6 @@
 /**
- * Runs clients that are ordinary modules, by calling their exported functions. The way a call ends decides its outcome:
+ * Runs clients that are ordinary modules, by calling their exported functions. The way a call ends decides
+ * its outcome:
  *
  * | the promise | outcome |
  * |---|---|
@@ -7,7 +8,8 @@
  * | rejects because a connection was refused before anything was sent, or with an error whose `outcome` is `'fail'` | `fail`: it had no effect |
  * | rejects with another error | `info`: the services may have executed it, or may still do so |
  *
- * A failed assertion in a call is a violation that the author checks for: the program ends, which violates `process-alive`.
+ * A failed assertion in a call is a violation that the author checks for: the program ends, which violates
+ * `process-alive`.
  */
 import type { Outcome } from '../../core/observe.ts';
 import type { Ports } from '../../core/ports.ts';
@@ -88,7 +90,10 @@ function outcomeOf(error: unknown, hasSent: boolean): Outcome {
   return !hasSent && wasRefused(error) ? 'fail' : 'info';
 }
 
-/** Whether a connection was refused. Errors are nested: `fetch` has the reason in `cause`, and a name with several addresses has one error for each in `errors`. */
+/**
+ * Whether a connection was refused. Errors are nested: `fetch` has the reason in `cause`, and a name with
+ * several addresses has one error for each in `errors`.
+ */
 function wasRefused(error: unknown): boolean {
   if (typeof error !== 'object' || error === null) return false;
   const { code, cause, errors } = error as { code?: unknown; cause?: unknown; errors?: readonly unknown[] };

@@ -1,4 +1,7 @@
-/** `lostUpdates()` in real worlds: what Redis and files tell is enough, and hearing it changes nothing. `postgres.test.ts` does the same for rows. */
+/**
+ * `lostUpdates()` in real worlds: what Redis and files tell is enough, and hearing it changes nothing.
+ * `postgres.test.ts` does the same for rows.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';

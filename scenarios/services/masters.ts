@@ -1,4 +1,7 @@
-/** The masters that replicas and Sentinels of Redis are told to follow. A wrong one would leave them waiting without a word. */
+/**
+ * The masters that replicas and Sentinels of Redis are told to follow. A wrong one would leave them waiting
+ * without a word.
+ */
 import { basename, dirname } from 'node:path';
 import type { Program } from '../../sim/guest/index.ts';
 

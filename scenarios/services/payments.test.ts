@@ -1,4 +1,7 @@
-/** The example of README.md and of `init services`. A race within one host shows its bug, and so does a pause of a host. */
+/**
+ * The example of README.md and of `init services`. A race within one host shows its bug, and so does a pause
+ * of a host.
+ */
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';

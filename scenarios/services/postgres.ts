@@ -15,7 +15,8 @@ export interface PostgresOptions {
 }
 
 /**
- * A PostgreSQL server on port 5432, for unmodified clients: `services({ db: postgres({ schema: './schema.sql' }), shop: './shop.ts' })`. Programs connect to the host
+ * A PostgreSQL server on port 5432, for unmodified clients:
+ * `services({ db: postgres({ schema: './schema.sql' }), shop: './shop.ts' })`. Programs connect to the host
  * `db` with any user, password and database name. Requires the package `@electric-sql/pglite`.
  * @throws ScenarioError if the package or the schema is missing; CannotRun if PostgreSQL cannot be prepared
  */

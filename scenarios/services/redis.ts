@@ -14,20 +14,30 @@ const SAVE = '3600 1 300 100 60 10000';
 
 /** Settings with the same meaning as in Redis. */
 export interface RedisOptions {
-  /** Keep an append-only file on the host's disk and read it at the next start (default: data is only in memory). */
+  /**
+   * Keep an append-only file on the host's disk and read it at the next start (default: data is only in
+   * memory).
+   */
   readonly appendonly?: boolean;
-  /** When to fsync that file (default `'everysec'`): before each answer, every second, or when the operating system does it. */
+  /**
+   * When to fsync that file (default `'everysec'`): before each answer, every second, or when the operating
+   * system does it.
+   */
   readonly appendfsync?: 'always' | 'everysec' | 'no';
   /**
-   * When to write snapshots, as pairs of seconds and changes (default `'3600 1 300 100 60 10000'`: after an hour if anything has
-   * changed, after five minutes for 100 changes, after a minute for 10,000). `''`: never. Without `appendonly`, the next start reads the latest one.
+   * When to write snapshots, as pairs of seconds and changes (default `'3600 1 300 100 60 10000'`: after an
+   * hour if anything has changed, after five minutes for 100 changes, after a minute for 10,000). `''`:
+   * never. Without `appendonly`, the next start reads the latest one.
    */
   readonly save?: string;
   /** Password of clients (default: none). */
   readonly requirepass?: string;
   /** Kinds of changes to publish, as letters (default: none): `Ex` for expired keys. */
   readonly notifyKeyspaceEvents?: string;
-  /** The host of the master. This server copies its data, follows its changes, and answers reads (default: it is a master). */
+  /**
+   * The host of the master. This server copies its data, follows its changes, and answers reads (default: it
+   * is a master).
+   */
   readonly replicaOf?: string;
   /** A master refuses writes with fewer replicas that have answered within ten seconds (default 0). */
   readonly minReplicasToWrite?: number;
@@ -44,7 +54,8 @@ export interface RedisOptions {
 }
 
 /**
- * A server that speaks the Redis protocol on port 6379. After a restart it has the data of its latest snapshot, or of its append-only file.
+ * A server that speaks the Redis protocol on port 6379. After a restart it has the data of its latest
+ * snapshot, or of its append-only file.
  *
  * `services({ redis: redis(), shop: './shop.ts' })`: programs connect to the host `redis`.
  */

@@ -1,4 +1,7 @@
-/** Recorded runs follow requests from clients through all services, without any instrumentation in the programs. */
+/**
+ * Recorded runs follow requests from clients through all services, without any instrumentation in the
+ * programs.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -18,7 +18,9 @@ export interface SentinelOptions {
   readonly quorum?: number;
   /** After how long without an answer a server counts as down (default 30,000). */
   readonly downAfterMilliseconds?: number;
-  /** How long a step of a failover may take, and half of the time until the next attempt (default 180,000). */
+  /**
+   * How long a step of a failover may take, and half of the time until the next attempt (default 180,000).
+   */
   readonly failoverTimeout?: number;
   /** How many replicas copy the data of a new master at once (default 1). */
   readonly parallelSyncs?: number;
@@ -29,8 +31,9 @@ export interface SentinelOptions {
 /**
  * Three Sentinels on port 26379, which replace a master that is down by one of its replicas.
  *
- * `services({ redis: redis(), replica: redis({ replicaOf: 'redis' }), sentinel: sentinel({ master: 'redis' }) })`: programs ask
- * `sentinel-1`, `sentinel-2` and `sentinel-3` for the master `mymaster`.
+ * `services({ redis: redis(), replica: redis({ replicaOf:
+ * 'redis' }), sentinel: sentinel({ master: 'redis' }) })`: programs ask `sentinel-1`, `sentinel-2` and
+ * `sentinel-3` for the master `mymaster`.
  */
 export function sentinel(options: SentinelOptions): Service {
   checkNames('options of sentinel()', options, {

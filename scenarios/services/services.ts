@@ -1,4 +1,7 @@
-/** Runs ordinary programs as a system. Each service is a file that Node could run, with its npm packages, on one or several simulated hosts. Programs connect to services by name. */
+/**
+ * Runs ordinary programs as a system. Each service is a file that Node could run, with its npm packages, on
+ * one or several simulated hosts. Programs connect to services by name.
+ */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
@@ -34,11 +37,14 @@ export interface Service {
   readonly replicas?: number;
   readonly env?: Environment | ((replica: number) => Environment);
   readonly args?: readonly string[];
-  /** Restart a program this long after it ends. Default: it stays down, and that is a violation unless it exited normally. */
+  /**
+   * Restart a program this long after it ends. Default: it stays down, and that is a violation unless it
+   * exited normally.
+   */
   readonly restartMs?: number;
   /**
-   * Stubs of the commands that it starts, by name: a function that answers, the file of a Node program that runs in its place, or null for a command
-   * that is not installed. Other commands than `node` are refused.
+   * Stubs of the commands that it starts, by name: a function that answers, the file of a Node program that
+   * runs in its place, or null for a command that is not installed. Other commands than `node` are refused.
    */
   readonly commands?: { readonly [name: string]: CommandStub | string | null };
 }
@@ -52,9 +58,15 @@ export interface Environment {
 export interface ServicesOptions {
   /** The module whose exported functions the clients call. */
   readonly client?: string;
-  /** Folder for relative paths, or a file in it (`import.meta.url`). Default: the folder of the file that calls `services()`. */
+  /**
+   * Folder for relative paths, or a file in it (`import.meta.url`). Default: the folder of the file that
+   * calls `services()`.
+   */
   readonly from?: string;
-  /** The version of Node that the programs see: `22`, or `'22.14.0'`. From 20 up to that of the running Node. Default: 20.19. */
+  /**
+   * The version of Node that the programs see: `22`, or `'22.14.0'`. From 20 up to that of the running Node.
+   * Default: 20.19.
+   */
   readonly node?: number | string;
 }
 
@@ -63,7 +75,8 @@ const HOSTS_MAX = 64;
 const EXAMPLE = "Write services({ shop: './shop.ts' }).";
 
 /**
- * A system of ordinary programs: `services({ shop: { run: './shop.ts', replicas: 3 } }, { client: './customer.ts' })`.
+ * A system of ordinary programs: `services({ shop: { run: './shop.ts', replicas: 3 } }, {
+ * client: './customer.ts' })`.
  * @param given by name: the file of a program, or the program with its settings
  * @throws ScenarioError for missing files and invalid names or numbers
  */
@@ -148,7 +161,10 @@ export function services(
   };
 }
 
-/** The program does not know the hosts that a shrunk run leaves out. A name for which none is left does not exist. */
+/**
+ * The program does not know the hosts that a shrunk run leaves out. A name for which none is left does not
+ * exist.
+ */
 function knowing({ servers }: Ports, program: Program): Program {
   const names = new Map<string, readonly number[]>();
   for (const [name, hosts] of program.names) {

@@ -1,4 +1,7 @@
-/** A stub for an external HTTP service, such as a payment provider. A script defines its answers, and the seed draws its errors and delays. */
+/**
+ * A stub for an external HTTP service, such as a payment provider. A script defines its answers, and the seed
+ * draws its errors and delays.
+ */
 import { serverProgram } from '../../sim/servers/index.ts';
 import { checkNames } from '../author/check-names.ts';
 import type { Range } from '../author/scenario.ts';
@@ -16,15 +19,19 @@ export interface StubOptions {
   readonly errors?: number;
   /** Share of requests that are executed, but whose connection breaks before the answer (default 0.02). */
   readonly lostAnswers?: number;
-  /** Share of requests that are executed, but answered so late that most clients have given up (default 0.02). */
+  /**
+   * Share of requests that are executed, but answered so late that most clients have given up (default 0.02).
+   */
   readonly lateAnswers?: number;
   /** Delay of late answers in ms (default 5,000–60,000). */
   readonly lateMs?: Range;
 }
 
 /**
- * An HTTP service on port 80 with scripted answers: `services({ bank: stub('./bank.ts'), shop: './shop.ts' })`, where `bank.ts` has
- * `export default { 'POST /charges': ({ body }) => ({ charged: body.amount }) }`. `/-/requests` lists the requests that it executed.
+ * An HTTP service on port 80 with scripted answers:
+ * `services({ bank: stub('./bank.ts'), shop: './shop.ts' })`, where `bank.ts` has
+ * `export default { 'POST /charges': ({ body }) => ({ charged: body.amount }) }`. `/-/requests` lists the
+ * requests that it executed.
  * @param answers the module, relative to the file that calls `stub()`
  * @throws ScenarioError if it is missing, or if a share is not from 0 to 1
  */

@@ -1,4 +1,7 @@
-/** If a service refuses all clients, the result names the service, the port and the reason. Working programs are never blamed. */
+/**
+ * If a service refuses all clients, the result names the service, the port and the reason. Working programs
+ * are never blamed.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,6 +1,7 @@
 /**
- * Writes a shrunk run as an `ExactRun`, for a test that people read and keep. The test leaves random choices to seeds, so that it survives changes of the code.
- * So each simpler form is tried with several seeds, and kept if enough of them show the violation.
+ * Writes a shrunk run as an `ExactRun`, for a test that people read and keep. The test leaves random choices
+ * to seeds, so that it survives changes of the code. So each simpler form is tried with several seeds, and
+ * kept if enough of them show the violation.
  */
 import { hostName } from '../../properties/run/hosts.ts';
 import { builtInFaults } from '../../sim/nemesis/built-in.ts';

@@ -1,6 +1,6 @@
 /**
- * Removes items while `works` accepts the rest: first all of them, then halves, quarters … down to single ones. With k items that matter out of n, it
- * asks about 2k·log(n/k) times.
+ * Removes items while `works` accepts the rest: first all of them, then halves, quarters … down to single
+ * ones. With k items that matter out of n, it asks about 2k·log(n/k) times.
  * @param works gets the rest, and the share that was removed from the previous one
  */
 export function fewest<T>(

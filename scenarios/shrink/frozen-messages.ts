@@ -1,6 +1,6 @@
 /**
- * Freezes what each message of a run did, so that a calm network can repeat it. Then single messages can be calmed, one by one: those that are left are the
- * ones that the violation needs.
+ * Freezes what each message of a run did, so that a calm network can repeat it. Then single messages can be
+ * calmed, one by one: those that are left are the ones that the violation needs.
  */
 import type { Decision } from '../../sim/plan.ts';
 import { calmNetwork } from '../author/exactly.ts';
@@ -9,7 +9,10 @@ import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import { runSeed } from '../run/run-seed.ts';
 
-/** The same run on a calm network, with a decision for each message that did not just arrive after the usual time. */
+/**
+ * The same run on a calm network, with a decision for each message that did not just arrive after the usual
+ * time.
+ */
 export function frozen(scenario: Scenario, { plan, decisions, resolutions }: Pinned): Pinned {
   const network = calmNetwork(plan.world.network);
   const usualUs = network.delay.minUs;

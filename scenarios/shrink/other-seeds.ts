@@ -1,6 +1,6 @@
 /**
- * Runs the same faults and operations with other seeds. A change of the code may only have moved the instant at which a violation needs a message: then the
- * run of a repro holds, but some of these runs still show it.
+ * Runs the same faults and operations with other seeds. A change of the code may only have moved the instant
+ * at which a violation needs a message: then the run of a repro holds, but some of these runs still show it.
  */
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
@@ -20,7 +20,10 @@ export interface OtherSeeds extends SeedCount {
 
 export interface OtherSeedsOptions {
   readonly runsMax: number;
-  /** After the first five, no run begins after this many events of all runs together, as `workOf` counts them, so that the number of runs is the same on every machine. */
+  /**
+   * After the first five, no run begins after this many events of all runs together, as `workOf` counts them,
+   * so that the number of runs is the same on every machine.
+   */
   readonly eventsMax: number;
   /** Called now and then, so that a worker can show that it is alive. */
   readonly onProgress: () => void;

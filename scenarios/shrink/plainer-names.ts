@@ -4,7 +4,10 @@ import type { ScenarioPlan } from '../author/scenario.ts';
 /** Fields of an operation that name an object that clients share. */
 const names = ['key', 'lock', 'barrier', 'name'];
 
-/** The same operations with short names and small values. Equal ones stay equal. A prefix such as `lww:` decides how a key works, so it stays. */
+/**
+ * The same operations with short names and small values. Equal ones stay equal. A prefix such as `lww:`
+ * decides how a key works, so it stays.
+ */
 export function plainerNames(plan: ScenarioPlan): ScenarioPlan {
   const short = new Map<unknown, string>();
   const small = new Map<unknown, number>();

@@ -1,4 +1,7 @@
-/** Runs of ordinary programs take long, so a few operations are tried before others are removed one by one, and work is counted in another way. */
+/**
+ * Runs of ordinary programs take long, so a few operations are tried before others are removed one by one,
+ * and work is counted in another way.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

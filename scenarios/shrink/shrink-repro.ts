@@ -36,7 +36,9 @@ export type ShrinkAnswer =
 
 export interface ShrinkReproOptions extends Pick<ShrinkOptions, 'isLate'> {
   readonly eventsMax: number;
-  /** The run has just been found, and need not be compared with itself first: for programs, that takes long. */
+  /**
+   * The run has just been found, and need not be compared with itself first: for programs, that takes long.
+   */
   readonly isNew?: boolean;
   /** The operations of clients that the story of the violation is about; undefined: not known yet. */
   readonly calls?: StoryCalls | undefined;

@@ -1,8 +1,9 @@
 /**
  * Shrinks a run that violates a property to the few faults, operations and hosts that the violation needs.
  *
- * Each step proposes smaller plans, and keeps those that still violate the same property in the same way. Without an operation, later messages have other
- * fates, so a smaller plan is also tried with other random numbers. At first only the original ones are tried, because runs are long then.
+ * Each step proposes smaller plans, and keeps those that still violate the same property in the same way.
+ * Without an operation, later messages have other fates, so a smaller plan is also tried with other random
+ * numbers. At first only the original ones are tried, because runs are long then.
  *
  * Work is limited by events, not by time, so that the result is the same on every machine.
  */
@@ -21,7 +22,10 @@ import * as smaller from './smaller-plans.ts';
 import { isShown, tryRun, type Held, type Shown, type Sought } from './try-run.ts';
 import { workOf } from './work.ts';
 
-/** Events of the runs with other random numbers, for a step that removes a small part, and for one that removes everything. */
+/**
+ * Events of the runs with other random numbers, for a step that removes a small part, and for one that
+ * removes everything.
+ */
 const patienceLeast = 10_000;
 const patienceMost = 300_000;
 /** With little patience, a step ends after this many plans in a row that hold. */
@@ -247,8 +251,8 @@ class Shrinking {
   }
 
   /**
-   * The calls that the story is about are often all that the violation needs. Otherwise it may have taken many to come that far: then a few with large numbers
-   * may do.
+   * The calls that the story is about are often all that the violation needs. Otherwise it may have taken
+   * many to come that far: then a few with large numbers may do.
    */
   #keepCallsOfStory(): boolean {
     const from = this.#best;
@@ -261,7 +265,10 @@ class Shrinking {
     return this.#best !== from;
   }
 
-  /** Keeps only these operations. Without the others, two of them may no longer meet, and a queue is empty. So they are also tried at once, when the story begins. */
+  /**
+   * Keeps only these operations. Without the others, two of them may no longer meet, and a queue is empty. So
+   * they are also tried at once, when the story begins.
+   */
   #keepTogether(operations: readonly smaller.Asked[], patience: number): void {
     if (operations.length === 0) return;
     const from = this.#best;
@@ -276,8 +283,9 @@ class Shrinking {
   }
 
   /**
-   * Leaves a few of hundreds of operations at once, because a run of ordinary programs takes long. With few operations the programs may be in another state when
-   * a fault comes, so some are tried with other random numbers.
+   * Leaves a few of hundreds of operations at once, because a run of ordinary programs takes long. With few
+   * operations the programs may be in another state when a fault comes, so some are tried with other random
+   * numbers.
    */
   #keepFewOperations(): void {
     const from = this.#best;
@@ -313,7 +321,10 @@ class Shrinking {
     }
   }
 
-  /** Leaves out whole services and replicas. The programs know a fixed set of hosts, so the others keep their numbers. */
+  /**
+   * Leaves out whole services and replicas. The programs know a fixed set of hosts, so the others keep their
+   * numbers.
+   */
   #fewerServices(): void {
     const { servers, absent = [] } = this.#plan.world;
     const all = Array.from({ length: servers }, (_, host) => host);
@@ -331,8 +342,9 @@ class Shrinking {
   }
 
   /**
-   * Without a service, a check may fail only because nobody did the work. Then it also fails where the violation cannot occur: without one of the faults or
-   * operations that it needs, or with random numbers with which all goes well.
+   * Without a service, a check may fail only because nobody did the work. Then it also fails where the
+   * violation cannot occur: without one of the faults or operations that it needs, or with random numbers
+   * with which all goes well.
    */
   #hasSameReason(fewer: Shown): boolean {
     const { run } = this.#best;

@@ -34,8 +34,8 @@ export function withoutServers(plan: ScenarioPlan, absent: readonly number[]): S
 }
 
 /**
- * Plans that lack one thing that a run of `plan` may need: a fault, or an operation of several. If it needs none of these, chance decides, so they have other
- * random numbers.
+ * Plans that lack one thing that a run of `plan` may need: a fault, or an operation of several. If it needs
+ * none of these, chance decides, so they have other random numbers.
  */
 export function lackingOne(
   plan: ScenarioPlan,
@@ -103,7 +103,10 @@ export function operationsNamed(shown: Shown, ids: readonly number[]): readonly 
   return operationsOf(shown).filter(({ client, position }) => ids.includes(plannedId(client, position)));
 }
 
-/** The operations that the finding is about: they name one of its values, such as its key or order, or it names them. */
+/**
+ * The operations that the finding is about: they name one of its values, such as its key or order, or it
+ * names them.
+ */
 function operationsAbout(shown: Shown): readonly Asked[] {
   const { about = {}, evidence, wrongAnswer } = shown.finding;
   const values = new Set<unknown>(Object.values(about));
@@ -117,7 +120,10 @@ function operationsAbout(shown: Shown): readonly Asked[] {
   );
 }
 
-/** So many operations: those that the finding is about, the last ones first, and those that began next to them. */
+/**
+ * So many operations: those that the finding is about, the last ones first, and those that began next to
+ * them.
+ */
 export function operationsNear(shown: Shown, count: number): readonly Asked[] {
   const all = operationsOf(shown);
   const about = operationsAbout(shown);
@@ -128,7 +134,10 @@ export function operationsNear(shown: Shown, count: number): readonly Asked[] {
   return all.sort((a, b) => distance(a) - distance(b)).slice(0, count);
 }
 
-/** So many operations of each client: those with the largest numbers. Few large amounts do what many small ones did. */
+/**
+ * So many operations of each client: those with the largest numbers. Few large amounts do what many small
+ * ones did.
+ */
 export function largestOperations(shown: Shown, count: number): readonly Asked[] {
   const sizeOf = ({ client, position }: Asked): number =>
     sumOf(shown.run.plan.clients[client]!.operations[position]!.op);
@@ -179,7 +188,10 @@ export function withOperations(
   return { ...plan, clients };
 }
 
-/** When the client of an operation that begins at this instant could have begun it: a closed loop waits for the end of the one before. */
+/**
+ * When the client of an operation that begins at this instant could have begun it: a closed loop waits for
+ * the end of the one before.
+ */
 export function freeSince({ run, taken }: Shown, atUs: number): number {
   const ends = taken.flatMap((mine, client) => {
     const all = [...mine.values()];
@@ -189,7 +201,10 @@ export function freeSince({ run, taken }: Shown, atUs: number): number {
   return Math.max(0, ...ends);
 }
 
-/** Takes a time out of the run in which nothing begins: all that begins after `fromUs` begins `lessUs` earlier. */
+/**
+ * Takes a time out of the run in which nothing begins: all that begins after `fromUs` begins `lessUs`
+ * earlier.
+ */
 export function sooner(shown: Shown, fromUs: number, lessUs: number): ScenarioPlan {
   const { plan } = shown.run;
   const moved = (instantUs: number): number => (instantUs < fromUs ? instantUs : instantUs - lessUs);

@@ -80,13 +80,16 @@ export function tryRun(
 ): Shown | Held {
   if (runtimeOf(scenario.system).isSlow)
     return unlessRefused(() => judged(scenario, sought, run, onProgress));
-  // Most runs hold, so one property watches first. The others then have to agree that this violation comes first.
+  // Most runs hold, so one property watches first. The others then have to agree that this violation comes
+  // first.
   const tried = judged(watching(scenario, sought.property), sought, run, onProgress);
   if (!isShown(tried)) return tried;
   return judged(scenario, sought, run, onProgress);
 }
 
-/** A smaller run may lead a program to something that is not simulated. Then it does not show the violation. */
+/**
+ * A smaller run may lead a program to something that is not simulated. Then it does not show the violation.
+ */
 function unlessRefused(run: () => Shown | Held): Shown | Held {
   try {
     return run();

@@ -1,7 +1,9 @@
 /**
- * Finds the calling test from the state of Vitest or Jest; null under another runner. They are not imported, because the package must work without them.
+ * Finds the calling test from the state of Vitest or Jest; null under another runner. They are not imported,
+ * because the package must work without them.
  *
- * For concurrent tests (`test.concurrent`) the state names only the one that started last. Then the line of the call and the names in the file decide.
+ * For concurrent tests (`test.concurrent`) the state names only the one that started last. Then the line of
+ * the call and the names in the file decide.
  */
 import { readFileSync } from 'node:fs';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
@@ -61,7 +63,10 @@ export function currentTest(): CurrentTest | null {
   return { test: { file, name: own ?? '' }, fullName };
 }
 
-/** Each test file of Jest has a global object of its own. The CommonJS entries of this package tell which one is in use (`build.mjs`). */
+/**
+ * Each test file of Jest has a global object of its own. The CommonJS entries of this package tell which one
+ * is in use (`build.mjs`).
+ */
 function expectOfJest(): Expect | undefined {
   const { expect, [Symbol.for('stormglass.expect')]: own } = globalThis as unknown as {
     readonly expect?: Expect;
@@ -81,14 +86,20 @@ function namesOf({ name = '', suite }: Task): readonly string[] {
   return [...(suite === undefined ? [] : namesOf(suite)), name];
 }
 
-/** The line of the test file from which the call came; the outermost one if there are helpers in the same file. */
+/**
+ * The line of the test file from which the call came; the outermost one if there are helpers in the same
+ * file.
+ */
 export function callingLine(file: string, stack: string): number | null {
   const frame = stack.split('\n').findLast((one) => one.includes(`${file}:`));
   const line = frame?.slice(frame.lastIndexOf(`${file}:`) + file.length + 1).match(/^\d+/)?.[0];
   return line === undefined ? null : Number(line);
 }
 
-/** The last test that starts at or before a line; null if a test with a computed name, as with `test.each`, starts between them. */
+/**
+ * The last test that starts at or before a line; null if a test with a computed name, as with `test.each`,
+ * starts between them.
+ */
 function testAt(file: string, line: number, names: readonly string[]): string | null {
   const before = names
     .map((name) => ({ name, at: testLine({ file, name }) ?? Infinity }))

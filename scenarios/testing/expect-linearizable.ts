@@ -1,6 +1,7 @@
 /**
- * `expectLinearizable(history, kv)` for any test runner: passes, or throws an error. Its message has the structure of fast-check's: what failed, the smallest
- * counterexample, what is wrong with it, and how to see more.
+ * `expectLinearizable(history, kv)` for any test runner: passes, or throws an error. Its message has the
+ * structure of fast-check's: what failed, the smallest counterexample, what is wrong with it, and how to see
+ * more.
  */
 import type { Operation } from '../../properties/history/history.ts';
 import { checkLinearizable } from '../../properties/history/linearizability/check.ts';
@@ -17,9 +18,15 @@ import { counted, exact } from '../../reports/words/figures.ts';
 import { handOverHistory } from './vitest-histories.ts';
 
 export interface ExpectLinearizableOptions extends CheckOptions {
-  /** Least number of answered operations (default 1). A history in which nothing happened is always linearizable, and proves nothing. */
+  /**
+   * Least number of answered operations (default 1). A history in which nothing happened is always
+   * linearizable, and proves nothing.
+   */
   readonly minAnswered?: number;
-  /** List every operation on the key of the violation (the last 1,000), not only those that matter. Default: no. */
+  /**
+   * List every operation on the key of the violation (the last 1,000), not only those that matter. Default:
+   * no.
+   */
   readonly verbose?: boolean;
 }
 
@@ -28,8 +35,9 @@ export type JudgedHistory<Op = unknown, Value = unknown> =
   readonly Operation<Op, Value>[] | { operations(): readonly Operation<Op, Value>[] };
 
 /**
- * Thrown by `expectLinearizable`. `NOT_LINEARIZABLE`: no order explains the history. `UNDECIDED`: the budget was spent before an answer was found.
- * `TOO_FEW_ANSWERS`: the history is linearizable, but has too few answered operations.
+ * Thrown by `expectLinearizable`. `NOT_LINEARIZABLE`: no order explains the history. `UNDECIDED`: the budget
+ * was spent before an answer was found. `TOO_FEW_ANSWERS`: the history is linearizable, but has too few
+ * answered operations.
  */
 export class LinearizabilityError extends Error {
   readonly code: 'NOT_LINEARIZABLE' | 'UNDECIDED' | 'TOO_FEW_ANSWERS';
@@ -49,15 +57,15 @@ const namedMax = 4;
 const raise = 10;
 
 /**
- * Passes if the history is linearizable with respect to the model. The message of a violation also names failed operations that would explain the history if
- * they had taken effect.
+ * Passes if the history is linearizable with respect to the model. The message of a violation also names
+ * failed operations that would explain the history if they had taken effect.
  *
  * With the reporter `stormglass/vitest-reporter`, a history that does not pass gets a report page.
  *
  * @param history of `recordHistory`, or operations in any order; open operations count as unknown
  * @param model your own model, or the name of a built-in one: `expectLinearizable(history, 'queue')`
- * @throws LinearizabilityError if it is not linearizable, if that was not decided within `maxStates`, or if fewer than `minAnswered` operations of the model
- * were answered
+ * @throws LinearizabilityError if it is not linearizable, if that was not decided within `maxStates`, or if
+ *   fewer than `minAnswered` operations of the model were answered
  * @throws RangeError if `maxStates` or `minAnswered` is not a whole number within its bounds
  * @throws UnknownModel if there is no built-in model of that name
  * @throws Error as `checkLinearizable` does, for an invalid history
@@ -104,8 +112,9 @@ export function expectLinearizable(
 }
 
 /**
- * Finds failed operations that explain the violation. A common mistake is to record an operation as failed although its result is unknown. Returns all failed
- * operations that may have had an effect, if the history is linearizable with them as unknown; else none.
+ * Finds failed operations that explain the violation. A common mistake is to record an operation as failed
+ * although its result is unknown. Returns all failed operations that may have had an effect, if the history
+ * is linearizable with them as unknown; else none.
  */
 function failuresInDoubt(
   model: AnyModel,
@@ -199,7 +208,9 @@ function summary(judged: readonly Operation[]): string {
   return `operations: ${judged.length}, ok: ${ended('ok')}, failed: ${ended('fail')}, unknown: ${ended('info')}`;
 }
 
-/** Every operation on the key of the violation: `✗ #12  process 3  24–31  get x → 1`, in order of invocation. */
+/**
+ * Every operation on the key of the violation: `✗ #12  process 3  24–31  get x → 1`, in order of invocation.
+ */
 function listing(model: AnyModel, judged: readonly Operation[], result: NotLinearizable): string[] {
   const { key, operation, history } = result;
   const matter = new Set(history.map((o) => o.id));

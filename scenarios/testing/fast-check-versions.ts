@@ -22,7 +22,8 @@ export function checkNow(
 ): Checked {
   const law = property as fc.IProperty<unknown>;
   if (onlyIn4.check !== undefined) return onlyIn4.check(law, trial);
-  // `assert` returns a promise, but it has ended by then unless a plugin waits. So this one is the only plugin.
+  // `assert` returns a promise, but it has ended by then unless a plugin waits. So this one is the only
+  // plugin.
   let checked: Checked | undefined;
   const plugins = [() => ({ onAllRunsComplete: (details: Checked) => void (checked = details) })];
   const parameters = { ...trial, plugins, noDefaultPlugins: true, noGlobalPlugins: true };

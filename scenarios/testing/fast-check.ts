@@ -1,12 +1,14 @@
 /**
- * Scenarios as properties of fast-check: plans are arbitrary values, and shrink to the smallest one that still fails.
+ * Scenarios as properties of fast-check: plans are arbitrary values, and shrink to the smallest one that
+ * still fails.
  *
  * ```ts
  * await fc.assert(fc.property(planArbitrary(scenario), (run) => holds(scenario, run)), { numRuns: 200 });
  * ```
  *
- * The seed of fast-check decides which seeds of the scenario are drawn, so the `{ seed, path }` that it prints finds the same runs again. This is a separate entry,
- * `stormglass/fast-check`, because the package works without fast-check.
+ * The seed of fast-check decides which seeds of the scenario are drawn, so the `{ seed, path }` that it
+ * prints finds the same runs again. This is a separate entry, `stormglass/fast-check`, because the package
+ * works without fast-check.
  */
 import * as fc from 'fast-check';
 import { sidesOf } from '../../reports/words/about-words.ts';
@@ -18,7 +20,10 @@ import { runSeed } from '../run/run-seed.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { asShrinks, type Shrinks } from './fast-check-versions.ts';
 
-/** A run to try: the plan, and the seed of the random streams for everything that the plan leaves open. Plain data. */
+/**
+ * A run to try: the plan, and the seed of the random streams for everything that the plan leaves open. Plain
+ * data.
+ */
 export interface PlannedRun {
   readonly scenario: string;
   readonly seed: number;
@@ -85,8 +90,8 @@ class PlanArbitrary extends fc.Arbitrary<PlannedRun> {
 }
 
 /**
- * Plans of a scenario, each drawn from a seed and shrunk by `reduce`: fewer faults, operations and hosts, shorter, in better conditions. The number of servers and
- * clients stays within the declared range.
+ * Plans of a scenario, each drawn from a seed and shrunk by `reduce`: fewer faults, operations and hosts,
+ * shorter, in better conditions. The number of servers and clients stays within the declared range.
  */
 export function planArbitrary(scenario: Scenario): fc.Arbitrary<PlannedRun> {
   return new PlanArbitrary(scenario);
@@ -94,8 +99,9 @@ export function planArbitrary(scenario: Scenario): fc.Arbitrary<PlannedRun> {
 
 /**
  * Runs a plan in the thread of the test.
- * @returns true if no property is violated. Some runs do not count (`fc.pre`): those with an undecided property, those in which no operation succeeded or no model
- *   of `linearizable()` knows the operations, and shrunk ones that violate another property than the original plan
+ * @returns true if no property is violated. Some runs do not count (`fc.pre`): those with an undecided
+ *   property, those in which no operation succeeded or no model of `linearizable()` knows the operations, and
+ *   shrunk ones that violate another property than the original plan
  * @throws Error with the property, what happened and the observations that prove it
  */
 export function holds(scenario: Scenario, run: PlannedRun): true {

@@ -8,7 +8,8 @@ const texts = fc.stringMatching(/^[a-c]{1,3}( [a-c]{1,3}){0,2}$/);
 
 describe('the trial of merge functions', () => {
   test('passes those that come with the package', () => {
-    // A set of words is written in order, each once: that is the form in which merging it with itself gives it back.
+    // A set of words is written in order, each once: that is the form in which merging it with itself gives
+    // it back.
     const sets = texts.map((text) => builtInMerges['union']!(text, text));
     const merges = triedMerges({
       max: { merge: builtInMerges['max']!, values: integers },

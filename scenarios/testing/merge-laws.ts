@@ -1,6 +1,7 @@
 /**
- * Tests merge functions before a replica starts. Replicas merge the same values in different orders and groupings, and some more than once, so a function must be
- * commutative, associative and idempotent. The values come from the fast-check arbitrary that is registered with the function.
+ * Tests merge functions before a replica starts. Replicas merge the same values in different orders and
+ * groupings, and some more than once, so a function must be commutative, associative and idempotent. The
+ * values come from the fast-check arbitrary that is registered with the function.
  */
 import * as fc from 'fast-check';
 import { isError } from '../../core/text/realms.ts';
@@ -65,7 +66,8 @@ export function counterexample(name: string, { merge, values }: MergeRegistratio
 
 /**
  * Tests every function, and returns them in the form that a machine takes.
- * @throws CoreError BAD_CONFIGURATION with the counterexample, for the first function that breaks a law or throws
+ * @throws CoreError BAD_CONFIGURATION with the counterexample, for the first function that breaks a law or
+ *   throws
  */
 export function triedMerges(registrations: { readonly [name: string]: MergeRegistration }): MergeFunctions {
   for (const [name, registration] of Object.entries(registrations)) {

@@ -1,4 +1,7 @@
-/** Combines the `expectHolds` calls of a test run into one campaign, with one entry for each call and its seeds. */
+/**
+ * Combines the `expectHolds` calls of a test run into one campaign, with one entry for each call and its
+ * seeds.
+ */
 import { buildIdentity } from '../project/build-identity.ts';
 import { runPageName, runPagesFolder } from '../page/page-names.ts';
 import type { RunPages } from '../page/run-pages.ts';
@@ -33,7 +36,10 @@ export function campaignOfTests(
   };
 }
 
-/** Names of the entries: the scenario; with the test if several calls run the same scenario; with a number if that is not unique either. */
+/**
+ * Names of the entries: the scenario; with the test if several calls run the same scenario; with a number if
+ * that is not unique either.
+ */
 export function namesOf(handOvers: readonly HandOver[]): readonly string[] {
   const plain = handOvers.map(({ campaign }) => campaign.scenarios[0]!.about.name);
   const tested = handOvers.map(({ test }, i) =>

@@ -1,6 +1,7 @@
 /**
- * Passes results of `expectHolds` to the reporter: one file for each call, in a folder that the reporter puts into the environment. Files, because tests run in
- * separate processes or threads, pages have megabytes, and Vitest is not imported. Without a reporter nothing is written.
+ * Passes results of `expectHolds` to the reporter: one file for each call, in a folder that the reporter puts
+ * into the environment. Files, because tests run in separate processes or threads, pages have megabytes, and
+ * Vitest is not imported. Without a reporter nothing is written.
  */
 import { randomUUID } from 'node:crypto';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
@@ -32,7 +33,10 @@ export interface HandOver {
 
 let calls = 0;
 
-/** Writes the result of a call. The first write is at its start, so that a call that never ends appears in the report. */
+/**
+ * Writes the result of a call. The first write is at its start, so that a call that never ends appears in the
+ * report.
+ */
 export class HandingOver {
   readonly #folder: string;
   readonly #name = randomUUID();

@@ -6,7 +6,8 @@ import { readResult } from '../../reports/result/result.ts';
 import type { HandOver } from './vitest-hand-over.ts';
 
 /**
- * Returns all results, by file and then in the order of the calls. If a test was retried, only the last attempt counts.
+ * Returns all results, by file and then in the order of the calls. If a test was retried, only the last
+ * attempt counts.
  * @throws Error for files that `HandingOver` did not write
  */
 export function readHandOvers(folder: string): readonly HandOver[] {

@@ -1,6 +1,7 @@
 /**
- * Report pages for histories that failed in tests. `expectLinearizable` writes the data of a page to the same folder as `expectHolds` (`vitest-hand-over.ts`), and
- * the reporter makes the pages. Without a reporter nothing is written.
+ * Report pages for histories that failed in tests. `expectLinearizable` writes the data of a page to the same
+ * folder as `expectHolds` (`vitest-hand-over.ts`), and the reporter makes the pages. Without a reporter
+ * nothing is written.
  */
 import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';

@@ -8,8 +8,9 @@ import { recorderOf } from '../run/what-led-to.ts';
 import type { Scenario } from '../author/scenario.ts';
 
 /**
- * Runs the seed again with a recorder. The page has no what-if, because some hundred runs would exceed the time limit of a test. It has no repro, because a repro
- * needs a scenario that others can load. If there is one, the reporter makes the page again after the tests (`vitest-replayed.ts`).
+ * Runs the seed again with a recorder. The page has no what-if, because some hundred runs would exceed the
+ * time limit of a test. It has no repro, because a repro needs a scenario that others can load. If there is
+ * one, the reporter makes the page again after the tests (`vitest-replayed.ts`).
  * @returns the HTML file; null if the seed holds when it runs again
  */
 export function testPage(scenario: Scenario, seed: number, test: ScenarioTest): string | null {

@@ -1,6 +1,7 @@
 /**
- * Makes pages of failing tests again after all tests are done. If the package or a file that the test imports exports the scenario, workers can run the seed again.
- * Such a page contains its repro and a what-if. Other pages stay as the thread of the test made them.
+ * Makes pages of failing tests again after all tests are done. If the package or a file that the test imports
+ * exports the scenario, workers can run the seed again. Such a page contains its repro and a what-if. Other
+ * pages stay as the thread of the test made them.
  */
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -60,7 +61,10 @@ async function pageAnew(handOver: HandOver, whatIf: boolean): Promise<string | n
   return null;
 }
 
-/** Sources that may export the scenario: files that the test imports and that define scenarios, those with its name first; then the package. */
+/**
+ * Sources that may export the scenario: files that the test imports and that define scenarios, those with its
+ * name first; then the package.
+ */
 function sourcesOf(testFile: string, name: string): readonly Source[] {
   const file = resolve(testFile);
   const texts = importedFiles(file)

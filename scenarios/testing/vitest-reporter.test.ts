@@ -1,4 +1,7 @@
-/** The reporter in a project that uses the built package, with Vitest as a child process. `npm test` builds first. */
+/**
+ * The reporter in a project that uses the built package, with Vitest as a child process. `npm test` builds
+ * first.
+ */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

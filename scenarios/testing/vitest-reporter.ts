@@ -1,6 +1,6 @@
 /**
- * A Vitest reporter. It writes the reports of `stormglass run --reporter …` for the `expectHolds` calls of a test run, and pages for histories that failed
- * `expectLinearizable`.
+ * A Vitest reporter. It writes the reports of `stormglass run --reporter …` for the `expectHolds` calls of a
+ * test run, and pages for histories that failed `expectLinearizable`.
  *
  * ```ts
  * export default defineConfig({ test: { reporters: ['default', 'stormglass/vitest-reporter'] } });
@@ -34,9 +34,15 @@ const notWritten = 2;
 export interface VitestReporterOptions {
   /** Folder for the files, relative to the root of Vitest's configuration; default `stormglass-out`. */
   readonly out?: string;
-  /** Formats to write besides `result.json`; default `junit`, `markdown`, `html`, and in GitHub Actions `github`. */
+  /**
+   * Formats to write besides `result.json`; default `junit`, `markdown`, `html`, and in GitHub Actions
+   * `github`.
+   */
   readonly write?: readonly ('junit' | 'markdown' | 'html' | 'github')[];
-  /** Show on pages what happens without each fault: some hundred extra runs for each of the first three failing tests; default true. */
+  /**
+   * Show on pages what happens without each fault: some hundred extra runs for each of the first three
+   * failing tests; default true.
+   */
   readonly whatIf?: boolean;
   /** Print failures; default: only if no other reporter does. */
   readonly failures?: boolean;
@@ -61,11 +67,15 @@ export default class StormglassReporter {
 
   onInit(vitest: VitestAtWork): void {
     this.#vitest = vitest;
-    // On a signal Vitest exits without calling its reporters. Only after Ctrl-C in a terminal does it report an interrupted run.
+    // On a signal Vitest exits without calling its reporters. Only after Ctrl-C in a terminal does it report
+    // an interrupted run.
     process.once('exit', () => this.#stopped());
   }
 
-  /** Called at the start of a run, also after a file changed in watch mode. No worker exists yet, so all inherit the environment. */
+  /**
+   * Called at the start of a run, also after a file changed in watch mode. No worker exists yet, so all
+   * inherit the environment.
+   */
   onTestRunStart(): void {
     this.#leave();
     this.#folder = mkdtempSync(join(tmpdir(), 'stormglass-tests-'));

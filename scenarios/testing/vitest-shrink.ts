@@ -10,7 +10,10 @@ import { watching } from '../shrink/try-run.ts';
 const eventsMax = 2_000_000;
 /** Most time beyond that of the campaign. */
 const extraMs = 2_000;
-/** Most time from the start of the call: Vitest's standard limit is 5 s, and a test that exceeds it loses its message. */
+/**
+ * Most time from the start of the call: Vitest's standard limit is 5 s, and a test that exceeds it loses its
+ * message.
+ */
 const untilMs = 3_000;
 
 class TimeIsUp extends Error {}

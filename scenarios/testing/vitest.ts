@@ -1,6 +1,6 @@
 /**
- * Scenarios as tests: `await expectHolds(scenario, { seeds: 200 })`. Runs in the test's own thread, so that breakpoints work; an event that
- * never ends is therefore not stopped here (the command line does that).
+ * Scenarios as tests: `await expectHolds(scenario, { seeds: 200 })`. Runs in the test's own thread, so that
+ * breakpoints work; an event that never ends is therefore not stopped here (the command line does that).
  */
 import type { CampaignTally, ExplainedViolation, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
@@ -30,11 +30,13 @@ export interface ExpectHoldsOptions {
 }
 
 /**
- * Runs a scenario's seeds one after the other and rejects at the first that violates a property, that leaves one undecided, or, from the
- * scenario's `minSeeds` on, where a fault class never fired or a reach was never reached; also where, from two seeds on, no operation of a
- * client succeeded, or no model of `linearizable()` knows what was asked. `STORMGLASS_SEED=31` in the environment runs that one seed
- * instead. The reporter `stormglass/vitest-reporter` writes reports of all such calls of a test run.
- * @throws Error with the property, the seed, what happened and what led to it, and the command that replays it
+ * Runs a scenario's seeds one after the other and rejects at the first that violates a property, that leaves
+ * one undecided, or, from the scenario's `minSeeds` on, where a fault class never fired or a reach was never
+ * reached; also where, from two seeds on, no operation of a client succeeded, or no model of `linearizable()`
+ * knows what was asked. `STORMGLASS_SEED=31` in the environment runs that one seed instead. The reporter
+ * `stormglass/vitest-reporter` writes reports of all such calls of a test run.
+ * @throws Error with the property, the seed, what happened and what led to it, and the command that replays
+ *   it
  */
 export async function expectHolds(scenario: Scenario, options: ExpectHoldsOptions): Promise<void> {
   const startedAt = performance.now();
@@ -69,8 +71,9 @@ export async function expectHolds(scenario: Scenario, options: ExpectHoldsOption
 }
 
 /**
- * Adds the smallest run with the violation to the tally, and returns it. Null if there was no time, or if nobody wants it: `STORMGLASS_SEED` asks for the
- * whole run, and `STORMGLASS_SHRINK=0` turns it off. Programs run too slowly for the time limit of a test.
+ * Adds the smallest run with the violation to the tally, and returns it. Null if there was no time, or if
+ * nobody wants it: `STORMGLASS_SEED` asks for the whole run, and `STORMGLASS_SHRINK=0` turns it off. Programs
+ * run too slowly for the time limit of a test.
  */
 async function smallestRun(
   scenario: Scenario,
@@ -139,7 +142,10 @@ function campaignOf(tally: ScenarioTally, first: number, seeds: number): Campaig
   };
 }
 
-/** The page of a failing seed, or why there is none: a page that cannot be made must not hide what the test found. */
+/**
+ * The page of a failing seed, or why there is none: a page that cannot be made must not hide what the test
+ * found.
+ */
 async function pageOf(
   scenario: Scenario,
   seed: number,

@@ -1,12 +1,16 @@
 /**
- * A schedule decides the order of events, instead of the delays of a plan: the calm order, with a few deviations.
+ * A schedule decides the order of events, instead of the delays of a plan: the calm order, with a few
+ * deviations.
  *
- * In the calm order, messages arrive, fsyncs end and hosts boot in the order in which that was asked for, and no time
- * passes meanwhile. When nothing of that is left, the earliest timer fires, and time moves to its deadline. Clocks do not
- * drift. A timer may be late, never early.
+ * In the calm order, messages arrive, fsyncs end and hosts boot in the order in which that was asked for, and
+ * no time passes meanwhile. When nothing of that is left, the earliest timer fires, and time moves to its
+ * deadline. Clocks do not drift. A timer may be late, never early.
  */
 
-/** One deviation. `point` counts the decisions of a run, from 0: every event is one, and every deviation without an event. */
+/**
+ * One deviation. `point` counts the decisions of a run, from 0: every event is one, and every deviation
+ * without an event.
+ */
 export type Deviation =
   /** The message that is next is lost. */
   | { readonly point: number; readonly kind: 'lost'; readonly host: number }
@@ -17,8 +21,8 @@ export type Deviation =
   /** This host, which is down, starts now. */
   | { readonly point: number; readonly kind: 'restart'; readonly host: number }
   /**
-   * This server loses power, and with it all that no fsync has covered. It starts again when another server crashes.
-   * `unsent`: what it has sent and has not arrived is lost as well.
+   * This server loses power, and with it all that no fsync has covered. It starts again when another server
+   * crashes. `unsent`: what it has sent and has not arrived is lost as well.
    */
   | { readonly point: number; readonly kind: 'crash'; readonly host: number; readonly unsent: boolean };
 

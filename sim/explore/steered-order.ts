@@ -1,4 +1,6 @@
-/** The event queue of a world that follows a schedule. Before each event it makes the deviations that are due. */
+/**
+ * The event queue of a world that follows a schedule. Before each event it makes the deviations that are due.
+ */
 import { DELIVER, TIMER } from '../events.ts';
 import { Scheduler } from '../scheduler.ts';
 import type { Entry } from '../scheduler.ts';

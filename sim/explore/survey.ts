@@ -1,11 +1,11 @@
 /**
- * Finds the deviations that are possible after those of a schedule, and recognises runs that no host and no property can
- * tell apart.
+ * Finds the deviations that are possible after those of a schedule, and recognises runs that no host and no
+ * property can tell apart.
  *
- * What a process does depends on its inputs since it started, with their times, and on what its disk held then. Of a host
- * that lost power only the disk is left. A verdict also depends on what was observed, at each host in its order. Runs with
- * the same digest of all that are taken for the same. A digest has 53 bits: among a million different runs, the probability
- * that any two share one is about 1 in 18,000.
+ * What a process does depends on its inputs since it started, with their times, and on what its disk held
+ * then. Of a host that lost power only the disk is left. A verdict also depends on what was observed, at each
+ * host in its order. Runs with the same digest of all that are taken for the same. A digest has 53 bits:
+ * among a million different runs, the probability that any two share one is about 1 in 18,000.
  */
 import type { Codec, Envelope, Observation } from '../../core/ports.ts';
 import { digestOfData, mixed } from '../digest.ts';
@@ -42,8 +42,8 @@ export class Survey implements Scout {
   private readonly observations: Digest[] = [];
   private hasArrived = false;
   /**
-   * Servers whose crash would now show in another way than before. A crash undoes what a host has done, except for what is
-   * durable, has arrived, or was observed.
+   * Servers whose crash would now show in another way than before. A crash undoes what a host has done,
+   * except for what is durable, has arrived, or was observed.
    */
   private readonly changed = new Set<number>();
 

@@ -72,8 +72,9 @@ export function runProgram(program: string | Files, options: RunOptions & Partia
 }
 
 /**
- * Runs a program on each host. Hosts reach each other by name, and `shop` stands for `shop-1`, `shop-2` and so on.
- * The promise rejects if a program fails, if it meets something that is not simulated, or if the simulator fails.
+ * Runs a program on each host. Hosts reach each other by name, and `shop` stands for `shop-1`, `shop-2` and
+ * so on. The promise rejects if a program fails, if it meets something that is not simulated, or if the
+ * simulator fails.
  */
 export function runHosts(
   folder: string,

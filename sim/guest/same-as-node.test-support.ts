@@ -12,8 +12,9 @@ const NODE_MS_MAX = 120_000;
 
 /**
  * Runs a program in both places, and expects the same lines.
- * @param program the text of `file`, or files among which that one is. It prints with `console.log`, connects only to
- *   `localhost`, and ends by itself. On a busy machine Node's timers are late, so it waits for events, not for a time.
+ * @param program the text of `file`, or files among which that one is. It prints with `console.log`, connects
+ *   only to `localhost`, and ends by itself. On a busy machine Node's timers are late, so it waits for
+ *   events, not for a time.
  * @returns the lines
  */
 export async function expectSameAsNode(program: string | Files, file?: string): Promise<readonly string[]> {

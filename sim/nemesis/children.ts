@@ -1,4 +1,7 @@
-/** Fault model: the operating system kills one process of a host, as it does when memory runs out. The other processes go on, and the parent decides what follows. */
+/**
+ * Fault model: the operating system kills one process of a host, as it does when memory runs out. The other
+ * processes go on, and the parent decides what follows.
+ */
 import type { Nemesis } from '../faults.ts';
 import { hosts } from '../targets.ts';
 import { drawServer, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
@@ -11,8 +14,8 @@ export const childKill = onEachHost(
 );
 
 /**
- * Kills single child processes of services with SIGKILL, such as workers of `cluster`. The seed chooses the host and the process. A host without a child
- * process stays as it is.
+ * Kills single child processes of services with SIGKILL, such as workers of `cluster`. The seed chooses the
+ * host and the process. A host without a child process stays as it is.
  * @param options.everyMs time between two attempts (default 0.2–1.5 s)
  */
 export function childKills(options: { readonly everyMs?: Span } = {}): Nemesis {

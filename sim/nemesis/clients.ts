@@ -1,9 +1,10 @@
 /**
  * Faults of clients.
  *
- * Fault model: the process of a client crashes and restarts without its state, while its session lives on until it expires. Or
- * the client pauses, and continues with outdated knowledge. Clients that hold or wait for something are the most interesting
- * targets, so selectors of the system under test aim some faults at them.
+ * Fault model: the process of a client crashes and restarts without its state, while its session lives on
+ * until it expires. Or the client pauses, and continues with outdated knowledge. Clients that hold or wait
+ * for something are the most interesting targets, so selectors of the system under test aim some faults at
+ * them.
  */
 import type { Fault, Nemesis } from '../faults.ts';
 import { hosts, selected } from '../targets.ts';
@@ -27,7 +28,8 @@ export const waiterCrash = down(
 );
 
 /**
- * Frequencies are relative to each other. The faults of holders and waiters need the selectors `lock-holder` and `waiter`.
+ * Frequencies are relative to each other. The faults of holders and waiters need the selectors `lock-holder`
+ * and `waiter`.
  * @param options.everyMs start to start (default 2–6 s)
  * @param options.lastMs how long each lasts (default 0.5–8 s)
  * @param options.crash frequency of crashes of a random client (default 0)

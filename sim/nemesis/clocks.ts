@@ -1,6 +1,7 @@
 /**
- * Fault model: the rate of the monotonic clock drifts, and the drift may change but stays within the scenario’s ρ. The monotonic clock
- * never jumps. The wall clock jumps by hours in both directions, at any time, so no decision may depend on it.
+ * Fault model: the rate of the monotonic clock drifts, and the drift may change but stays within the
+ * scenario’s ρ. The monotonic clock never jumps. The wall clock jumps by hours in both directions, at any
+ * time, so no decision may depend on it.
  */
 import type { Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
@@ -46,8 +47,8 @@ export function driftOf(episode: Episode): number {
 
 /**
  * The clock of one server at a time changes its rate.
- * @param options.ppm the largest change in ppm, in both directions (default 5,000); the drift of the hosts themselves leaves room for it
- * within ρ
+ * @param options.ppm the largest change in ppm, in both directions (default 5,000); the drift of the hosts
+ *   themselves leaves room for it within ρ
  */
 export function driftingClocks(
   options: { readonly everyMs?: Span; readonly lastMs?: Span; readonly ppm?: number } = {},

@@ -1,10 +1,12 @@
 /**
- * Fault model: after a crash of the *process*, what it had written is still in the page cache, unsynced. A *power cut* loses or tears all
- * that no fsync had covered. Durable data stays undamaged. Other hosts are not told: links to a host that is down lose their messages. Only
- * connections tell them, if just the process died: its machine closes them, and refuses new ones.
+ * Fault model: after a crash of the *process*, what it had written is still in the page cache, unsynced.
+ * A *power cut* loses or tears all that no fsync had covered. Durable data stays undamaged. Other hosts are
+ * not told: links to a host that is down lose their messages. Only connections tell them, if just the process
+ * died: its machine closes them, and refuses new ones.
  *
- * Crashes at random instants seldom hit an fsync (0.1–1 ms), so some are aimed at an fsync in flight, or at the vote that it covers. Unless
- * `downMax` says otherwise, a quorum may be down at times: safety must hold without one.
+ * Crashes at random instants seldom hit an fsync (0.1–1 ms), so some are aimed at an fsync in flight, or at
+ * the vote that it covers. Unless `downMax` says otherwise, a quorum may be down at times: safety must hold
+ * without one.
  */
 import type { Fault, Nemesis } from '../faults.ts';
 import {
@@ -109,15 +111,15 @@ export function aimedKind(fault: Fault, weight: number, moments: readonly Moment
  * Single servers crash and restart.
  * @param options.everyMs start to start (default 1–4 s)
  * @param options.downMs how long each stays down (default 0.2–2 s)
- * @param options.power share of power cuts among the crashes of random servers, 0 … 1 (default 0.5). Leaders lose their process, and
- * crashes aimed at an fsync, a vote or a change are power cuts.
+ * @param options.power share of power cuts among the crashes of random servers, 0 … 1 (default 0.5). Leaders
+ *   lose their process, and crashes aimed at an fsync, a vote or a change are power cuts.
  * @param options.aimedAtFsync share of power cuts aimed at an fsync in flight (default 0)
  * @param options.aimedAtVote share aimed at a vote that is being written or given (default 0)
  * @param options.aimedAtElection share that hits a leader within 60 ms of its election (default 0)
  * @param options.aimedAtChange share that hits a server at any step of a change of the members (default 0)
  * @param options.leader share that hits the current leader (default 0)
- * @param options.downMax how many of these crashes may overlap (default: no limit), as planned. An aimed crash counts from when it is
- * armed, so it may overlap the next one if its moment comes late.
+ * @param options.downMax how many of these crashes may overlap (default: no limit), as planned. An aimed
+ *   crash counts from when it is armed, so it may overlap the next one if its moment comes late.
  */
 export function crashes(
   options: {
@@ -222,7 +224,8 @@ export function majorityRestarts(options: { readonly everyMs?: Span; readonly do
 }
 
 /**
- * One server goes down in each `perMs`. The phases of healing end an outage that would last longer than the faults.
+ * One server goes down in each `perMs`. The phases of healing end an outage that would last longer than the
+ * faults.
  * @param options.perMs length of the period that holds one outage (default 100 s)
  * @param options.lastMs (default 25–35 s)
  * @param options.atMs when the outage starts within its period (default: anywhere in the first half)

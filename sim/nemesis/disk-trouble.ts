@@ -1,10 +1,11 @@
 /**
- * Disks that fail: fsyncs that report an error, no room, and damage to durable bytes (sim/disk.ts, sim/disk-damage.ts).
+ * Disks that fail: fsyncs that report an error, no room, and damage to durable bytes (sim/disk.ts,
+ * sim/disk-damage.ts).
  *
- * Fault model: a process whose disk has failed must stop, and its operator starts it again when the disk works. So each of these faults
- * ends with a restart. Only a minority of the hosts, the plan’s fault atlas, gets damage to durable data. Damage shows at the next boot, so
- * the host goes down with it. A snapshot may be read earlier, so it also rots while the host runs. The other hosts lose only what was not
- * durable.
+ * Fault model: a process whose disk has failed must stop, and its operator starts it again when the disk
+ * works. So each of these faults ends with a restart. Only a minority of the hosts, the plan’s fault atlas,
+ * gets damage to durable data. Damage shows at the next boot, so the host goes down with it. A snapshot may
+ * be read earlier, so it also rots while the host runs. The other hosts lose only what was not durable.
  */
 import type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Target } from '../plan.ts';

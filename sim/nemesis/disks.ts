@@ -1,7 +1,8 @@
 /**
- * Fault model: an fsync may take seconds and then succeed (a full queue, a failing drive). Until then nothing that it covers is durable,
- * and the term may change. A stall longer than an election shows whether a replica trusts a late completion although other entries were
- * written since. Durable data is not damaged; for power cuts see crashes.ts.
+ * Fault model: an fsync may take seconds and then succeed (a full queue, a failing drive). Until then nothing
+ * that it covers is durable, and the term may change. A stall longer than an election shows whether a replica
+ * trusts a late completion although other entries were written since. Durable data is not damaged; for power
+ * cuts see crashes.ts.
  */
 import type { Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
@@ -32,8 +33,8 @@ function stalling(id: string, sentence: string): Fault {
 export const fsyncStall = stalling('fsync-stall', 'Fsyncs of some servers hang for 0.2 to 5 s.');
 export const leaderFsyncStall = stalling('fsync-stall-leader', 'Fsyncs of the leader hang.');
 /**
- * Fsyncs wait from the moment at which a server takes over a higher term. The fsync of the term and the vote is in flight then and waits
- * too, so the vote is not durable for long.
+ * Fsyncs wait from the moment at which a server takes over a higher term. The fsync of the term and the vote
+ * is in flight then and waits too, so the vote is not durable for long.
  */
 export const fsyncStallInVote = stalling(
   'fsync-stall-in-vote',
@@ -41,8 +42,8 @@ export const fsyncStallInVote = stalling(
 );
 
 /**
- * The current leader is cut off while its writes are stuck, and comes back before its disk does. So its entries are replaced while their
- * fsync is in flight.
+ * The current leader is cut off while its writes are stuck, and comes back before its disk does. So its
+ * entries are replaced while their fsync is in flight.
  */
 export const isolatedStalledLeader: Fault = {
   id: 'isolated-stalled-leader',

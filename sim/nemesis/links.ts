@@ -1,7 +1,8 @@
 /**
- * Fault model: datagrams. A link may lose, repeat, delay and reorder messages at any rate, differently in each direction, and change its
- * rates many times a second. It never changes a message. A delayed message may arrive in a later term, or at a later boot. Each fault adds
- * to what the plan’s network does at all times, and takes the same away when it ends.
+ * Fault model: datagrams. A link may lose, repeat, delay and reorder messages at any rate, differently in
+ * each direction, and change its rates many times a second. It never changes a message. A delayed message may
+ * arrive in a later term, or at a later boot. Each fault adds to what the plan’s network does at all times,
+ * and takes the same away when it ends.
  */
 import type { DrawContext, Fault, FaultControl, LinkWeather, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';

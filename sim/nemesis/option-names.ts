@@ -1,4 +1,7 @@
-/** Scenario files are loaded without a type check. Without this check `everyMS` would be ignored, and the default used in its place. */
+/**
+ * Scenario files are loaded without a type check. Without this check `everyMS` would be ignored, and the
+ * default used in its place.
+ */
 import { nearest } from '../../core/text/nearest.ts';
 
 /** A table with the names of `O`. The compiler requires all of them, and accepts no others. */

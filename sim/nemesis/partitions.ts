@@ -1,7 +1,8 @@
 /**
- * Fault model: a cut link silently loses what is sent, in one direction. Messages in flight still arrive, so the last messages of a deposed
- * leader come late. Overlapping episodes may cut the same link, which works again when the last of them ends. Clients are on one side or
- * the other. An isolated leader keeps some of them, and must refuse or forget what it can no longer commit.
+ * Fault model: a cut link silently loses what is sent, in one direction. Messages in flight still arrive, so
+ * the last messages of a deposed leader come late. Overlapping episodes may cut the same link, which works
+ * again when the last of them ends. Clients are on one side or the other. An isolated leader keeps some of
+ * them, and must refuse or forget what it can no longer commit.
  */
 import type { DrawContext, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
@@ -72,7 +73,8 @@ function cutting(id: string, sentence: string, links: Links): Fault {
 }
 
 /**
- * The one-way links that an episode cuts for its whole length, as `[from, to]`; null if the fault cuts no fixed list of links.
+ * The one-way links that an episode cuts for its whole length, as `[from, to]`; null if the fault cuts no
+ * fixed list of links.
  * @param targets hosts that the episode hit
  * @param hosts number of hosts, clients included
  */
@@ -141,9 +143,9 @@ export const bridge = cutting(
 );
 
 /**
- * While a quorum is healed, the targets are all other servers. One of them could otherwise lead, receive requests of healed clients, and be
- * unable to answer them, since Raft does not forward requests. Either no messages pass (`passing` 0), or only those that the targets send
- * (1), or only those that they receive (2).
+ * While a quorum is healed, the targets are all other servers. One of them could otherwise lead, receive
+ * requests of healed clients, and be unable to answer them, since Raft does not forward requests. Either no
+ * messages pass (`passing` 0), or only those that the targets send (1), or only those that they receive (2).
  */
 export const restCutOff = cutting(
   'rest-cut-off',
@@ -155,8 +157,8 @@ export const restCutOff = cutting(
 );
 
 /**
- * The targets form a ring in their order, and each sees only its neighbours: a majority, but another one for each. Fewer than three servers
- * have no two different majorities, so nothing is cut.
+ * The targets form a ring in their order, and each sees only its neighbours: a majority, but another one for
+ * each. Fewer than three servers have no two different majorities, so nothing is cut.
  */
 export const majoritiesRing = cutting(
   'majorities-ring',
@@ -247,8 +249,9 @@ export interface PartitionKinds {
 }
 
 /**
- * `isolatedLeader` and `oneWay` need the system's selector `leader`, `isolatedAtElection` its observation `leaderElected`,
- * `isolatedAtTransfer` its observation `transferStarted`, and `isolatedAtChange` its observation `membersChanged`.
+ * `isolatedLeader` and `oneWay` need the system's selector `leader`, `isolatedAtElection` its observation
+ * `leaderElected`, `isolatedAtTransfer` its observation `transferStarted`, and `isolatedAtChange` its
+ * observation `membersChanged`.
  * @param options.kinds default: splits and isolated servers, equally often
  * @param options.everyMs start to start (default 1–3 s)
  * @param options.lastMs how long each lasts (default 0.3–1.5 s)
@@ -287,7 +290,8 @@ export function partitions(
         fault: isolatedAtElection,
         weight: weights.isolatedAtElection,
         draft: (context, atUs, durationUs) => ({
-          // In half of the cases only the leader has its first entry. In the others, entries of earlier terms have begun to spread.
+          // In half of the cases only the leader has its first entry. In the others, entries of earlier terms
+          // have begun to spread.
           when: drawTrigger(context.random.below(2) === 0 ? atElection : afterElection, atUs, context.random),
           durationUs,
           target: matched,

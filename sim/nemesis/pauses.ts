@@ -1,7 +1,8 @@
 /**
- * Fault model: a suspended virtual machine, or a stop-the-world garbage collection. The process does nothing, its inputs queue in order, and its
- * clocks go on. Its machine is silent as well: it accepts no connection, and acknowledges nothing. When it resumes, it still believes what it believed before, such as that it leads, until the queued messages and deadlines
- * correct it.
+ * Fault model: a suspended virtual machine, or a stop-the-world garbage collection. The process does nothing,
+ * its inputs queue in order, and its clocks go on. Its machine is silent as well: it accepts no connection,
+ * and acknowledges nothing. When it resumes, it still believes what it believed before, such as that it
+ * leads, until the queued messages and deadlines correct it.
  */
 import type { Fault, Nemesis } from '../faults.ts';
 import { hosts, selected } from '../targets.ts';
@@ -27,7 +28,8 @@ export const leaderPause = pausing(
  * Pauses of single servers.
  * @param options.everyMs start to start (default 1–4 s)
  * @param options.lastMs how long each lasts (default 0.2–2 s: longer than an election)
- * @param options.leader share of pauses that hit the current leader, 0 … 1 (default 0; needs the selector `leader`)
+ * @param options.leader share of pauses that hit the current leader, 0 … 1 (default 0; needs the selector
+ *   `leader`)
  */
 export function pauses(
   options: { readonly everyMs?: Span; readonly lastMs?: Span; readonly leader?: number } = {},

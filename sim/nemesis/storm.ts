@@ -1,6 +1,7 @@
 /**
- * A storm starts one fault after another. It draws each from the given kinds by weight, and draws how long it lasts. All functions of this
- * folder that make faults are storms of one or a few kinds. Several storms in a scenario may overlap.
+ * A storm starts one fault after another. It draws each from the given kinds by weight, and draws how long it
+ * lasts. All functions of this folder that make faults are storms of one or a few kinds. Several storms in a
+ * scenario may overlap.
  */
 import type { Random } from '../../core/ports.ts';
 import type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis } from '../faults.ts';
@@ -111,8 +112,9 @@ function drawKind(kinds: readonly StormKind[], random: Random): StormKind {
 }
 
 /**
- * Starts a fault every `everyMs` (start to start) for `lastMs`, until the faults of the run end. It skips an instant if `atOnceMax` of its
- * own faults are in force. A fault that waits for a trigger counts from when it is armed.
+ * Starts a fault every `everyMs` (start to start) for `lastMs`, until the faults of the run end. It skips an
+ * instant if `atOnceMax` of its own faults are in force. A fault that waits for a trigger counts from when it
+ * is armed.
  * @throws BadFaultError if no kind has a weight above 0, a time is wrong, or an option is unknown
  */
 export function storm(options: {

@@ -1,4 +1,7 @@
-/** Git may write CRLF for LF when it checks files out, as it does on Windows. Programs get the files as a checkout on Linux has them. */
+/**
+ * Git may write CRLF for LF when it checks files out, as it does on Windows. Programs get the files as a
+ * checkout on Linux has them.
+ */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
@@ -16,14 +19,18 @@ export function readSource(file: string): string {
   return withLf(readFileSync(file, 'utf8'));
 }
 
-/** Whether git could have written a file that begins so: it converts all lines of a file or none, and no binary files. */
+/**
+ * Whether git could have written a file that begins so: it converts all lines of a file or none, and no
+ * binary files.
+ */
 export function mayBeConverted(start: string): boolean {
   return !/\0|(?<!\r)\n|\r[^\n]/.test(start);
 }
 
 /**
  * Whether a text file has CRLF only in this checkout. Data may have CRLF on purpose, and then keeps it.
- * @param main the program's first file. Where git cannot tell, a checkout counts as converted if this file has CRLF, too
+ * @param main the program's first file. Where git cannot tell, a checkout counts as converted if this file
+ *   has CRLF, too
  */
 export function isConverted(file: string, main: string): boolean {
   if (file.includes('/node_modules/')) return false;

@@ -4,7 +4,10 @@ import process from 'node:process';
 /** The Node that runs Stormglass: `22.12.0`. */
 export const runningVersion = process.versions.node;
 
-/** Versions from `from` to `to`, both included. A missing part stands for any: `['22.12', '24']` includes 24.9.0. Without `to`: all later ones. */
+/**
+ * Versions from `from` to `to`, both included. A missing part stands for any: `['22.12', '24']` includes
+ * 24.9.0. Without `to`: all later ones.
+ */
 export type VersionRange = readonly [from: string, to?: string];
 
 /** Negative if `a` is older. It compares only the parts that both have, so `22` equals `22.12.0`. */

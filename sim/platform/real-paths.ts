@@ -1,4 +1,7 @@
-/** Paths of the real machine. They are written with `/` on every system, which Windows accepts: `C:/shop/main.ts`. */
+/**
+ * Paths of the real machine. They are written with `/` on every system, which Windows accepts:
+ * `C:/shop/main.ts`.
+ */
 import { realpathSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';

@@ -1,4 +1,7 @@
-/** The versions of Node on which Stormglass was tested. On any other one, it tests itself before it runs a program. */
+/**
+ * The versions of Node on which Stormglass was tested. On any other one, it tests itself before it runs a
+ * program.
+ */
 import process from 'node:process';
 import { CannotRun } from '../cannot-run.ts';
 import { compareVersions, isInRange, runningVersion } from './node-version.ts';

@@ -10,14 +10,18 @@ export interface Simulator {
   /** Lets people see the server's keys, rows or requests, when they look into a run. */
   showData(list: () => readonly string[]): void;
   /**
-   * The server has refused something that a real one does. A violation after that may be no mistake of its clients.
+   * The server has refused something that a real one does. A violation after that may be no mistake of its
+   * clients.
    * @param answer the text that the client gets
    * @param instead what to do, as a sentence
    */
   noteRefusal(answer: string, instead: string): void;
 }
 
-/** The property of the program's `process`. The program is bundled apart from the simulator, so the two cannot share a variable. */
+/**
+ * The property of the program's `process`. The program is bundled apart from the simulator, so the two cannot
+ * share a variable.
+ */
 export const SIMULATOR = Symbol.for('stormglass.simulator');
 
 /** Undefined on real Node, where tests compare a server with the real one. */

@@ -5,7 +5,9 @@ import { ProcessWithConnections } from './connected-process.ts';
 import type { ConnectedPorts, ConnectedProcess, Connection } from './connected-process.ts';
 import { withSegments } from './message-codec.ts';
 
-/** Sends growing numbers to the next host, over a connection and as datagrams. It reconnects after a break. */
+/**
+ * Sends growing numbers to the next host, over a connection and as datagrams. It reconnects after a break.
+ */
 function counter({ clock, connect, emit, node, timers, transport }: ConnectedPorts): ConnectedProcess {
   let next: Connection | null = null;
   let n = 0;

@@ -1,6 +1,6 @@
 /**
- * Connections for event-driven processes. They carry whole messages, in order and exactly once, or break and tell both ends.
- * connection.ts describes their behaviour on bad networks.
+ * Connections for event-driven processes. They carry whole messages, in order and exactly once, or break and
+ * tell both ends. connection.ts describes their behaviour on bad networks.
  */
 import type { DiskError, Ports, Process } from '../../core/ports.ts';
 import type { Connection as Stream, ConnectionEvents } from './connection.ts';
@@ -16,16 +16,23 @@ const PORT = 1;
 export interface Connection {
   /** The host at the other end. */
   readonly peer: number;
-  /** Sends plain data, which must not be changed afterwards. It is queued until the connection is open, and dropped after its end. */
+  /**
+   * Sends plain data, which must not be changed afterwards. It is queued until the connection is open, and
+   * dropped after its end.
+   */
   send(message: unknown): void;
-  /** Ends the connection. The peer still receives what was sent, unless the connection breaks. This end receives nothing more. */
+  /**
+   * Ends the connection. The peer still receives what was sent, unless the connection breaks. This end
+   * receives nothing more.
+   */
   close(): void;
 }
 
 /** Ports with connections and datagrams. The process can use timer keys 0–59. */
 export interface ConnectedPorts extends Ports {
   /**
-   * Connects to a host. If no process runs there, the attempt fails at once; if the host has no power, after about two minutes.
+   * Connects to a host. If no process runs there, the attempt fails at once; if the host has no power, after
+   * about two minutes.
    * @throws Error with code `NO_SUCH_NODE` if there is no such host
    */
   connect(to: number): Connection;
@@ -121,7 +128,8 @@ class MessageEnd implements Connection, ConnectionEvents<Messages> {
   }
   close(): void {
     this.#isOver = true;
-    // Do not call `close`: data that the peer has sent meanwhile would cause a reset, and lose what is still on its way.
+    // Do not call `close`: data that the peer has sent meanwhile would cause a reset, and lose what is still
+    // on its way.
     this.stream.end();
   }
 

@@ -1,13 +1,14 @@
 /**
- * One end of a stream connection over datagrams that the world loses, duplicates, delays and reorders. Data arrives in order and
- * complete, or the connection breaks and reports it.
+ * One end of a stream connection over datagrams that the world loses, duplicates, delays and reorders. Data
+ * arrives in order and complete, or the connection breaks and reports it.
  *
- * Fault model: the defaults of Linux. A lost segment is sent again after 200 ms, then after 400 ms, and so on. A silent peer is
- * given up after a quarter of an hour, so programs need their own time limits. A peer that has restarted answers with a reset.
- * What a program has written is still sent after it has closed the connection, or has died.
+ * Fault model: the defaults of Linux. A lost segment is sent again after 200 ms, then after 400 ms, and so
+ * on. A silent peer is given up after a quarter of an hour, so programs need their own time limits. A peer
+ * that has restarted answers with a reset. What a program has written is still sent after it has closed the
+ * connection, or has died.
  *
- * Everything that is written during one event is sent at its end, as one segment. So the number of write calls does not affect a
- * run.
+ * Everything that is written during one event is sent at its end, as one segment. So the number of write
+ * calls does not affect a run.
  */
 import { Incoming } from './incoming.ts';
 import { KeepAlive } from './keep-alive.ts';
@@ -97,7 +98,10 @@ export class Connection<D extends Data = Uint8Array> {
   #ackAlarm: Alarm | null = null;
   #keepAlive: KeepAlive | null = null;
 
-  /** @param start for the accepting end: its first sequence number, drawn at random so that segments of earlier connections do not match */
+  /**
+   * @param start for the accepting end: its first sequence number, drawn at random so that segments of
+   *   earlier connections do not match
+   */
   constructor(wire: Wire<D>, address: Address, events: ConnectionEvents<D>, start: number | null = null) {
     this.#wire = wire;
     this.address = address;
@@ -145,7 +149,10 @@ export class Connection<D extends Data = Uint8Array> {
     this.#flushLater();
   }
 
-  /** Closes the connection for the program, like closing a file descriptor. Written data is still sent. Unread data causes a reset, as on Linux. */
+  /**
+   * Closes the connection for the program, like closing a file descriptor. Written data is still sent. Unread
+   * data causes a reset, as on Linux.
+   */
   close(): void {
     if (this.#state === 'greeting' || this.#incoming.hasUnread) this.reset();
     else {

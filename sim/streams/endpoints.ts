@@ -1,4 +1,7 @@
-/** The connections of one boot of a host: listeners, open connections, and the answers to segments without a connection. */
+/**
+ * The connections of one boot of a host: listeners, open connections, and the answers to segments without a
+ * connection.
+ */
 import type { Random } from '../../core/ports.ts';
 import { Connection, unheard } from './connection.ts';
 import type { Address, Alarm, ConnectionEvents } from './connection.ts';
@@ -7,7 +10,10 @@ import type { Data, Segment } from './segment.ts';
 /** The first port for sockets without a port of their own, as on Linux. */
 const FIRST_FREE_PORT = 32_768;
 const FREE_PORTS = 28_232;
-/** The number of ended connections that are remembered, because the last acknowledgement may have been lost (TIME_WAIT). */
+/**
+ * The number of ended connections that are remembered, because the last acknowledgement may have been lost
+ * (TIME_WAIT).
+ */
 const ENDED_MAX = 1_000;
 
 export interface StreamHost<D extends Data> {

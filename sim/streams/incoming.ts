@@ -1,4 +1,7 @@
-/** The receive buffer of a connection. Pieces that arrive early wait for the ones before them, and unread data takes up space. */
+/**
+ * The receive buffer of a connection. Pieces that arrive early wait for the ones before them, and unread data
+ * takes up space.
+ */
 import { WINDOW } from './outgoing.ts';
 import { endOf } from './segment.ts';
 import type { Data, Piece } from './segment.ts';

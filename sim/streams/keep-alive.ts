@@ -1,4 +1,7 @@
-/** Probes a silent peer if a program wants that (SO_KEEPALIVE). Otherwise an end that only waits never notices that its peer has lost power. */
+/**
+ * Probes a silent peer if a program wants that (SO_KEEPALIVE). Otherwise an end that only waits never notices
+ * that its peer has lost power.
+ */
 import type { Alarm } from './connection.ts';
 
 /** The number of probes and their interval, as Node sets them. */

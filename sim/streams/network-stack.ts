@@ -1,6 +1,7 @@
 /**
- * The network stack of a machine. It outlives processes: when one is killed, the stack closes its connections, sends again what
- * gets lost, and refuses what still arrives. The next process continues with the same stack. Only a power cut ends it.
+ * The network stack of a machine. It outlives processes: when one is killed, the stack closes its
+ * connections, sends again what gets lost, and refuses what still arrives. The next process continues with
+ * the same stack. Only a power cut ends it.
  */
 import type { Ports, Process } from '../../core/ports.ts';
 import { Alarms } from './alarms.ts';

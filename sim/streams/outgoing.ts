@@ -1,4 +1,7 @@
-/** The send buffer of a connection. It cuts data into pieces that fit the peer's window, and keeps them until they are acknowledged. */
+/**
+ * The send buffer of a connection. It cuts data into pieces that fit the peer's window, and keeps them until
+ * they are acknowledged.
+ */
 import { endOf } from './segment.ts';
 import type { Data, Piece } from './segment.ts';
 
@@ -70,7 +73,10 @@ export class Outgoing<D extends Data> {
     return this.#onTheirWay[0];
   }
 
-  /** The peer has received everything before `ack`, and has `room` for more. @returns whether this is progress */
+  /**
+   * The peer has received everything before `ack`, and has `room` for more.
+   * @returns whether this is progress
+   */
   acknowledge(ack: number, room: number): boolean {
     // A later acknowledgement overtook it.
     if (ack < this.#received) return false;

@@ -18,8 +18,8 @@ export function endOf({ seq, data, fin }: Piece<Data>): number {
 }
 
 /**
- * `connect` requests a connection, `accept` answers, and the first `data` after that opens it for both ends. `data` also
- * acknowledges, `probe` asks for an acknowledgement, and `reset` breaks the connection.
+ * `connect` requests a connection, `accept` answers, and the first `data` after that opens it for both ends.
+ * `data` also acknowledges, `probe` asks for an acknowledgement, and `reset` breaks the connection.
  */
 export type SegmentType = 'connect' | 'accept' | 'data' | 'probe' | 'reset';
 

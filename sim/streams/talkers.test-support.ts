@@ -1,4 +1,7 @@
-/** Two hosts with one connection in a world with faults. Each writes, reads and ends its side as its script says. */
+/**
+ * Two hosts with one connection in a world with faults. Each writes, reads and ends its side as its script
+ * says.
+ */
 import type { Ports, Process } from '../../core/ports.ts';
 import { crash, mute, pause, planOf } from '../chatter.test-support.ts';
 import { plainCodec } from '../digest.ts';
@@ -40,7 +43,10 @@ export class End {
   received = 0;
   hasEnded = false;
   peerEnded = false;
-  /** Why the connection closed; null: regularly; 'killed': the process died first; undefined: it is still open. */
+  /**
+   * Why the connection closed; null: regularly; 'killed': the process died first; undefined: it is still
+   * open.
+   */
   closed: Broken | 'killed' | null | undefined = undefined;
 }
 

@@ -10,7 +10,8 @@ const BYTES_MAX = 2_000;
 const decoder = new TextDecoder();
 
 /**
- * The beginning of the data in readable form: `POST /charge {"order":7}`, `200 OK {"ok":true}`, `SET lock:7 4f1c… PX 500 NX`.
+ * The beginning of the data in readable form: `POST /charge {"order":7}`, `200 OK {"ok":true}`,
+ * `SET lock:7 4f1c… PX 500 NX`.
  * @param asks whether the client sent it
  * @param max longer texts are cut
  */

@@ -1,6 +1,7 @@
 /**
- * Messages of gRPC in readable form: `{"R7", 66, {"Ann"}}`. Protocol Buffers send no names, so these are the values of the fields, in their order. As with
- * `protoc --decode_raw`, the types are a guess (protobuf.dev/programming-guides/encoding).
+ * Messages of gRPC in readable form: `{"R7", 66, {"Ann"}}`. Protocol Buffers send no names, so these are the
+ * values of the fields, in their order. As with `protoc --decode_raw`, the types are a guess
+ * (protobuf.dev/programming-guides/encoding).
  */
 import type { Buffer } from 'node:buffer';
 import { isUtf8 } from 'node:buffer';

@@ -1,6 +1,6 @@
 /**
- * Frames of HTTP/2, with the layout of RFC 9113. Blocks of headers are plain text: both ends are simulated, and real compression would
- * only make the length of a message depend on earlier ones.
+ * Frames of HTTP/2, with the layout of RFC 9113. Blocks of headers are plain text: both ends are simulated,
+ * and real compression would only make the length of a message depend on earlier ones.
  */
 import { Buffer } from 'node:buffer';
 

@@ -35,7 +35,8 @@ const TEXT_MAX = 2_000;
 const LENGTH_MAX = 2 ** 17;
 
 /**
- * The first lines of all messages in the data, each with its body; or else the names of the frames. Null: it is not HTTP/2.
+ * The first lines of all messages in the data, each with its body; or else the names of the frames. Null: it
+ * is not HTTP/2.
  * @param only describes this stream
  */
 export function formatHttp2(data: Uint8Array, only?: number): string | null {

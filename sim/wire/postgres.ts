@@ -1,4 +1,7 @@
-/** Reads the protocol of PostgreSQL (https://www.postgresql.org/docs/current/protocol-message-formats.html): queries, their values, and results. */
+/**
+ * Reads the protocol of PostgreSQL (https://www.postgresql.org/docs/current/protocol-message-formats.html):
+ * queries, their values, and results.
+ */
 
 const decoder = new TextDecoder();
 /** The number of rows that are shown of a result. */
@@ -66,7 +69,8 @@ export interface Result {
 const RESULTS_MAX = 100;
 
 /**
- * The result in the answer to a statement. If there are several, `done` joins them by commas, and there are no rows.
+ * The result in the answer to a statement. If there are several, `done` joins them by commas, and there are
+ * no rows.
  * @param columns known from an earlier answer, because a client may ask for them only once
  */
 export function resultIn(

@@ -9,7 +9,8 @@
  * | 12 | length of the frame |
  * | 16 | for each write: path, offset in that file, bytes |
  *
- * Name and offset tell a frame from one that the disk wrote to the wrong place, or left over from an older segment.
+ * Name and offset tell a frame from one that the disk wrote to the wrong place, or left over from an older
+ * segment.
  */
 import { ByteReader, ByteWriter, crc32c, getU32 } from '../../bytes.ts';
 
@@ -83,8 +84,9 @@ function hasFrameAfter(bytes: Uint8Array, bad: number, nameSum: number): boolean
 }
 
 /**
- * Reads the journal up to its first bad frame. A frame or a segment is started only after the fsync of the frame before. So a bad frame is damaged if
- * one of them follows it. Otherwise it is torn, and nobody was told that it is durable.
+ * Reads the journal up to its first bad frame. A frame or a segment is started only after the fsync of the
+ * frame before. So a bad frame is damaged if one of them follows it. Otherwise it is torn, and nobody was
+ * told that it is durable.
  * @param segments oldest first
  */
 export function readJournal(segments: readonly JournalSegment[]): JournalContent {

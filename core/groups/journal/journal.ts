@@ -1,10 +1,13 @@
 /**
  * The journal of a host: one fsync makes the writes of all members durable that are ready (group commit).
  *
- * - A member appends to its own file, and the journal appends a copy. One frame is in flight; later writes gather for the next.
- * - A full segment gets a checkpoint: the members' files are synced in the background, and then the segment is removed. Meanwhile a second segment takes the
- *   writes. If that fills up too, writes wait. So the journal never has more than two segments.
- * - After any error of the disk the journal stays as it is until the next boot, and each member syncs its own file.
+ * - A member appends to its own file, and the journal appends a copy. One frame is in flight; later writes
+ *   gather for the next.
+ * - A full segment gets a checkpoint: the members' files are synced in the background, and then the segment
+ *   is removed. Meanwhile a second segment takes the writes. If that fills up too, writes wait. So the
+ *   journal never has more than two segments.
+ * - After any error of the disk the journal stays as it is until the next boot, and each member syncs its own
+ *   file.
  */
 import { DiskError } from '../../ports.ts';
 import type { FileHandle, Ports } from '../../ports.ts';

@@ -1,10 +1,12 @@
 /**
  * Puts the writes of the last boot's journal back into the members' files, and removes that journal.
  *
- * A file is never changed in place. It is copied with the journal's writes, and the copy replaces it once it is durable. So a crash at any step leaves the
- * file and the journal as they were. A file that looks complete is copied too: after a failed fsync, the page cache shows bytes that no fsync will write.
+ * A file is never changed in place. It is copied with the journal's writes, and the copy replaces it once it
+ * is durable. So a crash at any step leaves the file and the journal as they were. A file that looks complete
+ * is copied too: after a failed fsync, the page cache shows bytes that no fsync will write.
  *
- * Members open the copies at once. Their syncs wait until the replay has ended, so no new file gets a name that the old journal knows.
+ * Members open the copies at once. Their syncs wait until the replay has ended, so no new file gets a name
+ * that the old journal knows.
  */
 import { DiskError } from '../../ports.ts';
 import type { Disk, FileHandle, Ports } from '../../ports.ts';
@@ -138,7 +140,10 @@ export class Replay {
     return writes.filter((write) => isMissing(content, write)).length;
   }
 
-  /** A damaged frame does not say whose writes it held. So every log must be repaired, also one that is opened later. */
+  /**
+   * A damaged frame does not say whose writes it held. So every log must be repaired, also one that is opened
+   * later.
+   */
   #markAllGroups(): void {
     const { disk } = this.#ports;
     for (const folder of disk.list('').filter((name) => /^\d+$/.test(name))) {

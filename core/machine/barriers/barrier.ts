@@ -1,6 +1,6 @@
 /**
- * The state of one barrier, and its part of the digest. Each change updates the digest, so the cost of an arrival
- * does not grow with the number of participants.
+ * The state of one barrier, and its part of the digest. Each change updates the digest, so the cost of an
+ * arrival does not grow with the number of participants.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits } from '../../errors.ts';

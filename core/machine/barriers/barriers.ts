@@ -1,11 +1,11 @@
 /**
- * Barriers. A generation trips when enough participants have arrived, or breaks: at its deadline, with its parent,
- * or by a reset. Exactly one of the two happens, and all participants get the same answer.
+ * Barriers. A generation trips when enough participants have arrived, or breaks: at its deadline, with its
+ * parent, or by a reset. Exactly one of the two happens, and all participants get the same answer.
  *
- * A barrier may have a parent, whose generation g trips before its own. If a parent breaks or is reset, so is every
- * descendant at or below its generation. A descendant without participants follows its parent. An entry that ends
- * sessions is handled in phases, as for locks: `removeSession` for each, then `timeOut`, then one `settle`, which
- * looks at every barrier once, parents first.
+ * A barrier may have a parent, whose generation g trips before its own. If a parent breaks or is reset, so is
+ * every descendant at or below its generation. A descendant without participants follows its parent. An entry
+ * that ends sessions is handled in phases, as for locks: `removeSession` for each, then `timeOut`, then one
+ * `settle`, which looks at every barrier once, parents first.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits } from '../../errors.ts';
@@ -200,7 +200,10 @@ export class Barriers {
     this.settle(index, effects);
   }
 
-  /** Breaks the generation if it has not ended, and starts the next one, also for descendants that are not ahead. */
+  /**
+   * Breaks the generation if it has not ended, and starts the next one, also for descendants that are not
+   * ahead.
+   */
   #reset(index: number, barrier: Barrier, generation: number, effects: Effects): unknown {
     if (generation !== barrier.generation) return { generation: barrier.generation, reset: false };
     const along = this.#breakWithDescendants(index, barrier, 'reset', effects);
@@ -217,8 +220,8 @@ export class Barriers {
   }
 
   /**
-   * First phase of an end: removes the session's participants and arrivals, without answers. `settle` looks at the
-   * consequences.
+   * First phase of an end: removes the session's participants and arrivals, without answers. `settle` looks
+   * at the consequences.
    */
   removeSession(index: number, session: number, effects: Effects): void {
     for (const barrier of this.#barriers.values()) {
@@ -284,7 +287,10 @@ export class Barriers {
     this.#observeMove(index, barrier, effects);
   }
 
-  /** Breaks the current generation of a barrier, and every descendant at or below it. @returns these descendants */
+  /**
+   * Breaks the current generation of a barrier, and every descendant at or below it.
+   * @returns these descendants
+   */
   #breakWithDescendants(
     index: number,
     barrier: Barrier,

@@ -1,6 +1,6 @@
 /**
- * How the current generation of one barrier ends: it trips or breaks. All arrivals that wait for it get the same
- * answer.
+ * How the current generation of one barrier ends: it trips or breaks. All arrivals that wait for it get the
+ * same answer.
  */
 import type { DeadlineSink, Effects } from '../contract.ts';
 import type { Barrier, WaitingArrival } from './barrier.ts';

@@ -10,11 +10,12 @@
  * | `arrive` barrier creation participant generation | `{ outcome, generation }`, where the outcome is `tripped`, `broken`, or `left` if the participant was deregistered. If it has to wait, first `{ waiting: true, generation }` |
  * | `reset` barrier creation generation | `{ generation, reset }`: the current generation, and whether the reset ended the one that it named |
  *
- * `creation` is the log index at which the barrier was created. It tells a barrier from a later one of the same name.
- * A refusal is `{ error, … }` with the values that led to it, and changes nothing: `BARRIER_EXISTS`,
- * `UNKNOWN_BARRIER`, `WRONG_CREATION`, `TOO_MANY_BARRIERS`, `TOO_MANY_PARTICIPANTS`, `NOT_REGISTERED`,
- * `ALREADY_REGISTERED`, `FUTURE_GENERATION`, `GENERATION_FORGOTTEN`, `CHILD_BEHIND`, `PARENT_EMPTY`, `PARENT_SELF`,
- * `UNKNOWN_PARENT`, `HAS_CHILDREN`, `BAD_RATIO`, `BAD_MIN_PARTICIPANTS`, `BAD_TIMEOUT`, `NAME_TOO_LONG`.
+ * `creation` is the log index at which the barrier was created. It tells a barrier from a later one of the
+ * same name. A refusal is `{ error, … }` with the values that led to it, and changes nothing:
+ * `BARRIER_EXISTS`, `UNKNOWN_BARRIER`, `WRONG_CREATION`, `TOO_MANY_BARRIERS`, `TOO_MANY_PARTICIPANTS`,
+ * `NOT_REGISTERED`, `ALREADY_REGISTERED`, `FUTURE_GENERATION`, `GENERATION_FORGOTTEN`, `CHILD_BEHIND`,
+ * `PARENT_EMPTY`, `PARENT_SELF`, `UNKNOWN_PARENT`, `HAS_CHILDREN`, `BAD_RATIO`, `BAD_MIN_PARTICIPANTS`,
+ * `BAD_TIMEOUT`, `NAME_TOO_LONG`.
  */
 import type { OperationTable } from '../operation-table.ts';
 

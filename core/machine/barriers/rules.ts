@@ -1,7 +1,7 @@
 /**
  * The decisions about barriers, one function each; the machine calls the rules that it was created with. They
- * follow CyclicBarrier and Phaser of java.util.concurrent (generations, dynamic participants, trees of barriers),
- * replicated.
+ * follow CyclicBarrier and Phaser of java.util.concurrent (generations, dynamic participants, trees of
+ * barriers), replicated.
  */
 import { barrierTimeout, limits } from '../../errors.ts';
 
@@ -22,7 +22,9 @@ export const barrierRules = {
     return arrived * spec.denominator >= participants * spec.numerator;
   },
 
-  /** The generation that an arrival is for. A late arrival must not count for the current one (asyncband#220). */
+  /**
+   * The generation that an arrival is for. A late arrival must not count for the current one (asyncband#220).
+   */
   arrivalIsFor(named: number, _current: number): number {
     return named;
   },
@@ -43,8 +45,8 @@ export const barrierRules = {
   },
 
   /**
-   * Whether a deadline breaks a generation: only the version armed last, and only while its generation is current.
-   * A tripped generation stays tripped (CURATOR-318).
+   * Whether a deadline breaks a generation: only the version armed last, and only while its generation is
+   * current. A tripped generation stays tripped (CURATOR-318).
    */
   timeoutHolds(
     armed: { readonly version: number; readonly generation: number },

@@ -1,10 +1,10 @@
 /**
- * How long the next lease of a lock is. Many renewals must fit into it at the client's round trips. It must not be
- * longer than needed, because others wait for all of it if the owner dies. The estimator is that of TCP (Jacobson and
- * Karels 1988; RFC 6298) in integers.
+ * How long the next lease of a lock is. Many renewals must fit into it at the client's round trips. It must
+ * not be longer than needed, because others wait for all of it if the owner dies. The estimator is that of
+ * TCP (Jacobson and Karels 1988; RFC 6298) in integers.
  *
- * TCP leaves out retried requests (Karn's rule). Then round trips above the 300 ms of an attempt would never count. A
- * reply names the attempt that it answers, and the client measures from there. So retries can count.
+ * TCP leaves out retried requests (Karn's rule). Then round trips above the 300 ms of an attempt would never
+ * count. A reply names the attempt that it answers, and the client measures from there. So retries can count.
  */
 
 /** The estimate for a session in microseconds: 8 × the smoothed round trip, and 4 × its mean deviation. */

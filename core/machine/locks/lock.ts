@@ -1,4 +1,6 @@
-/** The state of one lock: its owner and its queue, their part of the digest, and their bytes in a snapshot. */
+/**
+ * The state of one lock: its owner and its queue, their part of the digest, and their bytes in a snapshot.
+ */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import { readText, writeText } from '../plain-data.ts';

@@ -1,12 +1,12 @@
 /**
- * Fenced locks with leases and queues. A free lock takes no memory. A held lock has an owner (session, holder), a
- * count, a token, and a lease whose version is the index of the entry that granted or last renewed it. Other
- * requests queue, each with its own time limit.
+ * Fenced locks with leases and queues. A free lock takes no memory. A held lock has an owner (session,
+ * holder), a count, a token, and a lease whose version is the index of the entry that granted or last renewed
+ * it. Other requests queue, each with its own time limit.
  *
- * The machine has no clock. Every replica arms deadlines for leases and waits, and they come back as entries that
- * name what is over. Such an entry is handled in phases: `removeWaitersOf` for all sessions that end, `timeOut` for
- * waits, `endHoldingsOf` and `endLease`, then one `settle`. So nothing is granted to a session that ends in the
- * same entry, and each lock is granted once.
+ * The machine has no clock. Every replica arms deadlines for leases and waits, and they come back as entries
+ * that name what is over. Such an entry is handled in phases: `removeWaitersOf` for all sessions that end,
+ * `timeOut` for waits, `endHoldingsOf` and `endLease`, then one `settle`. So nothing is granted to a session
+ * that ends in the same entry, and each lock is granted once.
  *
  * @remarks The owner's view of its lease is core/client/lease.ts.
  */
@@ -186,7 +186,8 @@ export class Locks {
   }
 
   /**
-   * Second phase: the time of a queued request is over. Does nothing if the request was granted or removed before.
+   * Second phase: the time of a queued request is over. Does nothing if the request was granted or removed
+   * before.
    * @param queuedAt log index of the request
    */
   timeOut(index: number, queuedAt: number, effects: Effects): void {
@@ -244,7 +245,8 @@ export class Locks {
   }
 
   /**
-   * Takes the lock from its owner. The lock's hash is out of date until `settle`, which runs in the same entry.
+   * Takes the lock from its owner. The lock's hash is out of date until `settle`, which runs in the same
+   * entry.
    * @param named what a release named: the properties judge whether that is the current holding
    */
   #free(

@@ -8,9 +8,9 @@
  * | `renew` lock holder token roundTripUs | `{ token, ttlUs, nextTtlUs }` |
  * | `cancel` number | `{ cancelled }`; `true`: the session's request with that number will never be granted |
  *
- * A refusal is `{ error, … }` with the values that led to it, and changes nothing: `STALE_TOKEN`, `NOT_OWNER`,
- * `ALREADY_QUEUED`, `QUEUE_FULL`, `TOO_MANY_LOCKS`, `REENTRY_LIMIT`, `LEASE_TTL_OUT_OF_RANGE`, `WAIT_OUT_OF_RANGE`,
- * `NAME_TOO_LONG`, `BAD_NUMBER`.
+ * A refusal is `{ error, … }` with the values that led to it, and changes nothing: `STALE_TOKEN`,
+ * `NOT_OWNER`, `ALREADY_QUEUED`, `QUEUE_FULL`, `TOO_MANY_LOCKS`, `REENTRY_LIMIT`, `LEASE_TTL_OUT_OF_RANGE`,
+ * `WAIT_OUT_OF_RANGE`, `NAME_TOO_LONG`, `BAD_NUMBER`.
  */
 import type { OperationTable } from '../operation-table.ts';
 
@@ -23,7 +23,9 @@ export type LockOperation =
       readonly holder: string;
       /** How long to wait in the queue; 0: do not wait. */
       readonly waitUs: number;
-      /** Length of the lease and its renewals. Default: 10 s first, then adapted to the client's round trips. */
+      /**
+       * Length of the lease and its renewals. Default: 10 s first, then adapted to the client's round trips.
+       */
       readonly ttlUs?: number;
     }
   | { readonly f: 'release'; readonly lock: string; readonly holder: string; readonly token: number }
@@ -42,8 +44,8 @@ export interface Guard {
   readonly lock: string;
   readonly token: number;
   /**
-   * The lock's group; default: the group that is asked. For another group the answer is `WRONG_GROUP`, because
-   * tokens of two groups cannot be compared.
+   * The lock's group; default: the group that is asked. For another group the answer is `WRONG_GROUP`,
+   * because tokens of two groups cannot be compared.
    */
   readonly group?: number | undefined;
 }

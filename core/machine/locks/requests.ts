@@ -17,7 +17,8 @@ export type Release = Op<'release'>;
 export type Renew = Op<'renew'>;
 
 /**
- * Decides whether an acquire gets the lock, enters it again, waits in the queue, is answered *busy*, or is refused.
+ * Decides whether an acquire gets the lock, enters it again, waits in the queue, is answered *busy*, or is
+ * refused.
  * @param held how many locks are held
  */
 export function decideAcquire(

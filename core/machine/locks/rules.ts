@@ -1,7 +1,7 @@
 /**
- * The decisions about locks, one function each; the machine calls the rules that it was created with. They follow
- * Hazelcast's FencedLock and Chubby's sequencers (Burrows 2006, section 2.4): each holding has a token, tokens
- * rise, and protected resources check the token.
+ * The decisions about locks, one function each; the machine calls the rules that it was created with. They
+ * follow Hazelcast's FencedLock and Chubby's sequencers (Burrows 2006, section 2.4): each holding has a
+ * token, tokens rise, and protected resources check the token.
  */
 import { leaseTtl, limits, lockWait } from '../../errors.ts';
 import { leaseFor, withRoundTrip } from './adaptive-lease.ts';
@@ -17,8 +17,8 @@ export interface Holding {
 
 export const lockRules = {
   /**
-   * The fencing token of a grant: the index of the entry that grants. It rises with every grant, in whatever order
-   * waiters are served.
+   * The fencing token of a grant: the index of the entry that grants. It rises with every grant, in whatever
+   * order waiters are served.
    */
   tokenOf(grantedAt: number, _queuedAt: number): number {
     return grantedAt;
@@ -45,8 +45,8 @@ export const lockRules = {
   },
 
   /**
-   * Whether an expiry ends a holding: only if it names the current version. A renewal that was applied first has
-   * changed it (etcd#12528, etcd#15247).
+   * Whether an expiry ends a holding: only if it names the current version. A renewal that was applied first
+   * has changed it (etcd#12528, etcd#15247).
    */
   expiryHolds(owner: Holding, version: number): boolean {
     return owner.version === version;

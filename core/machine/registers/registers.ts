@@ -8,9 +8,9 @@
  * | `delete` key | `{ existed }` |
  * | `cas` key version value | `{ done: true, version }`, or `{ done: false, value, version }` with the current value; version 0: only if the key is absent |
  *
- * A refusal is `{ error, limit }`, and changes nothing: `KEY_TOO_LONG` (256 bytes), `VALUE_TOO_LARGE` (128 KiB),
- * `TOO_MANY_KEYS` (10,000). A deleted key takes no memory. A version never comes back, not even after a delete. So an
- * old compare-and-set fails after the key was deleted and written again.
+ * A refusal is `{ error, limit }`, and changes nothing: `KEY_TOO_LONG` (256 bytes), `VALUE_TOO_LARGE` (128
+ * KiB), `TOO_MANY_KEYS` (10,000). A deleted key takes no memory. A version never comes back, not even after a
+ * delete. So an old compare-and-set fails after the key was deleted and written again.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits } from '../../errors.ts';
@@ -35,8 +35,8 @@ export interface RegisterRefusal {
 }
 
 /**
- * `get` answers exactly `{ value, version }`, `put` exactly `{ version }`, and a refusal has no `version`. The digest of
- * a reply depends on that (core/machine/reply.ts).
+ * `get` answers exactly `{ value, version }`, `put` exactly `{ version }`, and a refusal has no `version`.
+ * The digest of a reply depends on that (core/machine/reply.ts).
  */
 export type RegisterAnswer =
   | { readonly value: RegisterValue | null; readonly version: number }

@@ -3,12 +3,17 @@ import { limits } from '../../errors.ts';
 
 /** The correct decisions. */
 export const registerRules = {
-  /** The version after a write: the log index of its entry. No version comes back, not even after a delete. */
+  /**
+   * The version after a write: the log index of its entry. No version comes back, not even after a delete.
+   */
   versionOfWrite(index: number): number {
     return index;
   },
 
-  /** Whether a compare-and-set takes effect: only if the key's version is the expected one. 0: the key is absent. */
+  /**
+   * Whether a compare-and-set takes effect: only if the key's version is the expected one. 0: the key is
+   * absent.
+   */
   casHolds(current: number, expected: number): boolean {
     return current === expected;
   },

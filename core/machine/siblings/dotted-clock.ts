@@ -1,17 +1,17 @@
 /**
- * Dotted version vectors (Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010; Almeida and others 2014). Each write
- * has a name of its own, its *dot*: (actor, counter). A clock holds the highest known counter of each actor. The
- * context of a write is its causal past, and does not contain its dot. So two writes with the same past stay
- * concurrent. With plain version vectors, the second would replace the first.
+ * Dotted version vectors (Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010; Almeida and others 2014). Each
+ * write has a name of its own, its *dot*: (actor, counter). A clock holds the highest known counter of each
+ * actor. The context of a write is its causal past, and does not contain its dot. So two writes with the same
+ * past stay concurrent. With plain version vectors, the second would replace the first.
  *
- * The machine assigns counters when it applies a write: one after another for each actor and key. Deletes take one,
- * too, so no counter is used twice.
+ * The machine assigns counters when it applies a write: one after another for each actor and key. Deletes
+ * take one, too, so no counter is used twice.
  */
 import type { Context } from './operations.ts';
 
 /**
- * The highest known counter of each actor, in code unit order of actors. An array, because a clock has at most 64
- * actors, and messages and answers can contain the array without a copy.
+ * The highest known counter of each actor, in code unit order of actors. An array, because a clock has at
+ * most 64 actors, and messages and answers can contain the array without a copy.
  */
 export type VersionClock = Context['clock'];
 

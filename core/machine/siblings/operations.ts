@@ -8,10 +8,10 @@
  * | `deleteSiblings` key actor [context] | the same |
  * | `casSiblings` key actor value context | `{ done, siblings, context }`; done if the context covers all writes to the key |
  *
- * A sibling is `{ actor, counter, value }`. A context, `{ key, clock: [[actor, counter] …] }`, names the writes that a
- * client has seen. The client sends it back unchanged. A refusal is `{ error, … }`, and changes nothing:
- * `CONTEXT_MALFORMED`, `CONTEXT_KEY`, `CONTEXT_AHEAD`, `KEY_ACTORS_FULL`, `SIBLINGS_FULL`, `MERGE_FAILED`, `KEY_TOO_LONG`,
- * `VALUE_TOO_LARGE`, `TOO_MANY_KEYS`.
+ * A sibling is `{ actor, counter, value }`. A context, `{ key, clock: [[actor, counter] …] }`, names the
+ * writes that a client has seen. The client sends it back unchanged. A refusal is `{ error, … }`, and changes
+ * nothing: `CONTEXT_MALFORMED`, `CONTEXT_KEY`, `CONTEXT_AHEAD`, `KEY_ACTORS_FULL`, `SIBLINGS_FULL`,
+ * `MERGE_FAILED`, `KEY_TOO_LONG`, `VALUE_TOO_LARGE`, `TOO_MANY_KEYS`.
  */
 import type { OperationTable } from '../operation-table.ts';
 import type { RegisterValue } from '../registers/registers.ts';

@@ -1,6 +1,6 @@
 /**
- * The siblings after a write. Values that the write's context does not cover are concurrent with it. The key's
- * strategy says what to do with them.
+ * The siblings after a write. Values that the write's context does not cover are concurrent with it. The
+ * key's strategy says what to do with them.
  */
 import { limits } from '../../errors.ts';
 import type { Refusal } from '../answer.ts';

@@ -10,7 +10,9 @@ export interface Written {
 }
 
 export const siblingRules = {
-  /** The counter of an actor's next write to a key. No earlier write or delete may have had it (riak_kv#679). */
+  /**
+   * The counter of an actor's next write to a key. No earlier write or delete may have had it (riak_kv#679).
+   */
   nextCounter(clock: VersionClock, actor: string): number {
     return counterOf(clock, actor) + 1;
   },

@@ -1,6 +1,6 @@
 /**
- * Registers that keep concurrent values. A key has siblings, each under the dot of its write, and a clock of all
- * writes to it. A write removes what its context covers; resolve.ts decides about the rest.
+ * Registers that keep concurrent values. A key has siblings, each under the dot of its write, and a clock of
+ * all writes to it. A write removes what its context covers; resolve.ts decides about the rest.
  *
  * Every answer to a write shows the current siblings, together with the context that covers them. A context
  * without these values would let a client overwrite updates that it has not read.

@@ -1,11 +1,13 @@
 /**
- * How to treat concurrent values, by key prefix. This is configuration of the cluster, the same at every replica.
+ * How to treat concurrent values, by key prefix. This is configuration of the cluster, the same at every
+ * replica.
  *
- * - `last_writer_wins`: the value with the highest log index stays. With wall clocks, an earlier write could beat an
- *   acknowledged later one.
+ * - `last_writer_wins`: the value with the highest log index stays. With wall clocks, an earlier write could
+ *   beat an acknowledged later one.
  * - `merge_function`: a function makes one value of them. It must be commutative, associative and idempotent
  *   (scenarios/testing/merge-laws.ts checks that).
- * - `application_callback`: all stay. The application resolves them, and writes the result with their context.
+ * - `application_callback`: all stay. The application resolves them, and writes the result with their
+ *   context.
  * - `reject`: the write is refused, and the answer shows the current values.
  */
 import { CoreError } from '../../errors.ts';
@@ -71,7 +73,9 @@ export const defaultConflicts: ConflictConfiguration = {
   merges: builtInMerges,
 };
 
-/** @throws CoreError BAD_CONFIGURATION if a prefix has two strategies, or a strategy or function is unknown */
+/**
+ * @throws CoreError BAD_CONFIGURATION if a prefix has two strategies, or a strategy or function is unknown
+ */
 export function requireConflicts({ strategies, merges }: ConflictConfiguration): void {
   const prefixes = new Set<string>();
   for (const { prefix, strategy, merge } of strategies) {

@@ -1,6 +1,7 @@
 /**
- * A slow but obviously correct checker. It tries every order of all operations that keeps the order of each process, and every
- * choice of operations of unknown result. It remembers only dead ends, and shares no code with the checker that it tests.
+ * A slow but obviously correct checker. It tries every order of all operations that keeps the order of each
+ * process, and every choice of operations of unknown result. It remembers only dead ends, and shares no code
+ * with the checker that it tests.
  */
 import type { Operation } from '../history.ts';
 
@@ -11,7 +12,10 @@ export interface System<S> {
   next(state: S, op: unknown, value: unknown): readonly S[];
 }
 
-/** Whether some order of the operations explains the history, and whether one does that also respects real time between processes. */
+/**
+ * Whether some order of the operations explains the history, and whether one does that also respects real
+ * time between processes.
+ */
 export function isOrderable<S>(
   system: System<S>,
   operations: readonly Operation[],

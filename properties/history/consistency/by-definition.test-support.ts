@@ -1,6 +1,7 @@
 /**
- * Checks the definitions in `session-guarantees.ts` by brute force, with every order of the writes of a key and explicit sets of
- * writes. It is slow but obviously correct, and shares no code with the checker that it tests.
+ * Checks the definitions in `session-guarantees.ts` by brute force, with every order of the writes of a key
+ * and explicit sets of writes. It is slow but obviously correct, and shares no code with the checker that it
+ * tests.
  */
 import type { Operation } from '../history.ts';
 import type { PlainOp, PlainValue } from './weak-history.test-support.ts';

@@ -16,7 +16,10 @@ const four: readonly Guarantee[] = [
 
 type Clock = Readonly<Record<string, number>>;
 
-/** An operation on `k` that completes before the next one begins; who writes does so as the actor of that name. */
+/**
+ * An operation on `k` that completes before the next one begins; who writes does so as the actor of that
+ * name.
+ */
 function did(id: number, process: number, writer: string | null, clock: Clock): Operation {
   const entries = Object.entries(clock).filter(([, counter]) => counter > 0);
   return {

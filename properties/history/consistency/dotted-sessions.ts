@@ -1,8 +1,9 @@
 /**
- * Session guarantees for registers that keep concurrent values. Their answers contain a clock, which stands for a set of writes
- * by their dots. So nothing in Terry's definitions has to be guessed (see `session-guarantees.ts`): DB(r) is the clock of the
- * answer, and contains a write if the clock counts its dot. Each guarantee says which dots a clock must count. All four are
- * decided exactly, separately, and key by key, because the clock of a key says nothing about other keys.
+ * Session guarantees for registers that keep concurrent values. Their answers contain a clock, which stands
+ * for a set of writes by their dots. So nothing in Terry's definitions has to be guessed (see
+ * `session-guarantees.ts`): DB(r) is the clock of the answer, and contains a write if the clock counts its
+ * dot. Each guarantee says which dots a clock must count. All four are decided exactly, separately, and key
+ * by key, because the clock of a key says nothing about other keys.
  */
 import { groupBy } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
@@ -19,8 +20,8 @@ export interface Dotted {
 }
 
 /**
- * A contradiction: an earlier operation of a session, the later write (if there is one), and the answer that does not count the
- * earlier operation.
+ * A contradiction: an earlier operation of a session, the later write (if there is one), and the answer that
+ * does not count the earlier operation.
  */
 export interface Uncounted {
   readonly key: string;
@@ -70,7 +71,10 @@ function raise(demand: Demand, actor: string, counter: number, by: Dotted): void
   if ((demand.get(actor)?.counter ?? 0) < counter) demand.set(actor, { counter, by });
 }
 
-/** Adds what an operation requires of later ones in its session: they must count its dot, or everything that it was shown. */
+/**
+ * Adds what an operation requires of later ones in its session: they must count its dot, or everything that
+ * it was shown.
+ */
 function demandBy(one: Dotted, kind: 'writes' | 'reads', demand: Demand): void {
   if (kind === 'reads') for (const [actor, counter] of one.clock) raise(demand, actor, counter, one);
   else if (one.dot !== null) raise(demand, one.dot.actor, one.dot.counter, one);

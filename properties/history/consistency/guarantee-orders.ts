@@ -1,6 +1,7 @@
 /**
- * Expresses each session guarantee as constraints on the order of writes. There are two kinds: a write that an answer may depend
- * on is not later than the write that the answer shows; or one write is earlier than another.
+ * Expresses each session guarantee as constraints on the order of writes. There are two kinds: a write that
+ * an answer may depend on is not later than the write that the answer shows; or one write is earlier than
+ * another.
  */
 import { addAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
@@ -19,7 +20,10 @@ export type Reason =
   | { readonly why: 'read'; readonly operation: Operation }
   /** `operation` wrote the later version. Its session had written or read the earlier one. */
   | { readonly why: 'then wrote'; readonly operation: Operation }
-  /** `operation` showed the later version. Its session had seen (in `by`) a write that the earlier one precedes. */
+  /**
+   * `operation` showed the later version. Its session had seen (in `by`) a write that the earlier one
+   * precedes.
+   */
   | { readonly why: 'saw'; readonly operation: Operation; readonly by: Access }
   /** `operation` replaced the version that it showed. */
   | { readonly why: 'replaced'; readonly operation: Operation }
@@ -40,7 +44,10 @@ type Chains = ReadonlyMap<Doings, readonly number[]>;
 /** The greatest size of the clocks of `writesFollowReads`, sessions times reads: 64 MB. */
 const clockEntriesMax = 16_777_216;
 
-/** Constraints that hold without any guarantee: the initial state is the first version, version numbers ascend, and a replaced version is older. */
+/**
+ * Constraints that hold without any guarantee: the initial state is the first version, version numbers
+ * ascend, and a replaced version is older.
+ */
 function givenOrders({ versions, accesses }: ReadsFrom): Orders {
   const graph: Orders = new OrderGraph(versions.length);
   const initials = new Map<number, number>();
@@ -81,9 +88,11 @@ export function monotonicReadsOrders(observed: Observed): Orders {
 }
 
 /**
- * The writes of a session keep their order, and a session that saw one of them sees nothing older than the writes before it.
+ * The writes of a session keep their order, and a session that saw one of them sees nothing older than the
+ * writes before it.
  *
- * @param torn objects whose reads violate monotonic reads in every order of writes; what was seen there is not used
+ * @param torn objects whose reads violate monotonic reads in every order of writes; what was seen there is
+ *   not used
  */
 export function monotonicWritesOrders(observed: Observed, torn: ReadonlySet<number>): Orders {
   const graph = givenOrders(observed.history);
@@ -107,8 +116,8 @@ export function monotonicWritesOrders(observed: Observed, torn: ReadonlySet<numb
 }
 
 /**
- * A session's write comes after everything that the session had seen, and a session that saw the write sees nothing older than
- * that.
+ * A session's write comes after everything that the session had seen, and a session that saw the write sees
+ * nothing older than that.
  *
  * @param torn as for `monotonicWritesOrders`
  * @returns `null` if there are too many sessions and reads
@@ -127,7 +136,10 @@ export function writesFollowReadsOrders(observed: Observed, torn: ReadonlySet<nu
   return graph;
 }
 
-/** Groups by session and object. Group k contains what the first k + 1 reads showed, or the first k + 1 writes. */
+/**
+ * Groups by session and object. Group k contains what the first k + 1 reads showed, or the first k + 1
+ * writes.
+ */
 function chainsOf(graph: Orders, sessions: Sessions, kind: 'reads' | 'writes'): Chains {
   const chains = new Map<Doings, readonly number[]>();
   for (const session of sessions.all) {
@@ -147,7 +159,10 @@ function chainsOf(graph: Orders, sessions: Sessions, kind: 'reads' | 'writes'): 
   return chains;
 }
 
-/** The group of everything that the session had read, or written, of the object when the access was invoked; −1: nothing. */
+/**
+ * The group of everything that the session had read, or written, of the object when the access was invoked;
+ * −1: nothing.
+ */
 function groupBefore(
   { sessions }: Observed,
   chains: Chains,
@@ -185,8 +200,8 @@ function addWritesAfter(graph: Orders, observed: Observed, chains: Chains, kind:
 }
 
 /**
- * An answer shows nothing older than what precedes the writes that its session has seen. A clock describes what precedes: for
- * each session, how many of its reads, or writes, in order of completion.
+ * An answer shows nothing older than what precedes the writes that its session has seen. A clock describes
+ * what precedes: for each session, how many of its reads, or writes, in order of completion.
  */
 function addSeen(
   graph: Orders,
@@ -287,9 +302,9 @@ class Clock {
 }
 
 /**
- * By write: how many reads of each session it follows. These are the reads before it in its own session, and everything that the
- * writes they saw follow. One pass in order of completion suffices, unless an answer shows a write that was invoked later. Then
- * passes are repeated until nothing changes.
+ * By write: how many reads of each session it follows. These are the reads before it in its own session, and
+ * everything that the writes they saw follow. One pass in order of completion suffices, unless an answer
+ * shows a write that was invoked later. Then passes are repeated until nothing changes.
  */
 function clocksOf({ history, sessions }: Observed): ((write: Operation) => Int32Array | null) | null {
   const width = sessions.all.length;

@@ -1,6 +1,6 @@
 /**
- * Finds the strongest guarantee that a history satisfies: linearizability, sequential consistency, or at least some of the
- * session guarantees. Each implies the next, so the search goes from the strongest down.
+ * Finds the strongest guarantee that a history satisfies: linearizability, sequential consistency, or at
+ * least some of the session guarantees. Each implies the next, so the search goes from the strongest down.
  */
 import type { Operation } from '../history.ts';
 import { checkLinearizable, type CheckOptions, type CheckResult } from '../linearizability/check.ts';
@@ -25,8 +25,8 @@ export interface HowFarOptions<Op = unknown, Value = unknown> extends CheckOptio
 export interface HowFar<Op = unknown, Value = unknown> {
   readonly linearizable: CheckResult<Op, Value>;
   /**
-   * `null`: the history is linearizable, and so sequentially consistent. If a violated session guarantee excludes sequential
-   * consistency, this contains it as the reason.
+   * `null`: the history is linearizable, and so sequentially consistent. If a violated session guarantee
+   * excludes sequential consistency, this contains it as the reason.
    */
   readonly sequential: SequentialResult<Op, Value> | null;
   readonly sessionGuarantees: SessionGuarantees<Op, Value>;
@@ -40,7 +40,8 @@ const guarantees = Object.keys(guaranteeNames) as readonly Guarantee[];
  * Checks linearizability, sequential consistency and the four session guarantees.
  *
  * @param operations as for `checkLinearizable`
- * @throws what `checkLinearizable` throws; RangeError if `maxSequentialStates` is not an integer of at least 1
+ * @throws what `checkLinearizable` throws; RangeError if `maxSequentialStates` is not an integer of at least
+ *   1
  */
 export function howFar<State, Op, Value>(
   model: Model<State, Op, Value>,
@@ -59,7 +60,9 @@ export function howFar<State, Op, Value>(
   };
 }
 
-/** If sessions are processes, an order that keeps the order of each process satisfies every session guarantee. */
+/**
+ * If sessions are processes, an order that keeps the order of each process satisfies every session guarantee.
+ */
 function judgeSequential<State, Op, Value>(
   model: Model<State, Op, Value>,
   operations: readonly Operation<Op, Value>[],
@@ -85,8 +88,8 @@ function summaryOf(
   sessions: SessionGuarantees,
 ): string {
   if (linearizable.verdict === 'ok') return 'Linearizable.';
-  // A history that is not sequentially consistent is not linearizable either, because real time includes the order of each
-  // process.
+  // A history that is not sequentially consistent is not linearizable either, because real time includes the
+  // order of each process.
   const fallen =
     linearizable.verdict === 'violation' ||
     sequential?.verdict === 'violated' ||

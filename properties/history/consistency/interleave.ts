@@ -1,14 +1,15 @@
 /**
- * Searches for one order of all operations that the model allows and that keeps the order of each process. It is a depth-first
- * search over the progress of each process, with a memory of visited configurations (Wing and Gong's algorithm, with process
- * order in place of real time). These techniques keep it short, each sound by itself:
+ * Searches for one order of all operations that the model allows and that keeps the order of each process. It
+ * is a depth-first search over the progress of each process, with a memory of visited configurations (Wing
+ * and Gong's algorithm, with process order in place of real time). These techniques keep it short, each sound
+ * by itself:
  * - operations that returned first are tried first, because most histories are nearly linearizable;
- * - a read is placed as soon as it is legal. So is a write that no operation reads, unless it overwrites a value that is still to
- *   be read;
+ * - a read is placed as soon as it is legal. So is a write that no operation reads, unless it overwrites a
+ *   value that is still to be read;
  * - a write waits while the value that it would overwrite is still to be read;
  * - no operation is placed before those that must precede it (`must-precede.ts`);
- * - an operation of unknown result is placed only directly before one on the same object that needs it, or that would end
- *   differently without it.
+ * - an operation of unknown result is placed only directly before one on the same object that needs it, or
+ *   that would end differently without it.
  */
 import type { Operation } from '../history.ts';
 import type { AnyModel } from '../linearizability/model.ts';
@@ -55,7 +56,10 @@ export function interleave(
 interface Frame {
   /** The number of items placed before the one that led here. */
   readonly placedBefore: number;
-  /** If the item that led here is of unknown result: that item, and its object's state before it. Otherwise −1. */
+  /**
+   * If the item that led here is of unknown result: that item, and its object's state before it. Otherwise
+   * −1.
+   */
   readonly cause: number;
   readonly before: number;
   readonly candidates: readonly number[];
@@ -79,9 +83,15 @@ class Interleaving {
   readonly #onProgress: (() => void) | undefined;
   readonly #isReadOnly: Uint8Array;
   readonly #keyOf: Float64Array;
-  /** By lane: how many items are placed. By optional item: whether it is placed. By object: its state, and its current version (−1: unknown). */
+  /**
+   * By lane: how many items are placed. By optional item: whether it is placed. By object: its state, and its
+   * current version (−1: unknown).
+   */
   readonly #positions: Int32Array;
-  /** By lane: its next item, −1 at its end. By item: its object. Typed arrays, because every step scans the lanes, and there may be thousands. */
+  /**
+   * By lane: its next item, −1 at its end. By item: its object. Typed arrays, because every step scans the
+   * lanes, and there may be thousands.
+   */
   readonly #fronts: Int32Array;
   readonly #objectOf: Int32Array;
   readonly #isUsed: Uint8Array;
@@ -181,7 +191,10 @@ class Interleaving {
     return null;
   }
 
-  /** Whether the item would be legal, and end in the same state, without the operation of unknown result before it. */
+  /**
+   * Whether the item would be legal, and end in the same state, without the operation of unknown result
+   * before it.
+   */
   #isIdle(before: number, item: number, next: number): boolean {
     const without = this.#step(before, item);
     return without >= 0 && this.#covers(without, next);
@@ -191,7 +204,10 @@ class Interleaving {
     return a === b || this.#model.covers?.(this.#states[a], this.#states[b]) === true;
   }
 
-  /** Whether the item shows another version than the current one, or would overwrite a version that is still to be read and cannot return. */
+  /**
+   * Whether the item shows another version than the current one, or would overwrite a version that is still
+   * to be read and cannot return.
+   */
   #mustWait(item: number): boolean {
     const object = this.#objectOf[item]!;
     const standing = this.#standing[object]!;

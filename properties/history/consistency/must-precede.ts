@@ -1,10 +1,11 @@
 /**
- * Finds which operations must precede others in any order that keeps the order of each process. A write precedes the answers that
- * show it, and versions ascend. For objects with only plain writes and reads, whose writes are all known, more follows: if a
- * write must precede an answer, it also precedes the write that the answer shows; and if a write must follow the write that an
- * answer shows, it also follows the answer. These rules are applied until nothing new follows (saturation, as in Gibbons and
- * Korach, "Testing shared memories", 1997, and Biswas and Enea, "On the complexity of checking transactional consistency", 2019).
- * A cycle proves that no such order exists. Without a cycle, a search must decide.
+ * Finds which operations must precede others in any order that keeps the order of each process. A write
+ * precedes the answers that show it, and versions ascend. For objects with only plain writes and reads, whose
+ * writes are all known, more follows: if a write must precede an answer, it also precedes the write that the
+ * answer shows; and if a write must follow the write that an answer shows, it also follows the answer. These
+ * rules are applied until nothing new follows (saturation, as in Gibbons and Korach, "Testing shared
+ * memories", 1997, and Biswas and Enea, "On the complexity of checking transactional consistency", 2019). A
+ * cycle proves that no such order exists. Without a cycle, a search must decide.
  */
 import { countWhile } from '../../count-while.ts';
 import { groupBy } from '../../map-entries.ts';
@@ -32,9 +33,14 @@ export interface Before {
 
 /** Facts besides the order of processes. */
 export interface Known {
-  /** By item: the position of the item whose write it shows; −1: the initial state; −2: uncertain, or an object of another kind. */
+  /**
+   * By item: the position of the item whose write it shows; −1: the initial state; −2: uncertain, or an
+   * object of another kind.
+   */
   readonly shows: Int32Array;
-  /** By object: the positions of its writes, if it has only plain writes and reads. Empty for other objects. */
+  /**
+   * By object: the positions of its writes, if it has only plain writes and reads. Empty for other objects.
+   */
   readonly writes: readonly (readonly number[])[];
   /** By object: groups of items in order of their versions. */
   readonly versions: readonly (readonly (readonly number[])[])[];
@@ -46,7 +52,10 @@ export type Precedence = readonly (readonly number[])[];
 
 /** The greatest size of the counts, items times lanes (128 MB). */
 const entriesMax = 33_554_432;
-/** The greatest number of counts compared and lanes scanned: about a second. At this limit the result is correct but may be incomplete. */
+/**
+ * The greatest number of counts compared and lanes scanned: about a second. At this limit the result is
+ * correct but may be incomplete.
+ */
 const workMax = 400_000_000;
 
 interface LaneWrites {
@@ -145,7 +154,10 @@ export function mustPrecede(
     return added;
   };
 
-  /** Writes that must follow the write that the answer shows also follow the answer. If it shows the initial state, these are all writes. */
+  /**
+   * Writes that must follow the write that the answer shows also follow the answer. If it shows the initial
+   * state, these are all writes.
+   */
   const addOverwritten = (r: number, shown: number): boolean => {
     let added = false;
     for (const { items: own } of writes[items[r]!.object]!) {

@@ -1,6 +1,7 @@
 /**
- * Constraints on an order: one version is not later than another, or earlier, with a reason. A total order satisfies all of them
- * if and only if there is no cycle with a strict step, and no cycle through two versions. Such a cycle explains a violation.
+ * Constraints on an order: one version is not later than another, or earlier, with a reason. A total order
+ * satisfies all of them if and only if there is no cycle with a strict step, and no cycle through two
+ * versions. Such a cycle explains a violation.
  */
 
 /** A step from one node to another, with its reason. */
@@ -13,12 +14,15 @@ export interface Step<Reason> {
   readonly reason: Reason | null;
 }
 
-/** The greatest number of versions from which cycles are searched. With more, the cycle that is found may not be the shortest. */
+/**
+ * The greatest number of versions from which cycles are searched. With more, the cycle that is found may not
+ * be the shortest.
+ */
 const startsMax = 64;
 
 /**
- * Constraints on an order of versions 0 … n − 1. A *group* is an additional node that is not earlier than its members. So "all of
- * these before that" needs one step for each member, not one for each pair.
+ * Constraints on an order of versions 0 … n − 1. A *group* is an additional node that is not earlier than its
+ * members. So "all of these before that" needs one step for each member, not one for each pair.
  */
 export class OrderGraph<Reason> {
   readonly #versions: number;
@@ -48,8 +52,8 @@ export class OrderGraph<Reason> {
   }
 
   /**
-   * For each strongly connected component with a contradiction: a short cycle, beginning at a version. If all steps connect
-   * versions of the same object, so does each cycle.
+   * For each strongly connected component with a contradiction: a short cycle, beginning at a version. If all
+   * steps connect versions of the same object, so does each cycle.
    */
   contradictions(): readonly (readonly Step<Reason>[])[] {
     const knots = this.#knots();
@@ -69,7 +73,10 @@ export class OrderGraph<Reason> {
     return found;
   }
 
-  /** The strongly connected components with more than one node, or with a step from a node to itself (Tarjan 1972, without recursion). */
+  /**
+   * The strongly connected components with more than one node, or with a step from a node to itself (Tarjan
+   * 1972, without recursion).
+   */
   #knots(): readonly (readonly number[])[] {
     const order = new Int32Array(this.#nodes).fill(-1);
     const low = new Int32Array(this.#nodes);
@@ -110,9 +117,9 @@ export class OrderGraph<Reason> {
   }
 
   /**
-   * The cycle through `start` with the fewest steps that have a reason, and that contains another version or a strict step.
-   * Breadth-first; steps within a chain cost nothing. Each node is visited at most twice: before such a version or step, and
-   * after it.
+   * The cycle through `start` with the fewest steps that have a reason, and that contains another version or
+   * a strict step. Breadth-first; steps within a chain cost nothing. Each node is visited at most twice:
+   * before such a version or step, and after it.
    */
   #cycleFrom(start: number, members: ReadonlySet<number>): readonly Step<Reason>[] | null {
     const cameBy = new Map<number, { step: Step<Reason>; before: number }>();

@@ -1,7 +1,8 @@
 /**
- * A history without real time between processes: lanes of sequential operations. A process is one lane. If it had several
- * operations open at once, it gets as many lanes as it needs, and each operation waits for those that its process had completed
- * before. An operation of unknown result waits for its process, but no operation waits for it.
+ * A history without real time between processes: lanes of sequential operations. A process is one lane. If it
+ * had several operations open at once, it gets as many lanes as it needs, and each operation waits for those
+ * that its process had completed before. An operation of unknown result waits for its process, but no
+ * operation waits for it.
  */
 import type { Operation } from '../history.ts';
 
@@ -29,7 +30,9 @@ export interface Placed {
   readonly object: number;
 }
 
-/** Assigns operations to lanes. `tookEffect` says which operations of unknown result certainly took effect. */
+/**
+ * Assigns operations to lanes. `tookEffect` says which operations of unknown result certainly took effect.
+ */
 export function programOrder(
   operations: readonly Placed[],
   tookEffect: (one: Placed) => boolean,

@@ -1,6 +1,7 @@
 /**
- * Finds the write that each answer shows (the *reads-from* relation). Checks without real time start from it. The relation is
- * used only where it is certain: only one write can have left the value or the version in the answer.
+ * Finds the write that each answer shows (the *reads-from* relation). Checks without real time start from it.
+ * The relation is used only where it is certain: only one write can have left the value or the version in the
+ * answer.
  */
 import { addAt, madeAt } from '../../map-entries.ts';
 import { forPeople } from '../linearizability/for-people.ts';
@@ -22,7 +23,9 @@ export interface Version {
   rank: number | undefined;
 }
 
-/** An operation that wrote, or showed the value of another write, or both, as a successful comparison does. */
+/**
+ * An operation that wrote, or showed the value of another write, or both, as a successful comparison does.
+ */
 export interface Access {
   readonly operation: Operation;
   readonly object: number;
@@ -47,11 +50,17 @@ export interface ReadsFrom {
   /** In order of invocation. */
   readonly accesses: readonly Access[];
   readonly doubts: readonly Doubt[];
-  /** The number of answers that do not show a write: failed comparisons, and absent values where there are deletes. */
+  /**
+   * The number of answers that do not show a write: failed comparisons, and absent values where there are
+   * deletes.
+   */
   readonly unjudged: number;
 }
 
-/** The greatest number of model steps for finding out whether a written state allows an answer. Beyond it, the answer counts as uncertain. */
+/**
+ * The greatest number of model steps for finding out whether a written state allows an answer. Beyond it, the
+ * answer counts as uncertain.
+ */
 const triesMax = 2_000_000;
 /** A conditional write is first tried on this many of the last states, then on all. */
 const lastStates = 8;
@@ -59,9 +68,10 @@ const lastStates = 8;
 /**
  * Finds the write that each answer shows.
  *
- * The model needs `hindsight` rules. An operation that `leaves` a value must replace the previous one, and the possible answers
- * must depend only on the current value, as in a register. An answer that shows no written value shows the initial state if it
- * fits that state, and if no write or other operation (a delete, for example) can have led to it.
+ * The model needs `hindsight` rules. An operation that `leaves` a value must replace the previous one, and
+ * the possible answers must depend only on the current value, as in a register. An answer that shows no
+ * written value shows the initial state if it fits that state, and if no write or other operation (a delete,
+ * for example) can have led to it.
  *
  * @param operations prepared (see `Model.prepare`)
  */
@@ -181,8 +191,9 @@ function accessesOf(
   }
 
   /**
-   * Whether an answer that shows no written value must come before the first write. For a comparison with the initial state,
-   * which also writes, this is decided only if there are no versions: otherwise the least version alone may order the writes.
+   * Whether an answer that shows no written value must come before the first write. For a comparison with the
+   * initial state, which also writes, this is decided only if there are no versions: otherwise the least
+   * version alone may order the writes.
    */
   function isInitial(operation: Operation): boolean {
     if (written === null) return false;
@@ -195,7 +206,10 @@ function accessesOf(
     });
   }
 
-  /** The state after each write, starting from the initial state or the state after another write; `null` if one cannot be reached. */
+  /**
+   * The state after each write, starting from the initial state or the state after another write; `null` if
+   * one cannot be reached.
+   */
   function statesAfter(all: readonly Operation[]): unknown[] | null {
     const states: unknown[] = [model.init()];
     const leftBy = new Map<string, unknown>();

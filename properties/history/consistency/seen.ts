@@ -6,8 +6,8 @@ import type { Placed } from './program-order.ts';
 import type { ReadsFrom } from './reads-from.ts';
 
 /**
- * If there are at most this many pairs of writes and states, all are tried to find out whether a write is legal in every state.
- * Otherwise only some are.
+ * If there are at most this many pairs of writes and states, all are tried to find out whether a write is
+ * legal in every state. Otherwise only some are.
  */
 const triesMax = 1_000_000;
 
@@ -50,7 +50,10 @@ export class Seen {
     return this.readers[this.accessOf(one).wrote] === 0;
   }
 
-  /** Whether every operation on the object is a read whose write is known, or an unconditional write: one that is legal after every other write. */
+  /**
+   * Whether every operation on the object is a read whose write is known, or an unconditional write: one that
+   * is legal after every other write.
+   */
   #findPlain(
     model: AnyModel,
     rules: HindsightRules<unknown, unknown>,

@@ -299,7 +299,10 @@ function drawQueue(draws: Draws, wrongPercent = 12): readonly Operation<SmallQue
   });
 }
 
-/** Processes write to one log of writes and read from a prefix of it, each its own, that never gets shorter; some answers are drawn anew. */
+/**
+ * Processes write to one log of writes and read from a prefix of it, each its own, that never gets shorter;
+ * some answers are drawn anew.
+ */
 function lagging(
   operations: number,
   processes: number,

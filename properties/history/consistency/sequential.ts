@@ -1,9 +1,10 @@
 /**
- * Sequential consistency: there is one order of all operations on all keys that the model allows, and that keeps the order of
- * each process (Lamport, "How to make a multiprocessor computer that correctly executes multiprocess programs", 1979). This is
- * linearizability without real time between processes. It is not local: each key may have such an order while the whole has none,
- * so the history is not split by key. The problem is NP-complete even if the write of every read is known (Gibbons and Korach
- * 1997), hence the budget.
+ * Sequential consistency: there is one order of all operations on all keys that the model allows, and that
+ * keeps the order of each process (Lamport, "How to make a multiprocessor computer that correctly executes
+ * multiprocess programs", 1979). This is linearizability without real time between processes. It is not
+ * local: each key may have such an order while the whole has none, so the history is not split by key. The
+ * problem is NP-complete even if the write of every read is known (Gibbons and Korach 1997), hence the
+ * budget.
  */
 import { addAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
@@ -29,7 +30,10 @@ export interface SequentialOptions {
 
 /** Whether a history is sequentially consistent. */
 export type SequentialResult<Op = unknown, Value = unknown> =
-  /** `order`: a valid order of the history. It contains an operation of unknown result only if that took effect. */
+  /**
+   * `order`: a valid order of the history. It contains an operation of unknown result only if that took
+   * effect.
+   */
   | {
       readonly verdict: 'holds';
       readonly states: number;
@@ -39,8 +43,8 @@ export type SequentialResult<Op = unknown, Value = unknown> =
       readonly verdict: 'violated';
       readonly states: number;
       /**
-       * Operations that contradict one another: each must precede the next, and the last must precede the first. Empty if only a
-       * search found the violation.
+       * Operations that contradict one another: each must precede the next, and the last must precede the
+       * first. Empty if only a search found the violation.
        */
       readonly operations: readonly Operation<Op, Value>[];
       readonly message: string;
@@ -49,13 +53,15 @@ export type SequentialResult<Op = unknown, Value = unknown> =
 
 const maxStatesDefault = 1_000_000;
 /**
- * Checks whether a history is sequentially consistent. An operation of unknown result takes effect at any point after those that
- * its process had completed before, or never. `holds` and `violated` are certain. `undecided` means that the budget ran out, or
- * the memory (128 MB). Models whose `step` depends on times are not suitable, because there is no real time here. For objects
- * with more than a thousand writes and a model with `hindsight` rules, it assumes that writes that differ only in their value are
- * legal in the same states.
+ * Checks whether a history is sequentially consistent. An operation of unknown result takes effect at any
+ * point after those that its process had completed before, or never. `holds` and `violated` are certain.
+ * `undecided` means that the budget ran out, or the memory (128 MB). Models whose `step` depends on times are
+ * not suitable, because there is no real time here. For objects with more than a thousand writes and a model
+ * with `hindsight` rules, it assumes that writes that differ only in their value are legal in the same
+ * states.
  *
- * @param operations in any order; with unique ids, and times of one clock, of which only the order within each process is used
+ * @param operations in any order; with unique ids, and times of one clock, of which only the order within
+ *   each process is used
  * @throws RangeError if `maxStates` is not an integer of at least 1
  * @throws BadModel if the model is invalid, for example if its initial state is `null`
  */

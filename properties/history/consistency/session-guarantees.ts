@@ -1,30 +1,32 @@
 /**
- * The four session guarantees (Terry, Demers, Petersen, Spreitzer, Theimer and Welch, "Session guarantees for weakly consistent
- * replicated data", 1994): what a single client can rely on if the history is not linearizable.
+ * The four session guarantees (Terry, Demers, Petersen, Spreitzer, Theimer and Welch, "Session guarantees for
+ * weakly consistent replicated data", 1994): what a single client can rely on if the history is not
+ * linearizable.
  *
- * Terry et al. define them by the set of writes, DB, that an answer depends on, and by the order in which writes are applied
- * everywhere. A history contains neither, so the question is whether a suitable DB and order exist. For each answer r that shows
- * the write v(r) of an object:
+ * Terry et al. define them by the set of writes, DB, that an answer depends on, and by the order in which
+ * writes are applied everywhere. A history contains neither, so the question is whether a suitable DB and
+ * order exist. For each answer r that shows the write v(r) of an object:
  *
  * - v(r) is in DB(r), and is the last write of the object in DB(r), in the order of the object's writes;
  * - *read your writes*: DB(r) contains every write of the session before r;
  * - *monotonic reads*: DB(r) contains v(q) for every read q of the session before r;
- * - *monotonic writes*: a session's writes of one object keep their order, and a DB that contains a write also contains the
- *   earlier writes of its session;
- * - *writes follow reads*: a write comes after v(q), of the same object, for every read q of its session before it, and a DB that
- *   contains the write also contains v(q), of any object.
+ * - *monotonic writes*: a session's writes of one object keep their order, and a DB that contains a write
+ *   also contains the earlier writes of its session;
+ * - *writes follow reads*: a write comes after v(q), of the same object, for every read q of its session
+ *   before it, and a DB that contains the write also contains v(q), of any object.
  *
- * There is one order for each key, because writes of different keys commute. In each order the initial value comes first, known
- * versions ascend, and a successful comparison comes after the value that it replaced. Real time between sessions does not
- * matter. The first two guarantees are decided separately. The other two could never be violated by reads alone, because a
- * session might return to an older state. So they are decided together with monotonic reads, as Jepsen words them ("all processes
- * observe w1 before w2"). On keys that violate monotonic reads by themselves, only what the answers say about the order is used.
- * All four together are causal consistency (Brzeziński, Sobaniec and Wawrzyniak, "From session causality to causal consistency",
- * 2004).
+ * There is one order for each key, because writes of different keys commute. In each order the initial value
+ * comes first, known versions ascend, and a successful comparison comes after the value that it replaced.
+ * Real time between sessions does not matter. The first two guarantees are decided separately. The other two
+ * could never be violated by reads alone, because a session might return to an older state. So they are
+ * decided together with monotonic reads, as Jepsen words them ("all processes observe w1 before w2"). On keys
+ * that violate monotonic reads by themselves, only what the answers say about the order is used. All four
+ * together are causal consistency (Brzeziński, Sobaniec and Wawrzyniak, "From session causality to causal
+ * consistency", 2004).
  *
- * *Violated* is certain: no order of the writes of that key satisfies the guarantee. *Holds* is certain for the judged answers:
- * such an order exists. If an answer does not say which write it shows, and nothing else violates the guarantee, the guarantee is
- * *not applicable*.
+ * *Violated* is certain: no order of the writes of that key satisfies the guarantee. *Holds* is certain for
+ * the judged answers: such an order exists. If an answer does not say which write it shows, and nothing else
+ * violates the guarantee, the guarantee is *not applicable*.
  */
 import type { Operation } from '../history.ts';
 import type { AnyModel, Model } from '../linearizability/model.ts';
@@ -50,8 +52,9 @@ export type { Guarantee } from './guarantee-orders.ts';
 /** The verdict on one guarantee. */
 export type GuaranteeResult<Op = unknown, Value = unknown> =
   /**
-   * The answers are consistent with the guarantee. `reads`: the number of answers whose write is known. `unjudged`: the number of
-   * other answers (failed comparisons, and absent values where there are deletes), which were ignored.
+   * The answers are consistent with the guarantee. `reads`: the number of answers whose write is known.
+   * `unjudged`: the number of other answers (failed comparisons, and absent values where there are deletes),
+   * which were ignored.
    */
   | { readonly verdict: 'holds'; readonly reads: number; readonly unjudged: number }
   | {
@@ -85,12 +88,13 @@ export const guaranteeNames: Readonly<Record<Guarantee, string>> = {
 };
 
 /**
- * Finds out which of the four session guarantees a history satisfies. See the definitions at the top of this file. Sessions are
- * the recorded ones (`Operation.session`), otherwise processes. The time grows with operations times sessions.
+ * Finds out which of the four session guarantees a history satisfies. See the definitions at the top of this
+ * file. Sessions are the recorded ones (`Operation.session`), otherwise processes. The time grows with
+ * operations times sessions.
  *
- * @param model must have `hindsight` rules that say which value a write leaves and an answer shows, and that a write
- * `overwrites`, as in a register; or be `siblings`, whose answers contain dots (`dotted-sessions.ts`). For other models, no
- * guarantee is applicable
+ * @param model must have `hindsight` rules that say which value a write leaves and an answer shows, and that
+ *   a write `overwrites`, as in a register; or be `siblings`, whose answers contain dots
+ *   (`dotted-sessions.ts`). For other models, no guarantee is applicable
  * @param operations in any order; with unique ids, and times of one clock
  */
 export function checkSessionGuarantees<State, Op, Value>(

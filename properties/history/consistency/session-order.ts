@@ -1,7 +1,8 @@
 /**
- * The order within sessions. An operation precedes another one of its session if it had completed when the other was invoked. So
- * the operations that precede another are a prefix of its session in order of completion, and a number describes them. An
- * operation of unknown result never completed for its client, and precedes nothing.
+ * The order within sessions. An operation precedes another one of its session if it had completed when the
+ * other was invoked. So the operations that precede another are a prefix of its session in order of
+ * completion, and a number describes them. An operation of unknown result never completed for its client, and
+ * precedes nothing.
  */
 import { countWhile } from '../../count-while.ts';
 import type { Operation } from '../history.ts';

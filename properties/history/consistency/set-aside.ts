@@ -1,8 +1,8 @@
 /**
- * Removes operations that fit into any order of the others, so that the search need not place them. On objects with only plain
- * writes and reads, whose writes are known, these are the only operations of their process: a read can go right after the write
- * that it shows, and a write that no operation reads can go last. A client gets a new process after each time-out, so a history
- * may contain thousands of them.
+ * Removes operations that fit into any order of the others, so that the search need not place them. On
+ * objects with only plain writes and reads, whose writes are known, these are the only operations of their
+ * process: a read can go right after the write that it shows, and a write that no operation reads can go
+ * last. A client gets a new process after each time-out, so a history may contain thousands of them.
  */
 import { addAt, countAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';

@@ -73,7 +73,10 @@ export interface WeakShape {
   readonly sessions: number;
   readonly keys: number;
   readonly infoPercent: number;
-  /** The share of answers that show any value, even one that is written later. The others show the last value in real time. */
+  /**
+   * The share of answers that show any value, even one that is written later. The others show the last value
+   * in real time.
+   */
   readonly wildPercent: number;
   /** Whether a session consists of two processes that alternate or overlap. */
   readonly pairs?: boolean;

@@ -1,4 +1,6 @@
-/** Random histories for tests of formats: any order of events that a recorder could see, linearizable or not. */
+/**
+ * Random histories for tests of formats: any order of events that a recorder could see, linearizable or not.
+ */
 import * as fc from 'fast-check';
 import type { Operation } from '../history.ts';
 

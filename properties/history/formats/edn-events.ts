@@ -1,8 +1,8 @@
 /**
- * Events of Jepsen's histories in EDN, and of Porcupine's key–value text, which uses similar maps: `{:process 0, :type :invoke,
- * :f :write, :value 3, :time 1820000, :index 4}`. `:time` is in nanoseconds. Events of the nemesis are skipped, and unknown
- * entries are ignored. The writer of this package adds `:op` and `:answer` where `:value` is not enough, and `:also` with facts
- * that only a simulated system knows.
+ * Events of Jepsen's histories in EDN, and of Porcupine's key–value text, which uses similar maps:
+ * `{:process 0, :type :invoke, :f :write, :value 3, :time 1820000, :index 4}`. `:time` is in nanoseconds.
+ * Events of the nemesis are skipped, and unknown entries are ignored. The writer of this package adds `:op`
+ * and `:answer` where `:value` is not enough, and `:also` with facts that only a simulated system knows.
  */
 import type { EdnForm } from './edn-forms.ts';
 import { readEdnEvent, type EdnEvent } from './edn-values.ts';

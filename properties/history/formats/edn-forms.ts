@@ -1,9 +1,9 @@
 /**
- * Splits EDN text (github.com/edn-format/edn) into forms, one for each event, while it arrives. It recognises only brackets,
- * strings, comments and tags. `edn-data` then parses the forms. That parser accepts mismatched brackets and drops the odd entry
- * of a map. Here these are errors with a position, and so are excessive depth and length. Some input is rewritten, because the
- * parser would misread it: comments are removed, bracket characters are written by their code, and integers beyond the range of a
- * double get an `N`.
+ * Splits EDN text (github.com/edn-format/edn) into forms, one for each event, while it arrives. It recognises
+ * only brackets, strings, comments and tags. `edn-data` then parses the forms. That parser accepts mismatched
+ * brackets and drops the odd entry of a map. Here these are errors with a position, and so are excessive
+ * depth and length. Some input is rewritten, because the parser would misread it: comments are removed,
+ * bracket characters are written by their code, and integers beyond the range of a double get an `N`.
  */
 import { HistoryError, quoted, type TextPlace } from './history-error.ts';
 import type { HistoryLimits } from './limits.ts';

@@ -1,7 +1,7 @@
 /**
- * The comment at the top of an EDN history that this package wrote. It contains what events cannot say: the model, whether values
- * are `[key value]`, and the initial value of each object. In version 1, every failed cas had compared nothing. Later versions
- * mark such a cas with an error.
+ * The comment at the top of an EDN history that this package wrote. It contains what events cannot say: the
+ * model, whether values are `[key value]`, and the initial value of each object. In version 1, every failed
+ * cas had compared nothing. Later versions mark such a cas with an error.
  */
 import { HistoryError, quoted } from './history-error.ts';
 import type { FirstValue } from './history-event.ts';

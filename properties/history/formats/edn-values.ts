@@ -1,7 +1,8 @@
 /**
- * Converts EDN values to plain data, and back. A keyword `:a` becomes the string `:a`, a symbol its name after a quote (`'a`), a
- * character a string, a set an array, and a tagged value its content. An integer beyond the range of a double becomes a string of
- * its digits with an N, so that different integers stay different.
+ * Converts EDN values to plain data, and back. A keyword `:a` becomes the string `:a`, a symbol its name
+ * after a quote (`'a`), a character a string, a set an array, and a tagged value its content. An integer
+ * beyond the range of a double becomes a string of its digits with an N, so that different integers stay
+ * different.
  */
 import { parseEDNString } from 'edn-data';
 import type { EdnForm } from './edn-forms.ts';
@@ -108,7 +109,10 @@ function plain(value: Parsed, place: TextPlace): unknown {
   return plain(value.val, place);
 }
 
-/** A map as an object with sorted keys, so that equal maps are equal as JSON. `__proto__` is a key like any other. */
+/**
+ * A map as an object with sorted keys, so that equal maps are equal as JSON. `__proto__` is a key like any
+ * other.
+ */
 function record(map: readonly (readonly [Parsed, Parsed])[], place: TextPlace): unknown {
   const entries = new Map<string, unknown>();
   for (const [key, value] of map) {
@@ -135,7 +139,10 @@ function nameOf(key: Parsed, place: TextPlace): string {
 /** Names that can be written as keywords. */
 const keyword = /^[A-Za-z*!?<>=_][\w*!?<>=-]*$/;
 
-/** Writes plain data as EDN. Objects become maps, with keywords as keys where possible. @throws HistoryError NOT_WRITABLE, see `checkPlain` */
+/**
+ * Writes plain data as EDN. Objects become maps, with keywords as keys where possible.
+ * @throws HistoryError NOT_WRITABLE, see `checkPlain`
+ */
 export function ednOf(value: unknown): string {
   checkPlain(value);
   return format(value);

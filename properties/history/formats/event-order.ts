@@ -1,6 +1,7 @@
 /**
- * A history as events, in the order in which a recorder would have seen them. Each process is sequential, because the event
- * formats require it. Operations with equal readings are concurrent, so at each instant invocations come first.
+ * A history as events, in the order in which a recorder would have seen them. Each process is sequential,
+ * because the event formats require it. Operations with equal readings are concurrent, so at each instant
+ * invocations come first.
  */
 import type { Operation } from '../history.ts';
 
@@ -15,15 +16,18 @@ export interface OrderedEvent {
 
 /** How to write operations of unknown result. */
 export interface EventOrderOptions {
-  /** Whether the format has an event for unknown results. Otherwise the operation stays open, and its process cannot be used again. */
+  /**
+   * Whether the format has an event for unknown results. Otherwise the operation stays open, and its process
+   * cannot be used again.
+   */
   readonly hasInfo: boolean;
   /** The smallest valid process number. */
   readonly leastProcess: number;
 }
 
 /**
- * Lists the events. If operations of one process overlap (the halves of one that waited, or operations after an unknown result
- * that the format cannot end), the later one gets an unused process number.
+ * Lists the events. If operations of one process overlap (the halves of one that waited, or operations after
+ * an unknown result that the format cannot end), the later one gets an unused process number.
  */
 export function eventsInOrder(
   operations: readonly Operation[],

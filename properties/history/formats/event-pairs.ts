@@ -1,7 +1,7 @@
 /**
- * Matches the ends of operations with their invocations. Processes are sequential, so an end belongs to the open operation of its
- * process. An operation that ended `info` may take effect at any later time, but its process may continue (in Jepsen it never
- * does: a new process replaces it).
+ * Matches the ends of operations with their invocations. Processes are sequential, so an end belongs to the
+ * open operation of its process. An operation that ended `info` may take effect at any later time, but its
+ * process may continue (in Jepsen it never does: a new process replaces it).
  */
 import type { Operation } from '../history.ts';
 import { HistoryError, type HistoryErrorCode, type TextPlace } from './history-error.ts';
@@ -11,7 +11,10 @@ import { answerOf, comparedInVain, opOf, withoutColon, type Asked } from './mean
 import { ProcessNumbers } from './process-numbers.ts';
 import { bare, shapeShownBy, type ValueShape } from './value-shape.ts';
 
-/** The number of events that are held back until one shows how values are wrapped. After that, they count as not wrapped. */
+/**
+ * The number of events that are held back until one shows how values are wrapped. After that, they count as
+ * not wrapped.
+ */
 const undecidedMax = 1_000;
 /** The number of events whose lines are remembered. */
 const linesMax = 1 << 22;
@@ -57,7 +60,10 @@ export class EventPairs {
     return { keyed: this.#isKeyed, versioned: this.#isVersioned };
   }
 
-  /** The line of an event, or of a whole operation, by its number in the history from 1; `undefined` if it was forgotten. */
+  /**
+   * The line of an event, or of a whole operation, by its number in the history from 1; `undefined` if it was
+   * forgotten.
+   */
   lineOf(number: number): number | undefined {
     return this.#lines[number - this.#linesFrom];
   }
@@ -197,7 +203,10 @@ export class EventPairs {
     return id;
   }
 
-  /** The order of the file is decisive. Times may fall, because recorders with several threads read the clock before they wait to write. */
+  /**
+   * The order of the file is decisive. Times may fall, because recorders with several threads read the clock
+   * before they wait to write.
+   */
   #checkIndex({ index, place }: SaidEvent): void {
     if (index === undefined) return;
     if (index <= this.#lastIndex) {

@@ -1,6 +1,6 @@
 /**
- * Guesses the models that fit a history from the names, fields and answers of its operations. Different objects have operations
- * of the same name, so several models may fit.
+ * Guesses the models that fit a history from the names, fields and answers of its operations. Different
+ * objects have operations of the same name, so several models may fit.
  */
 import type { Operation } from '../history.ts';
 import type { ModelName } from '../linearizability/models-by-name.ts';

@@ -1,4 +1,7 @@
-/** Errors in recorded histories: a code, the position in the file, a message with the text found there, and what to do next. */
+/**
+ * Errors in recorded histories: a code, the position in the file, a message with the text found there, and
+ * what to do next.
+ */
 
 /** Line and column, both from 1. Columns count UTF-16 code units. */
 export interface TextPlace {
@@ -9,14 +12,16 @@ export interface TextPlace {
 /**
  * The codes of errors in histories.
  *
- * - `EMPTY_HISTORY` it contains no operation · `BINARY_HISTORY` it is not text · `UNKNOWN_FORMAT` the format is not supported ·
- *   `MIXED_FORMATS` it begins in one format and continues in another · `CUT_HISTORY` it ends in the middle of an event
- * - `BAD_EDN`, `BAD_JSON`, `BAD_LINE` it cannot be parsed · `BAD_EVENT` it can be parsed, but an event has a missing or invalid
- *   field
- * - `EVENT_TOO_LONG`, `NESTED_TOO_DEEP`, `TOO_MANY_OPERATIONS`, `TOO_MANY_PENDING` it exceeds a limit (see `HistoryLimits`)
- * - `DUPLICATE_ID` two operations have the same id · `NOT_INVOKED` a completion without an invocation · `PROCESS_BUSY` an
- *   invocation by a process whose last operation has not ended · `TIME_GOES_BACK` an operation that completed before it was
- *   invoked
+ * - `EMPTY_HISTORY` it contains no operation · `BINARY_HISTORY` it is not text · `UNKNOWN_FORMAT` the format
+ *   is not supported · `MIXED_FORMATS` it begins in one format and continues in another · `CUT_HISTORY` it
+ *   ends in the middle of an event
+ * - `BAD_EDN`, `BAD_JSON`, `BAD_LINE` it cannot be parsed · `BAD_EVENT` it can be parsed, but an event has a
+ *   missing or invalid field
+ * - `EVENT_TOO_LONG`, `NESTED_TOO_DEEP`, `TOO_MANY_OPERATIONS`, `TOO_MANY_PENDING` it exceeds a limit (see
+ *   `HistoryLimits`)
+ * - `DUPLICATE_ID` two operations have the same id · `NOT_INVOKED` a completion without an invocation ·
+ *   `PROCESS_BUSY` an invocation by a process whose last operation has not ended · `TIME_GOES_BACK` an
+ *   operation that completed before it was invoked
  * - `NOT_WRITABLE` the output format cannot express an operation
  */
 export type HistoryErrorCode =
@@ -39,7 +44,10 @@ export type HistoryErrorCode =
   | 'TIME_GOES_BACK'
   | 'NOT_WRITABLE';
 
-/** Thrown by all functions that read or write histories. The message begins with the position: `etcd.edn, line 12, column 5: …`. */
+/**
+ * Thrown by all functions that read or write histories. The message begins with the position:
+ * `etcd.edn, line 12, column 5: …`.
+ */
 export class HistoryError extends Error {
   readonly code: HistoryErrorCode;
   /** `null` if it concerns the whole history. */

@@ -79,7 +79,10 @@ export type HistoryEvent =
   /** A whole operation on one line, in any order. Only JSON Lines has these. */
   | { readonly type: 'operation'; readonly operation: Operation };
 
-/** The content of one event. `meaning.ts` derives the operation and the answer from it, once the invocation is known. */
+/**
+ * The content of one event. `meaning.ts` derives the operation and the answer from it, once the invocation is
+ * known.
+ */
 export interface SaidEvent {
   readonly type: EventType;
   /** A number, or the name of a client or of another process (`nemesis`). */

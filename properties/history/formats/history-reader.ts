@@ -1,6 +1,6 @@
 /**
- * Reads a recorded history event by event while it arrives: bytes to text, text to events, events to requests and answers. It
- * keeps one event in memory, and the open operation of each process.
+ * Reads a recorded history event by event while it arrives: bytes to text, text to events, events to requests
+ * and answers. It keeps one event in memory, and the open operation of each process.
  */
 import type { Operation } from '../history.ts';
 import { readEdn } from './edn-events.ts';
@@ -24,8 +24,8 @@ export interface HistoryReadOptions {
   /** The name of the history in error messages, usually a file name. */
   readonly name?: string;
   /**
-   * Whether values in EDN and in Jepsen's logs are `[key value]`, as `jepsen.independent` writes them. Default: yes if an
-   * invocation shows it, such as a read of `[key nil]` or a cas of `[key [from to]]`.
+   * Whether values in EDN and in Jepsen's logs are `[key value]`, as `jepsen.independent` writes them.
+   * Default: yes if an invocation shows it, such as a read of `[key nil]` or a cas of `[key [from to]]`.
    */
   readonly keyed?: boolean;
   /** Has no effect: the order of the file is decisive, not the times in it. */
@@ -86,7 +86,10 @@ export class HistoryReader {
     return { isArray: this.#isArray, ...this.#pairs.unwrapped };
   }
 
-  /** The line of an event, or of a whole operation, by its number in the history from 1; `undefined` if it was forgotten. */
+  /**
+   * The line of an event, or of a whole operation, by its number in the history from 1; `undefined` if it was
+   * forgotten.
+   */
   lineOf(number: number): number | undefined {
     return this.#pairs.lineOf(number);
   }
@@ -101,7 +104,10 @@ export class HistoryReader {
     return this.#initial;
   }
 
-  /** Reads a chunk, and returns the events that it completes. Bytes are UTF-8, or UTF-16 with a byte order mark. */
+  /**
+   * Reads a chunk, and returns the events that it completes. Bytes are UTF-8, or UTF-16 with a byte order
+   * mark.
+   */
   push(chunk: string | Uint8Array): readonly HistoryEvent[] {
     return this.#named(() =>
       this.#take(typeof chunk === 'string' ? chunk : this.#decoded(chunk, true), false),
@@ -275,7 +281,10 @@ export class HistoryReader {
   }
 }
 
-/** Splits a chunk, then reads each part. If splitting fails in the middle of a chunk, the parts before it are read first. */
+/**
+ * Splits a chunk, then reads each part. If splitting fails in the middle of a chunk, the parts before it are
+ * read first.
+ */
 function decoderOf<Part>(
   cutter: { push(text: string): Iterable<Part>; end(): Iterable<Part> },
   read: (part: Part) => Said | null,

@@ -1,9 +1,10 @@
 /**
- * Events as Jepsen prints them: process, type, name, value, and an error if there is one. In Jepsen's log they follow other text,
- * which ends with the name of a namespace: `jepsen.util`, today `jepsen.print`. On the console there may be a space after it
- * (`INFO [2026-08-01 10:00:00,123] jepsen worker 0 - jepsen.print 0 :invoke :read nil`), in a file there is a colon, and in old
- * versions a dash. There are other lines: the test map before the events, the results after them. In `history.txt` each event has
- * its own line.
+ * Events as Jepsen prints them: process, type, name, value, and an error if there is one. In Jepsen's log
+ * they follow other text, which ends with the name of a namespace: `jepsen.util`, today `jepsen.print`. On
+ * the console there may be a space after it (`INFO [2026-08-01 10:00:00,123] jepsen worker 0 -
+ * jepsen.print 0 :invoke :read nil`), in a file there is a colon, and in old versions a dash. There are other
+ * lines: the test map before the events, the results after them. In `history.txt` each event has its own
+ * line.
  */
 import { EdnForms } from './edn-forms.ts';
 import { readEdnValue } from './edn-values.ts';
@@ -42,7 +43,10 @@ export class JepsenLines {
     this.#limits = limits;
   }
 
-  /** @returns `null` for a line without a client's operation. @throws HistoryError BAD_LINE, BAD_EDN, CUT_HISTORY, MIXED_FORMATS */
+  /**
+   * @returns `null` for a line without a client's operation.
+   * @throws HistoryError BAD_LINE, BAD_EDN, CUT_HISTORY, MIXED_FORMATS
+   */
   read(line: TextLine): SaidEvent | null {
     const { text } = line;
     if (this.#areBare === null && (isJepsenLog(text) || isJepsenText(text))) {
@@ -102,7 +106,8 @@ function badLine({ text, line, whole }: TextLine, from: number): HistoryError {
 }
 
 function valuesIn(text: string, line: number, column: number, limits: HistoryLimits): readonly unknown[] {
-  // The scanner takes an outer vector for the bracket around all events, so the text gets another one around it.
+  // The scanner takes an outer vector for the bracket around all events, so the text gets another one around
+  // it.
   const forms = new EdnForms(limits);
   try {
     return [...forms.push(`[${text}]`), ...forms.end()].map(readEdnValue);

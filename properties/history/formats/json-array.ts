@@ -1,4 +1,7 @@
-/** Splits one JSON array into its elements while it arrives. It keeps only the current element, so the array may be longer than any string. */
+/**
+ * Splits one JSON array into its elements while it arrives. It keeps only the current element, so the array
+ * may be longer than any string.
+ */
 import { HistoryError, quoted, type TextPlace } from './history-error.ts';
 import type { HistoryLimits } from './limits.ts';
 

@@ -1,21 +1,23 @@
 /**
  * Histories as JSON Lines, one document on each line:
  *
- * - an optional header on the first line: `{"history":1,"model":"cas-register","initial":88}`. `model` and `initial`, the initial
- *   value of each object, are optional;
- * - events in the order of real time: `{"type":"invoke","process":0,"f":"write","value":3}`, later `{"type":"ok","process":0}`.
- *   `type` is `invoke`, `ok`, `fail` or `info` (unknown). The other fields of an invocation, with `f`, are the request. The
- *   `value` of an end is the answer. Optional: `timeUs` (microseconds) and `id` (ascending; an end may repeat it). If the request
- *   consists of `f` and `value` only, they mean the same as in Jepsen's histories, many of which are stored as JSON: a cas of
- *   `[1, 2]` is one from 1 to 2;
+ * - an optional header on the first line: `{"history":1,"model":"cas-register","initial":88}`. `model` and
+ *   `initial`, the initial value of each object, are optional;
+ * - events in the order of real time: `{"type":"invoke","process":0,"f":"write","value":3}`, later
+ *   `{"type":"ok","process":0}`. `type` is `invoke`, `ok`, `fail` or `info` (unknown). The other fields of an
+ *   invocation, with `f`, are the request. The `value` of an end is the answer. Optional: `timeUs`
+ *   (microseconds) and `id` (ascending; an end may repeat it). If the request consists of `f` and `value`
+ *   only, they mean the same as in Jepsen's histories, many of which are stored as JSON: a cas of `[1, 2]` is
+ *   one from 1 to 2;
  * - or whole operations, in any order:
- *   `{"id":0,"process":0,"op":{"f":"read"},"invokedAt":1,"completedAt":4,"outcome":"ok","value":3}`, with the fields of
- *   `Operation`. Without `completedAt`, the operation never completed (`info`).
+ *   `{"id":0,"process":0,"op":{"f":"read"},"invokedAt":1,"completedAt":4,"outcome":"ok","value":3}`, with the
+ *   fields of `Operation`. Without `completedAt`, the operation never completed (`info`).
  *
- * The same documents may be the elements of one array, as `JSON.stringify(events)` and Jepsen's `history.json` write them.
+ * The same documents may be the elements of one array, as `JSON.stringify(events)` and Jepsen's
+ * `history.json` write them.
  *
- * A file contains events or operations, not both. Numbers are doubles. An integer beyond 2^53 is refused, because different ones
- * could become equal.
+ * A file contains events or operations, not both. Numbers are doubles. An integer beyond 2^53 is refused,
+ * because different ones could become equal.
  */
 import type { Operation } from '../history.ts';
 import { HistoryError, quoted } from './history-error.ts';

@@ -1,7 +1,7 @@
 /**
- * Interprets the events of a history in any format. In Jepsen's formats, `:value` has several meanings: the written value in an
- * invocation, the value that was read in an end, and a copy of the request if nothing was read. The models of this package
- * separate request and answer.
+ * Interprets the events of a history in any format. In Jepsen's formats, `:value` has several meanings: the
+ * written value in an invocation, the value that was read in an end, and a copy of the request if nothing was
+ * read. The models of this package separate request and answer.
  */
 import type { HistoryError } from './history-error.ts';
 import type { SaidEvent } from './history-event.ts';
@@ -91,8 +91,9 @@ export function answerOf(asked: Asked, said: SaidEvent): unknown {
 }
 
 /**
- * Whether an operation that ended `fail` still took place: a cas that compared and found another value. Jepsen's tests end it so,
- * and repeat the request. An error after the request, or in its place, means that nothing was compared.
+ * Whether an operation that ended `fail` still took place: a cas that compared and found another value.
+ * Jepsen's tests end it so, and repeat the request. An error after the request, or in its place, means that
+ * nothing was compared.
  */
 export function comparedInVain({ op, value }: Asked, said: SaidEvent): boolean {
   return (
@@ -108,7 +109,10 @@ function isVersioned(f: string): boolean {
   return f === 'read' || f === 'write' || f === 'cas';
 }
 
-/** The answer of a register that counts its changes: its version, and its value after a read. `nil` means unknown. */
+/**
+ * The answer of a register that counts its changes: its version, and its value after a read. `nil` means
+ * unknown.
+ */
 function versionedAnswer(f: string, reported: unknown): unknown {
   if (!isPair(reported)) return reported;
   const [version, value] = reported;
@@ -119,8 +123,8 @@ function versionedAnswer(f: string, reported: unknown): unknown {
 }
 
 /**
- * The steps of a transaction, without the colons of keywords. @param within a key for the whole transaction: its registers are
- * distinct from those of other keys
+ * The steps of a transaction, without the colons of keywords. @param within a key for the whole transaction:
+ * its registers are distinct from those of other keys
  */
 function stepsOf(value: unknown, within?: string | number): unknown {
   if (!Array.isArray(value)) return value;

@@ -1,6 +1,6 @@
 /**
- * Finds fields that a built-in model needs and a file left out. JSON has no `undefined`: a recorder without a value omits the
- * field. A missing field must not count as "any value".
+ * Finds fields that a built-in model needs and a file left out. JSON has no `undefined`: a recorder without a
+ * value omits the field. A missing field must not count as "any value".
  */
 import type { Outcome } from '../../../core/observe.ts';
 import type { NamedOp } from './meaning.ts';
@@ -28,7 +28,10 @@ const answersDone = new Set(['cas', 'acquire', 'renew', 'release']);
 /** Models with their own format of answers. */
 const ownAnswers = new Set(['register', 'siblings', 'lock', 'barrier']);
 
-/** The problem with the request: `a cas without "from"`; `null`: none. @param model the name of a built-in model */
+/**
+ * The problem with the request: `a cas without "from"`; `null`: none.
+ * @param model the name of a built-in model
+ */
 export function missingOfQuestion(model: string, op: unknown): string | null {
   const { f } = (op ?? {}) as NamedOp;
   const needed = f === 'cas' && model === 'register' ? versionedCas : Object.hasOwn(asks, f) ? asks[f]! : [];

@@ -19,7 +19,10 @@ export interface ParsedHistory {
   readonly fitting: FittingModels;
   /** The initial value of each object, if the file contains it. */
   readonly initial: FirstValue | null;
-  /** The line of an operation's invocation, or of its end, by its position in `operations`; `undefined` if it was forgotten. */
+  /**
+   * The line of an operation's invocation, or of its end, by its position in `operations`; `undefined` if it
+   * was forgotten.
+   */
   lineOf(place: number, ofEnd: boolean): number | undefined;
 }
 

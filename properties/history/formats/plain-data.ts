@@ -6,8 +6,8 @@ import { HistoryError } from './history-error.ts';
 const depthMax = 60;
 
 /**
- * @throws HistoryError NOT_WRITABLE for values that JSON would change: undefined inside, NaN, a function, a Date, an integer
- * beyond 2^53, or excessive depth
+ * @throws HistoryError NOT_WRITABLE for values that JSON would change: undefined inside, NaN, a function, a
+ *   Date, an integer beyond 2^53, or excessive depth
  */
 export function checkPlain(value: unknown, depth = 0): void {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return;

@@ -69,7 +69,9 @@ function unknown(first: string, head: string, line = 1): HistoryError {
   );
 }
 
-/** The encoding of a byte order mark, except for UTF-8. Windows PowerShell writes redirected output in UTF-16. */
+/**
+ * The encoding of a byte order mark, except for UTF-8. Windows PowerShell writes redirected output in UTF-16.
+ */
 export function markedEncoding(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
   return bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : null;

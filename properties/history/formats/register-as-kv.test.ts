@@ -1,4 +1,7 @@
-/** Registers told as a key–value store: every right history stays right, and what is wrong with values is still found. */
+/**
+ * Registers told as a key–value store: every right history stays right, and what is wrong with values is
+ * still found.
+ */
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../history.ts';
 import { checkLinearizable } from '../linearizability/check.ts';

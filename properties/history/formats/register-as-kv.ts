@@ -1,8 +1,8 @@
 /**
- * Converts a history of versioned registers to one of a key–value store, which more tools support. Values become strings (their
- * JSON; the empty string for an absent key), and versions are dropped. A delete becomes a put of the empty string, a successful
- * cas a put, and a failed cas a get of the value that it found. The result is weaker: if it is not linearizable, neither are the
- * registers, but not the other way round.
+ * Converts a history of versioned registers to one of a key–value store, which more tools support. Values
+ * become strings (their JSON; the empty string for an absent key), and versions are dropped. A delete becomes
+ * a put of the empty string, a successful cas a put, and a failed cas a get of the value that it found. The
+ * result is weaker: if it is not linearizable, neither are the registers, but not the other way round.
  */
 import type { Operation } from '../history.ts';
 import type { RegisterOp } from '../linearizability/models/register.ts';
@@ -16,8 +16,8 @@ interface Shown {
 }
 
 /**
- * Converts operations on registers to gets and puts of strings. Leaves out other operations, failed ones, and those that were
- * refused with an error. Numeric keys become strings.
+ * Converts operations on registers to gets and puts of strings. Leaves out other operations, failed ones, and
+ * those that were refused with an error. Numeric keys become strings.
  */
 export function registersAsKeyValue(operations: readonly Operation[]): readonly Operation[] {
   return operations.flatMap((operation) => {

@@ -2,7 +2,10 @@
 import { HistoryError } from './history-error.ts';
 import type { HistoryLimits } from './limits.ts';
 
-/** A line without its line end, counted from 1. `whole`: it had a line end. The last line of a truncated file has none. */
+/**
+ * A line without its line end, counted from 1. `whole`: it had a line end. The last line of a truncated file
+ * has none.
+ */
 export interface TextLine {
   readonly text: string;
   readonly line: number;

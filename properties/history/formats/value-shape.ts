@@ -1,7 +1,7 @@
 /**
- * How the values of a history are wrapped. Tests with many keys (`jepsen.independent`) write `[key value]`, a register that
- * counts its changes (Jepsen's test of etcd) writes `[version value]`, and some tests do both. Invocations show it, because they
- * contain `nil` where the answer will be.
+ * How the values of a history are wrapped. Tests with many keys (`jepsen.independent`) write `[key value]`, a
+ * register that counts its changes (Jepsen's test of etcd) writes `[version value]`, and some tests do both.
+ * Invocations show it, because they contain `nil` where the answer will be.
  */
 import type { SaidEvent } from './history-event.ts';
 
@@ -29,7 +29,8 @@ export const given: ReadonlySet<string> = new Set([
  */
 export function shapeShownBy(said: SaidEvent, known: Partial<ValueShape>): ValueShape | undefined {
   const { versioned } = known;
-  // JSON Lines may have keys in a field of their own, or none. So for them `true` only decides where nothing else does.
+  // JSON Lines may have keys in a field of their own, or none. So for them `true` only decides where nothing
+  // else does.
   const keyed = said.isLiteral === true && known.keyed === true ? undefined : known.keyed;
   if (keyed !== undefined && versioned !== undefined) return { keyed, versioned };
   const { type, f, value, op, key, isLiteral } = said;

@@ -1,7 +1,8 @@
 /**
- * Writes a history in Jepsen's EDN. Operations that Jepsen's own checkers know are written in their form (`:value` and its copy,
- * and `[key value]` if every operation has a key). Anything else is added, the operation as `:op`, the answer as `:answer`. To
- * find out whether that is needed, the writer reads its own output.
+ * Writes a history in Jepsen's EDN. Operations that Jepsen's own checkers know are written in their form
+ * (`:value` and its copy, and `[key value]` if every operation has a key). Anything else is added, the
+ * operation as `:op`, the answer as `:answer`. To find out whether that is needed, the writer reads its own
+ * output.
  */
 import type { Operation } from '../history.ts';
 import { ednHeader } from './edn-header.ts';
@@ -79,7 +80,9 @@ function written(op: unknown, keyed: boolean): Written {
   return { f: kebabCase(name), value: whole ? reported : null, whole };
 }
 
-/** The copy of the request or the answer, if it reads back as the answer. Otherwise the answer as `:answer`. */
+/**
+ * The copy of the request or the answer, if it reads back as the answer. Otherwise the answer as `:answer`.
+ */
 function answer({ op, value }: Operation, asked: Written, keyed: boolean): readonly string[] {
   const wraps = keyed && asked.whole;
   if (value === undefined) return [];

@@ -11,12 +11,13 @@ export type { HistoryWriteOptions } from './history-event.ts';
 /**
  * A history as text.
  *
- * `json-lines` keeps every field of an operation. The other formats contain events, so ids and times are counted anew in the same
- * order when they are read (see `eventsInOrder` for processes). `jepsen-edn` keeps microseconds and the other fields of
- * `Operation`. `porcupine` contains get, put and append of strings. It leaves out failed operations, and the answers of put and
- * append.
+ * `json-lines` keeps every field of an operation. The other formats contain events, so ids and times are
+ * counted anew in the same order when they are read (see `eventsInOrder` for processes). `jepsen-edn` keeps
+ * microseconds and the other fields of `Operation`. `porcupine` contains get, put and append of strings. It
+ * leaves out failed operations, and the answers of put and append.
  *
- * @throws HistoryError NOT_WRITABLE if the format cannot express an operation, and for `jepsen-log`, which can only be read
+ * @throws HistoryError NOT_WRITABLE if the format cannot express an operation, and for `jepsen-log`, which
+ *   can only be read
  */
 export function writeHistory(
   operations: readonly Operation[],

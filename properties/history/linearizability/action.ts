@@ -1,6 +1,7 @@
 /**
- * An operation as the search handles it: the request, what is known of the answer, and what follows from these. A completed
- * operation has an action of its own, open from invocation to return. Interchangeable operations of unknown result share one.
+ * An operation as the search handles it: the request, what is known of the answer, and what follows from
+ * these. A completed operation has an action of its own, open from invocation to return. Interchangeable
+ * operations of unknown result share one.
  */
 export class Action {
   readonly op: unknown;
@@ -24,7 +25,10 @@ export class Action {
   returns = 0;
   /** Completed: shared by all with the same request and answer. `null` until it is needed. */
   likeness: Likeness | null = null;
-  /** Unknown result: how many interchangeable ones were invoked, without those that every configuration has used. */
+  /**
+   * Unknown result: how many interchangeable ones were invoked, without those that every configuration has
+   * used.
+   */
   invoked = 0;
   /** Unknown result: whether another operation needed it. */
   isUseful = false;

@@ -1,6 +1,7 @@
 /**
- * Detects mistakes in models that would lead to a wrong verdict: an initial state of `null`, a `step` that returns nothing, is
- * asynchronous or mutates its argument, different states or keys that look equal, and `reaches` that contradict `step`.
+ * Detects mistakes in models that would lead to a wrong verdict: an initial state of `null`, a `step` that
+ * returns nothing, is asynchronous or mutates its argument, different states or keys that look equal, and
+ * `reaches` that contradict `step`.
  */
 import { isMapOrSet, isPlain, isPromise } from '../../../core/text/realms.ts';
 import { describeOperation, describeState, identityOf, type AnyModel } from './model.ts';
@@ -17,7 +18,10 @@ export class BadModel extends Error {
   }
 }
 
-/** Checks at run time that the required functions exist, because models may be loaded without a type check. @throws BadModel */
+/**
+ * Checks at run time that the required functions exist, because models may be loaded without a type check.
+ * @throws BadModel
+ */
 export function checkFunctions(model: AnyModel): void {
   if (typeof model !== 'object' || (model as unknown) === null) {
     throw new BadModel(

@@ -1,6 +1,7 @@
 /**
- * Selects the configurations to keep if there are too many. A *situation* is a state and the set of operations that took effect.
- * Configurations of one situation differ in which operations of unknown result they have used.
+ * Selects the configurations to keep if there are too many. A *situation* is a state and the set of
+ * operations that took effect. Configurations of one situation differ in which operations of unknown result
+ * they have used.
  */
 import { groupBy } from '../../map-entries.ts';
 import { fields, stateField, usedField } from './configuration.ts';
@@ -8,8 +9,8 @@ import type { Multisets } from './multisets.ts';
 import type { RecordTable } from './record-table.ts';
 
 /**
- * The best configurations, in their original order: the best one of each situation, then the second best, and so on. Those that
- * used the fewest operations of unknown result are best.
+ * The best configurations, in their original order: the best one of each situation, then the second best, and
+ * so on. Those that used the fewest operations of unknown result are best.
  *
  * @param candidates indexes of records in `all`
  */
@@ -32,7 +33,10 @@ export function bestOf(
     .sort((a, b) => a - b);
 }
 
-/** Merges each situation into one record. It has used only what all of them have used, so it allows everything that one of them allows. */
+/**
+ * Merges each situation into one record. It has used only what all of them have used, so it allows everything
+ * that one of them allows.
+ */
 export function mergedBySituation(
   candidates: readonly number[],
   all: RecordTable,

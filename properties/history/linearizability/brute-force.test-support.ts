@@ -1,6 +1,7 @@
 /**
- * A slow but obviously correct checker. It tries every order that real time allows, every choice of operations of unknown result,
- * and every possible version of a write. It remembers only dead ends, and shares no code with the checker that it tests.
+ * A slow but obviously correct checker. It tries every order that real time allows, every choice of
+ * operations of unknown result, and every possible version of a write. It remembers only dead ends, and
+ * shares no code with the checker that it tests.
  */
 import type { Operation } from '../history.ts';
 

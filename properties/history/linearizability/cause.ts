@@ -1,6 +1,7 @@
 /**
- * Why the object cannot have held the value that a wrong answer shows. This works for objects whose answers show what a write left (`Model.hindsight`).
- * It uses only what is certain: a write took effect after it was invoked, and before it completed or another answer showed its value.
+ * Why the object cannot have held the value that a wrong answer shows. This works for objects whose answers
+ * show what a write left (`Model.hindsight`). It uses only what is certain: a write took effect after it was
+ * invoked, and before it completed or another answer showed its value.
  */
 import { countAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
@@ -14,8 +15,9 @@ export type Cause =
   /** It was written only after the answer; this was the first such write. */
   | { readonly why: 'not yet written'; readonly writer: Operation }
   /**
-   * It was written, and then overwritten before the answer was asked for. `writer`: the last write of it, as far as is known. `by`: the write that followed.
-   * `shownBy`: the answer that shows that `by` had taken effect; null if `by` itself had completed.
+   * It was written, and then overwritten before the answer was asked for. `writer`: the last write of it, as
+   * far as is known. `by`: the write that followed. `shownBy`: the answer that shows that `by` had taken
+   * effect; null if `by` itself had completed.
    */
   | {
       readonly why: 'overwritten';
@@ -127,8 +129,8 @@ function firstAnswers(
 }
 
 /**
- * Whether the answer fits only the first state, although a write had completed. If something else can change the state (a delete), the first state may
- * have come back, and nothing is certain.
+ * Whether the answer fits only the first state, although a write had completed. If something else can change
+ * the state (a delete), the first state may have come back, and nothing is certain.
  */
 function firstState(
   model: AnyModel,

@@ -1,6 +1,6 @@
 /**
- * Checks whether a history is linearizable with respect to a model, one component after another. It first tries the system's own
- * order, which gives a proof in linear time, and searches otherwise.
+ * Checks whether a history is linearizable with respect to a model, one component after another. It first
+ * tries the system's own order, which gives a proof in linear time, and searches otherwise.
  */
 import type { Operation } from '../history.ts';
 import { componentsOf, type Component } from './components.ts';
@@ -18,16 +18,19 @@ import { isWitnessed } from './witness.ts';
 /** Bounds of the check. */
 export interface CheckOptions {
   /**
-   * Budget of all searches together, in states (default 4,000,000, a second or two): visited configurations and their possible
-   * successors. It is not in seconds, because a verdict must not depend on the machine.
+   * Budget of all searches together, in states (default 4,000,000, a second or two): visited configurations
+   * and their possible successors. It is not in seconds, because a verdict must not depend on the machine.
    */
   readonly maxStates?: number;
   /**
-   * Search even if a witness was found, to test the checker itself. If that search uses up its share of the budget (a quarter),
-   * the witness still decides.
+   * Search even if a witness was found, to test the checker itself. If that search uses up its share of the
+   * budget (a quarter), the witness still decides.
    */
   readonly searchAnyway?: boolean;
-  /** Called during a search, at least every few hundred thousand states, so that a long search can show progress. */
+  /**
+   * Called during a search, at least every few hundred thousand states, so that a long search can show
+   * progress.
+   */
   readonly onProgress?: () => void;
 }
 
@@ -36,7 +39,10 @@ export interface Linearizable {
   readonly verdict: 'ok';
   /** The number of judged operations: those of the model that did not fail. */
   readonly operations: number;
-  /** The number of components that were searched, because a witness did not decide them, or because of `searchAnyway`. */
+  /**
+   * The number of components that were searched, because a witness did not decide them, or because of
+   * `searchAnyway`.
+   */
   readonly searched: number;
   /** The number of states visited. */
   readonly states: number;
@@ -60,13 +66,19 @@ export interface NotLinearizable<Op = unknown, Value = unknown> {
   readonly operation: Operation<Op, Value>;
   /** The states that the operation could have found, in words. */
   readonly possible: readonly string[];
-  /** The operations that were answered before it returned, in a valid order; `null` if none was found in about a second. */
+  /**
+   * The operations that were answered before it returned, in a valid order; `null` if none was found in about
+   * a second.
+   */
   readonly prefix: LinearizablePrefix<Op, Value> | null;
-  /** One short sentence, without a full stop: what was answered, what was possible, and what happened to the value that the answer shows. */
+  /**
+   * One short sentence, without a full stop: what was answered, what was possible, and what happened to the
+   * value that the answer shows.
+   */
   readonly reason: string;
   /**
-   * If every object had started with this value, the whole history would be linearizable (`startingWith`). So the system was
-   * probably in use before the recording began. Absent if no such value is known.
+   * If every object had started with this value, the whole history would be linearizable (`startingWith`). So
+   * the system was probably in use before the recording began. Absent if no such value is known.
    */
   readonly firstValue?: unknown;
   /** A small part of the history that is not linearizable by itself, in the given order. */
@@ -87,14 +99,15 @@ const maxStatesDefault = 4_000_000;
 const auditShift = 2;
 
 /**
- * Checks whether a history is linearizable. `violation` and `ok` are always proofs. A search that runs out of budget gives
- * `undecided`. Of several violations, the one whose operation completed first is reported.
+ * Checks whether a history is linearizable. `violation` and `ok` are always proofs. A search that runs out of
+ * budget gives `undecided`. Of several violations, the one whose operation completed first is reported.
  *
  * @param operations in any order; with unique ids, and times of one clock
  * @throws RangeError if `maxStates` is not an integer of at least 1
- * @throws BadModel if the model is invalid: its initial state is `null`, or its `step` returns nothing or mutates the state
- * @throws Error if two operations have the same id, if one completed before it was invoked, or if a search contradicts the
- * witness (`searchAnyway`), which is a bug of the checker
+ * @throws BadModel if the model is invalid: its initial state is `null`, or its `step` returns nothing or
+ *   mutates the state
+ * @throws Error if two operations have the same id, if one completed before it was invoked, or if a search
+ *   contradicts the witness (`searchAnyway`), which is a bug of the checker
  */
 export function checkLinearizable<State, Op, Value>(
   model: Model<State, Op, Value>,
@@ -156,7 +169,10 @@ function check(
   };
 }
 
-/** Describes a violation. The sentences are about the whole history, the listed operations are those of the reduced one. */
+/**
+ * Describes a violation. The sentences are about the whole history, the listed operations are those of the
+ * reduced one.
+ */
 function violation(
   model: AnyModel,
   whole: readonly Operation[],
@@ -202,7 +218,10 @@ function checkShape(operations: readonly Operation[]): void {
   }
 }
 
-/** Recorded ids ascend, and those of first halves of waiting operations descend. As long as that holds, ids are unique without a table. */
+/**
+ * Recorded ids ascend, and those of first halves of waiting operations descend. As long as that holds, ids
+ * are unique without a table.
+ */
 function requireUniqueIds(operations: readonly Operation[]): void {
   let highest = -1;
   let lowest = 0;

@@ -1,6 +1,7 @@
 /**
- * Splits a history into parts that can be judged separately. Linearizability is local: a history is linearizable if and only if
- * its part for each object is (Herlihy and Wing 1990, theorem 1). Here an object is a key.
+ * Splits a history into parts that can be judged separately. Linearizability is local: a history is
+ * linearizable if and only if its part for each object is (Herlihy and Wing 1990, theorem 1). Here an object
+ * is a key.
  */
 import type { Operation } from '../history.ts';
 import { keyOfOperation } from './bad-model.ts';
@@ -14,9 +15,9 @@ export interface Component {
 }
 
 /**
- * The components of a history, in order of their first operation. Operations of other models are left out. So are failed
- * operations, because they had no effect. The value of an operation of unknown result (an error text, for example) is not a
- * result, and is dropped.
+ * The components of a history, in order of their first operation. Operations of other models are left out. So
+ * are failed operations, because they had no effect. The value of an operation of unknown result (an error
+ * text, for example) is not a result, and is dropped.
  *
  * @throws BadModel for an invalid key
  */

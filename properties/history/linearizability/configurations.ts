@@ -1,7 +1,7 @@
 /**
- * The configurations that remain after a return. Between returns, they are kept few and small. A configuration is dropped if
- * another one covers it (*dominance*). Operations of unknown result are forgotten once all configurations have used them. So are
- * states and sets that nothing refers to.
+ * The configurations that remain after a return. Between returns, they are kept few and small. A
+ * configuration is dropped if another one covers it (*dominance*). Operations of unknown result are forgotten
+ * once all configurations have used them. So are states and sets that nothing refers to.
  */
 import { blurField, fields, stateField, usedField } from './configuration.ts';
 import type { AnyModel } from './model.ts';
@@ -11,7 +11,10 @@ import { RecordTable } from './record-table.ts';
 import { StateTable } from './state-table.ts';
 import type { UnknownActions } from './unknown-actions.ts';
 
-/** Above this number of survivors with the same open writes applied, comparing all pairs costs more than it saves. */
+/**
+ * Above this number of survivors with the same open writes applied, comparing all pairs costs more than it
+ * saves.
+ */
 const dominancePairsMax = 256;
 /** Up to this number, survivors are compared without grouping. */
 const fewSurvivors = 8;
@@ -28,7 +31,10 @@ export class Configurations {
   /** The current configurations, and those that will replace them. */
   current = new RecordTable(this.stride);
   survivors = new RecordTable(this.stride);
-  /** By number of an operation of unknown result: 1 if comparisons of sharp configurations ignore how often it was used. */
+  /**
+   * By number of an operation of unknown result: 1 if comparisons of sharp configurations ignore how often it
+   * was used.
+   */
   ignored: Uint8Array | null = null;
   #record = new Int32Array(this.stride);
   /** Sets of writes that took effect, by which configurations are grouped. */
@@ -55,14 +61,16 @@ export class Configurations {
   }
 
   /**
-   * Whether the configuration at `a` has at least the choices of the one at `b`. The caller ensures that the same open writes
-   * took effect in both, except for blind ones, and that the state of `a` covers that of `b`. A covered blind write may still be
-   * used or not. One that took effect has been used, and any other must still be used.
+   * Whether the configuration at `a` has at least the choices of the one at `b`. The caller ensures that the
+   * same open writes took effect in both, except for blind ones, and that the state of `a` covers that of
+   * `b`. A covered blind write may still be used or not. One that took effect has been used, and any other
+   * must still be used.
    */
   standsFor(from: Int32Array, a: number, among: Int32Array, b: number): boolean {
     const blur = from[a + blurField]!;
     if (blur !== among[b + blurField]! || !this.masksStandFor(from, a, among, b)) return false;
-    // A sharp configuration suffices if it is as good except for plentiful operations: the blurred ones cover the rest.
+    // A sharp configuration suffices if it is as good except for plentiful operations: the blurred ones cover
+    // the rest.
     const ignored = blur === 0 ? this.ignored : null;
     return this.used.isWithin(from[a + usedField]!, among[b + usedField]!, ignored);
   }

@@ -4,13 +4,17 @@ import type { Operation } from '../history.ts';
 /** Counting sort pays off unless times are much sparser than events, as they are for one of many keys. */
 const sparseness = 4;
 const sparsenessAtHand = 32;
-/** The size of an array that is reused, and is all 0 between uses. Most histories are short, and allocation is expensive. */
+/**
+ * The size of an array that is reused, and is all 0 between uses. Most histories are short, and allocation is
+ * expensive.
+ */
 const placesAtHand = 8_192;
 const atHand = new Int32Array(placesAtHand);
 
 /**
- * Invocations and returns as integers: 2p is the invocation of the operation at position p, 2p + 1 its return. Operations of
- * unknown result never return. Equal readings are concurrent, so invocations come first.
+ * Invocations and returns as integers: 2p is the invocation of the operation at position p, 2p + 1 its
+ * return. Operations of unknown result never return. Equal readings are concurrent, so invocations come
+ * first.
  */
 export function eventsOf(operations: readonly Operation[]): readonly number[] {
   const ends = 2 * operations.length;

@@ -8,7 +8,10 @@ import { kv } from './models/kv.ts';
 import { queue } from './models/queue.ts';
 import { Draws } from './random-history.test-support.ts';
 
-/** The states after every possible order of the operations that returned before `failed`. `more`: also of those that were invoked. */
+/**
+ * The states after every possible order of the operations that returned before `failed`. `more`: also of
+ * those that were invoked.
+ */
 function statesBefore(
   model: AnyModel,
   all: readonly Operation[],

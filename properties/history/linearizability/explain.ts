@@ -1,4 +1,7 @@
-/** Describes a violation of linearizability in words: the operation that fits no order, and what was possible instead. */
+/**
+ * Describes a violation of linearizability in words: the operation that fits no order, and what was possible
+ * instead.
+ */
 import type { Operation, RecordedOperation } from '../history.ts';
 import { causeOf, type Cause } from './cause.ts';
 import type { NotLinearizable } from './check.ts';
@@ -30,9 +33,9 @@ const surroundingMax = 4;
 const stepsPerPrefixMax = 1_000_000;
 
 /**
- * The sentences, and a line for each operation: `✗ 4.012–4.020 s  process 3  get k7 → 41 (version 5)`. A cross marks the
- * operation that fits no order. A dot marks the operations that suffice to prove it. The others give context: the last writes
- * around it, and the one whose value the wrong answer shows.
+ * The sentences, and a line for each operation: `✗ 4.012–4.020 s process 3 get k7 → 41 (version 5)`. A cross
+ * marks the operation that fits no order. A dot marks the operations that suffice to prove it. The others
+ * give context: the last writes around it, and the one whose value the wrong answer shows.
  *
  * @param operations all of the component
  * @param refused operations of the component that are recorded as failed
@@ -86,8 +89,9 @@ export function explain(
 }
 
 /**
- * The history before the answer to `failed`, in a valid order. Open operations may have taken effect, with their later result.
- * `failed` itself has not taken effect. Operations that were answered at the same time count as open.
+ * The history before the answer to `failed`, in a valid order. Open operations may have taken effect, with
+ * their later result. `failed` itself has not taken effect. Operations that were answered at the same time
+ * count as open.
  */
 function prefixOf(
   model: AnyModel,

@@ -1,4 +1,6 @@
-/** Objects that held a value before the first operation of a history, because the service was already in use. */
+/**
+ * Objects that held a value before the first operation of a history, because the service was already in use.
+ */
 import { hasReachesToProve, withProvedReaches } from './bad-model.ts';
 import { textOf } from './models/json-value.ts';
 import type { AnyModel, HindsightRules, Model } from './model.ts';

@@ -1,4 +1,6 @@
-/** Makes texts from recorded histories safe to print: they stay on one line, and cannot control the terminal. */
+/**
+ * Makes texts from recorded histories safe to print: they stay on one line, and cannot control the terminal.
+ */
 import { visibleInLine } from '../../../core/text/visible.ts';
 
 /** The greatest length of such a text. Longer ones are cut in the middle. */

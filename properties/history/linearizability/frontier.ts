@@ -1,27 +1,32 @@
 /**
- * The *configurations* that are possible at one point of a history, and their successors at the next return. A configuration is a
- * state and the set of open operations that already took effect. Operations take effect just in time (Lowe, "Testing for
- * linearizability", 2017): at a return, and only as far as the returning operation requires. A history is linearizable if and
- * only if a configuration survives its last return.
+ * The *configurations* that are possible at one point of a history, and their successors at the next return.
+ * A configuration is a state and the set of open operations that already took effect. Operations take effect
+ * just in time (Lowe, "Testing for linearizability", 2017): at a return, and only as far as the returning
+ * operation requires. A history is linearizable if and only if a configuration survives its last return.
  *
  * These techniques keep the number of configurations small. Each is sound by itself:
  * - *absorption*: a read takes effect as soon as it is legal, because waiting gains nothing;
  * - *rank*: operations that show their version take effect in order of version;
- * - *symmetry*: operations of unknown result with the same arguments are counted, not distinguished. The count rises with each
- *   invocation. Of completed operations with the same request and answer, the one that returns first goes first: in any other
- *   order, the two could be swapped;
- * - *goals*: an operation of unknown result takes effect only directly before an operation that would otherwise be illegal, or
- *   would end in a state that does not cover this one. Without such a follower, leaving it out is at least as good;
- * - *hiding*: a blind write is invisible if another blind write follows it at once. So if one is open when another takes effect,
- *   it is remembered as *covered*: when it returns, it may count as having taken effect there;
- * - *aim*: if the model says which states operations need and leave, only operations that can lead to a needed state are tried;
- * - *dominance*: of two configurations with the same open writes applied, one covers the other if its state covers the other's,
- *   it has applied every read that the other has, and it has used no more operations of unknown result.
+ * - *symmetry*: operations of unknown result with the same arguments are counted, not distinguished. The
+ *   count rises with each invocation. Of completed operations with the same request and answer, the one that
+ *   returns first goes first: in any other order, the two could be swapped;
+ * - *goals*: an operation of unknown result takes effect only directly before an operation that would
+ *   otherwise be illegal, or would end in a state that does not cover this one. Without such a follower,
+ *   leaving it out is at least as good;
+ * - *hiding*: a blind write is invisible if another blind write follows it at once. So if one is open when
+ *   another takes effect, it is remembered as *covered*: when it returns, it may count as having taken effect
+ *   there;
+ * - *aim*: if the model says which states operations need and leave, only operations that can lead to a
+ *   needed state are tried;
+ * - *dominance*: of two configurations with the same open writes applied, one covers the other if its state
+ *   covers the other's, it has applied every read that the other has, and it has used no more operations of
+ *   unknown result.
  *
- * If there are still too many, a *beam* limits them. From then on there are two kinds. *Sharp* configurations are exact, but some
- * are missing: if one survives, the history so far is proved. *Blurred* configurations allow more than the history does: they may
- * use plentiful operations of unknown result without limit, which keeps them few. If none of them survives, the history is
- * refuted. If only blurred ones survive, it is undecided.
+ * If there are still too many, a *beam* limits them. From then on there are two kinds. *Sharp* configurations
+ * are exact, but some are missing: if one survives, the history so far is proved. *Blurred* configurations
+ * allow more than the history does: they may use plentiful operations of unknown result without limit, which
+ * keeps them few. If none of them survives, the history is refuted. If only blurred ones survive, it is
+ * undecided.
  */
 import { Action } from './action.ts';
 import { beforeField, blurField, causeField, fields, stateField, usedField } from './configuration.ts';
@@ -40,12 +45,18 @@ const visitedBytesMax = 128_000_000;
 /** The work between two progress reports. */
 const progressEvery = 100_000;
 
-/** Unused states and sets are forgotten at least every so many returns, so that nothing refers to operations that returned. */
+/**
+ * Unused states and sets are forgotten at least every so many returns, so that nothing refers to operations
+ * that returned.
+ */
 const sweepEvery = 1024;
 /** The same if there are many states: with a thousand keys side by side, they take most of the memory. */
 const sweepManyEvery = 64;
 const manyStates = 48;
-/** The number of returns between two searches for operations that every configuration has used, and for plentiful ones. */
+/**
+ * The number of returns between two searches for operations that every configuration has used, and for
+ * plentiful ones.
+ */
 const settleEvery = 32;
 
 /** The outcome of a return. `spent`: a limit was reached first. */
@@ -69,8 +80,8 @@ export class Frontier {
   #record = new Int32Array(this.#stride);
   #maxVisited: number;
   /**
-   * Visited configurations by state and applied writes. Each situation points to its latest configuration, and each configuration
-   * to the previous one.
+   * Visited configurations by state and applied writes. Each situation points to its latest configuration,
+   * and each configuration to the previous one.
    */
   #situations = new RecordTable(2);
   #situation = new Int32Array(2);
@@ -115,7 +126,10 @@ export class Frontier {
     return this.#work;
   }
 
-  /** Whether the beam was ever too narrow. A refutation is still certain, but an exact search might have found an earlier one. */
+  /**
+   * Whether the beam was ever too narrow. A refutation is still certain, but an exact search might have found
+   * an earlier one.
+   */
   get wasSplit(): boolean {
     return this.#kinds.wasSplit;
   }
@@ -149,7 +163,8 @@ export class Frontier {
    * Invokes an operation whose result will never be known.
    *
    * @param value its result if it took effect; `undefined`: any
-   * @param name shared by interchangeable operations; not called if the model says from which state to which they lead
+   * @param name shared by interchangeable operations; not called if the model says from which state to which
+   *   they lead
    * @returns the action that stands for all of them; `null` if it cannot have an effect
    */
   invokeUnknown(op: unknown, value: unknown, name: () => string, isRanked = true): Action | null {
@@ -243,8 +258,8 @@ export class Frontier {
   }
 
   /**
-   * Whether there is only one configuration and it survives unchanged: the operation took effect in it, or is a read that is
-   * legal in it. Other legal reads can take effect later, as long as the state stays the same.
+   * Whether there is only one configuration and it survives unchanged: the operation took effect in it, or is
+   * a read that is legal in it. Other legal reads can take effect later, as long as the state stays the same.
    */
   #passesAlone(action: Action): boolean {
     const { current } = this.#all;
@@ -409,8 +424,9 @@ export class Frontier {
   }
 
   /**
-   * Whether the previous operation of unknown result, applied in state `before`, was useless for `p`: `p` is legal without it,
-   * and then ends in a state that covers `next`, or in one where the operation can still take effect later (`postponable`).
+   * Whether the previous operation of unknown result, applied in state `before`, was useless for `p`: `p` is
+   * legal without it, and then ends in a state that covers `next`, or in one where the operation can still
+   * take effect later (`postponable`).
    */
   #isIdle(before: number, p: Action, next: number, postponable: boolean): boolean {
     const without = this.#step(before, p);
@@ -474,7 +490,10 @@ export class Frontier {
     else if (!this.#isForeseen()) this.#append();
   }
 
-  /** Whether a visited configuration covers the record. Configurations that use fewer operations of unknown result are reached first. */
+  /**
+   * Whether a visited configuration covers the record. Configurations that use fewer operations of unknown
+   * result are reached first.
+   */
   #isForeseen(): boolean {
     const { data } = this.#visited;
     const record = this.#record;
@@ -497,8 +516,8 @@ export class Frontier {
   }
 
   /**
-   * Whether there are too many sharp records in this situation. A surplus blurred record is merged with the latest one instead:
-   * the result has used only what both have used, and allows what either allows.
+   * Whether there are too many sharp records in this situation. A surplus blurred record is merged with the
+   * latest one instead: the result has used only what both have used, and allows what either allows.
    */
   #isCrowded(situation: number): boolean {
     const record = this.#record;

@@ -1,7 +1,8 @@
 /**
- * Uses later answers to decide whether operations of unknown result took effect. Otherwise the search has to consider both cases.
- * If an answer shows a value that only one operation can have left, that operation took effect before the answer returned. If no
- * answer shows a value, its write is interchangeable with others like it.
+ * Uses later answers to decide whether operations of unknown result took effect. Otherwise the search has to
+ * consider both cases. If an answer shows a value that only one operation can have left, that operation took
+ * effect before the answer returned. If no answer shows a value, its write is interchangeable with others
+ * like it.
  */
 import { countAt, madeAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
@@ -12,7 +13,10 @@ export interface Hindsight {
   readonly operations: readonly Operation[];
   /** A description of the operation at `position`, equal for interchangeable ones. */
   alike(position: number): unknown;
-  /** The position of the answer that proves that the operation at `position` took effect; `position` itself if no proof was needed. */
+  /**
+   * The position of the answer that proves that the operation at `position` took effect; `position` itself if
+   * no proof was needed.
+   */
   shownBy(position: number): number;
 }
 

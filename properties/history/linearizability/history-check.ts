@@ -1,7 +1,8 @@
 /**
- * Checks a history while it grows. Each key is judged up to its oldest open operation, because only the answer shows when that
- * took effect. So memory holds, for each key, the operations invoked since its oldest open one, one entry for each kind of
- * operation of unknown result, and the possible configurations (frontier.ts). For an idle key it holds only the state.
+ * Checks a history while it grows. Each key is judged up to its oldest open operation, because only the
+ * answer shows when that took effect. So memory holds, for each key, the operations invoked since its oldest
+ * open one, one entry for each kind of operation of unknown result, and the possible configurations
+ * (frontier.ts). For an idle key it holds only the state.
  */
 import type { Operation } from '../history.ts';
 import { IdTable } from '../id-table.ts';
@@ -19,11 +20,13 @@ export interface HistoryCheckOptions {
   /** Budget in states, over all keys (default 2,000,000,000). */
   readonly maxStates?: number;
   /**
-   * The number of configurations kept for each key (default 64). A larger beam proves more correct histories. A refutation is
-   * certain with any beam.
+   * The number of configurations kept for each key (default 64). A larger beam proves more correct histories.
+   * A refutation is certain with any beam.
    */
   readonly beam?: number;
-  /** The number of keys with a search in memory (default 2,000). Of other idle keys, only the state is kept. */
+  /**
+   * The number of keys with a search in memory (default 2,000). Of other idle keys, only the state is kept.
+   */
   readonly readyKeys?: number;
 }
 
@@ -31,7 +34,9 @@ export interface HistoryCheckOptions {
 export interface HistoryVerdict<Op = unknown, Value = unknown> {
   /** `ok`: every operation that has returned fits. */
   readonly verdict: 'ok' | 'violation' | 'undecided';
-  /** The number of judged operations: those that returned, and those of unknown result that were considered. */
+  /**
+   * The number of judged operations: those that returned, and those of unknown result that were considered.
+   */
   readonly operations: number;
   /** How many completed operations belong to a proved prefix of the history of their key. */
   readonly decided: number;
@@ -56,14 +61,19 @@ export interface StreamedViolation<Op = unknown, Value = unknown> {
   readonly operation: Operation<Op, Value>;
   /** The possible states where it was tried, in words. */
   readonly possible: readonly string[];
-  /** Whether it is certainly the first violation on its key. Otherwise an earlier one may have been missed. */
+  /**
+   * Whether it is certainly the first violation on its key. Otherwise an earlier one may have been missed.
+   */
   readonly isFirst: boolean;
 }
 
 const maxStatesDefault = 2_000_000_000;
 const beamDefault = 64;
 const readyKeysDefault = 2_000;
-/** The limit of configurations visited at one return: a minimum, and a number for each configuration in the beam. */
+/**
+ * The limit of configurations visited at one return: a minimum, and a number for each configuration in the
+ * beam.
+ */
 const visitedLeast = 8_000;
 const visitedForKept = 125;
 /** The greatest number of states reported for a violation. */
@@ -90,8 +100,8 @@ interface Track {
   /** The bounds of the frontier. Its budget is what is left of the whole. */
   readonly bounds: { maxStates: number; readonly beam: number; readonly maxVisited: number };
   /**
-   * Invocations and returns that are not judged yet, in order, starting at `head`. An entry occurs once for its invocation and
-   * once for its return.
+   * Invocations and returns that are not judged yet, in order, starting at `head`. An entry occurs once for
+   * its invocation and once for its return.
    */
   events: Entry[];
   head: number;
@@ -256,7 +266,10 @@ export class HistoryCheck<State, Op, Value> {
     return track.frontier;
   }
 
-  /** Drops the searches of idle keys and keeps only their states. If that frees little, it waits until there are twice as many. */
+  /**
+   * Drops the searches of idle keys and keeps only their states. If that frees little, it waits until there
+   * are twice as many.
+   */
   #putToRest(): void {
     const before = this.#ready.length;
     this.#ready = this.#ready.filter((track) => {

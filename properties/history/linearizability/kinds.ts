@@ -1,6 +1,6 @@
 /**
- * Separates *sharp* from *blurred* configurations once the beam is too narrow. Sharp ones are exact, but some are missing.
- * Blurred ones allow more than the history does (frontier.ts).
+ * Separates *sharp* from *blurred* configurations once the beam is too narrow. Sharp ones are exact, but some
+ * are missing. Blurred ones allow more than the history does (frontier.ts).
  */
 import { bestOf, mergedBySituation } from './beam.ts';
 import { beforeField, blurField, causeField, fields, stateField, usedField } from './configuration.ts';
@@ -10,16 +10,21 @@ import type { UnknownActions } from './unknown-actions.ts';
 /** Operations of unknown result of one kind are plentiful if every configuration could use this many more. */
 const plenty = 6;
 /**
- * The limit of sharp configurations visited in one situation, once there are two kinds. It moves between these bounds: down if
- * returns take more than `muchWork`, up if they take less than `littleWork`.
+ * The limit of sharp configurations visited in one situation, once there are two kinds. It moves between
+ * these bounds: down if returns take more than `muchWork`, up if they take less than `littleWork`.
  */
 const crowdLeast = 32;
 const crowdMost = 1024;
 const muchWork = 4_000;
 const littleWork = 1_000;
-/** The number of blurred configurations for each sharp one in the beam. Dropping a blurred one means that refutations may be missed. */
+/**
+ * The number of blurred configurations for each sharp one in the beam. Dropping a blurred one means that
+ * refutations may be missed.
+ */
 const blurredForSharp = 16;
-/** The greatest number of pairs to compare when checking whether the sharp configurations are complete again. */
+/**
+ * The greatest number of pairs to compare when checking whether the sharp configurations are complete again.
+ */
 const comparisonsMax = 256;
 
 const none = new Uint8Array(0);
@@ -29,8 +34,9 @@ export class Kinds {
   isSplit = false;
   wasSplit = false;
   /**
-   * A blurred configuration was dropped, so if none is left, this proves nothing. This stays true even if sharp configurations
-   * later cover all blurred ones (`compare`): the successors of the dropped one are unknown.
+   * A blurred configuration was dropped, so if none is left, this proves nothing. This stays true even if
+   * sharp configurations later cover all blurred ones (`compare`): the successors of the dropped one are
+   * unknown.
    */
   isLost = false;
   /** The current limit of sharp configurations visited in one situation. */
@@ -85,8 +91,8 @@ export class Kinds {
   }
 
   /**
-   * Blurs the blurred configurations by what is plentiful now. If the sharp ones cover them all, the sharp ones are complete
-   * again, and the blurred ones are dropped.
+   * Blurs the blurred configurations by what is plentiful now. If the sharp ones cover them all, the sharp
+   * ones are complete again, and the blurred ones are dropped.
    *
    * @param work total so far
    * @param returns since the last call

@@ -18,7 +18,10 @@ function watching(properties: readonly Property[], maxStates: number): Watchers 
   });
 }
 
-/** Observes a history of [op, answer, place, from, to], with one process for each. An operation without an answer failed. */
+/**
+ * Observes a history of [op, answer, place, from, to], with one process for each. An operation without an
+ * answer failed.
+ */
 function judge(
   steps: readonly (readonly [op: unknown, answer: unknown, place: number, from: number, to: number])[],
   maxStates = 1_000,

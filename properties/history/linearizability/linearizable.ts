@@ -1,6 +1,6 @@
 /**
- * The property `linearizable-MODEL`: the answers to all clients of a run fit one sequential object. It needs only a recorded
- * history, so it also judges real processes.
+ * The property `linearizable-MODEL`: the answers to all clients of a run fit one sequential object. It needs
+ * only a recorded history, so it also judges real processes.
  */
 import { side, type Evidence, type Violation } from '../../finding.ts';
 import { HistoryRecorder, isEndOfSession, type Operation, type RecordedOperation } from '../history.ts';
@@ -12,7 +12,10 @@ import { either } from './explain.ts';
 import { describeOperation, type AnyModel } from './model.ts';
 import { modelNamed, type ModelName } from './models-by-name.ts';
 
-/** The greatest number of operations given as evidence: the one that fits no order, and the last ones before it. */
+/**
+ * The greatest number of operations given as evidence: the one that fits no order, and the last ones before
+ * it.
+ */
 const evidenceMax = 6;
 
 export interface LinearizabilityProperty extends Property {
@@ -26,12 +29,13 @@ export function isLinearizability(property: Property): property is Linearizabili
 }
 
 /**
- * Judges the history after the run. If completions name their place in the log (`completed.place`, or the first `applied` for
- * unknown results), it first tries the order of the log. Otherwise, and in runs that always search, it searches for an order
- * within the run's budget.
+ * Judges the history after the run. If completions name their place in the log (`completed.place`, or the
+ * first `applied` for unknown results), it first tries the order of the log. Otherwise, and in runs that
+ * always search, it searches for an order within the run's budget.
  *
  * @param model the name of a built-in model, or a model
- * @throws UnknownModel if there is no built-in model of that name, BadModel if the model has no `init` or no `step`
+ * @throws UnknownModel if there is no built-in model of that name, BadModel if the model has no `init` or no
+ *   `step`
  */
 export function linearizable(model: ModelName | AnyModel): LinearizabilityProperty {
   const judge = typeof model === 'string' ? modelNamed(model) : model;
@@ -95,8 +99,8 @@ class RecordedRun implements Watch {
 }
 
 /**
- * The last operations that matter, and at the end the one whose answer is wrong. Each has the time at which it ended. If it ended
- * after the wrong answer, or never, it has the time of its invocation.
+ * The last operations that matter, and at the end the one whose answer is wrong. Each has the time at which
+ * it ended. If it ended after the wrong answer, or never, it has the time of its invocation.
  */
 function evidenceOf(model: AnyModel, { operation: wrong, history }: NotLinearizable): readonly Evidence[] {
   const until = (wrong as RecordedOperation).completedUs;
@@ -154,8 +158,8 @@ function lastToken({ prefix }: NotLinearizable): number | undefined {
 }
 
 /**
- * The operation's id in `invoked`. The first half of an operation that waited has an id derived from it. `null` for the end of a
- * session, which is no client's operation.
+ * The operation's id in `invoked`. The first half of an operation that waited has an id derived from it.
+ * `null` for the end of a session, which is no client's operation.
  */
 function invokedAs({ id }: Operation): number | null {
   return isEndOfSession(id) ? null : id < 0 ? -1 - id : id;

@@ -28,7 +28,9 @@ interface Request {
   readonly value: { readonly version?: number } | undefined;
 }
 
-/** Judges by brute force. An operation of unknown result with a value takes effect with that value, or never. */
+/**
+ * Judges by brute force. An operation of unknown result with a value takes effect with that value, or never.
+ */
 function isRight(history: readonly Operation[]): boolean {
   const events = history.map((o) => ({ ...o, op: { op: o.op, value: o.value } as Request }));
   const versions = events.map(({ op: { op, value } }) => Math.max(op.version ?? 0, value?.version ?? 0));
@@ -42,7 +44,10 @@ function isRight(history: readonly Operation[]): boolean {
   return isLinearizableByBruteForce(relation, events);
 }
 
-/** Whether the model and real time allow the operations in this order. An operation of unknown result may have its later answer as value. */
+/**
+ * Whether the model and real time allow the operations in this order. An operation of unknown result may have
+ * its later answer as value.
+ */
 function explains(judge: AnyModel, order: readonly Operation[]): boolean {
   let state: unknown = judge.init();
   let latestInvocation = -Infinity;

@@ -1,8 +1,8 @@
 /**
- * Finds a valid order of a history, to show it. (The search that decides keeps sets of states, not orders.) Depth first, as in
- * Wing and Gong ("Testing and verifying concurrent objects", 1993) and Lowe: operations that return first are tried first, reads
- * are placed as soon as they are legal, and dead ends are remembered. It is meant for linearizable histories, where it rarely
- * backtracks far.
+ * Finds a valid order of a history, to show it. (The search that decides keeps sets of states, not orders.)
+ * Depth first, as in Wing and Gong ("Testing and verifying concurrent objects", 1993) and Lowe: operations
+ * that return first are tried first, reads are placed as soon as they are legal, and dead ends are
+ * remembered. It is meant for linearizable histories, where it rarely backtracks far.
  */
 import { groupBy } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
@@ -33,7 +33,8 @@ interface Frame {
 /**
  * Finds a linearization of one component.
  *
- * @param operations without failed ones. An operation of unknown result that has a value can only take effect with that result
+ * @param operations without failed ones. An operation of unknown result that has a value can only take effect
+ *   with that result
  * @param stepsMax the greatest number of steps of the model
  * @returns `null` if there is none, or none was found within the limit
  */
@@ -55,12 +56,18 @@ export function linearize(
   const returnOf = new Int32Array(n);
   for (const [i, p] of returns.entries()) returnOf[p] = i;
   let returned = 0;
-  /** Operations of unknown result in order of invocation, grouped into interchangeable ones. The first of a group is tried first. */
+  /**
+   * Operations of unknown result in order of invocation, grouped into interchangeable ones. The first of a
+   * group is tried first.
+   */
   const optional = groupBy(
     invoked.filter((p) => !isDone(p) && !isRead[p]!),
     (p) => JSON.stringify([hindsight.alike(p), at[p]!.value]),
   );
-  /** Completed operations that are not placed, in order of invocation: a linked list, so that removed ones are easily restored. */
+  /**
+   * Completed operations that are not placed, in order of invocation: a linked list, so that removed ones are
+   * easily restored.
+   */
   const following = new Int32Array(n + 1);
   const preceding = new Int32Array(n + 1);
   const ring = n;
@@ -119,7 +126,10 @@ export function linearize(
     for (const p of returns.slice(returned, before)) if (isPlaced[p] === 1) ahead.add(p);
   };
 
-  /** The first return of an operation that is not placed. Operations that were invoked later cannot go before it. */
+  /**
+   * The first return of an operation that is not placed. Operations that were invoked later cannot go before
+   * it.
+   */
   const limit = (): number => at[returns[returned] ?? -1]?.completedAt ?? Infinity;
 
   /** Completed operations that can go next, in order of invocation. Some of them may be placed meanwhile. */
@@ -162,7 +172,10 @@ export function linearize(
     return JSON.stringify([...name, before === null ? null : [identityOf(model, before.state)]]);
   };
 
-  /** Whether `p` would be legal, and end in the same state, without the operation of unknown result before it. Then that one can be left out. */
+  /**
+   * Whether `p` would be legal, and end in the same state, without the operation of unknown result before it.
+   * Then that one can be left out.
+   */
   const isIdle = (before: unknown, p: number, state: unknown): boolean => {
     const without = step(before, p);
     return without !== null && isSame(without, state);

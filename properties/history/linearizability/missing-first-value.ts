@@ -1,4 +1,7 @@
-/** Finds out whether a history is wrong only because its object already held a value before the first operation. */
+/**
+ * Finds out whether a history is wrong only because its object already held a value before the first
+ * operation.
+ */
 import type { Operation } from '../history.ts';
 import { componentsOf } from './components.ts';
 import { startingWith } from './first-value.ts';

@@ -1,7 +1,7 @@
 /**
- * The type of a sequential model: the behaviour of an object that is used by one client at a time. A history is linearizable if
- * its operations can be put into one order that the model allows, and that keeps the order of operations that were not concurrent
- * (Herlihy and Wing, 1990).
+ * The type of a sequential model: the behaviour of an object that is used by one client at a time. A history
+ * is linearizable if its operations can be put into one order that the model allows, and that keeps the order
+ * of operations that were not concurrent (Herlihy and Wing, 1990).
  */
 
 import type { Operation } from '../history.ts';
@@ -18,7 +18,8 @@ import { forPeople } from './for-people.ts';
  * };
  * ```
  *
- * States are immutable. `value` is `undefined` if the result is unknown (outcome `info`), or if there was no answer.
+ * States are immutable. `value` is `undefined` if the result is unknown (outcome `info`), or if there was no
+ * answer.
  */
 export interface Model<State, Op, Value> {
   /** The property of this model is called `linearizable-NAME`. */
@@ -26,88 +27,115 @@ export interface Model<State, Op, Value> {
   /** The state before the first operation. */
   init(): State;
   /**
-   * The state after `op` was answered `value` in `state`; `null` if that answer is impossible. With an unknown result: the state
-   * after it took effect, or `null` if it cannot. (The checker always considers, too, that it never took effect.)
+   * The state after `op` was answered `value` in `state`; `null` if that answer is impossible. With an
+   * unknown result: the state after it took effect, or `null` if it cannot. (The checker always considers,
+   * too, that it never took effect.)
    */
   step(state: State, op: Op, value: Value | undefined): State | null;
   /**
-   * Called once with the whole history, before it is split by key. It may add to the operations what `step` needs beyond the
-   * request (the session, the time of invocation). It may also turn one operation into several, for several objects, with the
-   * same id. It must leave its own results unchanged, because parts of a history are checked again. Default: no change.
+   * Called once with the whole history, before it is split by key. It may add to the operations what `step`
+   * needs beyond the request (the session, the time of invocation). It may also turn one operation into
+   * several, for several objects, with the same id. It must leave its own results unchanged, because parts of
+   * a history are checked again. Default: no change.
    */
   prepare?(operations: readonly Operation[]): readonly Operation[];
-  /** Whether `prepare` needs other operations to prepare one. Such a model cannot judge a history while it grows. Default: no. */
+  /**
+   * Whether `prepare` needs other operations to prepare one. Such a model cannot judge a history while it
+   * grows. Default: no.
+   */
   readonly needsWhole?: boolean;
   /**
-   * Whether the history should include the ends of sessions, as far as they were recorded: operations `{ f: 'sessionEnded',
-   * reason }` of no client, for `prepare`. Conclusions from the length of a session rely on clocks, so such a model assumes
-   * `drift<=rho`. Default: no.
+   * Whether the history should include the ends of sessions, as far as they were recorded: operations
+   * `{ f: 'sessionEnded', reason }` of no client, for `prepare`. Conclusions from the length of a session
+   * rely on clocks, so such a model assumes `drift<=rho`. Default: no.
    */
   readonly sessionEnds?: boolean;
   /**
-   * The object of an operation. Operations on different keys are independent and judged separately. `null`: the object without a
-   * key. Default: one object.
+   * The object of an operation. Operations on different keys are independent and judged separately. `null`:
+   * the object without a key. Default: one object.
    */
   key?(op: Op): string | number | null;
   /** Whether an operation of a mixed history belongs to this model. Default: yes. */
   handles?(op: Op): boolean;
-  /** States with equal identity are the same. Default: the state itself if it is a string or number, otherwise its JSON. */
+  /**
+   * States with equal identity are the same. Default: the state itself if it is a string or number, otherwise
+   * its JSON.
+   */
   identity?(state: State): string | number;
-  /** Whether the operation with this result never changes the state. It is then placed as soon as it is legal. Default: no. */
+  /**
+   * Whether the operation with this result never changes the state. It is then placed as soon as it is legal.
+   * Default: no.
+   */
   readOnly?(op: Op, value: Value | undefined): boolean;
   /**
-   * In every legal order, operations with ranks are in ascending order of rank (equal ranks: in any order). A version number is a
-   * rank. `undefined`: no rank. The search uses it to save work. `step` must still refuse every illegal answer.
+   * In every legal order, operations with ranks are in ascending order of rank (equal ranks: in any order). A
+   * version number is a rank. `undefined`: no rank. The search uses it to save work. `step` must still refuse
+   * every illegal answer.
    */
   rank?(op: Op, value: Value | undefined): number | undefined;
   /**
-   * The order of operations with the same place, because one log entry performed them all. Smaller turns come first, reads after
-   * all of them. Default: 0.
+   * The order of operations with the same place, because one log entry performed them all. Smaller turns come
+   * first, reads after all of them. Default: 0.
    */
   turn?(op: Op, value: Value | undefined): number;
-  /** Whether every continuation that is legal from `b` is legal from `a`. Default: only if they are the same state. */
+  /**
+   * Whether every continuation that is legal from `b` is legal from `a`. Default: only if they are the same
+   * state.
+   */
   covers?(a: State, b: State): boolean;
   /**
-   * From which state to which operations lead, if that is known in advance. The search uses it to save work, and compares it with
-   * `step` in a few states (`BAD_MODEL` if they differ). Default: unknown.
+   * From which state to which operations lead, if that is known in advance. The search uses it to save work,
+   * and compares it with `step` in a few states (`BAD_MODEL` if they differ). Default: unknown.
    */
   readonly reaches?: Reaches<Op, Value>;
-  /** The conclusions that a search may draw about writes of unknown result from the answers to other operations. Default: nothing. */
+  /**
+   * The conclusions that a search may draw about writes of unknown result from the answers to other
+   * operations. Default: nothing.
+   */
   readonly hindsight?: HindsightRules<Op, Value>;
   /**
-   * For an operation of unknown result, and a completed one (`follower`) that is legal both directly after it and without it:
-   * whether the first can be moved behind the second. It must then have the same effect directly before a later operation that
-   * needs it. Default: no.
+   * For an operation of unknown result, and a completed one (`follower`) that is legal both directly after it
+   * and without it: whether the first can be moved behind the second. It must then have the same effect
+   * directly before a later operation that needs it. Default: no.
    */
   postponable?(op: Op, value: Value | undefined, follower: Op, answer: Value | undefined): boolean;
   /**
-   * May add to operations what later answers show, so that `step` refuses what could never be completed. The search may call it
-   * with fewer operations, or with more unknown results. Keeps all positions. Default: no change.
+   * May add to operations what later answers show, so that `step` refuses what could never be completed. The
+   * search may call it with fewer operations, or with more unknown results. Keeps all positions. Default: no
+   * change.
    *
    * @param doubted position of an operation whose answer must not be used; −1: none
    */
   foresee?(operations: readonly Operation[], doubted: number): readonly Operation[];
   /**
-   * Completed operations with equal results of this function are interchangeable in any legal order, as far as real time allows.
-   * The one that returns first goes first. It may use what `foresee` added. Default: request and answer.
+   * Completed operations with equal results of this function are interchangeable in any legal order, as far
+   * as real time allows. The one that returns first goes first. It may use what `foresee` added. Default:
+   * request and answer.
    */
   alike?(op: Op, value: Value | undefined): unknown;
-  /** The values that objects may hold before the first operation of a history (`startingWith`). Default: none. */
+  /**
+   * The values that objects may hold before the first operation of a history (`startingWith`). Default: none.
+   */
   readonly firstValue?: FirstValueRules<State, Op, Value>;
   /** The operation as readable text: `get k7 → 41`. */
   describe?(op: Op, value: Value | undefined): string;
-  /** The state as readable text: `41 (version 118)`. @param asked an operation of that object, for details that the state does not hold */
+  /**
+   * The state as readable text: `41 (version 118)`.
+   * @param asked an operation of that object, for details that the state does not hold
+   */
   describeState?(state: State, asked?: Op): string;
 }
 
 /**
- * For objects whose answers show the value that a write left. Values are compared as JSON. The functions must be right in every
- * state: if no two operations leave the same value, an answer that shows it proves which of them took effect.
+ * For objects whose answers show the value that a write left. Values are compared as JSON. The functions must
+ * be right in every state: if no two operations leave the same value, an answer that shows it proves which of
+ * them took effect.
  */
 export interface HindsightRules<Op, Value> {
   /**
-   * Whether a write replaces the previous value, as in a register, but not in a queue. Explanations of overwritten values,
-   * session guarantees, and parts of the search for sequential consistency need this. Default: no.
+   * Whether a write replaces the previous value, as in a register, but not in a queue. Explanations of
+   * overwritten values, session guarantees, and parts of the search for sequential consistency need this.
+   * Default: no.
    */
   readonly overwrites?: boolean;
   /** The value that the operation leaves if it takes effect; `undefined`: none that an answer could show. */
@@ -129,22 +157,23 @@ export interface FirstValueRules<State, Op, Value> {
   /** The value in the form that `hindsight` uses. Default: unchanged. */
   shown?(value: unknown): unknown;
   /**
-   * The initial value that would make this answer legal, which was illegal in the state `found`; `undefined`: unknown. The
-   * checker then tries whether the history is linearizable with it.
+   * The initial value that would make this answer legal, which was illegal in the state `found`; `undefined`:
+   * unknown. The checker then tries whether the history is linearizable with it.
    */
   suggestedBy(op: Op, answer: Value, found: State): unknown;
 }
 
 /**
- * The effects of operations that do not depend on the state. States are given by `identity`. For an unknown result, this
- * describes the operation if it takes effect.
+ * The effects of operations that do not depend on the state. States are given by `identity`. For an unknown
+ * result, this describes the operation if it takes effect.
  */
 export interface Reaches<Op, Value> {
   /** The only state in which the operation is legal with this result; `undefined`: several, or unknown. */
   from(op: Op, value: Value | undefined): string | number | undefined;
   /**
-   * The only state that the operation leaves; `undefined`: several, or unknown. Not called for operations that are `readOnly`. If
-   * this is defined and `from` is not, the operation is *blind*: legal in every state.
+   * The only state that the operation leaves; `undefined`: several, or unknown. Not called for operations
+   * that are `readOnly`. If this is defined and `from` is not, the operation is *blind*: legal in every
+   * state.
    */
   to(op: Op, value: Value | undefined): string | number | undefined;
 }
@@ -160,7 +189,8 @@ export function identityOf(model: AnyModel, state: unknown): string | number {
 }
 
 /**
- * A string that is equal for interchangeable operations. It distinguishes an unknown result from the answer `null`.
+ * A string that is equal for interchangeable operations. It distinguishes an unknown result from the answer
+ * `null`.
  *
  * @param value the answer, as far as it is known
  */

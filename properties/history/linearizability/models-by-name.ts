@@ -85,9 +85,9 @@ export class UnknownModel extends Error {
 }
 
 /**
- * A built-in model. `siblings` keeps all concurrent values, `reentrant-mutex` may be held twice, `semaphore` has two permits, and
- * each operation of `leased-lock` names its lease. For other settings, use `siblings`, `reentrantMutexOf`, `semaphoreOf` and
- * `leasedLockOf`.
+ * A built-in model. `siblings` keeps all concurrent values, `reentrant-mutex` may be held twice, `semaphore`
+ * has two permits, and each operation of `leased-lock` names its lease. For other settings, use `siblings`,
+ * `reentrantMutexOf`, `semaphoreOf` and `leasedLockOf`.
  *
  * @throws UnknownModel if there is none of that name
  */

@@ -1,7 +1,7 @@
 /**
- * Multisets of small integers. Equal multisets have the same number. The search uses them for the operations of unknown result
- * that a configuration has used. They are stored as ascending pairs (element, count), because a configuration uses only a few of
- * thousands of operations.
+ * Multisets of small integers. Equal multisets have the same number. The search uses them for the operations
+ * of unknown result that a configuration has used. They are stored as ascending pairs (element, count),
+ * because a configuration uses only a few of thousands of operations.
  */
 export class Multisets {
   /** The pairs of all multisets, one after another; and, by number, where the pairs of each begin. */

@@ -1,10 +1,13 @@
 /**
- * Objects with several possible next states. The state of such a model is the set of possible states (the power-set construction
- * of Rabin and Scott, 1959; Porcupine's `NondeterministicModel`).
+ * Objects with several possible next states. The state of such a model is the set of possible states (the
+ * power-set construction of Rabin and Scott, 1959; Porcupine's `NondeterministicModel`).
  */
 import { describeState, identityOf, type AnyModel, type Model } from './model.ts';
 
-/** A nondeterministic object. Except for the first three, the members are as in `Model`. Functions that take a state take a single one, not a set. */
+/**
+ * A nondeterministic object. Except for the first three, the members are as in `Model`. Functions that take a
+ * state take a single one, not a set.
+ */
 export interface NondeterministicSpec<State, Op, Value> extends Omit<
   Model<State, Op, Value>,
   'init' | 'step' | 'needsWhole' | 'sessionEnds' | 'covers' | 'reaches' | 'postponable' | 'firstValue'
@@ -12,8 +15,8 @@ export interface NondeterministicSpec<State, Op, Value> extends Omit<
   /** The possible initial states, at least one. */
   init(): readonly State[];
   /**
-   * All possible states after `op` was answered `value` in `state`; none if that answer is impossible. With an unknown result
-   * (`undefined`): all possible states after any answer.
+   * All possible states after `op` was answered `value` in `state`; none if that answer is impossible. With
+   * an unknown result (`undefined`): all possible states after any answer.
    */
   steps(state: State, op: Op, value: Value | undefined): readonly State[];
 }
@@ -22,15 +25,19 @@ export interface NondeterministicSpec<State, Op, Value> extends Omit<
 export type PossibleStates<State> = readonly State[];
 
 /**
- * The model of a nondeterministic object. A history is linearizable if every operation, one after the other, *may* have had its
- * answer. A set of states covers its subsets, so the hooks about states are not needed.
+ * The model of a nondeterministic object. A history is linearizable if every operation, one after the
+ * other, *may* have had its answer. A set of states covers its subsets, so the hooks about states are not
+ * needed.
  *
  * ```ts
  * const cache = nondeterministic<string | null, { f: 'get' } | { f: 'put'; value: string }, string | null>({
  *   name: 'cache',
  *   init: () => [null],
  *   steps: (held, op, value) =>
- *     op.f === 'put' ? [op.value, null] : value === undefined ? [held] : value === null ? [null] : held === value ? [held] : [],
+ *     op.f === 'put' ? [op.value, null]
+ *     : value === undefined ? [held]
+ *     : value === null ? [null]
+ *     : held === value ? [held] : [],
  * });
  * ```
  *

@@ -1,13 +1,13 @@
 /**
- * The operations that may take effect next: completed ones that are open, each with a bit in the masks of configurations, and
- * those of unknown result that have been invoked, grouped by the state that they leave.
+ * The operations that may take effect next: completed ones that are open, each with a bit in the masks of
+ * configurations, and those of unknown result that have been invoked, grouped by the state that they leave.
  */
 import type { Action, Likeness } from './action.ts';
 
 export class OpenActions {
   /**
-   * Open completed operations: those with a rank, ordered by it, then writes and reads without one. Equal ranks and writes are in
-   * order of return.
+   * Open completed operations: those with a rank, ordered by it, then writes and reads without one. Equal
+   * ranks and writes are in order of return.
    */
   readonly ranked: Action[] = [];
   readonly writes: Action[] = [];
@@ -25,7 +25,10 @@ export class OpenActions {
   /** By state: how many open operations are legal only there; and the states for which there are any. */
   #needs: number[] = [];
   #needed: number[] = [];
-  /** Operations of unknown result that are not used up: all of them, those with an unknown next state, and the others by next state. */
+  /**
+   * Operations of unknown result that are not used up: all of them, those with an unknown next state, and the
+   * others by next state.
+   */
   readonly unknown: Action[] = [];
   readonly #anywhere: Action[] = [];
   #towards: (Action[] | undefined)[] = [];
@@ -113,7 +116,10 @@ export class OpenActions {
     else list.push(action);
   }
 
-  /** Whether an open operation needs the state, or an operation of unknown result that could lead to such a state. */
+  /**
+   * Whether an open operation needs the state, or an operation of unknown result that could lead to such a
+   * state.
+   */
   isWanted(state: number): boolean {
     this.#want();
     return this.#wanted[state] === this.#round;

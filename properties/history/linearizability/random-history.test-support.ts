@@ -31,7 +31,10 @@ export interface HistoryShape {
 
 type Mutable = { -readonly [K in keyof Operation]: Operation[K] };
 
-/** A linearizable history: each operation takes effect within its interval (one of unknown result may do so later, or never). */
+/**
+ * A linearizable history: each operation takes effect within its interval (one of unknown result may do so
+ * later, or never).
+ */
 export function rightHistory(draws: Draws, shape: HistoryShape): Operation[] {
   const operations: Mutable[] = [];
   const keys = Array.from({ length: shape.keys ?? 1 }, () => ({

@@ -1,7 +1,7 @@
 /**
- * A set of records of 32-bit integers with a fixed length. Members are numbered 0, 1, 2 … in order of insertion. It uses open
- * addressing in one typed array, because a search makes millions of lookups. Most sets stay so small that comparing with every
- * member is cheaper than hashing.
+ * A set of records of 32-bit integers with a fixed length. Members are numbered 0, 1, 2 … in order of
+ * insertion. It uses open addressing in one typed array, because a search makes millions of lookups. Most
+ * sets stay so small that comparing with every member is cheaper than hashing.
  */
 export class RecordTable {
   /** The members, one after another. */

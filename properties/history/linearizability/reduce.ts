@@ -1,9 +1,10 @@
 /**
- * Reduces a history that is not linearizable to the operations that matter. Every step is a sound relaxation: it makes the
- * history easier to explain, so if the rest still has no valid order, neither has the whole. The steps are: forget operations
- * that were invoked after the failure; drop a read; make a write optional (it took effect with this result, or never); and, when
- * nothing more can be relaxed, drop optional operations that do not affect the search. Dropping a write that is not optional
- * would invent violations, because its value would seem to come from nowhere.
+ * Reduces a history that is not linearizable to the operations that matter. Every step is a sound relaxation:
+ * it makes the history easier to explain, so if the rest still has no valid order, neither has the whole. The
+ * steps are: forget operations that were invoked after the failure; drop a read; make a write optional (it
+ * took effect with this result, or never); and, when nothing more can be relaxed, drop optional operations
+ * that do not affect the search. Dropping a write that is not optional would invent violations, because its
+ * value would seem to come from nowhere.
  */
 import { countWhile } from '../../count-while.ts';
 import type { Operation } from '../history.ts';
@@ -13,23 +14,41 @@ import { search } from './search.ts';
 
 /** The remaining operations, and the one among them that fits no order. */
 export interface Reduced {
-  /** The original operations: treating an optional write as completed does not make the history easier to explain. */
+  /**
+   * The original operations: treating an optional write as completed does not make the history easier to
+   * explain.
+   */
   readonly operations: readonly Operation[];
   readonly failed: Operation;
   /** The states in which the operation was tried after everything before it. */
   readonly possible: readonly unknown[];
-  /** Whether these are all such states, by description. A search that was cut short, or that uses later answers, tries only some. */
+  /**
+   * Whether these are all such states, by description. A search that was cut short, or that uses later
+   * answers, tries only some.
+   */
   readonly isAll: boolean;
-  /** More such states, possible only if operations of unknown result, or open ones, took effect. No answer confirms them. */
+  /**
+   * More such states, possible only if operations of unknown result, or open ones, took effect. No answer
+   * confirms them.
+   */
   readonly supposed: readonly unknown[];
 }
 
-/** Limits of the number of searches, and of the states visited in each and in all. An explanation should take no more than a second. */
+/**
+ * Limits of the number of searches, and of the states visited in each and in all. An explanation should take
+ * no more than a second.
+ */
 const triesMax = 400;
 const statesPerTryMax = 250_000;
-/** After an undecided try, the budget of the next one is halved, down to this. Some histories do not get easier with fewer operations. */
+/**
+ * After an undecided try, the budget of the next one is halved, down to this. Some histories do not get
+ * easier with fewer operations.
+ */
 const statesPerTryMin = 4_000;
-/** After this many undecided tries in a row, the history is not reduced further: the next ones would rarely decide either. */
+/**
+ * After this many undecided tries in a row, the history is not reduced further: the next ones would rarely
+ * decide either.
+ */
 const undecidedMax = 24;
 const statesTotalMax = 3_000_000;
 /** The greatest number of states for each search for the point of failure. */
@@ -105,7 +124,10 @@ export function reduce(
   const isWrite = (o: Operation): boolean => o.outcome === 'ok' && !isRead(model, o) && o.id !== failed.id;
   const makeOptional = (chosen: ReadonlySet<number>): void =>
     attempt(best.operations.map((o) => (chosen.has(o.id) ? optional(o) : o)));
-  /** Relaxes the eligible operations, all at once, then in smaller and smaller chunks. The oldest come first, because they matter least. */
+  /**
+   * Relaxes the eligible operations, all at once, then in smaller and smaller chunks. The oldest come first,
+   * because they matter least.
+   */
   const relax = (eligible: (o: Operation) => boolean, how: (chosen: ReadonlySet<number>) => void): void => {
     for (let size = best.operations.filter(eligible).length; size >= 1; size >>= 1) {
       const settled = new Set<number>();
@@ -125,7 +147,8 @@ export function reduce(
       (o) => isRead(model, o) && o.id !== failed.id,
       (chosen) => attempt(best.operations.filter((o) => !chosen.has(o.id))),
     );
-    // Usually the last few writes suffice. With few returns left, even many optional writes are searched quickly.
+    // Usually the last few writes suffice. With few returns left, even many optional writes are searched
+    // quickly.
     const writes = best.operations.filter(isWrite);
     for (let last = fewWrites; last < writes.length && !spent(); last *= 2) {
       const relaxed = best;
@@ -153,9 +176,9 @@ interface Cut extends Omit<Reduced, 'isAll'> {
 }
 
 /**
- * Finds the first return at which the history fails. A search of the whole may stop earlier, because versions and later answers
- * let it refuse an operation before the wrong one returns. If the history fails up to one return, it fails up to every later one,
- * so binary search works.
+ * Finds the first return at which the history fails. A search of the whole may stop earlier, because versions
+ * and later answers let it refuse an operation before the wrong one returns. If the history fails up to one
+ * return, it fails up to every later one, so binary search works.
  *
  * @param from no return before this time fails
  * @param fails whether the history up to a return fails; true for the last return

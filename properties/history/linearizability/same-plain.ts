@@ -1,6 +1,6 @@
 /**
- * Deep equality of plain data. The order of fields does not matter, and a field that is `undefined` counts as absent. −0 equals
- * 0, because logs, messages and repro files do not distinguish them.
+ * Deep equality of plain data. The order of fields does not matter, and a field that is `undefined` counts as
+ * absent. −0 equals 0, because logs, messages and repro files do not distinguish them.
  */
 export function isSamePlain(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)

@@ -1,10 +1,11 @@
 /**
- * Searches for a linearization of one component. It first uses later answers to resolve operations of unknown result
- * (hindsight.ts), and then advances the configurations (frontier.ts) from return to return. The first pass uses a beam, which
- * proves most correct histories. If that does not decide, or not exactly, a second pass keeps all configurations.
+ * Searches for a linearization of one component. It first uses later answers to resolve operations of unknown
+ * result (hindsight.ts), and then advances the configurations (frontier.ts) from return to return. The first
+ * pass uses a beam, which proves most correct histories. If that does not decide, or not exactly, a second
+ * pass keeps all configurations.
  *
- * For a violation, the result includes the first return that fits no order, the states that were possible there, and which
- * operations of unknown result affected the search.
+ * For a violation, the result includes the first return that fits no order, the states that were possible
+ * there, and which operations of unknown result affected the search.
  */
 import type { Operation } from '../history.ts';
 import type { Action } from './action.ts';
@@ -16,7 +17,9 @@ import { nameOfLike, type AnyModel } from './model.ts';
 
 export type { Techniques } from './techniques.ts';
 
-/** The result of a search. `states` measures its work: visited configurations and their possible successors. */
+/**
+ * The result of a search. `states` measures its work: visited configurations and their possible successors.
+ */
 export type SearchResult =
   | { readonly verdict: 'ok' | 'undecided'; readonly states: number }
   | {
@@ -36,20 +39,23 @@ export type SearchResult =
 
 /** The number of configurations kept in the first pass. */
 const beam = 64;
-/** The greatest number of configurations visited at one return, in the first and in the second pass. It limits memory. */
+/**
+ * The greatest number of configurations visited at one return, in the first and in the second pass. It limits
+ * memory.
+ */
 const visitedInBeam = 1_000;
 const visitedMax = 2_000_000;
 
 /**
  * Searches one component.
  *
- * @param operations of one component, without failed ones. An operation of unknown result that has a value can only take effect
- * with that result
+ * @param operations of one component, without failed ones. An operation of unknown result that has a value
+ *   can only take effect with that result
  * @param maxStates budget of work, at least 1: see `states` of the result
  * @param without techniques to switch off
  * @param onProgress called regularly
- * @param doubted position of a completed operation whose answer must not be used in advance, so that no other operation is blamed
- * if it is wrong; −1: none
+ * @param doubted position of a completed operation whose answer must not be used in advance, so that no other
+ *   operation is blamed if it is wrong; −1: none
  */
 export function search(
   model: AnyModel,
@@ -68,7 +74,10 @@ export function search(
   const returns = new Array<number>(operations.length).fill(0);
   for (let i = 0; i < events.length; i += 1) if ((events[i]! & 1) === 1) returns[events[i]! >>> 1] = i;
 
-  /** Processes events as long as configurations survive. `isExact`: the result would be the same without a beam. */
+  /**
+   * Processes events as long as configurations survive. `isExact`: the result would be the same without a
+   * beam.
+   */
   const follow = (bounds: Bounds): { result: SearchResult; isExact: boolean } => {
     const frontier = new Frontier(model, bounds, use, onProgress, true);
     const actions = new Array<Action | null>(operations.length).fill(null);

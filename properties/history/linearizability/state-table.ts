@@ -1,6 +1,7 @@
 /**
- * Numbers the states of a model, and caches the results of operations. So the search compares and stores only integers. The model
- * is called once for each operation and state, or never if it has said from which state to which the operation leads.
+ * Numbers the states of a model, and caches the results of operations. So the search compares and stores only
+ * integers. The model is called once for each operation and state, or never if it has said from which state
+ * to which the operation leads.
  */
 import type { Action } from './action.ts';
 import { checkNext, checkReaches, checkState, checkUnchanged, hasReachesToProve } from './bad-model.ts';
@@ -83,8 +84,8 @@ export class StateTable {
   }
 
   /**
-   * Compares what the model says in `reaches` with `step` in this state, a few times for each operation, so that `reaches` still
-   * saves work.
+   * Compares what the model says in `reaches` with `step` in this state, a few times for each operation, so
+   * that `reaches` still saves work.
    *
    * @throws BadModel if they differ
    */

@@ -17,11 +17,14 @@ export type Techniques = Readonly<typeof everyTechnique>;
 export interface Bounds {
   /** The total work: visited configurations and their possible successors. */
   readonly maxStates: number;
-  /** The number of sharp configurations kept after a return; Infinity: all. The number of blurred ones follows from it. */
+  /**
+   * The number of sharp configurations kept after a return; Infinity: all. The number of blurred ones follows
+   * from it.
+   */
   readonly beam: number;
   /**
-   * The greatest number of configurations visited at one return, some 40 bytes each. Fewer if many operations are open, because
-   * each then needs more memory.
+   * The greatest number of configurations visited at one return, some 40 bytes each. Fewer if many operations
+   * are open, because each then needs more memory.
    */
   readonly maxVisited: number;
 }

@@ -7,8 +7,8 @@ export interface Times {
 }
 
 /**
- * Seconds with three digits. If some of these times differ by less than a millisecond: seconds with six digits or, within the
- * first second, milliseconds with three.
+ * Seconds with three digits. If some of these times differ by less than a millisecond: seconds with six
+ * digits or, within the first second, milliseconds with three.
  */
 export function timesFor(instants: readonly number[]): Times {
   const finite = instants.filter((us) => Number.isFinite(us)).sort((a, b) => a - b);

@@ -1,18 +1,22 @@
 /**
- * Tries to prove a history linearizable with the order that the system itself claims: operations carry their place (a log index).
- * It replays the model in that order, in nearly linear time. Success is a proof. Failure proves nothing, because another order
- * may be valid, and a search must decide.
+ * Tries to prove a history linearizable with the order that the system itself claims: operations carry their
+ * place (a log index). It replays the model in that order, in nearly linear time. Success is a proof. Failure
+ * proves nothing, because another order may be valid, and a search must decide.
  */
 import type { Operation } from '../history.ts';
 import { identityOf, type AnyModel } from './model.ts';
 
-/** The greatest number of states that operations of unknown result may leave open. An answer soon shows which of them took effect. */
+/**
+ * The greatest number of states that operations of unknown result may leave open. An answer soon shows which
+ * of them took effect.
+ */
 const statesMax = 16;
 
 /**
- * Whether the places prove that the operations of one component are linearizable: each completed operation has a place; the model
- * allows every result in order of place; and none completed before one with a lower place was invoked. An operation of unknown
- * result takes effect at its place or not at all, and never without a place.
+ * Whether the places prove that the operations of one component are linearizable: each completed operation
+ * has a place; the model allows every result in order of place; and none completed before one with a lower
+ * place was invoked. An operation of unknown result takes effect at its place or not at all, and never
+ * without a place.
  */
 export function isWitnessed(model: AnyModel, operations: readonly Operation[]): boolean {
   const placed: Operation[] = [];
@@ -65,8 +69,9 @@ function turn(model: AnyModel, o: Operation): number {
 }
 
 /**
- * Several operations can have the same index: the log entry itself, and the reads that saw the state after it. The entry comes
- * first, whenever they were invoked. Reads are in order of invocation, which never contradicts real time.
+ * Several operations can have the same index: the log entry itself, and the reads that saw the state after
+ * it. The entry comes first, whenever they were invoked. Reads are in order of invocation, which never
+ * contradicts real time.
  */
 function readsLast(model: AnyModel, a: Operation, b: Operation): number {
   const reads = (o: Operation): number =>

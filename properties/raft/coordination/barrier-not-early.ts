@@ -1,4 +1,7 @@
-/** Barriers work like the Phaser of java.util.concurrent. No participant may pass before enough of them have arrived. */
+/**
+ * Barriers work like the Phaser of java.util.concurrent. No participant may pass before enough of them have
+ * arrived.
+ */
 import { evidence, side } from '../../finding.ts';
 import { namesOf, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';

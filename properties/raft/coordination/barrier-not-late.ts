@@ -1,4 +1,7 @@
-/** No participant waits longer than needed: the log entry that completes the requirements of a generation also trips it. */
+/**
+ * No participant waits longer than needed: the log entry that completes the requirements of a generation also
+ * trips it.
+ */
 import { evidence, side } from '../../finding.ts';
 import type { Property } from '../../property.ts';
 import { BarrierStates, mayTrip } from './barrier-states.ts';

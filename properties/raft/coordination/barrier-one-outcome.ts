@@ -65,7 +65,8 @@ export const barrierOneOutcome: Property = {
         barrierAnswered: order.first((o, e) => {
           if (o.outcome === 'left') return;
           const ended = endings.get(`${o.creation} ${o.generation}`);
-          // If a child without participants takes over the outcome of its parent, there is no observation of its end.
+          // If a child without participants takes over the outcome of its parent, there is no observation of
+          // its end.
           if (ended === undefined || outcomeOf(ended.o) === o.outcome) return;
           const which = generationOf(o);
           const was = outcomeOf(ended.o);

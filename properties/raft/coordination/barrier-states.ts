@@ -1,6 +1,6 @@
 /**
- * Tracks the barriers of a run from the transitions that replicas report: participants, arrivals, and how generations ended. It
- * uses no code of the core, because the barrier properties check the core's rules.
+ * Tracks the barriers of a run from the transitions that replicas report: participants, arrivals, and how
+ * generations ended. It uses no code of the core, because the barrier properties check the core's rules.
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import type { Handlers } from '../../property.ts';

@@ -1,7 +1,8 @@
 /**
- * The clocks of a key order exactly the causal pairs of its writes: the context of a write covers all writes in its past, and no others. This property
- * keeps each past as an explicit set, which is slow and obvious. A client that sends a context had been shown certain siblings and deletes. So the past
- * of its write is these, their pasts, and all that they replaced (by overwrite, delete, strategy or merge).
+ * The clocks of a key order exactly the causal pairs of its writes: the context of a write covers all writes
+ * in its past, and no others. This property keeps each past as an explicit set, which is slow and obvious. A
+ * client that sends a context had been shown certain siblings and deletes. So the past of its write is these,
+ * their pasts, and all that they replaced (by overwrite, delete, strategy or merge).
  */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Side, type Violation } from '../../finding.ts';
@@ -11,7 +12,10 @@ import { LogOrder } from './log-order.ts';
 type Written = ObservationOf<'siblingsWritten'>;
 type Clock = readonly (readonly [actor: string, counter: number])[];
 
-/** A set of a key's writes, by their number in the order of the log: bit n of word n / 32. Copies must cost little, since a key has thousands of writes. */
+/**
+ * A set of a key's writes, by their number in the order of the log: bit n of word n / 32. Copies must cost
+ * little, since a key has thousands of writes.
+ */
 type Writes = Uint32Array;
 
 interface Known {

@@ -1,6 +1,7 @@
 /**
- * Sessions of clients that are gone, waits for locks, and generations of barriers end at their deadlines. If one never comes, locks stay held and requests
- * are never answered. `late-deadlines.ts` says when a deadline is late. Leases have a property of their own, `lease-not-late`.
+ * Sessions of clients that are gone, waits for locks, and generations of barriers end at their deadlines. If
+ * one never comes, locks stay held and requests are never answered. `late-deadlines.ts` says when a deadline
+ * is late. Leases have a property of their own, `lease-not-late`.
  */
 import { evidence, side } from '../../finding.ts';
 import type { About, Evidence } from '../../finding.ts';

@@ -1,10 +1,12 @@
 /**
- * A session's request takes effect at one log index (Raft thesis, section 6.3), however often it was sent and whatever restarted meanwhile.
- * Each replica executes it there, and answers repetitions from memory. The client is told that index; a request that had to wait may be told the index of
- * the entry that ended its wait. An answer of *fail* says that nothing happened, so such a request may never be executed.
+ * A session's request takes effect at one log index (Raft thesis, section 6.3), however often it was sent and
+ * whatever restarted meanwhile. Each replica executes it there, and answers repetitions from memory. The
+ * client is told that index; a request that had to wait may be told the index of the entry that ended its
+ * wait. An answer of *fail* says that nothing happened, so such a request may never be executed.
  *
- * A request cannot move to another session: the next one does not know what the last one has executed. So before a client goes on in a new session, it tells
- * how each request of the last one ended, mostly *info*. An operation that it sends again instead may take effect twice.
+ * A request cannot move to another session: the next one does not know what the last one has executed. So
+ * before a client goes on in a new session, it tells how each request of the last one ended, mostly *info*.
+ * An operation that it sends again instead may take effect twice.
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';

@@ -1,6 +1,6 @@
 /**
- * A lease can run out while its holder sleeps, so what a lock protects looks at the fencing token (Kleppmann 2016; Burrows 2006, section 2.4).
- * That works only if the tokens of a lock rise with every grant.
+ * A lease can run out while its holder sleeps, so what a lock protects looks at the fencing token (Kleppmann
+ * 2016; Burrows 2006, section 2.4). That works only if the tokens of a lock rise with every grant.
  */
 import { side } from '../../finding.ts';
 import type { Property } from '../../property.ts';

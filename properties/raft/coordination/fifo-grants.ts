@@ -1,6 +1,7 @@
 /**
- * The queue of a lock is fair: a grant goes to the request that has waited longest and has not left, and the entry that frees a lock also grants it
- * where requests wait. A waiter that is dropped silently shows when a later one is granted.
+ * The queue of a lock is fair: a grant goes to the request that has waited longest and has not left, and the
+ * entry that frees a lock also grants it where requests wait. A waiter that is dropped silently shows when a
+ * later one is granted.
  */
 import { madeAt } from '../../map-entries.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
@@ -76,8 +77,8 @@ export const fifoGrants: Property = {
         lockQueued: order.first((o, e) => lineOf(o.lock).waiters.push(seen(o, e))),
         lockWaitEnded: order.first((o, e) => {
           const { lock, session, number: request, reason, index } = o;
-          // An evicted request did not give up its place, so it stays in this queue. The next grant to a later one shows the
-          // eviction.
+          // An evicted request did not give up its place, so it stays in this queue. The next grant to a
+          // later one shows the eviction.
           if (reason === 'evicted') return;
           const { waiters } = lineOf(lock);
           const place = waiters.findIndex((one) => one.o.session === session && one.o.number === request);

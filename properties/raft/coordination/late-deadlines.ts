@@ -1,12 +1,14 @@
 /**
- * Finds deadlines that a leader did not end. A leader proposes all that is due with its next heartbeat. So once it has led long enough with a committed
- * entry of its own, and has had a deadline armed for its length, no entry that it appends may find that deadline still in force. With ρ the bound of clock
- * drift, that time is
+ * Finds deadlines that a leader did not end. A leader proposes all that is due with its next heartbeat. So
+ * once it has led long enough with a committed entry of its own, and has had a deadline armed for its length,
+ * no entry that it appends may find that deadline still in force. With ρ the bound of clock drift, that time
+ * is
  *
- *   max(armed at the leader + length · (1 + ρ) / (1 − ρ), start of the leader's unpaused lead) + heartbeat / (1 − ρ)
+ *   max(armed at the leader + length · (1 + ρ) / (1 − ρ), start of the leader's unpaused lead) + heartbeat /
+ *   (1 − ρ)
  *
- * Each later entry judges the deadlines of clients that are gone. A replica arms a deadline when it applies the entry that set it, or restores a snapshot
- * that contains it.
+ * Each later entry judges the deadlines of clients that are gone. A replica arms a deadline when it applies
+ * the entry that set it, or restores a snapshot that contains it.
  */
 import type { Envelope, ObservationOf, OfBarrier } from '../../../core/observe.ts';
 import type { Evidence } from '../../finding.ts';
@@ -140,7 +142,8 @@ export class LateDeadlines implements Watch {
   #ofReplicas(): Handlers {
     return {
       snapshotRestored: (o, e) => {
-        // The replica keeps what it had armed, and arms the other versions that the snapshot holds. Later versions come with their entries or another snapshot.
+        // The replica keeps what it had armed, and arms the other versions that the snapshot holds. Later
+        // versions come with their entries or another snapshot.
         for (const deadline of this.#all) if (deadline.o.index <= o.index) deadline.arm(e);
       },
       applied: (o, e) => {
@@ -250,7 +253,9 @@ export class LateDeadlines implements Watch {
     return deadline;
   }
 
-  /** Follows a new deadline, if the entry that set it is new. Another replica may report one that has ended. */
+  /**
+   * Follows a new deadline, if the entry that set it is new. Another replica may report one that has ended.
+   */
   #begin<I>(
     kind: DeadlineKind,
     ofKind: Map<I, Deadline>,

@@ -1,7 +1,8 @@
 /**
- * Each replica starts the time of a lease when it applies the entry that granted or renewed it, and waits for the whole length and an allowance for
- * clock drift. So no expiry may be applied within that length after the first replica had applied the entry. This is a little
- * stricter than what a holder relies on, which counts from when it sent its request.
+ * Each replica starts the time of a lease when it applies the entry that granted or renewed it, and waits for
+ * the whole length and an allowance for clock drift. So no expiry may be applied within that length after the
+ * first replica had applied the entry. This is a little stricter than what a holder relies on, which counts
+ * from when it sent its request.
  */
 import { evidence, side } from '../../finding.ts';
 import type { Property } from '../../property.ts';

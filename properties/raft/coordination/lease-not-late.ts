@@ -1,4 +1,7 @@
-/** A dead holder keeps its lock only until its lease has run out: then the leader ends it. `late-deadlines.ts` says when that is late. */
+/**
+ * A dead holder keeps its lock only until its lease has run out: then the leader ends it. `late-deadlines.ts`
+ * says when that is late.
+ */
 import { side } from '../../finding.ts';
 import type { Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';

@@ -1,4 +1,7 @@
-/** Limits on what a single request asks for: the length of a name, a time. The request itself says whether it keeps them. */
+/**
+ * Limits on what a single request asks for: the length of a name, a time. The request itself says whether it
+ * keeps them.
+ */
 import { side } from '../../finding.ts';
 import type { WatchContext } from '../../property.ts';
 import {

@@ -1,4 +1,7 @@
-/** Limits on how many things of one kind there are: locks held, barriers, values of a key. The transitions that replicas observe say how many. */
+/**
+ * Limits on how many things of one kind there are: locks held, barriers, values of a key. The transitions
+ * that replicas observe say how many.
+ */
 import type { Envelope, MachineObservation } from '../../../core/observe.ts';
 import { countWhile } from '../../count-while.ts';
 import { evidence, side, type About } from '../../finding.ts';
@@ -6,7 +9,10 @@ import { madeAt } from '../../map-entries.ts';
 import type { WatchContext } from '../../property.ts';
 import { decisionOf, refusedBelowLimit, type Answer, type Decision, type Limit } from './limits-answers.ts';
 
-/** A count at each index of the log. It is needed later, because a client receives a refusal after the count has changed. */
+/**
+ * A count at each index of the log. It is needed later, because a client receives a refusal after the count
+ * has changed.
+ */
 class Counted {
   private readonly indices: number[] = [];
   private readonly counts: number[] = [];

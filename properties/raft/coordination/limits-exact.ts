@@ -1,6 +1,7 @@
 /**
- * A limit refuses what goes beyond it, and nothing else. The models of linearizability know no limits and accept every such refusal. So this property
- * finds out again, from what replicas observed and clients asked for, whether the limit was reached. The table has a line for each limit of the machine.
+ * A limit refuses what goes beyond it, and nothing else. The models of linearizability know no limits and
+ * accept every such refusal. So this property finds out again, from what replicas observed and clients asked
+ * for, whether the limit was reached. The table has a line for each limit of the machine.
  */
 import type { MachineLimit } from '../../../core/observe.ts';
 import { evidence } from '../../finding.ts';

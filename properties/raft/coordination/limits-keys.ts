@@ -1,6 +1,7 @@
 /**
- * The limit of keys. Replicas do not observe writes to registers, and clients hear of them in any order. So this judge collects the answers, and goes through
- * them in the order of the log when the run has ended. A key with a write of unknown result may exist or not.
+ * The limit of keys. Replicas do not observe writes to registers, and clients hear of them in any order. So
+ * this judge collects the answers, and goes through them in the order of the log when the run has ended. A
+ * key with a write of unknown result may exist or not.
  */
 import { side } from '../../finding.ts';
 import type { WatchContext } from '../../property.ts';

@@ -1,6 +1,7 @@
 /**
- * The limit of a session's unacknowledged numbers. A request acknowledges all requests of its session that had ended when it was first sent. When that was
- * is unknown, but it was not before the client invoked it, and not after a replica executed it.
+ * The limit of a session's unacknowledged numbers. A request acknowledges all requests of its session that
+ * had ended when it was first sent. When that was is unknown, but it was not before the client invoked it,
+ * and not after a replica executed it.
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';

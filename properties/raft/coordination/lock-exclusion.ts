@@ -1,6 +1,6 @@
 /**
- * A lock has one owner at a time, in the order of the log. This does not promise that two clients never both believe that they hold it:
- * fencing tokens are for that.
+ * A lock has one owner at a time, in the order of the log. This does not promise that two clients never both
+ * believe that they hold it: fencing tokens are for that.
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';

@@ -1,7 +1,8 @@
 /**
- * Transitions of the replicated machine in the order of the log. Every replica observes each transition when it applies the entry. The first one to
- * apply an entry is enough, and its observations come in order: no replica applies an entry before its predecessors, and a snapshot covers
- * only what some replica has applied. Another property (state-machine-safety) checks that the replicas agree.
+ * Transitions of the replicated machine in the order of the log. Every replica observes each transition when
+ * it applies the entry. The first one to apply an entry is enough, and its observations come in order: no
+ * replica applies an entry before its predecessors, and a snapshot covers only what some replica has applied.
+ * Another property (state-machine-safety) checks that the replicas agree.
  */
 import type { Envelope } from '../../../core/observe.ts';
 
@@ -12,7 +13,9 @@ export class LogOrder {
   private node = -1;
   private boot = 0;
 
-  /** All transitions of an entry come from one replica, in one event, so several observations can be first. */
+  /**
+   * All transitions of an entry come from one replica, in one event, so several observations can be first.
+   */
   isFirst(index: number, envelope: Envelope): boolean {
     if (index > this.top) {
       this.top = index;

@@ -1,6 +1,7 @@
 /**
- * Replicas may merge the same values in different orders and groupings, and some of them twice. So this property repeats each observed merge in those
- * ways: a merge function that gives another result is not fit for replicas.
+ * Replicas may merge the same values in different orders and groupings, and some of them twice. So this
+ * property repeats each observed merge in those ways: a merge function that gives another result is not fit
+ * for replicas.
  */
 import { evidence, side } from '../../finding.ts';
 import type { Property } from '../../property.ts';
@@ -11,7 +12,10 @@ export type MergeValue = number | string;
 /** Merge functions by their name in the configuration of the system. */
 export type Merges = { readonly [name: string]: (a: MergeValue, b: MergeValue) => MergeValue };
 
-/** All orders of up to four values; of more values only the rotations and the reverse, because all orders would take too long. */
+/**
+ * All orders of up to four values; of more values only the rotations and the reverse, because all orders
+ * would take too long.
+ */
 function ordersOf(values: readonly MergeValue[]): readonly (readonly MergeValue[])[] {
   if (values.length <= 4) return permutations(values);
   const rotations = values.map((_, i) => [...values.slice(i), ...values.slice(0, i)]);

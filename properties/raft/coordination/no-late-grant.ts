@@ -1,6 +1,7 @@
 /**
- * A client that was told *no* goes on: its request was cancelled, refused, or had waited long enough. If that request gets the lock later, nobody uses the
- * lock, and all others wait for a whole lease. A cancel may overtake its request; then the request is not granted when it comes.
+ * A client that was told *no* goes on: its request was cancelled, refused, or had waited long enough. If that
+ * request gets the lock later, nobody uses the lock, and all others wait for a whole lease. A cancel may
+ * overtake its request; then the request is not granted when it comes.
  *
  * This is judged by what clients were told, so it does not depend on what replicas say of cancels.
  */
@@ -113,7 +114,8 @@ export const noLateGrant: Property = {
       const wait = waits.get(keyOf(request));
       // Without a place, the client answered by itself, because the request had ended.
       if (cancelled !== false || place === 0 || wait === undefined || wait.queued.o.index > place) return;
-      // The replica that answered the cancel had applied its entry, so the end of the wait would have been seen.
+      // The replica that answered the cancel had applied its entry, so the end of the wait would have been
+      // seen.
       if (wait.endedAt === 0 || wait.endedAt > place) ignored(wait, cancel);
     };
 

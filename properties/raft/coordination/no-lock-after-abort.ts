@@ -1,6 +1,6 @@
 /**
- * A client may stop waiting for a lock just when the lock is granted. Nobody uses the lock then, so the client must give it back at once. Otherwise it
- * blocks all others for a whole lease.
+ * A client may stop waiting for a lock just when the lock is granted. Nobody uses the lock then, so the
+ * client must give it back at once. Otherwise it blocks all others for a whole lease.
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';

@@ -1,6 +1,7 @@
 /**
- * A client that slept past the end of its lease may still write with its old fencing token (Kleppmann 2016; Burrows 2006, section 2.4). The group
- * refuses such a write. So does a resource outside the group, as far as it can know: it refuses a smaller token than one that it has accepted.
+ * A client that slept past the end of its lease may still write with its old fencing token (Kleppmann 2016;
+ * Burrows 2006, section 2.4). The group refuses such a write. So does a resource outside the group, as far as
+ * it can know: it refuses a smaller token than one that it has accepted.
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
@@ -93,7 +94,9 @@ export const noStaleWrite: Property = {
       });
     };
 
-    /** A replica may forget to check the token. Then only the answer shows that the request was carried out. */
+    /**
+     * A replica may forget to check the token. Then only the answer shows that the request was carried out.
+     */
     const wrongAnswer = (o: ObservationOf<'completed'>, e: Envelope, { lock, token }: Guard): void => {
       const { place, id: operation } = o;
       const holding = holdings.get(`${lock} ${token}`);

@@ -1,5 +1,6 @@
 /**
- * Follows who can propose entries. A leader can once it has committed an entry of its own, unless it is paused or transfers its leadership.
+ * Follows who can propose entries. A leader can once it has committed an entry of its own, unless it is
+ * paused or transfers its leadership.
  */
 import type { Envelope } from '../../../core/observe.ts';
 import { float64With, int32With } from '../../growing-table.ts';

@@ -1,6 +1,7 @@
 /**
- * A request says how long it will wait for a lock. One that times out sooner loses a place in the queue that it was promised. This is judged by what
- * clients sent and received, because replicas count from when they apply the request, which is later.
+ * A request says how long it will wait for a lock. One that times out sooner loses a place in the queue that
+ * it was promised. This is judged by what clients sent and received, because replicas count from when they
+ * apply the request, which is later.
  */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';

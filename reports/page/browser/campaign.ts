@@ -1,4 +1,7 @@
-/** The page of a campaign in the browser: commands are copied, a mark follows through the matrix, and what is drawn says what it is. */
+/**
+ * The page of a campaign in the browser: commands are copied, a mark follows through the matrix, and what is
+ * drawn says what it is.
+ */
 import './base.css';
 import './campaign.css';
 import './contrast.css';

@@ -1,4 +1,7 @@
-/** The page of a recorded history in the browser: texts are copied, and the drawings begin at the operation that fits nowhere. */
+/**
+ * The page of a recorded history in the browser: texts are copied, and the drawings begin at the operation
+ * that fits nowhere.
+ */
 import './base.css';
 import './top.css';
 import './linearizability.css';

@@ -46,7 +46,10 @@ const scrollKeys: ReadonlyMap<string, 'down' | 'across'> = new Map([
   ['ArrowRight', 'across'],
 ]);
 
-/** Listens to keys on the whole page. Keys with Ctrl, Alt or ⌘ are the browser's; those of fields are the field's, but for Escape. */
+/**
+ * Listens to keys on the whole page. Keys with Ctrl, Alt or ⌘ are the browser's; those of fields are the
+ * field's, but for Escape.
+ */
 export function mountKeys(store: ViewStore): void {
   document.addEventListener('keydown', (event) => {
     if (event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey) return;
@@ -63,7 +66,10 @@ export function mountKeys(store: ViewStore): void {
   });
 }
 
-/** Whether a key scrolls what has the focus: without a mouse nothing else does. The lanes follow the cursor, and so scroll by the same keys. */
+/**
+ * Whether a key scrolls what has the focus: without a mouse nothing else does. The lanes follow the cursor,
+ * and so scroll by the same keys.
+ */
 function scrolls(target: Element, key: string): boolean {
   const way = scrollKeys.get(key);
   if (way === undefined || target.matches('.lanes-scroll')) return false;

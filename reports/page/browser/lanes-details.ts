@@ -1,4 +1,7 @@
-/** The tooltip under the pointer, and the details of what was chosen, with links to what it came of and what came of it. */
+/**
+ * The tooltip under the pointer, and the details of what was chosen, with links to what it came of and what
+ * came of it.
+ */
 import { oneLine } from '../../words/visible-text.ts';
 import type { EventIndex } from '../lanes/causal-past.ts';
 import { html } from '../html/html.ts';
@@ -17,7 +20,10 @@ export interface MarkPlace {
   readonly y: number;
 }
 
-/** One box, with how wide it is: measured when its text changed, as a frame that measures has to lay out the page first. */
+/**
+ * One box, with how wide it is: measured when its text changed, as a frame that measures has to lay out the
+ * page first.
+ */
 interface Box {
   readonly element: HTMLElement;
   text: string;

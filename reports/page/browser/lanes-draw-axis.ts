@@ -1,4 +1,7 @@
-/** Draws everything around the lanes: the story's numbers, gaps or the time axis, folds, the cursor, and the fixed column of labels. */
+/**
+ * Draws everything around the lanes: the story's numbers, gaps or the time axis, folds, the cursor, and the
+ * fixed column of labels.
+ */
 import { scaleLinear } from 'd3-scale';
 import { exact, instant } from '../../words/figures.ts';
 import { oneLine } from '../../words/visible-text.ts';
@@ -61,7 +64,10 @@ function eachGap({ columns, scale }: Scene, see: (x: number, us: number, fold: b
   }
 }
 
-/** Fades what is not looked at: on each lane what came after the past that is shown, or all of it where a search was for others. */
+/**
+ * Fades what is not looked at: on each lane what came after the past that is shown, or all of it where a
+ * search was for others.
+ */
 export function drawVeil(pen: Pen, scene: Scene): void {
   const { layout, scale, focus, page, cursorUs } = scene;
   const { events } = page.timeline;
@@ -246,7 +252,10 @@ function shortOf({ label, kind }: Lane): string {
   return (kind === 'client' ? words.at(-1) : words[0])!;
 }
 
-/** A name, and for a lock what its band says; a name that is too long is shortened by characters, as otherwise its lane has none. */
+/**
+ * A name, and for a lock what its band says; a name that is too long is shortened by characters, as otherwise
+ * its lane has none.
+ */
 function drawName(
   pen: Pen,
   lane: Lane,

@@ -1,4 +1,7 @@
-/** Lanes of nodes and clients: roles and terms as bands, walls, hosts that were down or stood still, what clients asked. */
+/**
+ * Lanes of nodes and clients: roles and terms as bands, walls, hosts that were down or stood still, what
+ * clients asked.
+ */
 import { instant } from '../../words/figures.ts';
 import { boxMiddle, freeRuns } from '../lanes/label-room.ts';
 import { isSummed, wallOf, type Lane } from '../lanes/lane-layout.ts';
@@ -80,7 +83,9 @@ function blend(fill: string): string {
   return `color-mix(in srgb, ${fill} 45%, transparent)`;
 }
 
-/** Time in which a host was down (no band, a cross at its end) or stood still (a thin hatch over the lane). */
+/**
+ * Time in which a host was down (no band, a cross at its end) or stood still (a thin hatch over the lane).
+ */
 function drawHostSpan(pen: Pen, scene: Scene, lane: Lane, span: HostSpan): void {
   const { scale } = scene;
   const { palette } = pen;
@@ -108,7 +113,10 @@ function drawHostSpan(pen: Pen, scene: Scene, lane: Lane, span: HostSpan): void 
   pen.text(length, middle, y, style, 'center');
 }
 
-/** A partition: a hatched bar between the lanes that it parts, with its length in a box on the longest piece in view. */
+/**
+ * A partition: a hatched bar between the lanes that it parts, with its length in a box on the longest piece
+ * in view.
+ */
 function drawWall(
   pen: Pen,
   { scale, layout, taken }: Scene,
@@ -144,7 +152,10 @@ function drawWall(
   });
 }
 
-/** Links that are cut at a node, where no wall can stand: narrow walls below its lane, and what does not pass, over all of them. */
+/**
+ * Links that are cut at a node, where no wall can stand: narrow walls below its lane, and what does not pass,
+ * over all of them.
+ */
 function drawCut(pen: Pen, { scale, taken, index }: Scene, lane: Lane): void {
   const { palette } = pen;
   const y = lane.middle;
@@ -235,7 +246,10 @@ function drawSummed(pen: Pen, { scale, index }: Scene, lane: Lane): void {
   }
 }
 
-/** @param bars of the lane: by pixel the strength of the bar that stands there. What no pixel can show apart is drawn once: thousands are in view. */
+/**
+ * @param bars of the lane: by pixel the strength of the bar that stands there. What no pixel can show apart
+ *   is drawn once: thousands are in view.
+ */
 function drawOperation(pen: Pen, scene: Scene, lane: Lane, place: number, bars?: Float32Array): void {
   const { page, scale, index, hits, labels } = scene;
   const operations = page.timeline.operations;
@@ -243,7 +257,8 @@ function drawOperation(pen: Pen, scene: Scene, lane: Lane, place: number, bars?:
   const ended = operations.toUs[place]! >= 0;
   const from = scale.x(operations.fromUs[place]!, host);
   const outcome = operations.outcome[place]!;
-  // An operation that never ended is open: it fades out after a few columns instead of filling the lane, unless the next one is sooner.
+  // An operation that never ended is open: it fades out after a few columns instead of filling the lane,
+  // unless the next one is sooner.
   const until = scale.x(index.ends[place]!, host);
   const end = ended ? until : Math.min(from + openPx, until);
   const to = Math.max(from + barPx, end);
@@ -338,7 +353,10 @@ function labelOperation(
     pen.cross(at.to - 9, at.lane.middle, 3.5, colour, 1.6);
 }
 
-/** Colours of a token: by which grant of its lock it was; of a key's write, by the token alone. Null where there is none. */
+/**
+ * Colours of a token: by which grant of its lock it was; of a key's write, by the token alone. Null where
+ * there is none.
+ */
 export function tokenColours(pen: Pen, { index }: Scene, object: string | undefined, token: number) {
   if (token <= 0) return null;
   const nth = index.nth.get(`${object ?? ''}\n${token}`) ?? index.nth.get(`\n${token}`);

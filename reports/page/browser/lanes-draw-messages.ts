@@ -1,4 +1,7 @@
-/** Messages between lanes: arrows, those that were lost, and where there are too many to tell apart nothing: the lane of density has them. */
+/**
+ * Messages between lanes: arrows, those that were lost, and where there are too many to tell apart nothing:
+ * the lane of density has them.
+ */
 import { group } from 'd3-array';
 import { laneOfHost, wallOf, type Lane } from '../lanes/lane-layout.ts';
 import { oneLine } from '../../words/visible-text.ts';
@@ -6,7 +9,10 @@ import { bandHalf } from './lanes-draw-hosts.ts';
 import type { Pen } from './lanes-pen.ts';
 import { messageStrength, type Scene } from './lanes-scene.ts';
 
-/** More messages in view than these are not drawn one by one; nor more than two a px, which are a blot over the lanes. */
+/**
+ * More messages in view than these are not drawn one by one; nor more than two a px, which are a blot over
+ * the lanes.
+ */
 const messagesMax = 2500;
 const perPxMax = 2;
 /** A lost message without a receiver in view goes so far sideways. */
@@ -52,7 +58,10 @@ export function drawMessages(pen: Pen, scene: Scene, arrows: readonly Arrow[]): 
     hits.push({ id: `m:${place}`, x0: labels + x0, y0, x1: labels + x1, y1, line: true });
 }
 
-/** Messages of the causal slice: those between columns, those of the cursor's event, and the lost ones. Heartbeats are hidden. */
+/**
+ * Messages of the causal slice: those between columns, those of the cursor's event, and the lost ones.
+ * Heartbeats are hidden.
+ */
 function messagesOfColumns({ page, columns, index, view }: Scene): Set<number> {
   const { events, messages } = page.timeline;
   const shown = new Set(columns.events);
@@ -116,7 +125,10 @@ function arrowOf(scene: Scene, place: number): Arrow | null {
   return { place, x0, y0, x1, y1, lost, walled: lost && wall !== null };
 }
 
-/** Where a lost message ends: at the wall that stood between; null where none did: it ends where it has just left its lane. */
+/**
+ * Where a lost message ends: at the wall that stood between; null where none did: it ends where it has just
+ * left its lane.
+ */
 function wallBetween(
   { page, layout, choice }: Scene,
   place: number,
@@ -127,14 +139,18 @@ function wallBetween(
   const [low, high] = from < to ? [from, to] : [to, from];
   for (const one of choice.partitions) {
     const { sides, fromUs, toUs } = page.timeline.faults[one]!;
-    // A message that was on its way when the wall went up ends at it too: a quarter of a second is more than any network here takes.
+    // A message that was on its way when the wall went up ends at it too: a quarter of a second is more than
+    // any network here takes.
     if (sides === null || at < fromUs - 250_000 || at > toUs) continue;
     for (const { y } of wallOf(layout, sides)) if (y > low && y < high) return y + (from < to ? -8 : 8);
   }
   return null;
 }
 
-/** Where a message that was lost on a cut link ends: at the link's mark, where that stands between; null where none does. */
+/**
+ * Where a message that was lost on a cut link ends: at the link's mark, where that stands between; null where
+ * none does.
+ */
 function cutBetween(
   { page, layout, index }: Scene,
   place: number,
@@ -160,7 +176,9 @@ function cutBetween(
   return null;
 }
 
-/** All messages that nobody looks at: one path for each strength, as thousands of strokes would cost a frame. */
+/**
+ * All messages that nobody looks at: one path for each strength, as thousands of strokes would cost a frame.
+ */
 function drawPlain(pen: Pen, scene: Scene, arrows: readonly Arrow[]): void {
   const { ctx, palette } = pen;
   for (const [strength, some] of group(arrows, ({ place }) => messageStrength(scene, place))) {
@@ -227,7 +245,8 @@ function drawLost(pen: Pen, scene: Scene, arrow: Arrow): void {
   const dense = scale.kind === 'time' && scale.stepUs > 2000;
   if (!dense) pen.ring(x1, y1, 5.5, palette.bg, palette.ink, 1.3);
   pen.cross(x1, y1, 2.6, palette.ink, 1.3);
-  // Only at a wall, or where it is looked at, is there room to say what it was; the others say so when they are pointed at.
+  // Only at a wall, or where it is looked at, is there room to say what it was; the others say so when they
+  // are pointed at.
   const isReported =
     arrow.walled || scene.view.hovered === `m:${place}` || scene.view.selected === `m:${place}`;
   if (!isReported) {
@@ -248,7 +267,10 @@ function drawLost(pen: Pen, scene: Scene, arrow: Arrow): void {
   ctx.globalAlpha = 1;
 }
 
-/** Messages a bin, in a lane of its own under the axis of real time: what a day of traffic looks like when no message can be told apart. */
+/**
+ * Messages a bin, in a lane of its own under the axis of real time: what a day of traffic looks like when no
+ * message can be told apart.
+ */
 export function drawDensity(pen: Pen, scene: Scene, y: number, height: number): void {
   const { scale, index } = scene;
   if (scale.kind !== 'time') return;

@@ -1,4 +1,7 @@
-/** Lanes of objects and faults: a lock with what its clients believe, a barrier's generations, the values of a key, the faults in force. */
+/**
+ * Lanes of objects and faults: a lock with what its clients believe, a barrier's generations, the values of a
+ * key, the faults in force.
+ */
 import { instant } from '../../words/figures.ts';
 import { barrierSteps } from '../lanes/barrier-steps.ts';
 import { faultRowsMax, faultRowY, type Lane } from '../lanes/lane-layout.ts';
@@ -95,7 +98,10 @@ function drawQueue(
   }
 }
 
-/** The time from what was expected to what was observed, as a dimension line on the band that stood when the answer was wrong. */
+/**
+ * The time from what was expected to what was observed, as a dimension line on the band that stood when the
+ * answer was wrong.
+ */
 function drawVerdictGap(
   pen: Pen,
   { page, scale }: Scene,
@@ -169,7 +175,10 @@ function drawDeadline(pen: Pen, { scale }: Scene, atUs: number, y: number): void
   pen.line(x - 3, y - beliefPx / 2 - 2, x + 3, y - beliefPx / 2 - 2, pen.palette.ink, 1.6);
 }
 
-/** Generations as bands which rise by a step with each that arrives; a flag where one tripped, a cross where it broke. */
+/**
+ * Generations as bands which rise by a step with each that arrives; a flag where one tripped, a cross where
+ * it broke.
+ */
 function drawBarrier(pen: Pen, scene: Scene, lane: Lane, barrier: BarrierLane): void {
   const { scale, index } = scene;
   const { palette, ctx } = pen;

@@ -1,4 +1,7 @@
-/** Indexes for drawing the lanes, made once for a page and a choice of lanes. So a frame only visits visible marks, not the whole run. */
+/**
+ * Indexes for drawing the lanes, made once for a page and a choice of lanes. So a frame only visits visible
+ * marks, not the whole run.
+ */
 import { EventIndex } from '../lanes/causal-past.ts';
 import { cutMarks, formatCut, type CutMark } from '../lanes/cut-links.ts';
 import type { LaneChoice } from '../lanes/lane-choice.ts';
@@ -13,7 +16,10 @@ export interface LaneIndex {
   readonly density: MessageDensity;
   /** By host and row. */
   readonly operations: ReadonlyMap<string, SpanIndex>;
-  /** By operation until when it is drawn: one that never ended, until its client's lane is needed for the next one. */
+  /**
+   * By operation until when it is drawn: one that never ended, until its client's lane is needed for the next
+   * one.
+   */
   readonly ends: Float64Array;
   /** By host, of the group that is shown. */
   readonly roles: ReadonlyMap<number, SpanIndex>;
@@ -52,7 +58,8 @@ function cutSpans({ timeline, about }: RunPage): ReadonlyMap<number, readonly Cu
 
 /**
  * Indexes what a page has.
- * @param before what was made for other lanes of the same page: what does not depend on the choice is taken over
+ * @param before what was made for other lanes of the same page: what does not depend on the choice is taken
+ *   over
  */
 export function indexOf(page: RunPage, choice: LaneChoice, before: LaneIndex | null): LaneIndex {
   const { timeline, about } = page;
@@ -120,7 +127,10 @@ function lockIndexOf({ holdings, beliefs, queue }: LockLane): LockIndex {
   };
 }
 
-/** Where operations end on their lanes. Of those that never did, where the next one of the lane begins, at the latest with the run. */
+/**
+ * Where operations end on their lanes. Of those that never did, where the next one of the lane begins, at the
+ * latest with the run.
+ */
 function endsOf({ host, lane, fromUs, toUs }: OperationTable, untilUs: number): Float64Array {
   const ends = Float64Array.from(toUs);
   const next = new Map<string, number>();

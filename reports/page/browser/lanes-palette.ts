@@ -1,6 +1,11 @@
-/** The colours and fonts of the page for what is drawn on a canvas: read from the custom properties of the root, anew whenever the scheme changes. */
+/**
+ * The colours and fonts of the page for what is drawn on a canvas: read from the custom properties of the
+ * root, anew whenever the scheme changes.
+ */
 
-/** Terms are cool, fencing tokens are warm, and only violations are red. `termOn` is text on a term's fill. */
+/**
+ * Terms are cool, fencing tokens are warm, and only violations are red. `termOn` is text on a term's fill.
+ */
 const single = [
   ...(['bg', 'sunk', 'line', 'line2', 'ink', 'ink2', 'ink3'] as const),
   ...(['violation', 'violationGround', 'violationEdge', 'onViolation'] as const),

@@ -1,4 +1,7 @@
-/** The strokes of the lanes: bands, hatches, dimension lines, signs, and labels, which are left out where they do not fit. */
+/**
+ * The strokes of the lanes: bands, hatches, dimension lines, signs, and labels, which are left out where they
+ * do not fit.
+ */
 import { oneLine } from '../../words/visible-text.ts';
 import type { Palette } from './lanes-palette.ts';
 
@@ -64,7 +67,10 @@ export class Pen {
     return width;
   }
 
-  /** Writes a text between two places if it fits there, shortened at 40 characters and never cut to fit. Where it ends; `from` if it was dropped. */
+  /**
+   * Writes a text between two places if it fits there, shortened at 40 characters and never cut to fit. Where
+   * it ends; `from` if it was dropped.
+   */
   label(text: string, from: number, to: number, y: number, style: TextStyle): number {
     // A look at the space first: most labels of a full lane have no room for two letters.
     if (to - from < 6) return from;
@@ -159,7 +165,10 @@ export class Pen {
     ctx.setLineDash([]);
   }
 
-  /** A text in a box with an edge, centred on a place; dropped where it is wider than the room. Whether it was drawn. */
+  /**
+   * A text in a box with an edge, centred on a place; dropped where it is wider than the room. Whether it was
+   * drawn.
+   */
   boxed(text: string, centre: number, y: number, room: number, style: TextStyle, edge: string): boolean {
     const width = this.width(text, style) + 12;
     if (width > room) return false;
@@ -168,7 +177,10 @@ export class Pen {
     return true;
   }
 
-  /** A line with caps from one place to another, with its text on it; the line alone where the text does not fit. */
+  /**
+   * A line with caps from one place to another, with its text on it; the line alone where the text does not
+   * fit.
+   */
   dimension(
     from: number,
     to: number,

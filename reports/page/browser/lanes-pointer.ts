@@ -7,8 +7,8 @@ const eventPx = 7;
 const linePx = 4;
 
 /**
- * The mark at a place of the canvas; null where there is none. Steps of the story go first, then events of the lane, messages, operations, and the
- * lanes of objects.
+ * The mark at a place of the canvas; null where there is none. Steps of the story go first, then events of
+ * the lane, messages, operations, and the lanes of objects.
  */
 export function markAt(scene: Scene, x: number, y: number): string | null {
   if (x < scene.labels || y < 0) return null;
@@ -32,7 +32,8 @@ function eventAt({ layout, scale, columns, index, labels, page }: Scene, x: numb
   if (Math.abs(y - lane.middle) > 9) return -1;
   const place = x - labels;
   if (scale.kind === 'time') {
-    // Where events stand closer than this, none of them can be meant: a zoomed-out lane shows operations instead.
+    // Where events stand closer than this, none of them can be meant: a zoomed-out lane shows operations
+    // instead.
     const near = index.events.nearest(lane.host, scale.time(place), eventPx * scale.stepUs);
     const span = 2 * eventPx * scale.stepUs;
     const at = near < 0 ? 0 : page.timeline.events.atUs[near]!;

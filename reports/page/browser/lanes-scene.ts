@@ -1,4 +1,7 @@
-/** All that one drawing of the lanes needs: what there is, where it stands, and which of it the reader looks at. */
+/**
+ * All that one drawing of the lanes needs: what there is, where it stands, and which of it the reader looks
+ * at.
+ */
 import { group } from 'd3-array';
 import { pastOf, frontierOf } from '../lanes/causal-past.ts';
 import type { CausalColumns } from '../lanes/causal-columns.ts';
@@ -84,7 +87,10 @@ export interface Hit {
   readonly line?: true;
 }
 
-/** Opacity of what is outside the causal past of a hovered mark, and of messages after the cursor: still visible, but in the background. */
+/**
+ * Opacity of what is outside the causal past of a hovered mark, and of messages after the cursor: still
+ * visible, but in the background.
+ */
 export const dimmed = 0.3;
 export const afterCursor = 0.42;
 
@@ -122,7 +128,10 @@ export function operationStrength({ page, focus }: Scene, place: number): number
   return focus.filter !== null && !findsOperation(page, focus.filter, place) ? dimmed : 1;
 }
 
-/** How strong a lane is drawn up to where the past of the event ends on it: a search for others dims all of it. */
+/**
+ * How strong a lane is drawn up to where the past of the event ends on it: a search for others dims all of
+ * it.
+ */
 export function laneStrength({ page, focus }: Scene, lane: Lane): number {
   const { filter, findsObjects } = focus;
   if (filter === null || lane.kind === 'faults' || lane.kind === 'wall' || lane.kind === 'folded') return 1;

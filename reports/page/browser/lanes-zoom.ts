@@ -1,4 +1,7 @@
-/** The window of real time: zoomed by the wheel, by two fingers, by keys and buttons; panned by dragging, by shift and wheel, and in the overview. */
+/**
+ * The window of real time: zoomed by the wheel, by two fingers, by keys and buttons; panned by dragging, by
+ * shift and wheel, and in the overview.
+ */
 import { select } from 'd3-selection';
 import { zoom, zoomIdentity, type D3ZoomEvent, type ZoomTransform } from 'd3-zoom';
 

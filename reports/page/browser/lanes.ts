@@ -1,4 +1,7 @@
-/** The lanes: one canvas as wide as its place, scrolled in the causal scale, zoomed in real time, drawn anew at most once a frame. */
+/**
+ * The lanes: one canvas as wide as its place, scrolled in the causal scale, zoomed in real time, drawn anew
+ * at most once a frame.
+ */
 import { counted, instant } from '../../words/figures.ts';
 import { html } from '../html/html.ts';
 import { columnsOf, shownOf, type CausalColumns } from '../lanes/causal-columns.ts';
@@ -156,7 +159,10 @@ class Lanes {
     this.#point();
   }
 
-  /** Follows the width of the place. A canvas that was fitted is empty: it is drawn before the browser shows it. */
+  /**
+   * Follows the width of the place. A canvas that was fitted is empty: it is drawn before the browser shows
+   * it.
+   */
   #fit(): void {
     if (this.#widthNow() === this.#width && devicePixelRatio === this.#ratio) return;
     this.#resize();
@@ -235,7 +241,9 @@ class Lanes {
     this.#list();
   }
 
-  /** Says in words what the lanes show: another text for each cursor, and where a search brought other lanes. */
+  /**
+   * Says in words what the lanes show: another text for each cursor, and where a search brought other lanes.
+   */
   #list(): void {
     const { page, view } = this.#store;
     const made = `${view.event} ${view.step} ${this.#layout.lanes.map((lane) => lane.label).join(' ')}`;
@@ -382,7 +390,9 @@ class Lanes {
   }
 }
 
-/** A pen for a canvas as it is now; its colours and widths of texts hold until fonts, scheme or size change. */
+/**
+ * A pen for a canvas as it is now; its colours and widths of texts hold until fonts, scheme or size change.
+ */
 function penOf(canvas: HTMLCanvasElement, ratio: number): Pen {
   const ctx = canvas.getContext('2d', { alpha: false });
   if (ctx === null) throw new Error('this browser draws on no canvas');

@@ -1,4 +1,7 @@
-/** The page of a run in the browser: reads the data that the file carries, and gives each part its place and the one view that they share. */
+/**
+ * The page of a run in the browser: reads the data that the file carries, and gives each part its place and
+ * the one view that they share.
+ */
 import './base.css';
 import './top.css';
 import './services.css';

@@ -1,4 +1,7 @@
-/** State, object and linearizability in the browser: what the file already holds, drawn again for where the cursor is. */
+/**
+ * State, object and linearizability in the browser: what the file already holds, drawn again for where the
+ * cursor is.
+ */
 import './panels.css';
 import './node-table.css';
 import './object.css';
@@ -11,7 +14,10 @@ import { stateHtml } from '../html/state-html.ts';
 import { redraw } from './redraw.ts';
 import type { ViewStore } from './view.ts';
 
-/** The node table. It is drawn when the cursor moves; the log stays scrolled to its end, or to where somebody left it. */
+/**
+ * The node table. It is drawn when the cursor moves; the log stays scrolled to its end, or to where somebody
+ * left it.
+ */
 export function mountState(root: HTMLElement, store: ViewStore): void {
   let group: number | undefined;
   // No user has scrolled the log that is in the file, so it starts at the beginning.

@@ -1,4 +1,7 @@
-/** HTML that is drawn again under the reader's hands: what was opened stays open, and the focus stays where it was. */
+/**
+ * HTML that is drawn again under the reader's hands: what was opened stays open, and the focus stays where it
+ * was.
+ */
 
 const focusable = 'a[href], button, summary, [tabindex]';
 

@@ -1,4 +1,7 @@
-/** The story steers: a click on a sentence, a ring or a tick moves the cursor, and the step at the cursor is marked. */
+/**
+ * The story steers: a click on a sentence, a ring or a tick moves the cursor, and the step at the cursor is
+ * marked.
+ */
 import type { View, ViewStore } from './view.ts';
 
 /** Takes over the story that the file already holds. */
@@ -39,7 +42,10 @@ export function mountStory(root: HTMLElement, store: ViewStore): void {
   });
 }
 
-/** Moves the cursor to the next step (1) or the one before (-1); from between two steps to the nearer one in that direction. Where there is none, it stays. */
+/**
+ * Moves the cursor to the next step (1) or the one before (-1); from between two steps to the nearer one in
+ * that direction. Where there is none, it stays.
+ */
 export function moveStep(store: ViewStore, by: number): void {
   const step = stepBeside(store, by);
   if (step > 0) store.set({ step });

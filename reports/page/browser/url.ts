@@ -2,11 +2,17 @@
 import { fragmentOf, momentOf, openingMoment } from '../lanes/moment.ts';
 import type { ViewStore } from './view.ts';
 
-/** Browsers refuse to write more than 100 addresses in half a minute: so many at once, then one in this many milliseconds. */
+/**
+ * Browsers refuse to write more than 100 addresses in half a minute: so many at once, then one in this many
+ * milliseconds.
+ */
 const atOnce = 20;
 const everyMs = 400;
 
-/** Opens what the address names, and keeps the address up with the cursor from then on. The history of the browser does not grow. */
+/**
+ * Opens what the address names, and keeps the address up with the cursor from then on. The history of the
+ * browser does not grow.
+ */
 export function mountUrl(store: ViewStore): void {
   const { page } = store;
   const read = (): void => {

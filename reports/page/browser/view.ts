@@ -1,4 +1,7 @@
-/** The state of the page. One cursor drives story, lanes, state and URL. All parts read and change it here, and are called after each change. */
+/**
+ * The state of the page. One cursor drives story, lanes, state and URL. All parts read and change it here,
+ * and are called after each change.
+ */
 import { eventOfStep } from '../lanes/moment.ts';
 import type { RunPage } from '../run-page.ts';
 
@@ -18,7 +21,10 @@ export interface View {
   readonly hovered: string | null;
 }
 
-/** Whether there is a causal slice: a run that held has no conflict, and so no past of one; it is shown in real time alone. */
+/**
+ * Whether there is a causal slice: a run that held has no conflict, and so no past of one; it is shown in
+ * real time alone.
+ */
 export function hasSlice({ timeline }: RunPage): boolean {
   return timeline.slice.length > 0;
 }
@@ -40,7 +46,10 @@ export class ViewStore {
     return this.#view;
   }
 
-  /** Changes some of it, and tells all that listen where anything changed. A changed cursor finds its step, a changed step its event. */
+  /**
+   * Changes some of it, and tells all that listen where anything changed. A changed cursor finds its step, a
+   * changed step its event.
+   */
   set(change: Partial<View>): void {
     const before = this.#view;
     const next = { ...before, ...change };

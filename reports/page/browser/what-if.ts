@@ -1,4 +1,7 @@
-/** The foot's plot of reseeded runs: a bar leads to its instant, and the bar of the last instant at or before the cursor is marked. */
+/**
+ * The foot's plot of reseeded runs: a bar leads to its instant, and the bar of the last instant at or before
+ * the cursor is marked.
+ */
 import './what-if.css';
 import type { ViewStore } from './view.ts';
 

@@ -1,4 +1,7 @@
-/** Distributions as plots: bars of equal width on a log scale out of a histogram's bins, and the numbers that stand below. */
+/**
+ * Distributions as plots: bars of equal width on a log scale out of a histogram's bins, and the numbers that
+ * stand below.
+ */
 import { max } from 'd3-array';
 import { ascending, binOf, binsPerDecade, edgesUs, quantileUs } from '../../result/histogram.ts';
 import type { Histogram } from '../../result/histogram.ts';

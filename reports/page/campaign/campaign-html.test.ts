@@ -1,4 +1,7 @@
-/** The file of a campaign's page, without a browser: it is whole without scripts, in every state, and nobody's text is more than text. */
+/**
+ * The file of a campaign's page, without a browser: it is whole without scripts, in every state, and nobody's
+ * text is more than text.
+ */
 import { describe, expect, test } from 'vitest';
 import { campaignOf, hostileCampaign, hostileTexts, states } from '../state/states.test-support.ts';
 import type { CampaignTally } from '../../result/tally.ts';

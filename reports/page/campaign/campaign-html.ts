@@ -1,4 +1,7 @@
-/** The page of a campaign as one HTML file. All of it stands in the file; scripts only copy commands and move a mark over the matrix. */
+/**
+ * The page of a campaign as one HTML file. All of it stands in the file; scripts only copy commands and move
+ * a mark over the matrix.
+ */
 import type { CampaignTally } from '../../result/tally.ts';
 import { cut } from '../../words/visible-text.ts';
 import { campaignFiguresHtml, distributionsHtml, faultsHtml } from './campaign-figures-html.ts';
@@ -15,7 +18,10 @@ import { heldMark, undecidedMark, violationMark } from '../html/marks-html.ts';
 
 /** Rows from which on the matrix leaves room beside it for the faults, under the violations. */
 const longMatrix = 18;
-/** Columns from which on they stand closer; below which the matrix does not fill its width, so that marks stay near their names. */
+/**
+ * Columns from which on they stand closer; below which the matrix does not fill its width, so that marks stay
+ * near their names.
+ */
 const denseFrom = 26;
 const sparseBelow = 14;
 
@@ -71,7 +77,10 @@ function columnsClass(columns: number): string {
   return columns > denseFrom ? ' dense' : columns < sparseBelow ? ' sparse' : '';
 }
 
-/** Whether the faults stand beside the matrix: where it is long, or where nothing else is to stand there and they are not much longer. */
+/**
+ * Whether the faults stand beside the matrix: where it is long, or where nothing else is to stand there and
+ * they are not much longer.
+ */
 function faultsBeside({ faults, matrix }: CampaignPage, kinds: boolean): boolean {
   const rows = matrix.rows.length;
   return faults.length > 0 && (rows > longMatrix || (!kinds && faults.length <= rows + 6));

@@ -1,6 +1,6 @@
 /**
- * Violations and open searches, each kind once: those of one rule of a property, in all scenarios. Of each kind the page shows the one of the lowest
- * seed.
+ * Violations and open searches, each kind once: those of one rule of a property, in all scenarios. Of each
+ * kind the page shows the one of the lowest seed.
  */
 import { group, rollup } from 'd3-array';
 import { replayCommand, replayCommands, seedCommand, testCommand } from '../../words/commands.ts';

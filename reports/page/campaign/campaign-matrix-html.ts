@@ -1,4 +1,7 @@
-/** The matrix of a campaign as a table: it reads in order without styles, and each cell says in words what it draws. */
+/**
+ * The matrix of a campaign as a table: it reads in order without styles, and each cell says in words what it
+ * draws.
+ */
 import { counted, exact } from '../../words/figures.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import type { CampaignMatrix, MatrixCell, MatrixColumn, MatrixRow } from './campaign-page.ts';

@@ -1,4 +1,7 @@
-/** The matrix of a campaign as data: scenario by property, families grouped, and folded where there are too many columns. */
+/**
+ * The matrix of a campaign as data: scenario by property, families grouped, and folded where there are too
+ * many columns.
+ */
 import { sum } from 'd3-array';
 import { counted, exact } from '../../words/figures.ts';
 import { cellsOf, type Cell } from '../../result/matrix.ts';

@@ -72,7 +72,10 @@ function shownTrouble(trouble: Trouble, what: string, option: string): ShownTrou
   };
 }
 
-/** Runs the same seeds of the same scenarios. A file is named where they all come from it: a command takes one. */
+/**
+ * Runs the same seeds of the same scenarios. A file is named where they all come from it: a command takes
+ * one.
+ */
 function commandOf({ scenarios, first, seeds, shard }: CampaignTally): string {
   if (scenarios.length === 0) return 'npx stormglass run --seeds 100';
   const tests = scenarios.flatMap(({ about }) => about.test?.file ?? []);

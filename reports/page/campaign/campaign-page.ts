@@ -1,6 +1,7 @@
 /**
- * All that the page of a campaign draws: plain data, made of a tally by `campaign-page-of.ts`. The page itself decides nothing: what is counted,
- * grouped, sorted or left out is decided when this is made. Times are virtual microseconds unless they say "wall".
+ * All that the page of a campaign draws: plain data, made of a tally by `campaign-page-of.ts`. The page
+ * itself decides nothing: what is counted, grouped, sorted or left out is decided when this is made. Times
+ * are virtual microseconds unless they say "wall".
  */
 import type { Measure } from '../../result/measures.ts';
 import type { CampaignTally, SlowSeed, Trouble } from '../../result/tally.ts';
@@ -77,7 +78,10 @@ export interface MatrixRow {
   readonly violatingRuns: number;
 }
 
-/** The result of a property in a scenario. `count`: violating runs, undecided searches, or runs in which it was switched off. */
+/**
+ * The result of a property in a scenario. `count`: violating runs, undecided searches, or runs in which it
+ * was switched off.
+ */
 export interface MatrixCell {
   readonly state: 'held' | 'violated' | 'undecided' | 'switched-off' | 'not-run' | 'not-checked';
   readonly count: number;
@@ -86,7 +90,10 @@ export interface MatrixCell {
   readonly kind: number;
 }
 
-/** Violations, or open searches, of one property and one shape: the sentence without its numbers. The one of the lowest seed is told. */
+/**
+ * Violations, or open searches, of one property and one shape: the sentence without its numbers. The one of
+ * the lowest seed is told.
+ */
 export interface ShownKind {
   readonly property: string;
   readonly count: number;
@@ -122,7 +129,10 @@ export interface DistributionPlot {
   readonly bound: { readonly us: number; readonly name: string; readonly x: number } | null;
 }
 
-/** How often a fault class fired, over all scenarios that enable it. `missed`: in one that ran enough seeds it never did. */
+/**
+ * How often a fault class fired, over all scenarios that enable it. `missed`: in one that ran enough seeds it
+ * never did.
+ */
 export interface FaultTotal {
   readonly name: string;
   readonly fired: number;

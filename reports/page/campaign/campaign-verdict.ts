@@ -1,4 +1,7 @@
-/** The result of a campaign in one sentence: properties violated, held and undecided, each counted once over all scenarios. */
+/**
+ * The result of a campaign in one sentence: properties violated, held and undecided, each counted once over
+ * all scenarios.
+ */
 import { sum } from 'd3-array';
 import { counted, exact } from '../../words/figures.ts';
 import { idleIn, type CampaignTally, type ScenarioTally } from '../../result/tally.ts';
@@ -44,7 +47,10 @@ interface Counts {
   readonly all: number;
 }
 
-/** Each property by the worst that came of it anywhere; one that was switched off everywhere never counts as held. */
+/**
+ * Each property by the worst that came of it anywhere; one that was switched off everywhere never counts as
+ * held.
+ */
 function properties({ scenarios }: CampaignTally): Omit<Counts, 'all'> {
   const states = new Map<string, MatrixCell['state']>();
   const rank = { held: 1, 'switched-off': 0, undecided: 2, violated: 3 } as const;

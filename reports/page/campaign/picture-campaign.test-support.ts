@@ -1,4 +1,7 @@
-/** The campaign in the design: twelve scenarios with a thousand seeds each, three properties violated, one undecided. */
+/**
+ * The campaign in the design: twelve scenarios with a thousand seeds each, three properties violated, one
+ * undecided.
+ */
 import { campaign, outcome } from '../../result/campaign.test-support.ts';
 import { binCount, binOf, edgesUs } from '../../result/histogram.ts';
 import type { Histogram } from '../../result/histogram.ts';

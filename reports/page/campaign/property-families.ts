@@ -1,6 +1,9 @@
 /** Groups the properties of a matrix under the headings that the properties name. */
 
-/** Headings in the order of their columns. Others stand behind these, and what is about the run itself stands last. */
+/**
+ * Headings in the order of their columns. Others stand behind these, and what is about the run itself stands
+ * last.
+ */
 const firstFamilies = ['raft', 'locks', 'barriers', 'values', 'histories'];
 const lastFamily = 'run';
 const ownFamily = 'own';

@@ -1,7 +1,8 @@
 /**
- * The causal slice: the few dozen steps of the causal past that a person needs to see how one thing led to the other. The steps of the story; the
- * way by which each came about, message by message back to who began it; what else weighs most by the rules of stories; and the first
- * answer that the violation led to. Heartbeats are not in it.
+ * The causal slice: the few dozen steps of the causal past that a person needs to see how one thing led to
+ * the other. The steps of the story; the way by which each came about, message by message back to who began
+ * it; what else weighs most by the rules of stories; and the first answer that the violation led to.
+ * Heartbeats are not in it.
  */
 import { weigh } from '../../story/rules.ts';
 import { isRoutine } from '../../story/messages.ts';
@@ -39,7 +40,10 @@ export function causalSlice(sources: PageSources): number[] {
   return [...chosen].sort((a, b) => a - b);
 }
 
-/** The step that sent what made this one happen; -1 where nothing but time did, or what keeps things as they are. */
+/**
+ * The step that sent what made this one happen; -1 where nothing but time did, or what keeps things as they
+ * are.
+ */
 function causeOf({ record, causes }: PageSources, of: number): number {
   const { steps, messages } = record;
   let step = of;
@@ -53,7 +57,10 @@ function causeOf({ record, causes }: PageSources, of: number): number {
   return -1;
 }
 
-/** The first step that received a message of the conflict's last step, clients first, and the end of the operation. */
+/**
+ * The first step that received a message of the conflict's last step, clients first, and the end of the
+ * operation.
+ */
 function effectsOf({ record, conflict }: PageSources): number[] {
   const { steps, messages, servers } = record;
   const last = conflict.at(-1);

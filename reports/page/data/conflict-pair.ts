@@ -1,6 +1,6 @@
 /**
- * Expected against observed, in the biggest letters of the page: what the finding says of both. Of a finding that does not say it, as of users' older
- * properties, the first evidence against the last.
+ * Expected against observed, in the biggest letters of the page: what the finding says of both. Of a finding
+ * that does not say it, as of users' older properties, the first evidence against the last.
  */
 import type { Evidence, Finding, Side } from '../../../properties/finding.ts';
 import type { EntryAskers } from '../../../properties/run/entry-askers.ts';
@@ -15,7 +15,10 @@ import type { ConflictPair, ConflictSide, RoleSpan } from '../run-page.ts';
 import { formatAnswer } from './operation-table.ts';
 import type { PageSources } from './page-sources.ts';
 
-/** An answer and a reason are kept so far: where the page has no room for all of one it shows the beginning, and the whole when it is asked for. */
+/**
+ * An answer and a reason are kept so far: where the page has no room for all of one it shows the beginning,
+ * and the whole when it is asked for.
+ */
 const keptMax = 2_000;
 
 export interface PairSources {
@@ -135,7 +138,10 @@ function subjectOf(known: PairSources, finding: Finding): Pick<ConflictPair, 'su
   return { subject: formatOperation(operation.op), who: whoAsked(known, operation, node) };
 }
 
-/** The operation that a finding names: by its id, or by a session and the log entry that carries a request of this session. */
+/**
+ * The operation that a finding names: by its id, or by a session and the log entry that carries a request of
+ * this session.
+ */
 export function operationAbout(
   { about = {}, wrongAnswer }: Finding,
   { asked, askers, violating: { group } }: Pick<PairSources, 'asked' | 'askers' | 'violating'>,

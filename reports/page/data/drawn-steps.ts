@@ -1,6 +1,7 @@
 /**
- * Which steps and messages of a run are in its page. A short run is there whole. Of a long one there are all messages of a window round the
- * violation, then those of its causal past, the latest first, as far as there is room; the others are counted.
+ * Which steps and messages of a run are in its page. A short run is there whole. Of a long one there are all
+ * messages of a window round the violation, then those of its causal past, the latest first, as far as there
+ * is room; the others are counted.
  */
 import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
 import { isRoutine } from '../../story/messages.ts';
@@ -106,7 +107,10 @@ function keepPast(
   }
 }
 
-/** The widest time round the violation whose steps and messages are within the bounds; the whole run where it is. */
+/**
+ * The widest time round the violation whose steps and messages are within the bounds; the whole run where it
+ * is.
+ */
 function windowOf({ record, conflict }: PageSources, max: DrawnMax): TimeWindow {
   const { steps, messages, untilUs } = record;
   const whole = { fromUs: 0, toUs: untilUs };

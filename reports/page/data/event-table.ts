@@ -11,7 +11,10 @@ import { formatAnswer } from './operation-table.ts';
 import type { PageSources } from './page-sources.ts';
 import { Places } from './places.ts';
 
-/** Events that have words beside those of the slice and the story: the last ones up to the violation, and those after it. */
+/**
+ * Events that have words beside those of the slice and the story: the last ones up to the violation, and
+ * those after it.
+ */
 const textsMax = 3_000;
 /** Characters of a text at most: a trace may have a message of a megabyte. */
 const textMax = 1_000;

@@ -21,7 +21,10 @@ export function faultSpans(record: RunRecord): FaultSpan[] {
   });
 }
 
-/** The two sides between which nothing passes either way; clients who reach both stand on both. Null where links are cut otherwise. */
+/**
+ * The two sides between which nothing passes either way; clients who reach both stand on both. Null where
+ * links are cut otherwise.
+ */
 function sidesOf(
   cut: readonly (readonly [number, number])[],
   { hosts, servers }: RunRecord,

@@ -10,7 +10,9 @@ import { formatAnswer, objectOf, wholeName } from './operation-table.ts';
 
 /** Keys that a page has at most, those of the verdict first, then those that were written most. */
 const lanesMax = 64;
-/** Values of all of them together: of others than the verdict's only those of the window are kept beyond it. */
+/**
+ * Values of all of them together: of others than the verdict's only those of the window are kept beyond it.
+ */
 const valuesMax = 20_000;
 const isRead = (op: unknown): boolean => /^(get|read|list|scan)/i.test(textOf(op, 'f'));
 
@@ -61,7 +63,9 @@ export function keyLanes(sources: KeySources): KeyLane[] {
   return bounded([...lanes.values()], sources);
 }
 
-/** Writes that changed a key for certain: successful ones, those that were applied, and those of the verdict. */
+/**
+ * Writes that changed a key for certain: successful ones, those that were applied, and those of the verdict.
+ */
 function writes({ asked, askers, violating }: KeySources): AskedOperation[] {
   const found = asked.filter(({ op, outcome, value, place, session }) => {
     if (isRead(op)) return false;

@@ -12,7 +12,10 @@ import type { Transition } from '../../../properties/run/transitions.ts';
 
 type Belief = { -readonly [K in keyof LockLane['beliefs'][number]]: LockLane['beliefs'][number][K] };
 
-/** The locks of a run, in the order of their first request. @param isViolating whether the verdict is about it */
+/**
+ * The locks of a run, in the order of their first request.
+ * @param isViolating whether the verdict is about it
+ */
 export function lockLanes(
   record: RunRecord,
   transitions: readonly Transition[],

@@ -9,7 +9,10 @@ import type { Transition } from '../../../properties/run/transitions.ts';
 
 const [appended, truncated, committed, , restored] = logChanges.keys();
 
-/** How many entries that were appended together have labels: the last ones. The page never shows more together. */
+/**
+ * How many entries that were appended together have labels: the last ones. The page never shows more
+ * together.
+ */
 const labelled = 16;
 
 interface Row {

@@ -1,4 +1,7 @@
-/** A run of an hour with 100,000 operations and 200,000 messages, made without a world. The lanes must pan over it smoothly. */
+/**
+ * A run of an hour with 100,000 operations and 200,000 messages, made without a world. The lanes must pan
+ * over it smoothly.
+ */
 import { lanesPage } from '../lanes/lanes-page.test-support.ts';
 import type { EventTable, MessageTable, OperationTable, RoleSpan, RunPage } from '../run-page.ts';
 
@@ -49,7 +52,9 @@ export function longRunPage(operations = 100_000, messages = 200_000): RunPage {
   };
 }
 
-/** Rounds of appends and answers between a leader and the others, with one event for each received message. */
+/**
+ * Rounds of appends and answers between a leader and the others, with one event for each received message.
+ */
 function traffic(count: number): { events: EventTable; table: MessageTable } {
   const events: Columns<EventTable> = {
     seq: [],

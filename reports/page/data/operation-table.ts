@@ -29,7 +29,9 @@ export function objectOf(op: unknown): OperationObject | null {
   return null;
 }
 
-/** An answer in a few words: `ok`, `STALE_TOKEN`, `token 45`. Only the process knows the meaning of `null`. */
+/**
+ * An answer in a few words: `ok`, `STALE_TOKEN`, `token 45`. Only the process knows the meaning of `null`.
+ */
 export function formatAnswer(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return shortValue(value);
@@ -82,7 +84,10 @@ export function operationTable(
   };
 }
 
-/** When it took effect: its entry was first applied, or the answer to a read left. What lies outside the operation is none (a repeated request's). */
+/**
+ * When it took effect: its entry was first applied, or the answer to a read left. What lies outside the
+ * operation is none (a repeated request's).
+ */
 function pointUs({ steps }: RunRecord, one: AskedOperation, times: EntryTimes): number {
   let at = -1;
   if (one.session > 0) at = times.applied(one.group, one.place) ?? times.ofRequest(one) ?? -1;

@@ -1,4 +1,6 @@
-/** The sources for all parts of a page: the record, the conflict, and its causal past. They are computed once. */
+/**
+ * The sources for all parts of a page: the record, the conflict, and its causal past. They are computed once.
+ */
 import { causalPast, causesOf } from '../../../properties/run/causality.ts';
 import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
 import { conflictOf, subjectOf, type StorySources, type Subject } from '../../story/conflict.ts';

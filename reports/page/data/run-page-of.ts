@@ -146,7 +146,10 @@ function timelineOf(
   return { timeline, known };
 }
 
-/** The entry that the finding is about, else the one of the last observation that proves it; index 0 where there is none. */
+/**
+ * The entry that the finding is about, else the one of the last observation that proves it; index 0 where
+ * there is none.
+ */
 function violatingEntry({ record, conflict, finding }: PageSources): PairSources['violating'] {
   const last = conflict.findLast(
     ({ observation }) => typeof (observation as { index?: unknown } | null)?.index === 'number',
@@ -158,7 +161,10 @@ function violatingEntry({ record, conflict, finding }: PageSources): PairSources
   return { group: finding?.about?.group ?? group, index: finding?.about?.entry ?? index };
 }
 
-/** The operations that the finding is about; of one that does not say so, the operation that its last evidence ended. */
+/**
+ * The operations that the finding is about; of one that does not say so, the operation that its last evidence
+ * ended.
+ */
 function violatingOperations(
   { conflict, finding }: PageSources,
   asked: PairSources['asked'],

@@ -1,4 +1,7 @@
-/** The work of programs around a violation: their requests as trees, the data that these changed, and what the programs printed. */
+/**
+ * The work of programs around a violation: their requests as trees, the data that these changed, and what the
+ * programs printed.
+ */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Request } from '../../../properties/run/requests.ts';

@@ -17,7 +17,10 @@ export interface VerdictSentence {
   readonly rest: readonly string[];
 }
 
-/** The sentence of a finding: the first one of its message, which says what happened; of a wrong answer who was answered what. */
+/**
+ * The sentence of a finding: the first one of its message, which says what happened; of a wrong answer who
+ * was answered what.
+ */
 export function verdictSentence(known: PairSources, finding: Finding): VerdictSentence {
   const { message } = finding;
   const own = ofWrongAnswer(known, finding);

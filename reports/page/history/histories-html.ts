@@ -1,4 +1,7 @@
-/** The page that lists several recorded histories, those first that need somebody's eyes, with links to pages of their own. */
+/**
+ * The page that lists several recorded histories, those first that need somebody's eyes, with links to pages
+ * of their own.
+ */
 import { counted, exact } from '../../words/figures.ts';
 import { cut } from '../../words/visible-text.ts';
 import { frameHtml, type PageAssets } from '../html/frame.ts';

@@ -1,4 +1,7 @@
-/** The pages of recorded histories, without a browser: they tell all without scripts, say what was left out, and nobody's text is more than text. */
+/**
+ * The pages of recorded histories, without a browser: they tell all without scripts, say what was left out,
+ * and nobody's text is more than text.
+ */
 import { describe, expect, test } from 'vitest';
 import { hostileTexts } from '../state/states.test-support.ts';
 import { historiesHtml } from './histories-html.ts';
@@ -111,7 +114,8 @@ describe('texts of unknown origin', () => {
   const tags = (page: string): string[] =>
     [...page.matchAll(/<(\/?[a-z!][a-z0-9]*)/gi)]
       .map(([, name]) => name!)
-      // Texts that are too long for their place have a tooltip. Blank ones, and labels without room, are left out.
+      // Texts that are too long for their place have a tooltip. Blank ones, and labels without room, are left
+      // out.
       .filter((name) => !/^\/?(span|text|p|code)$/.test(name));
 
   test.each(hostileTexts.map((one, i) => [i, one] as const))('%i stays text', (_, hostile) => {

@@ -1,6 +1,7 @@
 /**
- * The page of a recorded history as one HTML file. All of it stands in the file: scripts only copy texts, and bring the violation into view. Its size
- * does not depend on the history's: what is shown is chosen before (`history-page.ts`), and the page says how much was left out.
+ * The page of a recorded history as one HTML file. All of it stands in the file: scripts only copy texts, and
+ * bring the violation into view. Its size does not depend on the history's: what is shown is chosen before
+ * (`history-page.ts`), and the page says how much was left out.
  */
 import { counted, exact } from '../../words/figures.ts';
 import { cut, oneLine } from '../../words/visible-text.ts';

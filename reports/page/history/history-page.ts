@@ -30,7 +30,10 @@ export interface HistoryViolation {
   readonly smallestSize: number;
   /** The same as a file that can be judged by itself; null where it is too large, or cannot be written. */
   readonly smallestText: string | null;
-  /** Operations on the same object around the violation, in the order of asking. Empty where the history was not kept. */
+  /**
+   * Operations on the same object around the violation, in the order of asking. Empty where the history was
+   * not kept.
+   */
   readonly around: readonly ShownOperation[];
   readonly leftOut: { readonly before: number; readonly after: number };
 }

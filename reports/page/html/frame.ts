@@ -1,6 +1,7 @@
 /**
- * One HTML file with everything in it. The policy in its head lets nothing be fetched and no script run but the one that was put in: what a run
- * calls itself can never become code, even where an escape were forgotten. https://www.w3.org/TR/CSP3/
+ * One HTML file with everything in it. The policy in its head lets nothing be fetched and no script run but
+ * the one that was put in: what a run calls itself can never become code, even where an escape were
+ * forgotten. https://www.w3.org/TR/CSP3/
  */
 import { type Html, escaped } from './html.ts';
 
@@ -55,7 +56,8 @@ export function frameHtml({ title, body, data, assets }: PageFrame): string {
 }
 
 /**
- * A block of data. `<` is written as JSON writes it by number, so that no text ends the element or opens a comment in it:
+ * A block of data. `<` is written as JSON writes it by number, so that no text ends the element or opens a
+ * comment in it:
  * https://html.spec.whatwg.org/multipage/scripting.html#restrictions-for-contents-of-script-elements
  */
 function blockHtml({ id, type, text }: DataBlock): string {

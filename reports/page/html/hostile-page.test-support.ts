@@ -15,7 +15,8 @@ export const hostileTexts: readonly string[] = [
   'constructor',
   '\u0000\u001b[31m\u202e\ud800\ufffe',
   '${globalThis.hacked=1}',
-  // Five times the longest text that a page shows. A megabyte tests no more, and takes Chromium ten times as long.
+  // Five times the longest text that a page shows. A megabyte tests no more, and takes Chromium ten times as
+  // long.
   'x'.repeat(100_000),
 ];
 

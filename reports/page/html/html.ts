@@ -1,4 +1,7 @@
-/** HTML as values: what is put into a template is text, and escaped, unless it is HTML already. There is no other way to make HTML here. */
+/**
+ * HTML as values: what is put into a template is text, and escaped, unless it is HTML already. There is no
+ * other way to make HTML here.
+ */
 import { visible } from '../../words/visible-text.ts';
 
 export class Html {

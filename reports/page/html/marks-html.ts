@@ -1,4 +1,7 @@
-/** Small marks that several parts of a page share. Each differs in shape, so that it reads without colour. Sizes are in CSS pixels. */
+/**
+ * Small marks that several parts of a page share. Each differs in shape, so that it reads without colour.
+ * Sizes are in CSS pixels.
+ */
 import { html, type Html } from './html.ts';
 
 /** @param box width and height of the drawing, in its own units */

@@ -1,4 +1,7 @@
-/** The object in question at the cursor: a lock with what clients believe of it, a barrier, or a key; and the way to the others. */
+/**
+ * The object in question at the cursor: a lock with what clients believe of it, a barrier, or a key; and the
+ * way to the others.
+ */
 import { exact } from '../../words/figures.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { html, type Html, type HtmlValue } from './html.ts';
@@ -32,8 +35,8 @@ interface Shown {
 }
 
 /**
- * The object that was selected, else the one that the verdict is about, else the first; and links to the others. Nothing where the run has
- * no objects.
+ * The object that was selected, else the one that the verdict is about, else the first; and links to the
+ * others. Nothing where the run has no objects.
  *
  * @param selected as in `View`
  * @param group where several groups have an object of that name: which one
@@ -85,7 +88,10 @@ function objectsOf(page: RunPage, state: PageState): readonly Shown[] {
   ];
 }
 
-/** Keys that belong beside what they are guarded by: that the verdict is about, at whatever time, and that changed just now. */
+/**
+ * Keys that belong beside what they are guarded by: that the verdict is about, at whatever time, and that
+ * changed just now.
+ */
 function keysBeside({ timeline }: RunPage, { keys }: PageState, group: number): readonly KeyState[] {
   const about = new Set(
     timeline.keys
@@ -238,7 +244,10 @@ function keyHtml(title: Html, { value, violating }: KeyState): Html {
   ]);
 }
 
-/** Buttons that select another object: those in question first. Only scripts can do that; without them none is shown. */
+/**
+ * Buttons that select another object: those in question first. Only scripts can do that; without them none is
+ * shown.
+ */
 function othersHtml(others: readonly Shown[], several: boolean): Html | null {
   if (others.length === 0) return null;
   const sorted = [...others].sort((a, b) => Number(b.violating) - Number(a.violating));

@@ -1,4 +1,7 @@
-/** The run of the picture `run-light.png`, in the parts that the top and the story are made of: one event a step, and what led to what. */
+/**
+ * The run of the picture `run-light.png`, in the parts that the top and the story are made of: one event a
+ * step, and what led to what.
+ */
 import type { Story } from '../../story/step.ts';
 import { runPageSchemaVersion } from '../run-page.ts';
 import type { ConflictPair, RunPage, Timeline } from '../run-page.ts';

@@ -1,6 +1,7 @@
 /**
- * Linearizability in the foot of a page: in two sentences how much of the history fits one order, and what does not; opened, the order itself with
- * the model's state after each operation, and the smaller history that is wrong by itself, as lanes.
+ * Linearizability in the foot of a page: in two sentences how much of the history fits one order, and what
+ * does not; opened, the order itself with the model's state after each operation, and the smaller history
+ * that is wrong by itself, as lanes.
  */
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { counted, exact, instant } from '../../words/figures.ts';

@@ -1,7 +1,8 @@
 /**
- * A small history drawn as lanes, one a client: an operation is a bar from its invocation to its return. Instants are equally spaced in their
- * order; real time would press what matters into a few pixels. A diamond on the lower edge is the linearization point of the order that was
- * found, with its number; the operation that cannot be placed has a hollow red one.
+ * A small history drawn as lanes, one a client: an operation is a bar from its invocation to its return.
+ * Instants are equally spaced in their order; real time would press what matters into a few pixels. A diamond
+ * on the lower edge is the linearization point of the order that was found, with its number; the operation
+ * that cannot be placed has a hollow red one.
  */
 import { counted, instant } from '../../words/figures.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
@@ -135,8 +136,9 @@ function lanesOf(
 }
 
 /**
- * Points in the order that was found: each as early as its operation and the point before it allow. Taking the earliest never makes a later one
- * impossible, so that all lie within their bars where the order respects real time.
+ * Points in the order that was found: each as early as its operation and the point before it allow. Taking
+ * the earliest never makes a later one impossible, so that all lie within their bars where the order respects
+ * real time.
  */
 function withPoints(bars: readonly Bar[]): readonly Bar[] {
   const inOrder = bars.filter((bar) => bar.place > 0).sort((a, b) => a.place - b.place);
@@ -193,8 +195,9 @@ interface Label {
 }
 
 /**
- * Labels by bar: what was asked and answered, else what was asked alone; in the bar, else behind or before it where nothing stands. One that has
- * no room is dropped, never cut. The bar that has no place is given room first.
+ * Labels by bar: what was asked and answered, else what was asked alone; in the bar, else behind or before it
+ * where nothing stands. One that has no room is dropped, never cut. The bar that has no place is given room
+ * first.
  */
 function labelsOf(bars: readonly Bar[], step: number, end: number): readonly (Label | null)[] {
   const taken = bars.map((bar) => {

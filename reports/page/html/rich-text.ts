@@ -1,11 +1,17 @@
-/** How a plain sentence gets its marks on a page: fencing tokens become chips in their colour, values and assignments stand in the mono type. */
+/**
+ * How a plain sentence gets its marks on a page: fencing tokens become chips in their colour, values and
+ * assignments stand in the mono type.
+ */
 import { html, type Html, type HtmlValue } from './html.ts';
 import type { RunPage } from '../run-page.ts';
 
 /** By fencing token, which grant of its lock it was, from 0: that picks its colour. */
 export type TokenColours = ReadonlyMap<number, number>;
 
-/** The tokens that the locks of a run granted. Where two groups granted the same number, the first lock's colour stands. */
+/**
+ * The tokens that the locks of a run granted. Where two groups granted the same number, the first lock's
+ * colour stands.
+ */
 export function tokenColours({ timeline }: RunPage): TokenColours {
   const colours = new Map<number, number>();
   for (const { holdings } of timeline.locks)
@@ -24,8 +30,9 @@ export function chip(token: number, nth: number): Html {
 }
 
 /**
- * Finds, in this order: a text in quotes; `key = value`; a list of tokens after the word "token", but no length of time behind it; a token with its
- * sign. Values end at a space or at the end of a sentence. All parts are bounded or linear, so hostile texts take linear time.
+ * Finds, in this order: a text in quotes; `key = value`; a list of tokens after the word "token", but no
+ * length of time behind it; a token with its sign. Values end at a space or at the end of a sentence. All
+ * parts are bounded or linear, so hostile texts take linear time.
  */
 const marked =
   /"(?:[^"\\\n]|\\.){0,200}"|(?<![\w.:-])[\w.:-]{1,40} = (?:"(?:[^"\\\n]|\\.){0,200}"|[^\s"]{0,39}[^\s".,;:])|\b[Tt]okens? (?:is |was |were )?\d{1,15}(?:(?:, | and | or )\d{1,15}\b(?!\.\d| (?:µs|ms|s)\b))*|◆\d{1,15}/g;

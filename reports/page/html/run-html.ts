@@ -1,4 +1,7 @@
-/** The page of a run as one HTML file. What scripts later redraw is in it already, so that it tells verdict, story and command without them. */
+/**
+ * The page of a run as one HTML file. What scripts later redraw is in it already, so that it tells verdict,
+ * story and command without them.
+ */
 import { oneLine } from '../../words/visible-text.ts';
 import { frameHtml, type DataBlock, type PageAssets } from './frame.ts';
 import { html, type Html } from './html.ts';

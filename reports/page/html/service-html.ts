@@ -1,4 +1,7 @@
-/** The work of programs as people know it from tracing: calls as trees with their times, changes of data, and logs. It needs no scripts. */
+/**
+ * The work of programs as people know it from tracing: calls as trees with their times, changes of data, and
+ * logs. It needs no scripts.
+ */
 import { duration, instant } from '../../words/figures.ts';
 import type { ServiceCall, ServiceRequest, ServiceWork } from '../run-page.ts';
 import { html, type Html } from './html.ts';

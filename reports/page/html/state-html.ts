@@ -1,4 +1,7 @@
-/** The servers at the cursor: role, term, commit index, and the end of each log as a matrix of entries, node × index. */
+/**
+ * The servers at the cursor: role, term, commit index, and the end of each log as a matrix of entries, node ×
+ * index.
+ */
 import { exact, instant } from '../../words/figures.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { html, type Html } from './html.ts';
@@ -6,7 +9,10 @@ import type { Changing, LogCell, NodeRole, NodeState, PageState } from '../state
 import type { RunPage } from '../run-page.ts';
 import { shortHtml } from './whole-text.ts';
 
-/** Letters of a column's head, and digits of a number there: digits are wider, and their end tells numbers apart. */
+/**
+ * Letters of a column's head, and digits of a number there: digits are wider, and their end tells numbers
+ * apart.
+ */
 const headMax = 8;
 const digitsMax = 6;
 const digitsKept = 4;

@@ -1,4 +1,7 @@
-/** The story of a violation as a list of numbered sentences, and for narrow pages as one sentence with a stepper. */
+/**
+ * The story of a violation as a list of numbered sentences, and for narrow pages as one sentence with a
+ * stepper.
+ */
 import { exact } from '../../words/figures.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import type { StoryStep } from '../../story/step.ts';
@@ -12,7 +15,10 @@ import { storyLinks, type StepLinks } from './story-links.ts';
 /** Verbs that say little without the word after them: `was elected`, `stood still`. */
 const openVerbs = new Set(['was', 'is', 'had', 'stood', 'ran', 'lost', 'stepped', 'heard', 'went']);
 
-/** The whole story, with one step current (from 1); nothing where there is none. What only scripts can do is hidden until they run. */
+/**
+ * The whole story, with one step current (from 1); nothing where there is none. What only scripts can do is
+ * hidden until they run.
+ */
 export function storyHtml(page: RunPage, current: number): Html {
   if (page.story.length === 0) return html``;
   const colours = tokenColours(page);

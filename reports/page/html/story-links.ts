@@ -1,4 +1,7 @@
-/** Which steps of a story led to which: the nearest earlier steps in the causal past of each, along messages and along each host's own events. */
+/**
+ * Which steps of a story led to which: the nearest earlier steps in the causal past of each, along messages
+ * and along each host's own events.
+ */
 import type { RunPage } from '../run-page.ts';
 
 /** The neighbours of one step, by number, rising. */
@@ -14,7 +17,8 @@ export function storyLinks({ storyEvents, timeline }: RunPage): StepLinks[] {
   storyEvents.forEach((event, i) => {
     if (event >= 0) stepOf.set(event, i);
   });
-  // A bit a step. `near`: the steps from which an event was reached without another between; a story has at most twelve.
+  // A bit a step. `near`: the steps from which an event was reached without another between; a story has at
+  // most twelve.
   const near = new Uint32Array(events.seq.length);
   const causes = storyEvents.map(() => 0);
   const past = storyEvents.map(() => 0);

@@ -1,4 +1,7 @@
-/** The top of the page of a run: what broke, in ten seconds. Bar, verdict, the two observations that do not fit, the command, which build it was. */
+/**
+ * The top of the page of a run: what broke, in ten seconds. Bar, verdict, the two observations that do not
+ * fit, the command, which build it was.
+ */
 import { exact, instant } from '../../words/figures.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { cut, oneLine } from '../../words/visible-text.ts';
@@ -19,7 +22,9 @@ const longAnswer = 18;
 const reasonMax = 160;
 const nameMax = 40;
 
-/** The bar: where this page stands. `campaign`: the address of the campaign's page; null where there is none. */
+/**
+ * The bar: where this page stands. `campaign`: the address of the campaign's page; null where there is none.
+ */
 export function runBarHtml({ about }: RunPage, campaign: string | null): Html {
   const above = campaign === null ? [] : [html`<li><a href="${campaign}">campaign</a></li>`];
   const place = html`<li>${shortName(about.scenario)}</li>

@@ -12,7 +12,10 @@ function without(fault: string, changes: Partial<WithoutFault> = {}): WithoutFau
   return { fault, fromUs: 3_702_000, outcome: 'held', property: null, atUs: null, ...changes };
 }
 
-/** The design's run, reseeded at its steps 3 to 9. The numbers say how many of 20 runs broke, and how many were undecided. */
+/**
+ * The design's run, reseeded at its steps 3 to 9. The numbers say how many of 20 runs broke, and how many
+ * were undecided.
+ */
 function asked(
   violated: readonly number[],
   changes: Partial<WhatIf> = {},

@@ -1,8 +1,10 @@
 /**
- * The run under other circumstances, as the foot of its page tells it: without each fault, and reseeded from instants before the violation.
+ * The run under other circumstances, as the foot of its page tells it: without each fault, and reseeded from
+ * instants before the violation.
  *
- * That a run holds without a fault says little if it also holds with that fault and other random choices. So such a line says how many did.
- * Texts say "other random choices" for "reseeded", because readers of a report need not know the word.
+ * That a run holds without a fault says little if it also holds with that fault and other random choices. So
+ * such a line says how many did. Texts say "other random choices" for "reseeded", because readers of a report
+ * need not know the word.
  */
 import { counted, exact, instant } from '../../words/figures.ts';
 import { cut, oneLine } from '../../words/visible-text.ts';
@@ -128,7 +130,10 @@ function instantsOf(page: RunPage, { instants, runs }: Reseeded): readonly Insta
   });
 }
 
-/** By its step; where no step of the story is left when it had become inevitable, by the instant. Never, only where runs held to the last. */
+/**
+ * By its step; where no step of the story is left when it had become inevitable, by the instant. Never, only
+ * where runs held to the last.
+ */
 function headingOf({ inevitableStep, runs }: Reseeded, instants: readonly Instant[]): string {
   if (inevitableStep !== null) return `Inevitable from step ${inevitableStep}`;
   const first = instants.find(({ inevitable }) => inevitable);
@@ -137,7 +142,10 @@ function headingOf({ inevitableStep, runs }: Reseeded, instants: readonly Instan
   return violated + undecided < runs ? 'Never inevitable' : 'Whether inevitable is undecided';
 }
 
-/** `With other random choices from 13.353 s on, 20 of 20 runs break; from the instant before, 2 of 20 (3 undecided).` */
+/**
+ * `With other random choices from 13.353 s on, 20 of 20 runs
+ * break; from the instant before, 2 of 20 (3 undecided).`
+ */
 function sentenceOf(instants: readonly Instant[], { runs, endsFaults }: Reseeded): string {
   const broken = (one: Instant): string => `${exact(one.violated)} of ${exact(runs)}`;
   const from = instants.findIndex(({ inevitable }) => inevitable);

@@ -1,4 +1,6 @@
-/** Texts of unknown length among marks: the beginning where there is little room, the whole for whoever asks. */
+/**
+ * Texts of unknown length among marks: the beginning where there is little room, the whole for whoever asks.
+ */
 import { exact } from '../../words/figures.ts';
 import { cut, oneLine } from '../../words/visible-text.ts';
 import { html, type Html } from './html.ts';
@@ -8,7 +10,10 @@ export const markMax = 40;
 const wholeMax = 10_000;
 const titleMax = 400;
 
-/** A text in one line of at most 40 characters, with more of it as a tooltip. For places that are drawn many times. */
+/**
+ * A text in one line of at most 40 characters, with more of it as a tooltip. For places that are drawn many
+ * times.
+ */
 export function shortHtml(text: string, max = markMax): Html {
   const line = oneLine(text, max);
   return line === text ? html`${line}` : html`<span title="${cut(text, titleMax)}">${line}</span>`;
@@ -19,7 +24,10 @@ export function nameHtml(name: string, max = markMax): Html {
   return oneLine(name, max) === '' ? html`<span class="note">(no name)</span>` : shortHtml(name, max);
 }
 
-/** A text in one line of at most 40 characters; where that is not all, it opens to the whole (of very long ones, to the first 10,000). */
+/**
+ * A text in one line of at most 40 characters; where that is not all, it opens to the whole (of very long
+ * ones, to the first 10,000).
+ */
 export function wholeHtml(text: string): Html {
   const line = oneLine(text, markMax);
   if (line === text) return html`<code>${line}</code>`;

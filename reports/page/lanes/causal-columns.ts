@@ -1,11 +1,15 @@
 /**
- * The causal scale: a column an event of the causal slice, all at one distance, with the gaps between them labelled. What has a time but no column
- * (the end of a lease, a fault) lies between the columns before and after it.
+ * The causal scale: a column an event of the causal slice, all at one distance, with the gaps between them
+ * labelled. What has a time but no column (the end of a lease, a fault) lies between the columns before and
+ * after it.
  */
 import type { EventTable, RunPage } from '../run-page.ts';
 import { lowerBound, upperBound } from './span-index.ts';
 
-/** The least distance between columns: marks and labels need it. A slice that needs more room scrolls sideways. */
+/**
+ * The least distance between columns: marks and labels need it. A slice that needs more room scrolls
+ * sideways.
+ */
 export const columnMinPx = 24;
 /** More events than these are shown only when asked for. */
 export const shownMax = 60;
@@ -37,8 +41,8 @@ export interface ShownSlice {
 }
 
 /**
- * Picks what is shown of the slice: all where it is asked for or the slice is short, else the nearest of the conflict. Steps of the story are
- * always there: the page steers by them.
+ * Picks what is shown of the slice: all where it is asked for or the slice is short, else the nearest of the
+ * conflict. Steps of the story are always there: the page steers by them.
  * @param conflict place of the event that the verdict is about
  */
 export function shownSlice(
@@ -61,7 +65,10 @@ export function shownSlice(
   };
 }
 
-/** The visible part of a slice. The conflict is the last step of the story, or the end of the slice if that step has no host. */
+/**
+ * The visible part of a slice. The conflict is the last step of the story, or the end of the slice if that
+ * step has no host.
+ */
 export function shownOf({ storyEvents, timeline: { slice } }: RunPage, all: boolean): ShownSlice {
   const last = storyEvents.at(-1) ?? -1;
   return shownSlice(slice, storyEvents, last >= 0 ? last : (slice.at(-1) ?? 0), all);
@@ -80,7 +87,10 @@ export function columnsOf(events: EventTable, shown: readonly number[], width: n
   };
 }
 
-/** Where an instant lies. Of columns of one instant it is that of this host, where it has one. Before the first and after the last: at the edges. */
+/**
+ * Where an instant lies. Of columns of one instant it is that of this host, where it has one. Before the
+ * first and after the last: at the edges.
+ */
 export function xOfTime(columns: CausalColumns, us: number, host = -1): number {
   const { atUs, hosts, pitch, left, width } = columns;
   const low = lowerBound(atUs, us);

@@ -2,7 +2,10 @@
 import type { Timeline } from '../run-page.ts';
 import { lowerBound } from './span-index.ts';
 
-/** All that happened before an event, and itself: 1 by place. Causes come earlier in the table, so that one walk back finds them. */
+/**
+ * All that happened before an event, and itself: 1 by place. Causes come earlier in the table, so that one
+ * walk back finds them.
+ */
 export function pastOf({ events, messages }: Timeline, event: number): Uint8Array {
   const past = new Uint8Array(events.seq.length);
   if (event < 0 || event >= past.length) return past;
@@ -18,7 +21,10 @@ export function pastOf({ events, messages }: Timeline, event: number): Uint8Arra
   return past;
 }
 
-/** By host the last event of a past: what it did up to there belongs to it, as the past of one host has no holes. -1: nothing. */
+/**
+ * By host the last event of a past: what it did up to there belongs to it, as the past of one host has no
+ * holes. -1: nothing.
+ */
 export function frontierOf({ events }: Timeline, past: Uint8Array, hosts: number): Int32Array {
   const last = new Int32Array(hosts).fill(-1);
   for (let at = 0; at < past.length; at += 1) {
@@ -33,7 +39,10 @@ export class EventIndex {
   readonly #timeline: Timeline;
   readonly #byHost: readonly Int32Array[];
   readonly #times: readonly Float64Array[];
-  /** A list of messages by sender: the first of an event, the next after a message. A Map of lists would take long for 200,000. */
+  /**
+   * A list of messages by sender: the first of an event, the next after a message. A Map of lists would take
+   * long for 200,000.
+   */
   readonly #firstSent: Int32Array;
   readonly #nextSent: Int32Array;
   readonly #next: Int32Array;
@@ -71,7 +80,10 @@ export class EventIndex {
     return this.#byHost[host]![after <= before ? i : i - 1]!;
   }
 
-  /** The causes of an event: the one before it on its host, and the sender of the message that it received; -1: none. */
+  /**
+   * The causes of an event: the one before it on its host, and the sender of the message that it
+   * received; -1: none.
+   */
   causes(event: number): { readonly previous: number; readonly sender: number } {
     const { events, messages } = this.#timeline;
     const message = events.message[event] ?? -1;

@@ -1,6 +1,7 @@
 /**
- * Cut links that make no wall: one way only, or between hosts that a third one still reaches. Each stands at one of its ends, so that few nodes have a mark:
- * a node that nobody hears has one, not all who do not hear it.
+ * Cut links that make no wall: one way only, or between hosts that a third one still reaches. Each stands at
+ * one of its ends, so that few nodes have a mark: a node that nobody hears has one, not all who do not hear
+ * it.
  */
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import type { FaultSpan, RunAbout } from '../run-page.ts';

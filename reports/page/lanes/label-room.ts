@@ -23,7 +23,10 @@ export function freeRuns(
   return runs;
 }
 
-/** Chooses places that do not touch: first the required ones, then from left to right those that are far enough from all chosen ones. */
+/**
+ * Chooses places that do not touch: first the required ones, then from left to right those that are far
+ * enough from all chosen ones.
+ */
 export function standingApart<Place extends { readonly x: number }>(
   places: readonly Place[],
   leastPx: number,
@@ -35,7 +38,10 @@ export function standingApart<Place extends { readonly x: number }>(
   return shown;
 }
 
-/** The middle for a box of this half width, as near as can be to the middle of a stretch where it touches no mark; null where there is none. */
+/**
+ * The middle for a box of this half width, as near as can be to the middle of a stretch where it touches no
+ * mark; null where there is none.
+ */
 export function boxMiddle(from: number, to: number, half: number, marks: readonly MarkRoom[]): number | null {
   const middle = (from + to) / 2;
   const places = freeRuns(from, to, marks)

@@ -1,6 +1,7 @@
 /**
- * Which lanes there are, and in what order: a page shows what its story is about, not all that a run had. Nodes are ordered so that the partition in
- * view is one straight wall; of more than nine nodes those of the story stay, and the rest share one lane of density.
+ * Which lanes there are, and in what order: a page shows what its story is about, not all that a run had.
+ * Nodes are ordered so that the partition in view is one straight wall; of more than nine nodes those of the
+ * story stay, and the rest share one lane of density.
  */
 import { hostName } from '../../../properties/run/hosts.ts';
 import { shownOf } from './causal-columns.ts';
@@ -36,7 +37,8 @@ export interface LaneChoice {
 
 /**
  * Chooses lanes.
- * @param wanted words of the search: a host or an object of such a name has a lane even where the story does not name it
+ * @param wanted words of the search: a host or an object of such a name has a lane even where the story does
+ *   not name it
  */
 export function chooseLanes(page: RunPage, wanted: readonly string[] = []): LaneChoice {
   const { timeline, about } = page;
@@ -106,7 +108,10 @@ function heaviest(hosts: readonly number[], weights: Float64Array, max: number):
   return ranked.slice(0, max).sort((a, b) => a - b);
 }
 
-/** How long a partition's wall is drawn: columns of the causal slice, in which seconds may be one gap; of a run without a slice, microseconds. */
+/**
+ * How long a partition's wall is drawn: columns of the causal slice, in which seconds may be one gap; of a
+ * run without a slice, microseconds.
+ */
 function wallLength(page: RunPage): (fault: FaultSpan) => number {
   const { timeline } = page;
   const { slice, events } = timeline;
@@ -133,7 +138,9 @@ function partitionsOf(
     .slice(0, partitionsMax);
 }
 
-/** The group of the entry that the verdict is about; else of the first object, else the first that has roles. */
+/**
+ * The group of the entry that the verdict is about; else of the first object, else the first that has roles.
+ */
 function groupOf({ log, locks, barriers, keys, roles }: Timeline): number {
   if (log.violating > 0) return log.violatingGroup;
   const accused = keys.find((key) => key.values.some((value) => value.violating));
@@ -181,7 +188,10 @@ function chooseObjects(
   };
 }
 
-/** Places of those that score, the best ones, rising. Where some are accused or asked for, what merely changed meanwhile is left out but for one. */
+/**
+ * Places of those that score, the best ones, rising. Where some are accused or asked for, what merely changed
+ * meanwhile is left out but for one.
+ */
 function best(scores: readonly number[], max: number): number[] {
   const ranked = [...scores.keys()]
     .filter((place) => scores[place]! > 0)

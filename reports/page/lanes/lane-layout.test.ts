@@ -31,7 +31,8 @@ function laid(run: Partial<TestRun>, wanted: readonly string[] = []) {
 }
 
 test('nodes are ordered for the visible partitions: in the causal slice, ten seconds may be one gap', () => {
-  // First {0} is separated from the others, then {1, 2} with two events of the slice, and a minute later {3} with six.
+  // First {0} is separated from the others, then {1, 2} with two events of the slice, and a minute later {3}
+  // with six.
   const at = [0, 60_000_000, 60_001_000, 60_002_000, 60_003_000, 60_004_000, 60_005_000, 60_006_000];
   const run = {
     servers: 4,

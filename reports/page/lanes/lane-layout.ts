@@ -1,4 +1,7 @@
-/** Places the lanes one below the other, each kind with its own height, and walls between nodes that a partition separates. */
+/**
+ * Places the lanes one below the other, each kind with its own height, and walls between nodes that a
+ * partition separates.
+ */
 import { hostName } from '../../../properties/run/hosts.ts';
 import { sliceTimes, type LaneChoice } from './lane-choice.ts';
 import { parts } from './node-order.ts';
@@ -11,7 +14,10 @@ export function isNarrow(width: number): boolean {
   return width < 600;
 }
 
-/** Width of the labels' column, which stays while lanes scroll. On a narrow page, it is as wide as the longest name. */
+/**
+ * Width of the labels' column, which stays while lanes scroll. On a narrow page, it is as wide as the longest
+ * name.
+ */
 export function labelsWidth(width: number, { about }: Pick<RunPage, 'about'>): number {
   if (!isNarrow(width)) return labels.most;
   const names = Array.from({ length: about.hosts }, (_, host) => hostName(host, about).length);
@@ -125,7 +131,10 @@ export function faultRowY(lane: Lane, row: number): number {
   return lane.y + faultRowPx * (row + 0.5);
 }
 
-/** The clients whose belief is shown: first those that used a token of the verdict, then the last believers. Ordered by host. */
+/**
+ * The clients whose belief is shown: first those that used a token of the verdict, then the last believers.
+ * Ordered by host.
+ */
 function believersOf({ timeline: { operations } }: RunPage, { beliefs }: LockLane): number[] {
   const accused = new Set(operations.violating.map((place) => operations.token[place]!));
   const ranked = [...beliefs].sort(
@@ -135,7 +144,10 @@ function believersOf({ timeline: { operations } }: RunPage, { beliefs }: LockLan
   return hosts.slice(0, believersMax).sort((a, b) => a - b);
 }
 
-/** How many rows a client's operations need, near the slice. What is in higher rows than these is not drawn one by one: the last row sums it up. */
+/**
+ * How many rows a client's operations need, near the slice. What is in higher rows than these is not drawn
+ * one by one: the last row sums it up.
+ */
 function clientRows({ timeline }: RunPage): ReadonlyMap<number, number> {
   const { operations } = timeline;
   const { fromUs, toUs } = sliceTimes(timeline);
@@ -161,7 +173,10 @@ export function isSummed(row: number): boolean {
   return row === clientRowsMax - 1;
 }
 
-/** Gives each fault the first row that is free at its beginning. They stand in the order of their beginnings there. */
+/**
+ * Gives each fault the first row that is free at its beginning. They stand in the order of their beginnings
+ * there.
+ */
 function packFaults({ timeline: { faults } }: RunPage): ReadonlyMap<number, number> {
   const rows = new Map<number, number>();
   const busyUntil: number[] = [];
@@ -203,7 +218,10 @@ export function laneAt({ lanes }: LaneLayout, y: number): Lane | null {
   return lanes.find((lane) => y >= lane.y && y < lane.y + lane.height) ?? null;
 }
 
-/** The lane where a host's messages leave and arrive: its own, or for a server without one that of the folded; null where it has none. */
+/**
+ * The lane where a host's messages leave and arrive: its own, or for a server without one that of the folded;
+ * null where it has none.
+ */
 export function laneOfHost({ lanes }: LaneLayout, host: number, servers: number): Lane | null {
   const own = lanes.find((lane) => lane.host === host && (lane.kind === 'node' || lane.kind === 'client'));
   return own ?? (host < servers ? (lanes.find((lane) => lane.kind === 'folded') ?? null) : null);

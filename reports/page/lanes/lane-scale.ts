@@ -1,4 +1,7 @@
-/** From time and events to places across the lanes, and back: the causal scale or that of real time, scrolled or zoomed as the page just shows it. */
+/**
+ * From time and events to places across the lanes, and back: the causal scale or that of real time, scrolled
+ * or zoomed as the page just shows it.
+ */
 import { columnOf, timeAt, xOfTime, type CausalColumns } from './causal-columns.ts';
 import type { RunPage } from '../run-page.ts';
 
@@ -22,7 +25,8 @@ export function causalScale(columns: CausalColumns, scrolled: number, width: num
   return {
     kind: 'causal',
     width,
-    // Spans that end before the first column or begin after the last one are not shown. Others are cut at the edges.
+    // Spans that end before the first column or begin after the last one are not shown. Others are cut at the
+    // edges.
     fromUs: timeAt(columns, scrolled),
     toUs: timeAt(columns, scrolled + width),
     stepUs: 0,
@@ -35,7 +39,10 @@ export function causalScale(columns: CausalColumns, scrolled: number, width: num
   };
 }
 
-/** How much time the lanes of real time show at most: a little more than the run, as a conflict that ended it would stand on the very edge. */
+/**
+ * How much time the lanes of real time show at most: a little more than the run, as a conflict that ended it
+ * would stand on the very edge.
+ */
 export function timeSpan({ about }: RunPage): number {
   return Math.max(1, about.untilUs * 1.02);
 }

@@ -1,4 +1,7 @@
-/** The lanes in words, for who does not see them: each lane with what is on it at the cursor, and what the cursor's event received and sent. */
+/**
+ * The lanes in words, for who does not see them: each lane with what is on it at the cursor, and what the
+ * cursor's event received and sent.
+ */
 import { arrivedBy } from '../../../properties/run/barrier-history.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { instant } from '../../words/figures.ts';
@@ -137,7 +140,10 @@ function cutFrom({ about }: RunPage, fault: FaultSpan, host: number): readonly s
     .map((mark) => formatCut(mark, about));
 }
 
-/** Operations of a client that go on at an instant, what was asked last first: those that never ended stay for the rest of the run. */
+/**
+ * Operations of a client that go on at an instant, what was asked last first: those that never ended stay for
+ * the rest of the run.
+ */
 function operationsAt({ timeline: { operations } }: RunPage, host: number, us: number): string[] {
   const { asked, words, outcome, fromUs, toUs } = operations;
   const found: string[] = [];

@@ -58,7 +58,10 @@ function eventLine({ timeline, about }: RunPage, place: number): string {
   return `${host}: ${events.texts[place] ?? `${kind}${received}`}, ${instant(events.atUs[place]!)}`;
 }
 
-/** The details of a mark, with a button for each event that it links to (`data-event` has its place); of an object, how it stands at an instant. */
+/**
+ * The details of a mark, with a button for each event that it links to (`data-event` has its place); of an
+ * object, how it stands at an instant.
+ */
 export function markDetails(page: RunPage, index: EventIndex, mark: Mark, atUs: number): Html {
   const { timeline } = page;
   const line = html`<p>${cut(markLine(page, mark), textMax)}</p>`;

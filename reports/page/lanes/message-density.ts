@@ -1,4 +1,7 @@
-/** How many messages were sent in a stretch of time, of all there were: of the table one by one, outside of it by the bins that the run was summed up in. */
+/**
+ * How many messages were sent in a stretch of time, of all there were: of the table one by one, outside of it
+ * by the bins that the run was summed up in.
+ */
 import type { Timeline } from '../run-page.ts';
 import { lowerBound } from './span-index.ts';
 
@@ -16,7 +19,10 @@ export class MessageDensity {
     bins.forEach((count, i) => (this.#sums[i + 1] = this.#sums[i]! + count));
   }
 
-  /** Messages from one instant up to, but not at, another; those of bins in the share of the bin that lies there. */
+  /**
+   * Messages from one instant up to, but not at, another; those of bins in the share of the bin that lies
+   * there.
+   */
   count(fromUs: number, toUs: number): number {
     const table = lowerBound(this.#sent, toUs) - lowerBound(this.#sent, fromUs);
     return table + this.#summed(toUs) - this.#summed(fromUs);

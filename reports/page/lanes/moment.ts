@@ -1,4 +1,7 @@
-/** A moment of a run as the fragment of an address: `#t=15.255012&sel=e:14`. What is written is read as the same moment again. */
+/**
+ * A moment of a run as the fragment of an address: `#t=15.255012&sel=e:14`. What is written is read as the
+ * same moment again.
+ */
 import { upperBound } from './span-index.ts';
 import type { RunPage } from '../run-page.ts';
 import { selectionOf, selectionText } from './selection.ts';
@@ -27,7 +30,10 @@ export function eventOfStep({ storyEvents, story, timeline }: RunPage, step: num
   return Math.max(0, upperBound(timeline.events.seq, seq) - 1);
 }
 
-/** The fragment of a moment, without `#`. The time says it; where several events share it, the number of the event and its host as well. */
+/**
+ * The fragment of a moment, without `#`. The time says it; where several events share it, the number of the
+ * event and its host as well.
+ */
 export function fragmentOf(page: RunPage, moment: Moment): string {
   const { events } = page.timeline;
   const us = moment.step > 0 ? page.story[moment.step - 1]!.at : (events.atUs[moment.event] ?? 0);
@@ -43,7 +49,10 @@ export function fragmentOf(page: RunPage, moment: Moment): string {
   return (enough ?? time + seq + host) + selected;
 }
 
-/** The moment that a fragment names; null where it names none. A step of the story at that very time goes before other events. */
+/**
+ * The moment that a fragment names; null where it names none. A step of the story at that very time goes
+ * before other events.
+ */
 export function momentOf(page: RunPage, fragment: string): Moment | null {
   const asked = new URLSearchParams(fragment);
   const seconds = asked.get('t') ?? '';
@@ -58,7 +67,10 @@ export function momentOf(page: RunPage, fragment: string): Moment | null {
   return { event, step: page.storyEvents.indexOf(event) + 1, selected: kept };
 }
 
-/** The last event at or before a time; of those at one time the one of this number, and of this host, if there is one. */
+/**
+ * The last event at or before a time; of those at one time the one of this number, and of this host, if there
+ * is one.
+ */
 function eventAt({ timeline }: RunPage, us: number, seq: string | null, host: string | null): number {
   const { events } = timeline;
   const last = Math.max(0, upperBound(events.atUs, us) - 1);

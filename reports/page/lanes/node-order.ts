@@ -1,6 +1,7 @@
 /**
- * The order of node lanes in which partitions are the fewest walls: a path through all nodes, where a step between two that a partition parts costs
- * what that partition weighs. Exact, by Held and Karp ("A Dynamic Programming Approach to Sequencing Problems", 1962): the page shows at most nine nodes.
+ * The order of node lanes in which partitions are the fewest walls: a path through all nodes, where a step
+ * between two that a partition parts costs what that partition weighs. Exact, by Held and Karp ("A Dynamic
+ * Programming Approach to Sequencing Problems", 1962): the page shows at most nine nodes.
  */
 
 /** Sides of a partition, and how much a wall less is worth. */
@@ -10,7 +11,10 @@ export interface WeighedPartition {
   readonly weight: number;
 }
 
-/** Whether a partition parts two hosts: both are on some side, and no side holds both (a bridge stands on two sides). */
+/**
+ * Whether a partition parts two hosts: both are on some side, and no side holds both (a bridge stands on two
+ * sides).
+ */
 export function parts(sides: readonly (readonly number[])[], a: number, b: number): boolean {
   let knowsA = false;
   let knowsB = false;

@@ -1,6 +1,7 @@
 /**
- * The selection of a page: `e:PLACE` an event, `m:PLACE` a message, `o:PLACE` an operation, `l:NAME`, `b:NAME`, `k:NAME` a lock, barrier or key. Names may hold
- * any characters. Those that URLs and attributes cannot carry are left out, and the object is found by the rest.
+ * The selection of a page: `e:PLACE` an event, `m:PLACE` a message, `o:PLACE` an operation, `l:NAME`,
+ * `b:NAME`, `k:NAME` a lock, barrier or key. Names may hold any characters. Those that URLs and attributes
+ * cannot carry are left out, and the object is found by the rest.
  */
 import { visible } from '../../words/visible-text.ts';
 import type { RunPage } from '../run-page.ts';
@@ -31,7 +32,10 @@ export function markOf(page: RunPage, selected: string | null): Mark | null {
   return selected === null ? null : found(page, selected, (name) => name);
 }
 
-/** A selection as a text that an address and an attribute can carry: half a character, of which a name may consist, would throw in `encodeURIComponent`. */
+/**
+ * A selection as a text that an address and an attribute can carry: half a character, of which a name may
+ * consist, would throw in `encodeURIComponent`.
+ */
 export function selectionText(selected: string): string {
   return visible(selected);
 }

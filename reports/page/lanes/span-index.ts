@@ -1,7 +1,8 @@
 /**
- * Finds the spans of time that a window touches, out of hundreds of thousands, for each frame of a pan. Spans are kept by the power of four below
- * which their length lies, sorted by their beginning: of each such class, those that touch a window begin within it or at most the class's
- * length before it. One pause of an hour so costs nothing among messages of milliseconds.
+ * Finds the spans of time that a window touches, out of hundreds of thousands, for each frame of a pan. Spans
+ * are kept by the power of four below which their length lies, sorted by their beginning: of each such class,
+ * those that touch a window begin within it or at most the class's length before it. One pause of an hour so
+ * costs nothing among messages of milliseconds.
  */
 
 /** One class: places of spans by their beginning. */
@@ -49,7 +50,10 @@ export class SpanIndex {
     return { longest, places: Int32Array.from(list), from: Float64Array.from(list, (p) => from[p]!) };
   }
 
-  /** Calls `see` with each span that touches the window, ends included; of one class in the order of their beginnings. */
+  /**
+   * Calls `see` with each span that touches the window, ends included; of one class in the order of their
+   * beginnings.
+   */
   visit(fromUs: number, toUs: number, see: (place: number) => void): void {
     for (const { longest, places, from } of this.#classes) {
       for (let i = lowerBound(from, fromUs - longest); i < places.length && from[i]! <= toUs; i += 1) {
@@ -60,8 +64,9 @@ export class SpanIndex {
   }
 
   /**
-   * Like `visit`, but of those that are shorter than a step at most one a step: what a pixel cannot show apart is not drawn twice. Its cost is bounded by
-   * steps in the window, and by those longer than a quarter of one.
+   * Like `visit`, but of those that are shorter than a step at most one a step: what a pixel cannot show
+   * apart is not drawn twice. Its cost is bounded by steps in the window, and by those longer than a quarter
+   * of one.
    */
   thin(fromUs: number, toUs: number, stepUs: number, see: (place: number) => void): void {
     for (const { longest, places, from } of this.#classes) {

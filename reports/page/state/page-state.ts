@@ -1,9 +1,10 @@
 /**
- * The state at the cursor: the role and the end of the log of every server, and the value of every lock, barrier and key. `state-at.ts` makes it from
- * a page and an event; `state-html.ts` and `object-html.ts` draw it.
+ * The state at the cursor: the role and the end of the log of every server, and the value of every lock,
+ * barrier and key. `state-at.ts` makes it from a page and an event; `state-html.ts` and `object-html.ts` draw
+ * it.
  *
- * It is the state after the event. A value that changed stands beside what it was at the stop before: the step of the story, or the event of the slice,
- * from which a person comes there.
+ * It is the state after the event. A value that changed stands beside what it was at the stop before: the
+ * step of the story, or the event of the slice, from which a person comes there.
  */
 import type { Holding } from '../../../properties/run/lock-history.ts';
 import type { BarrierLane, KeyLane, LockLane } from '../run-page.ts';
@@ -47,7 +48,10 @@ export interface NodeState {
   readonly term: Changing<number>;
   /** The last index that it knows to be committed; 0: none. */
   readonly commit: Changing<number>;
-  /** By place in `columns`; null where its log has no such entry, or the entry went into a snapshot and its term is not known. */
+  /**
+   * By place in `columns`; null where its log has no such entry, or the entry went into a snapshot and its
+   * term is not known.
+   */
   readonly log: readonly (LogCell | null)[];
 }
 
@@ -72,7 +76,10 @@ export type HeldToken = Pick<Holding, 'token' | 'nth' | 'holder' | 'host'>;
 export interface LockState extends StateOf<LockLane> {
   /** Null: it is free. */
   readonly holding: Changing<HeldToken | null>;
-  /** The rest of the lease in microseconds; null if the lock is free or its lease is not known. Negative: it is over. */
+  /**
+   * The rest of the lease in microseconds; null if the lock is free or its lease is not known. Negative: it
+   * is over.
+   */
   readonly leaseLeftUs: number | null;
   /** How long the lease had when it was granted or last renewed; null as above. */
   readonly ttlUs: number | null;

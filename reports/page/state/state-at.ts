@@ -1,6 +1,7 @@
 /**
- * The state of a run after an event of its page: servers with the ends of their logs, locks, barriers, keys, and what each was before. What a page
- * needs for that is indexed once, when it is first asked, so that a key press takes a few milliseconds on the longest run.
+ * The state of a run after an event of its page: servers with the ends of their logs, locks, barriers, keys,
+ * and what each was before. What a page needs for that is indexed once, when it is first asked, so that a key
+ * press takes a few milliseconds on the longest run.
  */
 import { group } from 'd3-array';
 import { countWhile } from '../../../properties/run/run-record.ts';
@@ -27,7 +28,8 @@ const indexes = new WeakMap<RunPage, PageIndex>();
 /**
  * The state after an event.
  * @param event place in `timeline.events`
- * @param since place of the event that values are compared with: by default the step of the story, or of the slice, before it, where it is one itself
+ * @param since place of the event that values are compared with: by default the step of the story, or of the
+ *   slice, before it, where it is one itself
  * @param chosen group of replicas; by default the one that the verdict is about, else the first
  */
 export function stateAt(
@@ -59,8 +61,10 @@ export function stateAt(
 }
 
 /**
- * The event that a person came from: the story's step before it, else the slice's, else the event before. -1 where there is none.
- * @param step of the story, where the cursor is on one: it may share its event with the step before, if no host did it
+ * The event that a person came from: the story's step before it, else the slice's, else the event before. -1
+ * where there is none.
+ * @param step of the story, where the cursor is on one: it may share its event with the step before, if no
+ *   host did it
  */
 export function stopBefore(page: RunPage, event: number, step = 0): number {
   if (step > 1) return eventOfStep(page, step - 1);
@@ -87,7 +91,10 @@ function indexOf(page: RunPage): PageIndex {
   return index;
 }
 
-/** Indexes up to the end of the longest log; where the verdict is about one that lies further back, round that. */
+/**
+ * Indexes up to the end of the longest log; where the verdict is about one that lies further back, round
+ * that.
+ */
 function columnsOf({ timeline: { log } }: RunPage, logs: readonly ServerLog[], group: number): LogColumn[] {
   const last = Math.max(0, ...logs.filter((one) => one.group === group).map((one) => one.last));
   let to = last;

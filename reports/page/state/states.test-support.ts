@@ -102,7 +102,10 @@ export const hostileTexts: readonly string[] = [
   '`'.repeat(5_000),
 ];
 
-/** A campaign with the hostile text as every name and message: held properties, violations, searches and problems. */
+/**
+ * A campaign with the hostile text as every name and message: held properties, violations, searches and
+ * problems.
+ */
 export function hostileCampaign(text: string): CampaignTally {
   const finding: Finding = {
     property: text,

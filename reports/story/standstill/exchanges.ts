@@ -1,4 +1,6 @@
-/** Messages between servers during a part of a run: what was sent, whether it arrived, and what was answered. */
+/**
+ * Messages between servers during a part of a run: what was sent, whether it arrived, and what was answered.
+ */
 import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { deliveryOf } from '../../words/event-text.ts';
@@ -74,7 +76,10 @@ export function exchangesOf(
   return found;
 }
 
-/** The first answer after a message arrived; undefined: there was none. Answers have the label of their question, and `Reply`. */
+/**
+ * The first answer after a message arrived; undefined: there was none. Answers have the label of their
+ * question, and `Reply`.
+ */
 export function answerTo(exchanges: readonly Sent[], { from, to, label, received }: Sent): Sent | undefined {
   if (received < 0) return undefined;
   return exchanges.find(

@@ -1,4 +1,7 @@
-/** Explains why there was no leader: the last candidate that lost, the server that refused its vote, and the entry that the candidate lacked. */
+/**
+ * Explains why there was no leader: the last candidate that lost, the server that refused its vote, and the
+ * entry that the candidate lacked.
+ */
 import { numberOf } from '../../../properties/run/fields.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { formatObservation } from '../../words/observation-words.ts';
@@ -11,7 +14,10 @@ interface LogEnd {
   readonly term: number;
 }
 
-/** Finds the last candidacy that failed because a voter had a longer log. Returns the entry, the candidacy and the refusal. */
+/**
+ * Finds the last candidacy that failed because a voter had a longer log. Returns the entry, the candidacy and
+ * the refusal.
+ */
 export function refusedCandidacy(record: RunRecord, until: number): Candidate[] {
   const { observations, steps, messages } = record;
   const elected = new Set<number>();

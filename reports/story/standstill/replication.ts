@@ -1,4 +1,7 @@
-/** With a leader: what it sent to followers that lack entries, what they answered, and which requests it refused. */
+/**
+ * With a leader: what it sent to followers that lack entries, what they answered, and which requests it
+ * refused.
+ */
 import { numberOf, textOf } from '../../../properties/run/fields.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { logStatesOf } from '../../../properties/run/log-states.ts';
@@ -16,7 +19,10 @@ import {
 
 const bringEntries = new Set(['append', 'snapshotChunk']);
 
-/** The followers that lack entries of the leader, or that it does not hear; those with the shortest logs first. */
+/**
+ * The followers that lack entries of the leader, or that it does not hear; those with the shortest logs
+ * first.
+ */
 export function followersBehind({ record, exchanges, until, group }: Standstill, leader: number): number[] {
   const logs = logStatesOf(record).at(until);
   const lastOf = (host: number): number => logs.get(`${host} ${group ?? 0}`)?.last ?? 0;
@@ -84,7 +90,10 @@ function noEntriesSince(
   ];
 }
 
-/** The last request of the waiting client that the leader refused, and how much of the leader's log was committed. */
+/**
+ * The last request of the waiting client that the leader refused, and how much of the leader's log was
+ * committed.
+ */
 export function requestsRefused(
   { record, past, fromUs, until, group }: Standstill,
   leader: number,

@@ -1,6 +1,7 @@
 /**
- * Why a group of replicas went no further: what the leader sent to those that did not follow, and what they answered; without a leader, who asked for
- * votes, and what the others answered. Such a violation has no wrong step, so its story tells what was repeated in vain.
+ * Why a group of replicas went no further: what the leader sent to those that did not follow, and what they
+ * answered; without a leader, who asked for votes, and what the others answered. Such a violation has no
+ * wrong step, so its story tells what was repeated in vain.
  */
 import { numberOf, textOf } from '../../../properties/run/fields.ts';
 import { roleSpans } from '../../../properties/run/roles.ts';

@@ -1,4 +1,7 @@
-/** Histories of locks and barriers, recorded by clients of a simulated cluster. They do not contain log places, which only a simulation knows, so the checker has to search. */
+/**
+ * Histories of locks and barriers, recorded by clients of a simulated cluster. They do not contain log
+ * places, which only a simulation knows, so the checker has to search.
+ */
 import { HistoryRecorder } from '../../../properties/history/history.ts';
 import { checkLinearizable, modelNamed } from '../../../properties/index.ts';
 import type { Operation } from '../../../properties/index.ts';
@@ -75,7 +78,10 @@ function pairs(): Workload {
   };
 }
 
-/** A complete run of that length. Cut off at a number of operations, the history would have open operations at its end. */
+/**
+ * A complete run of that length. Cut off at a number of operations, the history would have open operations at
+ * its end.
+ */
 function historyOf(name: string, workload: Workload, durationMs: number): readonly Operation[] {
   let history: readonly Operation[] = [];
   const recording: Property = {

@@ -1,8 +1,9 @@
 /**
- * Measures the time for judging recorded histories of real systems, without reading the files; also with one technique of the search switched off.
+ * Measures the time for judging recorded histories of real systems, without reading the files; also with one
+ * technique of the search switched off.
  *
- * The folder has a file `verdicts.tsv` with a heading and a line for each history: file, `true` or `false` (whether it is linearizable), and the microseconds that another
- * checker took.
+ * The folder has a file `verdicts.tsv` with a heading and a line for each history: file, `true` or `false`
+ * (whether it is linearizable), and the microseconds that another checker took.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -89,7 +90,8 @@ function recordedIn(folder: string): readonly Recorded[] {
 
 /**
  * The repository has no histories of others, so its tests cannot check these.
- * @throws Error if the public checker gives another verdict, or Porcupine's text is not written as it was read
+ * @throws Error if the public checker gives another verdict, or Porcupine's text is not written as it was
+ *   read
  */
 function verify(folder: string, { file, format, model, operations, isLinearizable }: Recorded): void {
   const { verdict } = checkLinearizable(model, operations);

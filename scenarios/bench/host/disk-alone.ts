@@ -1,4 +1,7 @@
-/** Measures fsyncs per second of the disk alone: one after the other, on a file that grows by the size of one record each time, like a log. */
+/**
+ * Measures fsyncs per second of the disk alone: one after the other, on a file that grows by the size of one
+ * record each time, like a log.
+ */
 import { closeSync, fsyncSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { sized } from '../section.ts';

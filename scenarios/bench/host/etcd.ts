@@ -1,6 +1,7 @@
 /**
- * Three members of etcd on loopback under the same load, for comparison, if `etcd` is installed. The clients send their writes to the JSON gateway of the leader, each over one
- * persistent connection. The gateway and Node's HTTP client are slower than etcd's own gRPC clients, so the figure is a lower bound for etcd.
+ * Three members of etcd on loopback under the same load, for comparison, if `etcd` is installed. The clients
+ * send their writes to the JSON gateway of the leader, each over one persistent connection. The gateway and
+ * Node's HTTP client are slower than etcd's own gRPC clients, so the figure is a lower bound for etcd.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';

@@ -30,7 +30,8 @@ export class HostGroup implements LoadedSystem {
   }
 
   /**
-   * Starts the processes in their own process group, so that Ctrl-C for the benchmark does not kill them under load. They end when the benchmark ends.
+   * Starts the processes in their own process group, so that Ctrl-C for the benchmark does not kill them
+   * under load. They end when the benchmark ends.
    * @param folder an empty folder; the caller removes it
    */
   static async start(folder: string): Promise<HostGroup> {

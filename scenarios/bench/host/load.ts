@@ -17,7 +17,8 @@ export interface DriveOptions {
 
 /**
  * Runs the clients for some time after a warm-up, and at least until one write is acknowledged.
- * @param write one write of client i. It rejects if the write is not acknowledged, and `drive` rejects with the same error
+ * @param write one write of client i. It rejects if the write is not acknowledged, and `drive` rejects with
+ *   the same error
  */
 export async function drive(
   clients: number,
@@ -45,7 +46,8 @@ export async function drive(
     await onMeasured('begins');
     measuring = true;
     const startedMs = performance.now();
-    // If the disk stalls, one write can take longer than the whole window. Then measure until there is a result.
+    // If the disk stalls, one write can take longer than the whole window. Then measure until there is a
+    // result.
     do await wait(forMs);
     while (tookMs.length === 0 && stop?.aborted !== true);
     measuring = false;

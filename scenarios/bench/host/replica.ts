@@ -1,4 +1,7 @@
-/** Runs a replica as a process for the benchmark, like `stormglass serve`. It also reports the number of fsyncs and the leader to its parent. */
+/**
+ * Runs a replica as a process for the benchmark, like `stormglass serve`. It also reports the number of
+ * fsyncs and the leader to its parent.
+ */
 import { FileDisk, startReplica } from '../../../core/host/index.ts';
 
 /** The answer to any message. */

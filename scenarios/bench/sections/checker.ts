@@ -1,4 +1,7 @@
-/** The checker for linearizability. Each history is judged in a process of its own, because the memory that a process has used never gets less. */
+/**
+ * The checker for linearizability. Each history is judged in a process of its own, because the memory that a
+ * process has used never gets less.
+ */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { mean, sum, transpose } from 'd3-array';

@@ -1,10 +1,12 @@
 /**
  * Measures the cost of the checkers in two ways.
  *
- * - *All together:* the same seeds of coordination-chaos with all checkers, and with only the one for thrown errors. Checkers only observe, so the runs must have the
- *   same hashes.
- * - *Each group:* the cost of one group is smaller than the noise between two runs, and groups share data. So the run with all checkers is profiled, and a sample counts
- *   for the checker on its stack. Garbage collection and cache misses that checkers cause elsewhere are not included, so the groups add up to less than the total.
+ * - *All together:* the same seeds of coordination-chaos with all checkers, and with only the one for thrown
+ *   errors. Checkers only observe, so the runs must have the same hashes.
+ * - *Each group:* the cost of one group is smaller than the noise between two runs, and groups share data. So
+ *   the run with all checkers is profiled, and a sample counts for the checker on its stack. Garbage
+ *   collection and cache misses that checkers cause elsewhere are not included, so the groups add up to less
+ *   than the total.
  */
 import { processAlive } from '../../../properties/index.ts';
 import { coordinationChaosLasting } from '../../raft/catalogue/coordination-chaos.ts';

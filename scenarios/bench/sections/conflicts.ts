@@ -1,6 +1,8 @@
 /**
- * Measures conflicts under each strategy without a simulated world, with three replicas in memory. Two actors write to a key with the same context, so the second write
- * is concurrent with the first. If the strategy keeps both values, the application's write that replaces them is included: a conflict is resolved when one value remains.
+ * Measures conflicts under each strategy without a simulated world, with three replicas in memory. Two actors
+ * write to a key with the same context, so the second write is concurrent with the first. If the strategy
+ * keeps both values, the application's write that replaces them is included: a conflict is resolved when one
+ * value remains.
  */
 import type { Operation } from '../../../core/machine/operations.ts';
 import type { RegisterValue } from '../../../core/machine/registers/registers.ts';

@@ -1,5 +1,6 @@
 /**
- * The world of catalogue/coordination-chaos.ts, with the seeds and lengths of standard-chaos. The figures are void if it did too little.
+ * The world of catalogue/coordination-chaos.ts, with the seeds and lengths of standard-chaos. The figures are
+ * void if it did too little.
  */
 import { coordinationChaosLasting } from '../../raft/catalogue/coordination-chaos.ts';
 import { perVirtualSecond, runSeeds, violationsOf } from '../pass.ts';

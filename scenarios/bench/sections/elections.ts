@@ -1,8 +1,10 @@
 /**
- * Measures the time to elect a leader. All times are virtual and decided by seeds, so the figures are the same on every machine.
+ * Measures the time to elect a leader. All times are virtual and decided by seeds, so the figures are the
+ * same on every machine.
  *
- * Network and disks are those of standard-chaos (0.3–1 ms with a tail of 2 % up to 20 ms more, 1 % loss, 1 % duplicates; fsyncs of 0.1–1 ms). Clocks drift within 1 %.
- * There are no clients. All servers start at 0. About two seconds later, at a time drawn within one heartbeat, the leader crashes and stays down.
+ * Network and disks are those of standard-chaos (0.3–1 ms with a tail of 2 % up to 20 ms more, 1 % loss, 1 %
+ * duplicates; fsyncs of 0.1–1 ms). Clocks drift within 1 %. There are no clients. All servers start at 0.
+ * About two seconds later, at a time drawn within one heartbeat, the leader crashes and stays down.
  */
 import { timings } from '../../../core/errors.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
@@ -30,7 +32,10 @@ const CRASH_AT_US = 2_000_000;
 const DURATION_MS = 6_000;
 /** Number of worlds between two checks for an interruption. */
 const WORLDS_A_BREATH = 25;
-/** Width of a histogram bin. Election timeouts are 150–300 ms: most elections end in the first half, split votes take longer. */
+/**
+ * Width of a histogram bin. Election timeouts are 150–300 ms: most elections end in the first half, split
+ * votes take longer.
+ */
 const BIN_MS = 20;
 const BINS = 48;
 

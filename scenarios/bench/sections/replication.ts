@@ -1,4 +1,7 @@
-/** Commits per second of three replicas: Raft alone, whole replicas in memory, and real processes, whose writes are limited by fsyncs. */
+/**
+ * Commits per second of three replicas: Raft alone, whole replicas in memory, and real processes, whose
+ * writes are limited by fsyncs.
+ */
 import { diskAlone } from '../host/disk-alone.ts';
 import { HostGroup } from '../host/group.ts';
 import { underLoad } from '../host/under-load.ts';

@@ -1,8 +1,11 @@
 /**
- * The main figure of the benchmark: the world of catalogue/standard-chaos.ts with seeds 1 to 8, 300 virtual seconds each.
+ * The main figure of the benchmark: the world of catalogue/standard-chaos.ts with seeds 1 to 8, 300 virtual
+ * seconds each.
  *
- * A higher ratio of virtual to wall time could also come from doing less: fewer operations, more downtime, slower heartbeats, missing checks. So the figures are void unless the
- * world did enough and has the committed hash. After a change that is meant to change runs, `npm run bench -- --renew` commits the new hash.
+ * A higher ratio of virtual to wall time could also come from doing less: fewer operations, more downtime,
+ * slower heartbeats, missing checks. So the figures are void unless the world did enough and has the
+ * committed hash. After a change that is meant to change runs, `npm run bench -- --renew` commits the new
+ * hash.
  */
 import { readFileSync } from 'node:fs';
 import { sum } from 'd3-array';

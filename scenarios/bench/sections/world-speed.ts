@@ -1,4 +1,7 @@
-/** A short measurement of how fast worlds run. `standard-chaos` and `coordination-chaos` measure theirs for longer. */
+/**
+ * A short measurement of how fast worlds run. `standard-chaos` and `coordination-chaos` measure theirs for
+ * longer.
+ */
 import { scenario } from '../../author/define.ts';
 import type { Scenario } from '../../author/scenario.ts';
 import { coordinationChaosLasting } from '../../raft/catalogue/coordination-chaos.ts';

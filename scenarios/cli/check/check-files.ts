@@ -1,6 +1,7 @@
 /**
- * Writes the files of `stormglass check --out`: for each history its document and its page, and for a violation the operations that matter.
- * For all histories together it writes `junit.xml`, and for more than one also `report.html`, which links to their pages.
+ * Writes the files of `stormglass check --out`: for each history its document and its page, and for a
+ * violation the operations that matter. For all histories together it writes `junit.xml`, and for more than
+ * one also `report.html`, which links to their pages.
  */
 import { basename, resolve } from 'node:path';
 import { HistoryError } from '../../../properties/history/formats/history-error.ts';
@@ -70,7 +71,10 @@ function writeFiles(folder: string, name: string, judged: JudgedHistory, isOne: 
   return { page, history, files: [page, report, history].filter((path) => path !== null) };
 }
 
-/** The operations that matter, as a separate history. `null` if a user's model has operations that no format can express. */
+/**
+ * The operations that matter, as a separate history. `null` if a user's model has operations that no format
+ * can express.
+ */
 function smallerOf({ result, model, modelFile, initial }: JudgedHistory): string | null {
   if (result.verdict !== 'violation') return null;
   try {
@@ -126,8 +130,8 @@ function reported(outcome: FileOutcome, written: WrittenFiles | null): ReportedH
 }
 
 /**
- * Names the output files of each history after its input file, plus as many parent folders as are needed to make names unique. Tools that record
- * many runs often give all histories the same name.
+ * Names the output files of each history after its input file, plus as many parent folders as are needed to
+ * make names unique. Tools that record many runs often give all histories the same name.
  */
 export function fileNames(files: readonly string[]): readonly string[] {
   const parts = files.map((file) =>

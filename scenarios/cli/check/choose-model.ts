@@ -1,4 +1,7 @@
-/** Chooses the model for a history: the requested one, the one that the history names, or the only one that fits. */
+/**
+ * Chooses the model for a history: the requested one, the one that the history names, or the only one that
+ * fits.
+ */
 import type { FirstValue } from '../../../properties/history/formats/history-event.ts';
 import { startingWith } from '../../../properties/history/linearizability/first-value.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';

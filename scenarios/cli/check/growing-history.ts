@@ -1,7 +1,8 @@
 /**
- * Judges a history while it arrives: from standard input, from a pipe, or from a file that is too large for memory. It reports a violation as soon
- * as it is certain. Memory holds the state of the checker (`HistoryCheck`) and a bounded number of operations. With these a violation is explained
- * as fully as for a file.
+ * Judges a history while it arrives: from standard input, from a pipe, or from a file that is too large for
+ * memory. It reports a violation as soon as it is certain. Memory holds the state of the checker
+ * (`HistoryCheck`) and a bounded number of operations. With these a violation is explained as fully as for a
+ * file.
  */
 import { fittingModels, onlyModel } from '../../../properties/history/formats/guess-model.ts';
 import { missingOfAnswer, missingOfQuestion } from '../../../properties/history/formats/missing-fields.ts';

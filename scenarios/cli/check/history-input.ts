@@ -33,7 +33,10 @@ export function unreadable<T>(read: () => T): T {
   }
 }
 
-/** Whether the file can be read a second time; a pipe cannot. @throws InputError HISTORY_NOT_FOUND, HISTORY_NOT_READABLE */
+/**
+ * Whether the file can be read a second time; a pipe cannot.
+ * @throws InputError HISTORY_NOT_FOUND, HISTORY_NOT_READABLE
+ */
 export function isRegularFile(file: string): boolean {
   const descriptor = opened(file);
   try {
@@ -43,7 +46,10 @@ export function isRegularFile(file: string): boolean {
   }
 }
 
-/** Reads the file in chunks, so that its size does not matter. @throws InputError HISTORY_NOT_FOUND, HISTORY_NOT_READABLE */
+/**
+ * Reads the file in chunks, so that its size does not matter.
+ * @throws InputError HISTORY_NOT_FOUND, HISTORY_NOT_READABLE
+ */
 export function* bytesOf(file: string): Iterable<Uint8Array> {
   const descriptor = opened(file);
   try {

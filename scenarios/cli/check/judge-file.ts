@@ -1,6 +1,7 @@
 /**
- * Judges one recorded history. A file is read and then judged as a whole. A pipe, and a file with very many operations, is judged while it is read.
- * If a large file has a violation, the part that matters is read again to explain it.
+ * Judges one recorded history. A file is read and then judged as a whole. A pipe, and a file with very many
+ * operations, is judged while it is read. If a large file has a violation, the part that matters is read
+ * again to explain it.
  */
 import { HistoryReader } from '../../../properties/history/formats/history-reader.ts';
 import { OperationCollector } from '../../../properties/history/formats/operation-collector.ts';
@@ -25,7 +26,8 @@ const guessedFrom = 200;
 /**
  * Reads and judges a file.
  * @param keepMax see `keptMax`
- * @throws InputError HISTORY_NOT_FOUND, HISTORY_NOT_READABLE, the codes of `HistoryError`, and those of `judgeOperations`
+ * @throws InputError HISTORY_NOT_FOUND, HISTORY_NOT_READABLE, the codes of `HistoryError`, and those of
+ *   `judgeOperations`
  */
 export function judgeFile(file: string, options: JudgeOptions, keepMax = keptMax): JudgedHistory {
   const started = performance.now();
@@ -94,7 +96,10 @@ function read(file: string, options: JudgeOptions, keepMax: number): ParsedHisto
   return historyOf(reader, collected);
 }
 
-/** Whether the model can judge operations as they arrive. If operations carry log places, judging the whole history is faster. */
+/**
+ * Whether the model can judge operations as they arrive. If operations carry log places, judging the whole
+ * history is faster.
+ */
 function comesInOrder(
   text: string | null,
   operations: readonly Operation[],
@@ -123,7 +128,10 @@ function judgeLarge(file: string, options: JudgeOptions, keepMax: number): Judge
   return reason === null ? judged : { ...judged, ...reason, checkMs };
 }
 
-/** Judges the key of the violation again, up to the return that cannot be placed. `null`: not decided within the budget. */
+/**
+ * Judges the key of the violation again, up to the return that cannot be placed. `null`: not decided within
+ * the budget.
+ */
 function reasonOf(
   file: string,
   options: JudgeOptions,

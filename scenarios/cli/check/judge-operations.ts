@@ -46,7 +46,10 @@ export interface JudgedHistory {
   readonly howFar: HowFar | null;
   /** The violation as a page shows it; `null` if there is none, or the history was not kept. */
   readonly shown: HistoryViolation | null;
-  /** Set if the history was judged while it arrived and not kept: the number of operations in the proved prefixes of all keys. */
+  /**
+   * Set if the history was judged while it arrived and not kept: the number of operations in the proved
+   * prefixes of all keys.
+   */
   readonly streamed: { readonly decided: number } | null;
   /** Why reading stopped early; `null`: it did not. */
   readonly cut: 'violation' | 'interrupted' | null;
@@ -76,7 +79,8 @@ interface Spent {
 /**
  * Judges a history.
  * @param times time for reading it
- * @throws InputError WHICH_MODEL, UNFIT_MODEL, MODEL_THREW, UNKNOWN_MODEL, BAD_MODEL, BAD_OPERATION, BAD_INITIAL
+ * @throws InputError WHICH_MODEL, UNFIT_MODEL, MODEL_THREW, UNKNOWN_MODEL, BAD_MODEL, BAD_OPERATION,
+ *   BAD_INITIAL
  */
 export function judgeOperations(
   file: string,
@@ -198,7 +202,9 @@ export function unsaid(file: string, line: number | undefined, missing: string):
   return new InputError('BAD_OPERATION', `${shownName(file)}${where}: ${missing}.`, [tryOperation]);
 }
 
-/** @throws InputError UNFIT_MODEL if the model knows none of the operations: its verdict would mean nothing */
+/**
+ * @throws InputError UNFIT_MODEL if the model knows none of the operations: its verdict would mean nothing
+ */
 export function checkFit(
   file: string,
   model: AnyModel,
@@ -212,7 +218,10 @@ export function checkFit(
   );
 }
 
-/** Counts the operations that the model knows and that did not fail. `prepare` may add what the model needs to recognise them. */
+/**
+ * Counts the operations that the model knows and that did not fail. `prepare` may add what the model needs to
+ * recognise them.
+ */
 function judgedBy(model: AnyModel, operations: readonly Operation[]): { judged: number; isKnown: boolean } {
   const ids = new Set<number>();
   let judged = 0;
@@ -266,7 +275,10 @@ function count(
   };
 }
 
-/** Converts errors of models: an operation that a model rejects is bad input, and so is any error of a user's model. */
+/**
+ * Converts errors of models: an operation that a model rejects is bad input, and so is any error of a user's
+ * model.
+ */
 export function refused(error: unknown, file: string, modelFile: string | null): unknown {
   if (error instanceof InputError) return error;
   const { code, message, stack } = error as Partial<Error> & { code?: unknown };

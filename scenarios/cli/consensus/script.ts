@@ -1,6 +1,6 @@
 /**
- * The run that `stormglass consensus` shows: real replicas and clients, with operations and faults at fixed times. The seed decides the rest: who wins an election,
- * how long a message takes, which messages are lost.
+ * The run that `stormglass consensus` shows: real replicas and clients, with operations and faults at fixed
+ * times. The seed decides the rest: who wins an election, how long a message takes, which messages are lost.
  */
 import { holderPause } from '../../../sim/nemesis/clients.ts';
 import { leaderCrash, outage } from '../../../sim/nemesis/crashes.ts';
@@ -27,7 +27,10 @@ export const cues = {
 
 type Cue = readonly [atMs: number, op: object];
 
-/** Converts operations with absolute times to an open loop, in which each wait counts from the previous invocation. */
+/**
+ * Converts operations with absolute times to an open loop, in which each wait counts from the previous
+ * invocation.
+ */
 function planOf(cues_: readonly Cue[]): ClientPlan {
   let beforeMs = 0;
   const operations = cues_.map(([atMs, op]): PlannedOperation => {

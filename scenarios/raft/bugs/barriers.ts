@@ -31,7 +31,10 @@ export const barrierDeregisterNotRechecked: PlantedBug = {
   parts: barrierRule({ rechecksAfterLeaving: () => false }),
 };
 
-/** The deadline of a generation runs on after its trip. Participants that ask later are told that it was broken. */
+/**
+ * The deadline of a generation runs on after its trip. Participants that ask later are told that it was
+ * broken.
+ */
 export const barrierTimeoutRacesTrip: PlantedBug = {
   id: 'barrier-timeout-races-trip',
   mistake: 'A timeout breaks a generation that had tripped.',

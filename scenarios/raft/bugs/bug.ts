@@ -1,6 +1,7 @@
 /**
- * A planted bug is a real mistake of a real implementation. It replaces a rule of the replica, or wraps its ports or machine, so production code
- * needs no hook for it. It is caught when a property that it breaks reports a violation in a scenario of the catalogue.
+ * A planted bug is a real mistake of a real implementation. It replaces a rule of the replica, or wraps its
+ * ports or machine, so production code needs no hook for it. It is caught when a property that it breaks
+ * reports a violation in a scenario of the catalogue.
  */
 import { createMachine } from '../../../core/machine/machine.ts';
 import { machineRules, type MachineRules } from '../../../core/machine/rules.ts';
@@ -46,7 +47,10 @@ export function barrierRule(rules: Partial<BarrierRules>): ReplicaParts {
   return machineRule({ barriers: { ...machineRules.barriers, ...rules } });
 }
 
-/** Replaces a method of an object that belongs to one boot of a replica, for mistakes that no rule can make. @param by gets the original */
+/**
+ * Replaces a method of an object that belongs to one boot of a replica, for mistakes that no rule can make.
+ * @param by gets the original
+ */
 export function replace<T extends object, M extends keyof T>(
   object: T,
   method: M,

@@ -1,6 +1,6 @@
 /**
- * Runs a planted bug until it is caught: seed by seed, in each scenario that can show it, with all properties of that scenario. A run that ends with
- * the violation of another property does not count.
+ * Runs a planted bug until it is caught: seed by seed, in each scenario that can show it, with all properties
+ * of that scenario. A run that ends with the violation of another property does not count.
  */
 import { catalogue } from '../catalogue/index.ts';
 import type { Scenario } from '../../author/scenario.ts';

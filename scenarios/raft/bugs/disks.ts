@@ -34,7 +34,8 @@ export const leaderAcksBeforeFsync: PlantedBug = {
 };
 
 /**
- * Entries were replaced while they were being written. The completion of that write confirms the new entries, which are not on disk yet.
+ * Entries were replaced while they were being written. The completion of that write confirms the new entries,
+ * which are not on disk yet.
  */
 export const storageAckAba: PlantedBug = {
   id: 'storage-ack-aba',
@@ -46,8 +47,9 @@ export const storageAckAba: PlantedBug = {
 };
 
 /**
- * After a failed fsync the operating system takes the pages for clean, although they were never written. A second fsync therefore succeeds,
- * and changes nothing: acknowledged entries are lost with the next power cut.
+ * After a failed fsync the operating system takes the pages for clean, although they were never written. A
+ * second fsync therefore succeeds, and changes nothing: acknowledged entries are lost with the next power
+ * cut.
  */
 export const fsyncErrorIgnored: PlantedBug = {
   id: 'fsync-error-ignored',
@@ -76,7 +78,10 @@ function goodPart(bytes: Uint8Array, identity: WalIdentity, file: number): Uint8
   return bytes.subarray(0, Math.min(at, bytes.length));
 }
 
-/** The replica loses entries that it had acknowledged, and its term and vote with them. It goes on as a follower that is merely behind. */
+/**
+ * The replica loses entries that it had acknowledged, and its term and vote with them. It goes on as a
+ * follower that is merely behind.
+ */
 export const corruptCutAsTorn: PlantedBug = {
   id: 'corrupt-cut-as-torn',
   mistake:
@@ -122,7 +127,10 @@ export const repairingVotes: PlantedBug = {
   parts: raftRule({ mayVoteInRepair: () => true }),
 };
 
-/** The leader takes the missing entries for acknowledged and the follower’s refusals for old ones, so the follower never catches up. */
+/**
+ * The leader takes the missing entries for acknowledged and the follower’s refusals for old ones, so the
+ * follower never catches up.
+ */
 export const repairMatchKept: PlantedBug = {
   id: 'repair-match-kept',
   mistake: 'The leader still counts as acknowledged what a follower has lost with its log.',

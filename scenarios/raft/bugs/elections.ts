@@ -1,7 +1,10 @@
 /** Mistakes in elections: votes, terms, pre-vote, and how leadership ends. */
 import { raftRule, type PlantedBug } from './bug.ts';
 
-/** A voter that crashes after its reply and before its disk has written forgets the vote and its term. Then it votes again in that term. */
+/**
+ * A voter that crashes after its reply and before its disk has written forgets the vote and its term. Then it
+ * votes again in that term.
+ */
 export const voteNotPersisted: PlantedBug = {
   id: 'vote-not-persisted',
   mistake: 'A vote is sent before term and vote are durable.',
@@ -44,7 +47,9 @@ export const zeroIdIsNoVote: PlantedBug = {
   }),
 };
 
-/** A late vote of an earlier candidacy elects a leader in a term in which the voter chose another candidate. */
+/**
+ * A late vote of an earlier candidacy elects a leader in a term in which the voter chose another candidate.
+ */
 export const staleVoteCounted: PlantedBug = {
   id: 'stale-vote-counted',
   mistake: 'Vote replies are counted without checking their term.',
@@ -67,7 +72,10 @@ export const logRecencyByIndex: PlantedBug = {
   }),
 };
 
-/** A long log of an old term and a short log of a new term refuse each other. If no log is ahead in both, no leader is elected. */
+/**
+ * A long log of an old term and a short log of a new term refuse each other. If no log is ahead in both, no
+ * leader is elected.
+ */
 export const logRecencyNeedsBoth: PlantedBug = {
   id: 'log-recency-needs-both',
   mistake: 'The up-to-date check requires that neither the last term nor the last index is smaller.',
@@ -90,7 +98,10 @@ export const snapshotHidesLastTerm: PlantedBug = {
   parts: raftRule({ lastTermInRequests: (lastTerm, entries) => (entries === 0 ? 0 : lastTerm) }),
 };
 
-/** The server with the longest log never learns in which term it could be elected, and the logs of the others are too short. */
+/**
+ * The server with the longest log never learns in which term it could be elected, and the logs of the others
+ * are too short.
+ */
 export const prevoteLowerTermDropped: PlantedBug = {
   id: 'prevote-lower-term-dropped',
   mistake: 'A pre-vote request with a lower term is dropped without a reply.',
@@ -130,7 +141,10 @@ export const noCheckQuorum: PlantedBug = {
   parts: raftRule({ mustStepDown: () => false }),
 };
 
-/** As long as commands keep coming, the target never holds the whole log. Or it is told to campaign when it just did, and gets no votes. */
+/**
+ * As long as commands keep coming, the target never holds the whole log. Or it is told to campaign when it
+ * just did, and gets no votes.
+ */
 export const transferAcceptsWrites: PlantedBug = {
   id: 'transfer-accepts-writes',
   mistake: 'A leader accepts writes while it transfers its leadership.',
@@ -140,7 +154,10 @@ export const transferAcceptsWrites: PlantedBug = {
   parts: raftRule({ transferRefusesCommands: () => false }),
 };
 
-/** The leader, and every server that hears from it, refuses the candidate that the leader itself told to campaign. */
+/**
+ * The leader, and every server that hears from it, refuses the candidate that the leader itself told to
+ * campaign.
+ */
 export const transferVoteUnforced: PlantedBug = {
   id: 'transfer-vote-unforced',
   mistake:

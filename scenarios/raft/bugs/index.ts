@@ -1,4 +1,7 @@
-/** All planted bugs. They prove that the properties and scenarios catch mistakes that real implementations made. */
+/**
+ * All planted bugs. They prove that the properties and scenarios catch mistakes that real implementations
+ * made.
+ */
 export * from './barriers.ts';
 export * from './disks.ts';
 export * from './elections.ts';

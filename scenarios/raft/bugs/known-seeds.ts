@@ -1,4 +1,6 @@
-/** For each planted bug: the property that reports it, the bug, a scenario, and a seed in which it happens. */
+/**
+ * For each planted bug: the property that reports it, the bug, a scenario, and a seed in which it happens.
+ */
 
 /** One for each property of the catalogue. */
 export const proofs = [

@@ -15,7 +15,10 @@ export const noFence: PlantedBug = {
   parts: lockRule({ fenceHolds: () => true }),
 };
 
-/** A retried release that had been applied, or one that arrives after the end of the lease, frees a later holding. */
+/**
+ * A retried release that had been applied, or one that arrives after the end of the lease, frees a later
+ * holding.
+ */
 export const unlockByName: PlantedBug = {
   id: 'unlock-by-name',
   mistake: 'A release names the lock and not the holding, so a late one takes the lock from its next owner.',
@@ -49,7 +52,10 @@ export const expireWithoutVersion: PlantedBug = {
   parts: lockRule({ expiryHolds: () => true }),
 };
 
-/** An expiry must name the version of the lease that its leader saw. That the lock has the same owner is not enough. */
+/**
+ * An expiry must name the version of the lease that its leader saw. That the lock has the same owner is not
+ * enough.
+ */
 export const deposedLeaderExpires: PlantedBug = {
   id: 'deposed-leader-expires',
   mistake: 'An expiry that a deposed leader proposed before a renewal ends the renewed lease.',
@@ -113,7 +119,10 @@ export const waitCutInHalf: PlantedBug = {
   parts: { options: { deadlines: (rhoPpm) => new Impatient(rhoPpm) } },
 };
 
-/** The models accept every refusal for a limit. So a limit that is too low refuses for ever, and every history is still linearizable. */
+/**
+ * The models accept every refusal for a limit. So a limit that is too low refuses for ever, and every history
+ * is still linearizable.
+ */
 export const queueFullTooEarly: PlantedBug = {
   id: 'queue-full-too-early',
   mistake: 'A queue with two waiters is refused as full.',
@@ -169,7 +178,10 @@ export const failedTryStaysQueued: PlantedBug = {
   parts: lockRule({ failedTryLeaves: () => false, timedOutWaiterLeaves: () => false }),
 };
 
-/** The first answer to a waiting request is not remembered. So its retry is executed, and takes a place of its own in the queue. */
+/**
+ * The first answer to a waiting request is not remembered. So its retry is executed, and takes a place of its
+ * own in the queue.
+ */
 export const retryTakesOwnQueueSlot: PlantedBug = {
   id: 'retry-takes-own-queue-slot',
   mistake: 'The retry of a waiting acquire is executed as a second request.',
@@ -189,7 +201,10 @@ export const cancelIgnored: PlantedBug = {
   parts: lockRule({ cancelledWaiterLeaves: () => false }),
 };
 
-/** The request was lost or late. When it comes, it gets the lock, although its client was told that it never would. */
+/**
+ * The request was lost or late. When it comes, it gets the lock, although its client was told that it never
+ * would.
+ */
 export const cancelForgotten: PlantedBug = {
   id: 'cancel-forgotten',
   mistake: 'A cancel that overtakes its request is answered, and forgotten.',

@@ -14,7 +14,9 @@ function oneHalf(voters: readonly number[]): Configuration {
   return { incoming: voters, outgoing: [], learners: [] };
 }
 
-/** A new leader changes the members while an earlier change may still win. Then two majorities do not overlap. */
+/**
+ * A new leader changes the members while an earlier change may still win. Then two majorities do not overlap.
+ */
 export const changeBeforeOwnCommit: PlantedBug = {
   id: 'change-before-own-commit',
   mistake: 'A leader changes the members before it has committed an entry of its own term.',

@@ -1,6 +1,6 @@
 /**
- * Runs a planted bug until a property sees it, and compares what the terminal, the story and the page say about that run. A run
- * takes seconds, so everything that is tested about it is tested here.
+ * Runs a planted bug until a property sees it, and compares what the terminal, the story and the page say
+ * about that run. A run takes seconds, so everything that is tested about it is tested here.
  */
 import { expect, test } from 'vitest';
 import { storySentence } from '../../../reports/story/step.ts';
@@ -31,7 +31,8 @@ export function testPlantedRuns(runs: readonly KnownRun[]): void {
       if (answering.has(name)) expectOneOperation(planted);
       if (!proving.has(name)) return;
       expect(bugs.find((one) => one.id === bugId)!.breaks).toContain(property);
-      // A run ends with its first violation, so only this property watched the bug. All properties watch the same seed without it.
+      // A run ends with its first violation, so only this property watched the bug. All properties watch the
+      // same seed without it.
       expect(runSeed(catalogued(scenario), planted.record.seed).findings).toEqual([]);
     },
   );

@@ -12,7 +12,10 @@ export const readBeforeOwnCommit: PlantedBug = {
   parts: raftRule({ readMayStart: () => true }),
 };
 
-/** The leader does not confirm its role with a majority first. One that was deposed without noticing answers from an old state. */
+/**
+ * The leader does not confirm its role with a majority first. One that was deposed without noticing answers
+ * from an old state.
+ */
 export const readByRole: PlantedBug = {
   id: 'read-by-role',
   mistake: 'A replica that believes it is the leader serves reads at once.',
@@ -22,7 +25,10 @@ export const readByRole: PlantedBug = {
   parts: raftRule({ roundConfirmsRead: () => true }),
 };
 
-/** The target of a transfer is elected at once. A leader that does not hear of it goes on reading its old state. */
+/**
+ * The target of a transfer is elected at once. A leader that does not hear of it goes on reading its old
+ * state.
+ */
 export const leaseSurvivesTransfer: PlantedBug = {
   id: 'lease-survives-transfer',
   mistake: 'A leader keeps its lease when it transfers its leadership.',

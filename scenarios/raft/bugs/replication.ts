@@ -6,7 +6,10 @@ import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { Replica } from '../../../core/replica/replica.ts';
 import { raftRule, replace, type PlantedBug } from './bug.ts';
 
-/** Figure 8 of the paper: a leader that lacks an entry of an earlier term can still replace it, although a majority holds it. */
+/**
+ * Figure 8 of the paper: a leader that lacks an entry of an earlier term can still replace it, although a
+ * majority holds it.
+ */
 export const commitPriorTermByCount: PlantedBug = {
   id: 'commit-prior-term-by-count',
   mistake: 'Entries of earlier terms are committed by counting replicas.',
@@ -17,8 +20,8 @@ export const commitPriorTermByCount: PlantedBug = {
 };
 
 /**
- * The follower may lack entries that the leader has committed, or hold others in their place. So it applies a wrong entry, or runs past the
- * end of its log.
+ * The follower may lack entries that the leader has committed, or hold others in their place. So it applies a
+ * wrong entry, or runs past the end of its log.
  */
 export const followerCommitUncapped: PlantedBug = {
   id: 'follower-commit-uncapped',
@@ -34,8 +37,8 @@ export const followerCommitUncapped: PlantedBug = {
 };
 
 /**
- * Entries behind those of the append may come from another leader, but the leader counts them. (In the cited system this happened on
- * heartbeats. Here heartbeats check no log, so it happens on probes.)
+ * Entries behind those of the append may come from another leader, but the leader counts them. (In the cited
+ * system this happened on heartbeats. Here heartbeats check no log, so it happens on probes.)
  */
 export const matchFromOwnLastIndex: PlantedBug = {
   id: 'match-from-own-last-index',
@@ -62,8 +65,9 @@ export const truncateOnMatch: PlantedBug = {
 };
 
 /**
- * A leader takes a refusal as news about what the follower holds, and forgets what the follower has acknowledged. Only an old refusal can
- * say less than was acknowledged, and refusalIsStale filters those out: with that defence the mistake changes nothing.
+ * A leader takes a refusal as news about what the follower holds, and forgets what the follower has
+ * acknowledged. Only an old refusal can say less than was acknowledged, and refusalIsStale filters those out:
+ * with that defence the mistake changes nothing.
  */
 export const nackLowersMatch: PlantedBug = {
   id: 'nack-lowers-match',
@@ -80,9 +84,10 @@ export const nackLowersMatch: PlantedBug = {
 };
 
 /**
- * A late or repeated refusal moves nextIndex back, although the follower has acknowledged more since. The leader then sends entries that
- * the follower has, learns nothing new from the answer, and sends them again. The follower gets nothing else until the term ends. With the
- * mistake alone, the next acknowledgement repairs nextIndex. With only the defence off, nothing moves nextIndex back that far.
+ * A late or repeated refusal moves nextIndex back, although the follower has acknowledged more since. The
+ * leader then sends entries that the follower has, learns nothing new from the answer, and sends them again.
+ * The follower gets nothing else until the term ends. With the mistake alone, the next acknowledgement
+ * repairs nextIndex. With only the defence off, nothing moves nextIndex back that far.
  */
 export const staleNackRewinds: PlantedBug = {
   id: 'stale-nack-rewinds',
@@ -100,8 +105,9 @@ export const staleNackRewinds: PlantedBug = {
 };
 
 /**
- * The append carries no entry, is acknowledged, and is sent again with the next heartbeat. If acknowledgements that say nothing new counted
- * too, each copy that the network makes would start another round, and the run would never end.
+ * The append carries no entry, is acknowledged, and is sent again with the next heartbeat. If
+ * acknowledgements that say nothing new counted too, each copy that the network makes would start another
+ * round, and the run would never end.
  */
 export const oversizeEntrySendsEmpty: PlantedBug = {
   id: 'oversize-entry-sends-empty',
@@ -117,8 +123,8 @@ export const oversizeEntrySendsEmpty: PlantedBug = {
 };
 
 /**
- * Bytes that were on their way when the leader started again with a follower count for ever. They fill the window, so that at most one
- * append at a time is sent.
+ * Bytes that were on their way when the leader started again with a follower count for ever. They fill the
+ * window, so that at most one append at a time is sent.
  */
 export const inflightBytesLeak: PlantedBug = {
   id: 'inflight-bytes-leak',
@@ -187,7 +193,10 @@ function sendingLate(ports: Ports, options: ReplicaOptions): Process {
   return replica;
 }
 
-/** A leader that is deposed with appends in its send queue sends them in the new term, which has another leader. */
+/**
+ * A leader that is deposed with appends in its send queue sends them in the new term, which has another
+ * leader.
+ */
 export const oldLeaderStampsNewTerm: PlantedBug = {
   id: 'old-leader-stamps-new-term',
   mistake: "A deposed leader's append is stamped with the new term.",

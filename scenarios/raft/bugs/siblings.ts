@@ -18,7 +18,9 @@ export const clockPruned: PlantedBug = {
   parts: siblingRule({ kept: prunedToTwo }),
 };
 
-/** A new write gets the dot of an old one. Replicas and clients that know the old write ignore the new one. */
+/**
+ * A new write gets the dot of an old one. Replicas and clients that know the old write ignore the new one.
+ */
 export const dotReused: PlantedBug = {
   id: 'dot-reused',
   mistake: "An actor's counter starts again after a delete.",
@@ -38,7 +40,10 @@ export const lwwByWallClock: PlantedBug = {
   parts: siblingRule({ wins: (incoming, standing) => incoming.wallUs > standing.wallUs }),
 };
 
-/** The result then depends on which of two writes came first. A single log hides that; the next store will not. */
+/**
+ * The result then depends on which of two writes came first. A single log hides that; the next store will
+ * not.
+ */
 export const mergeNotCommutative: PlantedBug = {
   id: 'merge-not-commutative',
   mistake: 'A merge function that depends on the order of siblings is accepted.',

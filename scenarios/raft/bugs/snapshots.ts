@@ -14,7 +14,10 @@ export const snapshotUncommittedConfig: PlantedBug = {
   parts: raftRule({ membersInSnapshot: (_asOfSnapshot, latest) => latest }),
 };
 
-/** The last chunk, sent again, starts a new transfer and completes it at once. All that the other chunks held is missing. */
+/**
+ * The last chunk, sent again, starts a new transfer and completes it at once. All that the other chunks held
+ * is missing.
+ */
 export const chunkRetryNewSession: PlantedBug = {
   id: 'chunk-retry-new-session',
   mistake: 'A retried last chunk starts a new transfer.',
@@ -30,7 +33,10 @@ export const chunkRetryNewSession: PlantedBug = {
   }),
 };
 
-/** The follower takes any entry at the snapshot’s last index for the one that the snapshot covers, whatever its term. */
+/**
+ * The follower takes any entry at the snapshot’s last index for the one that the snapshot covers, whatever
+ * its term.
+ */
 export const conflictKeptAtSnapshot: PlantedBug = {
   id: 'conflict-kept-at-snapshot',
   mistake: 'A conflicting entry at the last index of a snapshot is kept.',
@@ -89,7 +95,10 @@ function withoutDeadlines(group: number): Machine {
   return machine;
 }
 
-/** If all servers restart, nothing ends any more that a snapshot contains: dead clients keep their locks, and waiting ones are never answered. */
+/**
+ * If all servers restart, nothing ends any more that a snapshot contains: dead clients keep their locks, and
+ * waiting ones are never answered.
+ */
 export const deadlinesNotRestored: PlantedBug = {
   id: 'deadlines-not-restored',
   mistake: 'After the restore of a snapshot, the deadlines in it are not armed.',
@@ -120,8 +129,8 @@ function lagging(): Machine {
 }
 
 /**
- * A replica that starts from the snapshot skips one entry. It executes the retry of that request later, at another index than the other
- * replicas.
+ * A replica that starts from the snapshot skips one entry. It executes the retry of that request later, at
+ * another index than the other replicas.
  */
 export const appliedIndexApart: PlantedBug = {
   id: 'applied-index-apart',

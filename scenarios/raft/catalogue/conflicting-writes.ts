@@ -5,7 +5,10 @@ import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { conflicts } from '../replica/sibling-workload.ts';
 import { siblingSafety, replicated } from './standards.ts';
 
-/** Clocks of writes must order the causal pairs and no others, and no acknowledged write may lose to an earlier one. */
+/**
+ * Clocks of writes must order the causal pairs and no others, and no acknowledged write may lose to an
+ * earlier one.
+ */
 export default replicated({
   name: 'conflicting-writes',
   summary:

@@ -10,10 +10,11 @@ import { serverFaults, steadyReplica, steadyWorld } from './standard-chaos.ts';
 import { coordinationSafety } from './standards.ts';
 
 /**
- * The benchmark's world of coordination. It never changes, so that figures stay comparable. Voters, network, disks and server faults are
- * those of standard-chaos. Of the six clients, two use locks, two meet at barriers with deadlines, and two write conflicting values. Every
- * 5–15 s a client pauses or dies for 0.5–6 s, mostly one that holds a lock. Nothing is healed at the end. A run counts if each virtual
- * second has on average at least one grant, 0.1 expiries, 0.3 trips, 0.05 broken generations and one conflict
+ * The benchmark's world of coordination. It never changes, so that figures stay comparable. Voters, network,
+ * disks and server faults are those of standard-chaos. Of the six clients, two use locks, two meet at
+ * barriers with deadlines, and two write conflicting values. Every 5–15 s a client pauses or dies for 0.5–6
+ * s, mostly one that holds a lock. Nothing is healed at the end. A run counts if each virtual second has on
+ * average at least one grant, 0.1 expiries, 0.3 trips, 0.05 broken generations and one conflict
  * (scenarios/bench/sections/coordination-chaos.ts).
  *
  * @param durationMs length of a run, in ms of virtual time: 300,000 in the benchmark

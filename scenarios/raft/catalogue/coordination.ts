@@ -1,4 +1,6 @@
-/** Locks, barriers and sessions together: what a restart, a limit or the end of a session does to all of them. */
+/**
+ * Locks, barriers and sessions together: what a restart, a limit or the end of a session does to all of them.
+ */
 import {
   barrierProperties,
   barrierWithSessionsOf,
@@ -22,7 +24,10 @@ import { endingSessions } from '../replica/session-workload.ts';
 import { lockSafetyWithSessionsOf, replicated } from './standards.ts';
 
 export const coordination: readonly Scenario[] = [
-  /** A server that restarts arms its deadlines from its snapshot. If all have restarted, no other server remembers them. */
+  /**
+   * A server that restarts arms its deadlines from its snapshot. If all have restarted, no other server
+   * remembers them.
+   */
   replicated({
     name: 'deadlines-after-restarts',
     summary:
@@ -66,8 +71,9 @@ export const coordination: readonly Scenario[] = [
     ],
   }),
   /**
-   * Only the client knows that two requests are one operation. A session ends while requests are under way: the client closes it, or sleeps for longer than
-   * it lives, with a request for a lock in the queue. Progress is not judged: who ends a session does not learn how its other requests ended.
+   * Only the client knows that two requests are one operation. A session ends while requests are under way:
+   * the client closes it, or sleeps for longer than it lives, with a request for a lock in the queue.
+   * Progress is not judged: who ends a session does not learn how its other requests ended.
    */
   replicated({
     name: 'sessions-lost-at-work',
@@ -93,8 +99,9 @@ export const coordination: readonly Scenario[] = [
     reach: ['session-closed', 'session-expired', 'session-lost-at-work', 'waiter-died', 're-elected'],
   }),
   /**
-   * Off-by-one mistakes show only at a limit, and some only after a restart. The histories of locks and barriers are not searched, because hundreds of
-   * requests are open at once. Progress is not judged: a full group refuses requests.
+   * Off-by-one mistakes show only at a limit, and some only after a restart. The histories of locks and
+   * barriers are not searched, because hundreds of requests are open at once. Progress is not judged: a full
+   * group refuses requests.
    */
   scenario({
     name: 'full-house',

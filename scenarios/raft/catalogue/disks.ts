@@ -9,7 +9,10 @@ import { replica } from '../replica/replica-system.ts';
 import { replicated } from './standards.ts';
 
 export const disks: readonly Scenario[] = [
-  /** This shows what was said before it was durable: a vote given twice, an acknowledgement for an entry that is lost. */
+  /**
+   * This shows what was said before it was durable: a vote given twice, an acknowledgement for an entry that
+   * is lost.
+   */
   replicated({
     name: 'crash-during-fsync',
     summary: 'Power cuts during fsyncs and votes, on disks that stall for longer than an election.',
@@ -29,7 +32,8 @@ export const disks: readonly Scenario[] = [
     reach: ['crashed-in-fsync', 'fsync-outlasted-election', 'torn-tail-cut', 're-elected'],
   }),
   /**
-   * Fsyncs take tens of milliseconds, so power cuts tear long unsynced tails. What a recovery has cut off must not come back at a later boot.
+   * Fsyncs take tens of milliseconds, so power cuts tear long unsynced tails. What a recovery has cut off
+   * must not come back at a later boot.
    */
   replicated({
     name: 'torn-tail',
@@ -47,8 +51,8 @@ export const disks: readonly Scenario[] = [
     reach: ['crashed-in-fsync', 'torn-tail-cut', 're-elected', 'restarted-from-snapshot'],
   }),
   /**
-   * A replica must stop after a failed fsync and never repeat it. The data stays readable, and a second fsync reports success, but the next
-   * power cut loses it.
+   * A replica must stop after a failed fsync and never repeat it. The data stays readable, and a second fsync
+   * reports success, but the next power cut loses it.
    */
   replicated({
     name: 'fsync-errors',
@@ -78,8 +82,8 @@ export const disks: readonly Scenario[] = [
     reach: ['disk-was-full', 'disk-failed', 're-elected', 'snapshot-taken'],
   }),
   /**
-   * Damage shows when a server starts again. A server that has lost entries that it had acknowledged must not vote until the others have
-   * given them back, whatever happens meanwhile. Votes that it gave still bind it.
+   * Damage shows when a server starts again. A server that has lost entries that it had acknowledged must not
+   * vote until the others have given them back, whatever happens meanwhile. Votes that it gave still bind it.
    */
   replicated({
     name: 'corrupt-minority',
@@ -103,9 +107,10 @@ export const disks: readonly Scenario[] = [
     ],
   }),
   /**
-   * A leader that sends a snapshot checks its own file first, and writes it again from memory if it has rotted. Other damage shows at the
-   * next start, and the other servers repair that server. Some snapshot intervals are long and crashes are frequent, so that a rewritten file
-   * is read at a start before the next snapshot replaces it.
+   * A leader that sends a snapshot checks its own file first, and writes it again from memory if it has
+   * rotted. Other damage shows at the next start, and the other servers repair that server. Some snapshot
+   * intervals are long and crashes are frequent, so that a rewritten file is read at a start before the next
+   * snapshot replaces it.
    */
   replicated({
     name: 'rotting-snapshots',
@@ -123,8 +128,9 @@ export const disks: readonly Scenario[] = [
     reach: ['snapshot-rewritten', 'snapshot-damaged', 'repaired', 'snapshot-installed'],
   }),
   /**
-   * A server rots again while it is repaired, its disk fills up while the repaired log is written, and fsyncs fail while other servers lose
-   * power. Short logs and many snapshots make it likely that damage hits a record.
+   * A server rots again while it is repaired, its disk fills up while the repaired log is written, and fsyncs
+   * fail while other servers lose power. Short logs and many snapshots make it likely that damage hits a
+   * record.
    */
   replicated({
     name: 'failing-disks',

@@ -12,8 +12,8 @@ import { replicated, safetyAndProgress } from './standards.ts';
 
 export const followers: readonly Scenario[] = [
   /**
-   * A replica that answers without asking a leader that a quorum still follows returns an old value. Some replicas have room for few reads at
-   * a time.
+   * A replica that answers without asking a leader that a quorum still follows returns an old value. Some
+   * replicas have room for few reads at a time.
    */
   replicated({
     name: 'follower-reads',
@@ -106,8 +106,9 @@ export const followers: readonly Scenario[] = [
     reach: ['snapshot-installed', 'snapshot-resumed', 'snapshot-begun-anew', 'snapshot-superseded'],
   }),
   /**
-   * Its links, its disk or the server itself are slow. The leader’s window for it is small and runs full, and bursts of clients reach the
-   * limit of uncommitted entries. The other servers must not wait for the slow one.
+   * Its links, its disk or the server itself are slow. The leader’s window for it is small and runs full, and
+   * bursts of clients reach the limit of uncommitted entries. The other servers must not wait for the slow
+   * one.
    */
   replicated({
     name: 'slow-follower',

@@ -7,7 +7,10 @@ import { replica } from '../replica/replica-system.ts';
 import type { Workload } from '../../author/scenario.ts';
 import { lockSafety } from './standards.ts';
 
-/** One turn under the lock that lasts as long as the run. The lease of the first client adapts, that of the second is always 2 s. */
+/**
+ * One turn under the lock that lasts as long as the run. The lease of the first client adapts, that of the
+ * second is always 2 s.
+ */
 const longTurns: Workload = {
   draw({ client, totalUs }) {
     const stepUs = 200_000;
@@ -29,8 +32,9 @@ const longTurns: Workload = {
 const STEPS = 40;
 
 /**
- * The links of both clients become ten times slower within 60 s: a round trip takes a tenth of a second at first, and about a second in the
- * end. After 20 s more they are as before. Each step is drawn from half to one and a half of its share.
+ * The links of both clients become ten times slower within 60 s: a round trip takes a tenth of a second at
+ * first, and about a second in the end. After 20 s more they are as before. Each step is drawn from half to
+ * one and a half of its share.
  */
 const growing: Nemesis = {
   faults: [slow],

@@ -19,7 +19,9 @@ import { stragglers } from './stragglers.ts';
 /** A scenario, and what repros call it: functions cannot be stored. */
 export interface CatalogueEntry {
   readonly name: string;
-  /** A URL of its own. Only its end is stored, which stays the same for ever, and no module needs to be there. */
+  /**
+   * A URL of its own. Only its end is stored, which stays the same for ever, and no module needs to be there.
+   */
   readonly file: string;
   readonly exportName: string;
   readonly scenario: Scenario;

@@ -19,8 +19,8 @@ export const leaders: readonly Scenario[] = [
     reach: ['leader-elected', 'snapshot-taken', 'proposal-refused', 'redirected', 'healed'],
   }),
   /**
-   * Entries that an earlier leader left on some disks must neither be committed by counting nor get lost (paper, figure 8). Requests that are
-   * retried at the next leader must not be executed twice.
+   * Entries that an earlier leader left on some disks must neither be committed by counting nor get lost
+   * (paper, figure 8). Requests that are retried at the next leader must not be executed twice.
    */
   replicated({
     name: 'leader-crash',
@@ -33,7 +33,10 @@ export const leaders: readonly Scenario[] = [
     ],
     reach: ['re-elected', 'snapshot-installed', 'log-truncated', 'reply-remembered', 'operation-unknown'],
   }),
-  /** The next leader is cut off before the first one is back. So long logs of old terms meet short logs of newer terms. */
+  /**
+   * The next leader is cut off before the first one is back. So long logs of old terms meet short logs of
+   * newer terms.
+   */
   replicated({
     name: 'leader-isolated',
     summary:

@@ -1,4 +1,7 @@
-/** Reads that leaders answer from their leases, without a message. They are right as long as no clock drifts more than the bound. */
+/**
+ * Reads that leaders answer from their leases, without a message. They are right as long as no clock drifts
+ * more than the bound.
+ */
 import { linearizable, raftSafety, register } from '../../../properties/index.ts';
 import type { RegisterOp } from '../../../properties/index.ts';
 import type { Property } from '../../../properties/property.ts';
@@ -11,10 +14,16 @@ import type { Scenario } from '../../author/scenario.ts';
 import { mix } from '../../author/workload.ts';
 import { replica } from '../replica/replica-system.ts';
 
-/** Replicas allow for clocks that are 40 % wrong, far more than real ones. So a lease that forgets the drift outlives the promise of its voters by far. */
+/**
+ * Replicas allow for clocks that are 40 % wrong, far more than real ones. So a lease that forgets the drift
+ * outlives the promise of its voters by far.
+ */
 const rhoPpm = 400_000;
 
-/** Real groups with leases wait longer before they elect a leader, so that leases last. Clients have the time to find the next leader meanwhile. */
+/**
+ * Real groups with leases wait longer before they elect a leader, so that leases last. Clients have the time
+ * to find the next leader meanwhile.
+ */
 const electionMs = [300, 900] as const;
 
 /** What reads promise. A plan with worse clocks switches it off. */
@@ -32,7 +41,10 @@ const workload = mix(
   { keys: [1, 2], thinkMs: [2, 12], transferEveryMs: [200, 1_000] },
 );
 
-/** A leader that is cut off keeps some clients, whose reads it answers until its lease ends. Meanwhile the others want to elect another one. */
+/**
+ * A leader that is cut off keeps some clients, whose reads it answers until its lease ends. Meanwhile the
+ * others want to elect another one.
+ */
 const cutOffLeaders = partitions({
   everyMs: [700, 1_800],
   lastMs: [700, 1_500],
@@ -59,7 +71,10 @@ export const leaseReads: readonly Scenario[] = [
     properties: [...raftSafety, leasedRegister],
     reach: ['read-by-lease', 'read-at-leader', 'leadership-transferred', 'two-leaders', 're-elected'],
   }),
-  /** The same, but the replicas expect good clocks. Then a lease may outlive the promise of its voters, and its reads may miss the newest writes. */
+  /**
+   * The same, but the replicas expect good clocks. Then a lease may outlive the promise of its voters, and
+   * its reads may miss the newest writes.
+   */
   scenario({
     name: 'lease-reads-drift-beyond',
     summary: 'Clocks drift far more than leases allow for: reads may be old, but writes must be right.',

@@ -14,7 +14,10 @@ import { replica } from '../replica/replica-system.ts';
 import { replicated } from './standards.ts';
 
 export const links: readonly Scenario[] = [
-  /** Pre-vote and check-quorum must keep such a server from deposing a working leader, or from blocking the others. */
+  /**
+   * Pre-vote and check-quorum must keep such a server from deposing a working leader, or from blocking the
+   * others.
+   */
   replicated({
     name: 'one-way-partition',
     summary: 'Servers, often the leader, that can only send or only receive.',
@@ -89,8 +92,8 @@ export const links: readonly Scenario[] = [
     reach: ['re-elected', 'snapshot-installed', 'log-truncated', 'reply-remembered'],
   }),
   /**
-   * By then there is another term, another boot, or the session has moved on. No such vote, acknowledgement, chunk, read or request may
-   * count.
+   * By then there is another term, another boot, or the session has moved on. No such vote, acknowledgement,
+   * chunk, read or request may count.
    */
   replicated({
     name: 'late-copies',

@@ -37,7 +37,10 @@ export const locks: readonly Scenario[] = [
       'lock-reentered',
     ],
   }),
-  /** Another client holds the lock by then, and only the token tells the two apart (Kleppmann 2016; Burrows 2006, section 2.4). */
+  /**
+   * Another client holds the lock by then, and only the token tells the two apart (Kleppmann 2016; Burrows
+   * 2006, section 2.4).
+   */
   replicated({
     name: 'zombie-holder',
     summary: 'Holders sleep past the end of their lease, wake up, and write with their old token.',
@@ -59,8 +62,8 @@ export const locks: readonly Scenario[] = [
     reach: ['lease-expired', 'granted-from-queue', 'stale-token-refused', 'holder-slept-through-lease'],
   }),
   /**
-   * The resource cannot ask who holds the lock. It stores the greatest token that it has seen with its data, and refuses smaller ones, also
-   * after its own crashes.
+   * The resource cannot ask who holds the lock. It stores the greatest token that it has seen with its data,
+   * and refuses smaller ones, also after its own crashes.
    */
   replicated({
     name: 'zombie-outside',
@@ -92,8 +95,8 @@ export const locks: readonly Scenario[] = [
     ],
   }),
   /**
-   * The next leader has known the lease all the time. It ends the lease on time: not early (etcd#12528), and not as if it had just begun
-   * (etcd#9395).
+   * The next leader has known the lease all the time. It ends the lease on time: not early (etcd#12528), and
+   * not as if it had just begun (etcd#9395).
    */
   replicated({
     name: 'lease-failover',
@@ -135,8 +138,8 @@ export const locks: readonly Scenario[] = [
     reach: ['lease-expired', 'work-started', 're-elected', 'granted-from-queue'],
   }),
   /**
-   * Servers’ clocks run up to a third too fast or too slow, so leases end early without their holders noticing. Properties that assume the
-   * bound are switched off, but fencing must hold.
+   * Servers’ clocks run up to a third too fast or too slow, so leases end early without their holders
+   * noticing. Properties that assume the bound are switched off, but fencing must hold.
    */
   scenario({
     name: 'lease-drift-beyond',
@@ -156,12 +159,15 @@ export const locks: readonly Scenario[] = [
       clientFaults({ everyMs: [3_000, 9_000], lastMs: [500, 4_000], holderPause: 1 }),
       crashes({ everyMs: [5_000, 12_000], downMs: [200, 1_500], leader: 0.8 }),
     ],
-    // The model of the lock expects leases of their full length. Elections depend on clocks too, so progress is not judged.
+    // The model of the lock expects leases of their full length. Elections depend on clocks too, so progress
+    // is not judged.
     properties: lockSafety.filter(({ id }) => id !== 'linearizable-lock' && id !== 'progress'),
     reach: ['lease-expired', 'granted-from-queue', 'stale-token-refused'],
   }),
   growingLatency,
-  /** One end of the lease frees the lock, however often it was acquired. The next waiter then holds it once. */
+  /**
+   * One end of the lease frees the lock, however often it was acquired. The next waiter then holds it once.
+   */
   replicated({
     name: 'reentrant-holder-dies',
     summary:
@@ -214,7 +220,10 @@ export const locks: readonly Scenario[] = [
       'session-closed',
     ],
   }),
-  /** A cancel may overtake its request, or come after the grant. Either way the client must not keep a lock that it no longer wants. */
+  /**
+   * A cancel may overtake its request, or come after the grant. Either way the client must not keep a lock
+   * that it no longer wants.
+   */
   replicated({
     name: 'waits-cancelled',
     summary:
@@ -279,12 +288,14 @@ export const locks: readonly Scenario[] = [
     reach: ['lease-expired', 'granted-from-queue', 'stale-token-refused', 'holder-slept-through-lease'],
   }),
   /**
-   * Clients that die right after their start leave their sessions behind. When the limit is reached, new ones are refused until others
-   * expire. A thousand sessions then end in few entries, with their locks and places in queues.
+   * Clients that die right after their start leave their sessions behind. When the limit is reached, new ones
+   * are refused until others expire. A thousand sessions then end in few entries, with their locks and places
+   * in queues.
    *
-   * Progress is not judged: a server that restarts counts the time of a session again, so a group can stay full for the whole length of a
-   * session. The history of the locks is not searched either: a client that dies before it knows its session leaves requests that no order
-   * can place, and here there are hundreds. Exclusion, tokens, order and leases are judged in the order of the log.
+   * Progress is not judged: a server that restarts counts the time of a session again, so a group can stay
+   * full for the whole length of a session. The history of the locks is not searched either: a client that
+   * dies before it knows its session leaves requests that no order can place, and here there are hundreds.
+   * Exclusion, tokens, order and leases are judged in the order of the log.
    */
   scenario({
     name: 'session-storm',

@@ -10,7 +10,8 @@ import { replicaGroups } from '../replica/replica-groups-system.ts';
 import { replicated } from './standards.ts';
 
 /**
- * Most groups sleep when their leader's host crashes, starts again, or is cut off, and must serve the next client all the same.
+ * Most groups sleep when their leader's host crashes, starts again, or is cut off, and must serve the next
+ * client all the same.
  * @param count of groups
  */
 export function manyGroups(count: number, name = 'many-groups'): Scenario {
@@ -32,7 +33,10 @@ export function manyGroups(count: number, name = 'many-groups'): Scenario {
 }
 
 export const many: readonly Scenario[] = [
-  /** With so many voters, several campaign at nearly the same time, and a quorum of 26 needs most answers of a round. */
+  /**
+   * With so many voters, several campaign at nearly the same time, and a quorum of 26 needs most answers of a
+   * round.
+   */
   replicated({
     name: 'fifty-one-nodes',
     summary: 'The largest group: 51 servers lose one message in fifty, crash, and are split.',
@@ -49,7 +53,10 @@ export const many: readonly Scenario[] = [
     reach: ['leader-elected', 're-elected', 'healed'],
   }),
   manyGroups(40),
-  /** The journal is small and the disks are slow, so faults meet frames, checkpoints and replays that are under way. */
+  /**
+   * The journal is small and the disks are slow, so faults meet frames, checkpoints and replays that are
+   * under way.
+   */
   replicated({
     name: 'shared-journal',
     summary:

@@ -96,7 +96,10 @@ export const members: readonly Scenario[] = [
     properties: [...safetyAndProgress, configurationOrder],
     reach: ['crashed-in-learners-step', 'crashed-in-joint-step', 'crashed-in-final-step'],
   }),
-  /** Slow links and small windows hold the entry of the change back, so that it reaches no other disk. Snapshots are taken all the time. */
+  /**
+   * Slow links and small windows hold the entry of the change back, so that it reaches no other disk.
+   * Snapshots are taken all the time.
+   */
   scenario({
     name: 'changes-undone',
     summary: 'Leaders are cut off just when they change the members, restart, and find that change undone.',

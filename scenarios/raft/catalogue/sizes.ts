@@ -11,7 +11,10 @@ import { replica } from '../replica/replica-system.ts';
 import { replicated } from './standards.ts';
 
 export const sizes: readonly Scenario[] = [
-  /** No other server can replace what it forgets: its own disk is the quorum, its own vote elects it, and it confirms its own reads. */
+  /**
+   * No other server can replace what it forgets: its own disk is the quorum, its own vote elects it, and it
+   * confirms its own reads.
+   */
   replicated({
     name: 'one-node',
     summary:
@@ -62,7 +65,10 @@ export const sizes: readonly Scenario[] = [
     ],
     reach: ['re-elected', 'vote-split', 'two-leaders', 'log-truncated', 'stepped-down-without-quorum'],
   }),
-  /** A host takes down a member of each of its groups. The groups must not mix anything up: each elects, serves and is judged by itself. */
+  /**
+   * A host takes down a member of each of its groups. The groups must not mix anything up: each elects,
+   * serves and is judged by itself.
+   */
   replicated({
     name: 'three-groups',
     summary: 'Three groups of three voters share five hosts, one of which is down for long periods.',

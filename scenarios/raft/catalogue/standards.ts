@@ -104,8 +104,8 @@ export const healing = {
 } as const;
 
 /**
- * A scenario of the package's own replica. What it leaves out is the usual: three to five servers, two to four clients, phases of healing,
- * safety and progress of a register.
+ * A scenario of the package's own replica. What it leaves out is the usual: three to five servers, two to
+ * four clients, phases of healing, safety and progress of a register.
  */
 export function replicated(own: Partial<ScenarioSpec> & Pick<ScenarioSpec, 'name' | 'durationMs'>): Scenario {
   return scenario({

@@ -11,7 +11,10 @@ import { replica } from '../replica/replica-system.ts';
 import { replicated } from './standards.ts';
 
 export const stragglers: readonly Scenario[] = [
-  /** The snapshot must bring all that the machine knew, remembered replies included, because the follower soon leads. */
+  /**
+   * The snapshot must bring all that the machine knew, remembered replies included, because the follower soon
+   * leads.
+   */
   replicated({
     name: 'follower-behind-snapshot',
     summary:
@@ -34,8 +37,8 @@ export const stragglers: readonly Scenario[] = [
     reach: ['snapshot-installed', 'restarted-from-snapshot', 'reply-remembered', 're-elected'],
   }),
   /**
-   * Index and term of the last entry are then those of the snapshot: in votes, in consistency checks, and after a restart. A follower that
-   * misses anything needs a snapshot.
+   * Index and term of the last entry are then those of the snapshot: in votes, in consistency checks, and
+   * after a restart. A follower that misses anything needs a snapshot.
    */
   replicated({
     name: 'empty-logs',

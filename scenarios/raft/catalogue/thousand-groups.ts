@@ -1,5 +1,6 @@
 /**
- * `many-groups` at full size. It is not in the catalogue, because one seed takes some ten seconds. In a clone:
+ * `many-groups` at full size. It is not in the catalogue, because one seed takes some ten seconds. In a
+ * clone:
  *
  *     npm start -- run --scenario dist/scenarios/raft/catalogue/thousand-groups.js --seeds 1
  */

@@ -1,16 +1,19 @@
 /**
- * A disk on a real file system that loses data that was not durable. A killed process does not lose its page cache, so a test that only kills processes would never find a
- * missing fsync. At each start this disk restores the state after a power cut:
+ * A disk on a real file system that loses data that was not durable. A killed process does not lose its page
+ * cache, so a test that only kills processes would never find a missing fsync. At each start this disk
+ * restores the state after a power cut:
  *
  * - each file is truncated to the length that its last completed fsync covered;
- * - each folder gets the names that its last completed fsync covered: newer files disappear, removed and renamed ones come back.
+ * - each folder gets the names that its last completed fsync covered: newer files disappear, removed and
+ *   renamed ones come back.
  *
- * The durable state is kept next to the data in `durable/`. For each fsync of a folder there is a folder with hard links to its files; a link also keeps the content of a file
- * that is removed later. A journal records durable lengths by inode, and which of these folders is current. The process may be killed at any time, because each change takes
- * effect with one line of the journal.
+ * The durable state is kept next to the data in `durable/`. For each fsync of a folder there is a folder with
+ * hard links to its files; a link also keeps the content of a file that is removed later. A journal records
+ * durable lengths by inode, and which of these folders is current. The process may be killed at any time,
+ * because each change takes effect with one line of the journal.
  *
- * With `lying`, fsync reports success but does nothing, like a disk with a volatile cache. A group on such disks must lose acknowledged data. This proves that the test would
- * notice it.
+ * With `lying`, fsync reports success but does nothing, like a disk with a volatile cache. A group on such
+ * disks must lose acknowledged data. This proves that the test would notice it.
  */
 import fs from 'node:fs';
 import { join } from 'node:path';
@@ -148,13 +151,17 @@ function readJournal(path: string): {
   return { lengths, names };
 }
 
-/** Restores the folders to their state at the power cut. @returns the folder with the durable names of each folder */
+/**
+ * Restores the folders to their state at the power cut.
+ * @returns the folder with the durable names of each folder
+ */
 function cutBack(root: string): Map<string, number> {
   const kept = join(root, shadow);
   fs.mkdirSync(kept, { recursive: true });
   const { lengths, names } = readJournal(join(kept, journalName));
   const rootNames = names.get('');
-  // An earlier process may have been killed while it restored them, so a folder that it removed is created again.
+  // An earlier process may have been killed while it restored them, so a folder that it removed is created
+  // again.
   const folders = new Set([...fs.readdirSync(root).filter(isLogFolder), ...names.keys()]);
   folders.delete('');
   for (const folder of folders) {

@@ -1,4 +1,7 @@
-/** A client hangs up while it waits for a lock. The next client must get the lock, and not wait for a lease to end. */
+/**
+ * A client hangs up while it waits for a lock. The next client must get the lock, and not wait for a lease to
+ * end.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { GroupClient, LockError } from '../../../core/host/index.ts';
 

@@ -1,13 +1,17 @@
 /**
- * Judges runs of real processes with the checkers for simulated runs: linearizability of the clients' history, and all properties that need no global order of observations.
- * The recordings of replicas are merged by their common monotonic clock, but only to show evidence in order of time.
+ * Judges runs of real processes with the checkers for simulated runs: linearizability of the clients'
+ * history, and all properties that need no global order of observations. The recordings of replicas are
+ * merged by their common monotonic clock, but only to show evidence in order of time.
  */
 import { linearizable, raftSafety, Watchers } from '../../../properties/index.ts';
 import type { Finding, Property } from '../../../properties/index.ts';
 import { readObservations } from '../../recording/observation-file.ts';
 import type { RecordedObservation } from '../../recording/observation-file.ts';
 
-/** Properties that are valid for recordings. Those that need virtual time, or the order of observations on two hosts, are left out. */
+/**
+ * Properties that are valid for recordings. Those that need virtual time, or the order of observations on two
+ * hosts, are left out.
+ */
 export const judgedOfRecordings: readonly Property[] = [
   ...raftSafety.filter((property) => property.needs === 'nothing'),
   linearizable('register'),

@@ -1,4 +1,7 @@
-/** Kills on each disk, with replaced replicas and with mistakes of operators. `.ci/long kills` kills far more often. */
+/**
+ * Kills on each disk, with replaced replicas and with mistakes of operators. `.ci/long kills` kills far more
+ * often.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * Real processes are killed while they write, and the checkers of simulated runs judge them. A disk whose fsync
- * does nothing proves that the checkers notice a missing fsync.
+ * Real processes are killed while they write, and the checkers of simulated runs judge them. A disk whose
+ * fsync does nothing proves that the checkers notice a missing fsync.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,7 @@
 /**
- * The kill test: three real replicas run as processes on loopback under load. They are killed during writes, sometimes all at once, and paused and resumed. Then the history
- * of the clients and the observations of the replicas are judged.
+ * The kill test: three real replicas run as processes on loopback under load. They are killed during writes,
+ * sometimes all at once, and paused and resumed. Then the history of the clients and the observations of the
+ * replicas are judged.
  */
 import { randomInt } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
@@ -62,7 +63,10 @@ export interface KillReport extends Judgement {
   readonly backMs: readonly number[];
   /** The test ended early because the group did not recover from a kill. */
   readonly stuck: boolean;
-  /** Error output of the processes, and the number of processes that ended by themselves. Both should be empty. */
+  /**
+   * Error output of the processes, and the number of processes that ended by themselves. Both should be
+   * empty.
+   */
   readonly complaints: string;
   readonly endedByThemselves: number;
 }
@@ -160,7 +164,10 @@ class Torment {
     return back;
   }
 
-  /** Clients hang up. Then an operator starts a replica wrongly: with other peers if it is a founder, and from an old copy. */
+  /**
+   * Clients hang up. Then an operator starts a replica wrongly: with other peers if it is a founder, and from
+   * an old copy.
+   */
   async #slip(round: number): Promise<boolean> {
     const { slips } = this;
     if (!(await this.#allAreBack())) return false;
@@ -196,7 +203,10 @@ class Torment {
     this.#options.onProgress?.(this.kills);
   }
 
-  /** The victim never comes back: a new replica joins in its place. If all were killed, the other two come back. */
+  /**
+   * The victim never comes back: a new replica joins in its place. If all were killed, the other two come
+   * back.
+   */
   async #replace(victims: readonly ReplicaProcess[]): Promise<void> {
     const [lost, ...others] = victims;
     for (const other of others) other.start();
@@ -275,7 +285,10 @@ async function recovers(holds: () => boolean): Promise<boolean> {
   return false;
 }
 
-/** The end of the longest pause in acknowledgements between a kill and the next disturbance, in ms from the kill. Answers that were already on their way may still arrive after a kill. */
+/**
+ * The end of the longest pause in acknowledgements between a kill and the next disturbance, in ms from the
+ * kill. Answers that were already on their way may still arrive after a kill.
+ */
 function silenceAfter(killedAt: number, until: number, acknowledgedAt: readonly number[]): number {
   let from = killedAt;
   let longest = 0;

@@ -1,4 +1,7 @@
-/** The clients of the kill test. All run in this process with one monotonic clock, and each has one operation at a time. Their operations are the history. */
+/**
+ * The clients of the kill test. All run in this process with one monotonic clock, and each has one operation
+ * at a time. Their operations are the history.
+ */
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { systemClock } from '../../../core/host/clock.ts';

@@ -1,4 +1,7 @@
-/** `npm run kill -- [--kills N] [--disk real|cut-back|lying] [--replace] [--slips]`: runs a long kill test and prints its figures. Exit code 1: a violation or another failure. */
+/**
+ * `npm run kill -- [--kills N] [--disk real|cut-back|lying] [--replace] [--slips]`: runs a long kill test and
+ * prints its figures. Exit code 1: a violation or another failure.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

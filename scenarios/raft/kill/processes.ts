@@ -8,20 +8,28 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The disk of the replicas: the real one, one that loses data that was not durable, or one that also ignores fsync. */
+/**
+ * The disk of the replicas: the real one, one that loses data that was not durable, or one that also ignores
+ * fsync.
+ */
 export type DiskMode = 'real' | 'cut-back' | 'lying';
 
 /** The built files, also if this code runs from source. */
 const built = fileURLToPath(new URL('../../../', import.meta.url)).replace(/(dist\/)?$/, 'dist/');
 
-/** Systems give ports above this one to outgoing connections, so one that was free may be in use a moment later. */
+/**
+ * Systems give ports above this one to outgoing connections, so one that was free may be in use a moment
+ * later.
+ */
 const portMax = 32_000;
 const portMin = 10_000;
 
 /** A process that still runs after this time was not refused. */
 const refusalMs = 15_000;
 
-/** Finds free ports on loopback. If another process takes one first, the replica reports an error and ends. */
+/**
+ * Finds free ports on loopback. If another process takes one first, the replica reports an error and ends.
+ */
 export async function freePorts(count: number): Promise<readonly number[]> {
   const found = new Set<number>();
   while (found.size < count) {
@@ -97,7 +105,8 @@ export class ReplicaProcess {
   }
 
   /**
-   * Starts a process that should be refused, and kills it if it runs on. Its observations are not judged: an old copy has lost entries by design.
+   * Starts a process that should be refused, and kills it if it runs on. Its observations are not judged: an
+   * old copy has lost entries by design.
    * @returns its error output
    */
   async startWrongly(peers = this.peers): Promise<string> {

@@ -1,5 +1,6 @@
 /**
- * Runs a replica like `stormglass serve`, but on a disk that loses data that was not durable, for the kill test.
+ * Runs a replica like `stormglass serve`, but on a disk that loses data that was not durable, for the kill
+ * test.
  *
  *     node replica-process.js cut-back|lying ID PEERS FOLDER OBSERVATIONS
  */
@@ -18,8 +19,8 @@ const [mode, id, peers, folder, observations] = process.argv.slice(2) as [
 ];
 const boots = join(folder, 'boots.json');
 if (mode === 'lying' && existsSync(boots)) {
-  // A disk that loses the log also loses the marker that there was one, and what is known of the peers' logs. With them the replicas would refuse to go on, and the
-  // test would prove nothing.
+  // A disk that loses the log also loses the marker that there was one, and what is known of the peers' logs.
+  // With them the replicas would refuse to go on, and the test would prove nothing.
   const { boots: count } = JSON.parse(readFileSync(boots, 'utf8')) as { readonly boots: number };
   writeFileSync(boots, JSON.stringify({ boots: count }));
   rmSync(join(folder, 'known.json'), { force: true });

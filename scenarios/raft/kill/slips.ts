@@ -1,4 +1,7 @@
-/** Mistakes of an operator who starts a replica again. The replica must be refused, and the right start must work afterwards. */
+/**
+ * Mistakes of an operator who starts a replica again. The replica must be refused, and the right start must
+ * work afterwards.
+ */
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';

@@ -1,4 +1,7 @@
-/** Reaches about limits of the machine: a client was refused because one was reached, or filled its session's window. */
+/**
+ * Reaches about limits of the machine: a client was refused because one was reached, or filled its session's
+ * window.
+ */
 import { reach, seen, type Reach } from '../../author/reach.ts';
 
 const refused = (name: string, sentence: string, code: string): Reach =>

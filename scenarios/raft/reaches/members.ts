@@ -2,7 +2,10 @@
 import { Leaders } from '../../../properties/run/leaders.ts';
 import { follow, reach, seen, type Reach } from '../../author/reach.ts';
 
-/** A change takes three entries: new members join as learners, old and new voters decide together, the new ones decide alone. */
+/**
+ * A change takes three entries: new members join as learners, old and new voters decide together, the new
+ * ones decide alone.
+ */
 type Step = 'learners' | 'joint' | 'final';
 
 /** A leader crashes after it has appended the entry of this step, and before it has committed it. */

@@ -1,10 +1,16 @@
-/** Operations of clients on barriers: register, arrive in each generation, arrive late, leave and return, reset, and at times send invalid requests (wrong generation, unknown barrier). */
+/**
+ * Operations of clients on barriers: register, arrive in each generation, arrive late, leave and return,
+ * reset, and at times send invalid requests (wrong generation, unknown barrier).
+ */
 import { drawExponential, type Words } from '../../../sim/distributions.ts';
 import { LAST_CREATION, LAST_GENERATION } from '../../author/last-read.ts';
 import type { ClientPlan, PlannedOperation, Range, Workload } from '../../author/scenario.ts';
 import { drawRange, operationsMax } from '../../author/workload.ts';
 
-/** The kinds of barriers: `full`, `partial` (three quarters), `timed` (full, with a deadline), `cascade` (a tree of depth three, timed at its root). */
+/**
+ * The kinds of barriers: `full`, `partial` (three quarters), `timed` (full, with a deadline), `cascade` (a
+ * tree of depth three, timed at its root).
+ */
 export type BarrierKind = 'full' | 'partial' | 'timed' | 'cascade';
 
 /** Options of `rounds`. Chances are in percent. */

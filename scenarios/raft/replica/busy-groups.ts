@@ -3,7 +3,8 @@ import type { Workload } from '../../author/scenario.ts';
 import { acrossGroups } from '../../author/workload.ts';
 
 /**
- * Gives a few groups nearly all operations. Each of the others is asked for something now and then, and has slept by then.
+ * Gives a few groups nearly all operations. Each of the others is asked for something now and then, and has
+ * slept by then.
  * @param busy how many groups are busy
  */
 export function busyGroups(workload: Workload, busy: number): Workload {

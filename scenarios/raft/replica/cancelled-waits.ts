@@ -1,4 +1,7 @@
-/** Cancels requests for locks whose plan says so: `{ f: 'acquire', …, cancelAfterUs }`. A plan cannot name the request, because its number is not known yet. */
+/**
+ * Cancels requests for locks whose plan says so: `{ f: 'acquire', …, cancelAfterUs }`. A plan cannot name the
+ * request, because its number is not known yet.
+ */
 import { never } from '../../../core/never.ts';
 import type { Client } from '../../../core/client/client.ts';
 import type { Operation } from '../../../core/machine/operations.ts';

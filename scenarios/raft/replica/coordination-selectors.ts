@@ -1,4 +1,7 @@
-/** Selectors for clients that hold or wait for a lock, in addition to those for Raft servers (raft-selectors.ts). */
+/**
+ * Selectors for clients that hold or wait for a lock, in addition to those for Raft servers
+ * (raft-selectors.ts).
+ */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Random } from '../../../core/ports.ts';
 import { Locks } from '../../../properties/run/locks.ts';

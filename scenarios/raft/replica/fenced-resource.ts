@@ -1,9 +1,11 @@
 /**
- * A resource outside the group that a lock protects, and that cannot ask whether the lock is still held (a file server, a payment service). It checks fencing tokens:
- * mark and data are one durable write, and a token smaller than an accepted one is refused. A stale holder can still write until the resource has seen a newer token.
- * Fencing does not prevent that.
+ * A resource outside the group that a lock protects, and that cannot ask whether the lock is still held (a
+ * file server, a payment service). It checks fencing tokens: mark and data are one durable write, and a token
+ * smaller than an accepted one is refused. A stale holder can still write until the resource has seen a newer
+ * token. Fencing does not prevent that.
  *
- * Clients send `{ type: 'store', nonce, lock, token, value }` and receive `{ type: 'stored', nonce, accepted, mark }`. A client without an answer asks again.
+ * Clients send `{ type: 'store', nonce, lock, token, value }` and receive
+ * `{ type: 'stored', nonce, accepted, mark }`. A client without an answer asks again.
  */
 import { ByteReader, ByteWriter, crc32c } from '../../../core/bytes.ts';
 import type { DiskError, FileHandle, Ports } from '../../../core/ports.ts';
@@ -93,10 +95,14 @@ export class FencedResource implements ClientProcess {
     disk.fsync(this.#file, this.#lastSync);
   }
 
-  /** An fsync covers everything appended before it began. So writes are acknowledged in the order in which they were accepted, whichever fsync ends first. */
+  /**
+   * An fsync covers everything appended before it began. So writes are acknowledged in the order in which
+   * they were accepted, whichever fsync ends first.
+   */
   synced(token: number, error: DiskError | null): void {
     if (error !== null) {
-      // Data of a failed fsync may be lost, and a later fsync does not cover it (fsyncgate, 2018), so it is never acknowledged.
+      // Data of a failed fsync may be lost, and a later fsync does not cover it (fsyncgate, 2018), so it is
+      // never acknowledged.
       for (const sync of this.#writing.keys()) if (sync <= token) this.#writing.delete(sync);
       return;
     }

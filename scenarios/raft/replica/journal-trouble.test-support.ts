@@ -1,4 +1,7 @@
-/** A journal loses no acknowledged write if trouble strikes at a step, and again at any step of the next start. */
+/**
+ * A journal loses no acknowledged write if trouble strikes at a step, and again at any step of the next
+ * start.
+ */
 import { expect, test } from 'vitest';
 import { JournalHost } from './journal-host.test-support.ts';
 

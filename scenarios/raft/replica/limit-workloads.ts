@@ -1,4 +1,7 @@
-/** Clients that take as much of one thing as they can. Each workload goes a little beyond a limit, and frees something now and then, so that a run passes the limit often. It hurries until the limit is reached. */
+/**
+ * Clients that take as much of one thing as they can. Each workload goes a little beyond a limit, and frees
+ * something now and then, so that a run passes the limit often. It hurries until the limit is reached.
+ */
 import type { Words } from '../../../sim/distributions.ts';
 import { LAST_CREATION, LAST_TOKEN } from '../../author/last-read.ts';
 import type { PlannedOperation, Workload } from '../../author/scenario.ts';
@@ -20,7 +23,10 @@ function openLoop(next: (client: number, random: Words, at: number) => PlannedOp
   };
 }
 
-/** Holds up to 180 locks of its own, and acquires one of them again and again. Two such clients want more than a group allows. */
+/**
+ * Holds up to 180 locks of its own, and acquires one of them again and again. Two such clients want more than
+ * a group allows.
+ */
 export function manyLocks(): Workload {
   return openLoop((client, random, at) => {
     const lock = `own${client}-${random.below(8) === 0 ? 0 : at % 180}`;
@@ -65,7 +71,10 @@ export function manyMembers(): Workload {
   });
 }
 
-/** Writes concurrent values under many names, at times with a name or a value of the greatest length, or one byte more. */
+/**
+ * Writes concurrent values under many names, at times with a name or a value of the greatest length, or one
+ * byte more.
+ */
 export function manyWriters(): Workload {
   return openLoop((client, random, at) => {
     const waitUs = random.between(10_000, 60_000);

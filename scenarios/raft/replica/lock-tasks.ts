@@ -1,9 +1,12 @@
 /**
- * Runs work under a lock in a world with the same logic as the client library: `withLock` (core/client/held-lock.ts) acquires, renews, starts work and gives up. Each of its
- * operations is part of the history.
+ * Runs work under a lock in a world with the same logic as the client library: `withLock`
+ * (core/client/held-lock.ts) acquires, renews, starts work and gives up. Each of its operations is part of
+ * the history.
  *
- * A planned turn is `{ f: 'withLock', lock, holder, waitUs, ttlUs?, steps, stepUs, key, value, again?, abortAfterUs? }`. While it holds the lock it starts `steps` pieces of work,
- * `stepUs` apart. Each writes the key under the token, and none starts after the deadline. The turn ends with `{ end, started }`.
+ * A planned turn is `{ f: 'withLock', lock, holder, waitUs, ttlUs?, steps,
+ * stepUs, key, value, again?, abortAfterUs? }`. While it holds the lock it starts `steps` pieces of work,
+ * `stepUs` apart. Each writes the key under the token, and none starts after the deadline. The turn ends with
+ * `{ end, started }`.
  */
 import { never } from '../../../core/never.ts';
 import type { Client, ClientOperation, Sent } from '../../../core/client/client.ts';

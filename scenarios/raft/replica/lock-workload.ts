@@ -1,4 +1,7 @@
-/** Operations of clients on locks: acquire, write under the token, release. Clients also misbehave: they acquire a lock twice, never release it, write with an old token, or use a lock of another client. */
+/**
+ * Operations of clients on locks: acquire, write under the token, release. Clients also misbehave: they
+ * acquire a lock twice, never release it, write with an old token, or use a lock of another client.
+ */
 import { drawExponential, type Words } from '../../../sim/distributions.ts';
 import { LAST_CONTEXT, LAST_CREATION, LAST_READ, LAST_TOKEN } from '../../author/last-read.ts';
 import type { ClientPlan, PlannedOperation, Range, Workload } from '../../author/scenario.ts';
@@ -25,7 +28,10 @@ export interface LockTurnsOptions {
   readonly staleChance?: number;
   /** Chance to close the session after the turn (default 3). */
   readonly closeChance?: number;
-  /** Chance of an invalid request: a release with another holder or an older token, a lease without length (default 5). */
+  /**
+   * Chance of an invalid request: a release with another holder or an older token, a lease without length
+   * (default 5).
+   */
   readonly strangeChance?: number;
   /** Chance to cancel a request that may wait (default: never) … */
   readonly cancelChance?: number;
@@ -37,7 +43,10 @@ export interface LockTurnsOptions {
   readonly outside?: boolean;
 }
 
-/** Operations that change something, so that a guard may protect them. Lock i guards the keys `g<i>` and `app:g<i>`, and the barrier `b<i>`. */
+/**
+ * Operations that change something, so that a guard may protect them. Lock i guards the keys `g<i>` and
+ * `app:g<i>`, and the barrier `b<i>`.
+ */
 export const guardedChanges = [
   'put',
   'delete',

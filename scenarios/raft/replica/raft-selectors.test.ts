@@ -25,7 +25,8 @@ test('selects the leader of the drawn group, even if another group has a higher 
   expect(selectors.resolve('leader', last, plan)).toEqual([4]);
   expect(selectors.resolve('follower', first, plan)).toEqual([0]);
   expect(selectors.resolve('follower', last, plan)).toEqual([3]);
-  // The drawn group has no leader any more, so the next group with a leader is selected. A crash affects all groups of a host.
+  // The drawn group has no leader any more, so the next group with a leader is selected. A crash affects all
+  // groups of a host.
   see(selectors, 0, 1, { kind: 'crashed', power: false });
   expect(selectors.resolve('leader', first, plan)).toEqual([4]);
   see(selectors, 0, 4, { kind: 'crashed', power: false });

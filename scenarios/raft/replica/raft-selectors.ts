@@ -1,6 +1,7 @@
 /**
- * Selectors for the servers of a Raft cluster. They depend only on observations, so that a repro can pin their choice. If a run has several groups, a name means the
- * server of a group drawn at random, or of the next group that has one.
+ * Selectors for the servers of a Raft cluster. They depend only on observations, so that a repro can pin
+ * their choice. If a run has several groups, a name means the server of a group drawn at random, or of the
+ * next group that has one.
  */
 import type { Group } from '../../../core/groups/host.ts';
 import type { Envelope, Observation } from '../../../core/observe.ts';
@@ -18,7 +19,9 @@ export const raftSelectors = {
 
 export class RaftSelectors implements Selectors {
   readonly #leaders = new Leaders();
-  /** Only crashes count as down. Hosts that are paused, or whose replica has stopped, can still be selected. */
+  /**
+   * Only crashes count as down. Hosts that are paused, or whose replica has stopped, can still be selected.
+   */
   readonly #down: boolean[] = [];
   readonly #committed: number[] = [];
   readonly #voters: readonly number[] | null;
@@ -28,7 +31,10 @@ export class RaftSelectors implements Selectors {
     this.#voters = voters;
   }
 
-  /** @param kind kind of the observation. The world passes it on, because reading it from objects of many shapes is slow */
+  /**
+   * @param kind kind of the observation. The world passes it on, because reading it from objects of many
+   *   shapes is slow
+   */
   observe(observation: Observation, envelope: Envelope, kind: string = observation.kind): void {
     const { node } = envelope;
     switch (kind) {
@@ -72,7 +78,10 @@ export class RaftSelectors implements Selectors {
     throw new Error(`no selector "${name}"; there are ${Object.keys(raftSelectors).join(', ')}`);
   }
 
-  /** Differs from `Leaders.current`: after the newest leader is lost, an older one that was cut off is selected. Plans and repros depend on that. */
+  /**
+   * Differs from `Leaders.current`: after the newest leader is lost, an older one that was cut off is
+   * selected. Plans and repros depend on that.
+   */
   #leader(voters: readonly number[]): number {
     let leader = -1;
     let term = 0;

@@ -1,8 +1,10 @@
 /**
- * A system with several Raft groups on the same hosts. Each group has its own log, machine and sessions. A crash of a host stops its replicas in all groups. A
- * client addresses a group with each operation and has a session in each.
+ * A system with several Raft groups on the same hosts. Each group has its own log, machine and sessions. A
+ * crash of a host stops its replicas in all groups. A client addresses a group with each operation and has a
+ * session in each.
  *
- * The scenario lists the groups or lets each seed draw them. Their placement decides which groups one crash affects.
+ * The scenario lists the groups or lets each seed draw them. Their placement decides which groups one crash
+ * affects.
  */
 import { replicaCodec } from '../../../core/codec.ts';
 import { limits } from '../../../core/errors.ts';
@@ -25,7 +27,10 @@ export interface GroupDraws {
   readonly voters: Range;
   /** Idle groups sleep (default: no). Needed for more than a few dozen. */
   readonly sleeps?: boolean;
-  /** Hosts with groups that sleep, or with more than 60, share a journal. They make a checkpoint after this many bytes (default 4 MiB). */
+  /**
+   * Hosts with groups that sleep, or with more than 60, share a journal. They make a checkpoint after this
+   * many bytes (default 4 MiB).
+   */
   readonly journalBytes?: number;
 }
 
@@ -50,7 +55,8 @@ function drawVoters(count: number, servers: number, random: Random): readonly nu
 /**
  * Several groups of the built-in replica, with a client that addresses them.
  * @param groups each with its number and voters, or how many to draw
- * @param draws fixes or narrows the configuration that each seed draws; it is the same for all groups of a run
+ * @param draws fixes or narrows the configuration that each seed draws; it is the same for all groups of a
+ *   run
  * @param parts replaced parts, to plant a bug; `ports.group` is the group
  * @throws ScenarioError for an unknown option
  */

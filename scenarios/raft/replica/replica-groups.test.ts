@@ -178,7 +178,8 @@ describe('a mistake', () => {
         return host;
       },
     };
-    // The log of that group believes that its batch is durable, or gets the end of a write that it never made.
+    // The log of that group believes that its batch is durable, or gets the end of a write that it never
+    // made.
     for (const seed of [1, 2, 3, 4]) {
       const [finding] = runSeed({ ...threeGroups, system: mixedUp }, seed).findings;
       expect(['committed-durable', 'process-alive']).toContain(finding?.property);

@@ -1,8 +1,10 @@
 /**
- * The real Raft replica and its client as a system for scenarios: draws a configuration for each seed, and adapts their calls to the ports of a host.
+ * The real Raft replica and its client as a system for scenarios: draws a configuration for each seed, and
+ * adapts their calls to the ports of a host.
  *
- * Many seeds draw limits far from the defaults, because bugs hide behind defaults. With a batch of one entry, an old entry and the first one of a new leader are sent
- * separately. With a snapshot every few entries, a run of seconds has many snapshots. With few pending proposals, a burst reaches the limit.
+ * Many seeds draw limits far from the defaults, because bugs hide behind defaults. With a batch of one entry,
+ * an old entry and the first one of a new leader are sent separately. With a snapshot every few entries, a
+ * run of seconds has many snapshots. With few pending proposals, a burst reaches the limit.
  */
 import {
   Client,
@@ -39,7 +41,10 @@ export interface ReplicaConfiguration {
   readonly entriesKeptBehindSnapshot: number;
   readonly pendingProposals: number;
   readonly uncompactedEntries: number;
-  /** Limits in bytes: one append, appends in flight to a follower, uncommitted commands, one chunk. If missing (old repros), the core's limits apply. */
+  /**
+   * Limits in bytes: one append, appends in flight to a follower, uncommitted commands, one chunk. If missing
+   * (old repros), the core's limits apply.
+   */
   readonly batchBytes?: number;
   readonly windowBytes?: number;
   readonly uncommittedBytes?: number;
@@ -57,7 +62,10 @@ export interface ReplicaConfiguration {
   readonly founders?: number;
   /** Leaders answer reads from their leases. If missing: they ask the others. */
   readonly leaseReads?: boolean;
-  /** The shortest election timeout. The longest, and the time after which a leader without a quorum steps down, are twice as long. If missing: the core's defaults. */
+  /**
+   * The shortest election timeout. The longest, and the time after which a leader without a quorum steps
+   * down, are twice as long. If missing: the core's defaults.
+   */
   readonly electionMinUs?: number;
   /** Clock drift that replicas expect. If missing: the core's default. */
   readonly rhoPpm?: number;
@@ -75,7 +83,10 @@ export interface ReplicaDraws {
   readonly keptBehind?: Range;
   /** Limit of pending proposals (default 128, in one of four seeds 24). */
   readonly pendingProposals?: Range;
-  /** Limit of uncompacted log entries (default 10,000, in one of four seeds little more than a snapshot needs). */
+  /**
+   * Limit of uncompacted log entries (default 10,000, in one of four seeds little more than a snapshot
+   * needs).
+   */
   readonly uncompactedEntries?: Range;
   /** Bytes of commands in one append (default 256 KiB, in one of four seeds 40: some entries are larger). */
   readonly batchBytes?: Range;
@@ -89,19 +100,31 @@ export interface ReplicaDraws {
   readonly windowChunks?: Range;
   /** Limit of pending reads at one replica (default 1,024). */
   readonly pendingReads?: Range;
-  /** Where clients read: at the leader, at any replica, or through the log (default: any replica in one of three seeds, else the leader). */
+  /**
+   * Where clients read: at the leader, at any replica, or through the log (default: any replica in one of
+   * three seeds, else the leader).
+   */
   readonly readsAt?: ReadsAt;
   /** Lifetime of clients' sessions in ms (default 30 s). */
   readonly sessionTtlMs?: Range;
   /** The first client is a resource outside the group (fenced-resource.ts). Give it no operations. */
   readonly resource?: boolean;
-  /** How many of the servers found the group (default: all). The others stand by until a client asks for them (`memberChanges`). */
+  /**
+   * How many of the servers found the group (default: all). The others stand by until a client asks for them
+   * (`memberChanges`).
+   */
   readonly founders?: number;
-  /** Whether leaders answer reads from their leases, without a message (default: no; `drawn`: in half of the seeds). */
+  /**
+   * Whether leaders answer reads from their leases, without a message (default: no; `drawn`: in half of the
+   * seeds).
+   */
   readonly leaseReads?: boolean | 'drawn';
   /** The shortest election timeout in ms (default 150). The longest is twice as long. */
   readonly electionMs?: Range;
-  /** Clock drift that the replicas allow for, in ppm (default 10,000, as in a scenario). Give the scenario the same `rhoPpm`. */
+  /**
+   * Clock drift that the replicas allow for, in ppm (default 10,000, as in a scenario). Give the scenario the
+   * same `rhoPpm`.
+   */
   readonly rhoPpm?: number;
 }
 
@@ -123,7 +146,10 @@ export interface ReplicaParts {
 const TIGHT_RESERVE = 32;
 
 const batches = [1, 1, 1, 2, 8, 64] as const;
-/** With small batches there are many appends, and they overtake each other. This is tested with small windows and with the default. */
+/**
+ * With small batches there are many appends, and they overtake each other. This is tested with small windows
+ * and with the default.
+ */
 const windowsOfSmallBatches = [2, 4, 16] as const;
 const snapshotIntervals = [20, 60, 200, 1_000] as const;
 
@@ -171,7 +197,8 @@ export function configure(draws: ReplicaDraws, random: Random): ReplicaConfigura
   const snapshotEvery = given(draws.snapshotEvery, oneOf(snapshotIntervals, random), random);
   const keptBehind = given(draws.keptBehind, Math.min(200, random.below(snapshotEvery)), random);
   const pending = random.below(4) === 0 ? 24 : limits.pendingProposals;
-  // Between two snapshots a log holds the kept entries, the interval, pending proposals and the reserve. With a lower limit it would always be full.
+  // Between two snapshots a log holds the kept entries, the interval, pending proposals and the reserve. With
+  // a lower limit it would always be full.
   const tight = snapshotEvery + keptBehind + limits.pendingProposals + TIGHT_RESERVE + 16;
   const uncompacted = random.below(4) === 0 ? tight : limits.uncompactedEntries;
   const pendingProposals = given(draws.pendingProposals, pending, random);
@@ -372,7 +399,9 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
 }
 
 export interface ReplicaSystem extends System<ReplicaConfiguration> {
-  /** Returns the same system with these parts replaced, to plant a bug. Its seeds draw the same configuration. */
+  /**
+   * Returns the same system with these parts replaced, to plant a bug. Its seeds draw the same configuration.
+   */
   planted(parts: ReplicaParts): ReplicaSystem;
 }
 

@@ -3,7 +3,8 @@ import type { PlannedOperation, Range, Workload } from '../../author/scenario.ts
 import { drawRange } from '../../author/workload.ts';
 
 /**
- * Adds the end of a session to a workload now and then. The requests in flight are lost with it: some were executed, and their answers come too late.
+ * Adds the end of a session to a workload now and then. The requests in flight are lost with it: some were
+ * executed, and their answers come too late.
  * @param everyMs time between two ends
  */
 export function endingSessions(workload: Workload, everyMs: Range): Workload {

@@ -1,4 +1,7 @@
-/** Operations of clients on registers that keep concurrent values: read, write with the last context or without one, compare and set, delete, and resolve conflicts. */
+/**
+ * Operations of clients on registers that keep concurrent values: read, write with the last context or
+ * without one, compare and set, delete, and resolve conflicts.
+ */
 import { drawExponential } from '../../../sim/distributions.ts';
 import { LAST_CONTEXT } from '../../author/last-read.ts';
 import type { ClientPlan, Range, Workload } from '../../author/scenario.ts';

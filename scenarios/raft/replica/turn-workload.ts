@@ -1,4 +1,7 @@
-/** Clients that work under a lock with `withLock` of the client library: it renews the lease automatically, and starts no work after the deadline. */
+/**
+ * Clients that work under a lock with `withLock` of the client library: it renews the lease automatically,
+ * and starts no work after the deadline.
+ */
 import { drawExponential } from '../../../sim/distributions.ts';
 import type { TurnOperation } from './lock-tasks.ts';
 import type { ClientPlan, Range, Workload } from '../../author/scenario.ts';

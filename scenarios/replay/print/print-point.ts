@@ -31,7 +31,10 @@ export function printPointOf(text: string): PrintPoint {
   return { file: slashed(file).replace(/^\.\//, ''), line: Number(line), expression };
 }
 
-/** One expression, or several with commas between them, as a list. A bracket too many cannot close it unnoticed. */
+/**
+ * One expression, or several with commas between them, as a list. A bracket too many cannot close it
+ * unnoticed.
+ */
 export function listOf(expression: string): string {
   return `[${expression}\n]`;
 }

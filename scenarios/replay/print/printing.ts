@@ -1,6 +1,7 @@
 /**
- * Shows the values of expressions whenever a line of a program runs, as the logpoints of a debugger do. Programs are compiled as always, so their stacks, line
- * numbers and the texts of their functions stay the same.
+ * Shows the values of expressions whenever a line of a program runs, as the logpoints of a debugger do.
+ * Programs are compiled as always, so their stacks, line numbers and the texts of their functions stay the
+ * same.
  */
 import type { Debugger } from 'node:inspector';
 import { basename } from 'node:path';
@@ -68,7 +69,8 @@ export class Printing {
   /**
    * Ends it after the run.
    * @returns sentences about lines that never ran, and expressions without a value
-   * @throws InputError BAD_PRINT if no program has such a file, or if the variables are not known on that line
+   * @throws InputError BAD_PRINT if no program has such a file, or if the variables are not known on that
+   *   line
    */
   end(): readonly string[] {
     this.#debugger.end();
@@ -134,7 +136,10 @@ function isIn({ file }: PrintPoint, path: string): boolean {
   return path === file || path.endsWith(`/${file}`);
 }
 
-/** Compiles a file with the expression at its end, where the names that it imports have the same new names: `_promises.setTimeout` for `sleep`. */
+/**
+ * Compiles a file with the expression at its end, where the names that it imports have the same new names:
+ * `_promises.setTimeout` for `sleep`.
+ */
 function readIn(
   path: string,
   source: string,

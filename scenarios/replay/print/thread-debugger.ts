@@ -1,4 +1,7 @@
-/** V8's debugger for the thread that it runs in. It answers at once, and the program goes on when the listener of a stop has returned. */
+/**
+ * V8's debugger for the thread that it runs in. It answers at once, and the program goes on when the listener
+ * of a stop has returned.
+ */
 import { Session, type Debugger } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
 import { slashed } from '../../../sim/platform/real-paths.ts';
@@ -52,7 +55,10 @@ export class ThreadDebugger {
     return this.#ask<Debugger.SetBreakpointReturnType>('Debugger.setBreakpoint', { location }).breakpointId;
   }
 
-  /** Evaluates a list with the variables of a frame. An expression that would change something throws an EvalError instead. */
+  /**
+   * Evaluates a list with the variables of a frame. An expression that would change something throws an
+   * EvalError instead.
+   */
   evaluate(frameId: string, list: string): Evaluated {
     const { result, exceptionDetails } = this.#ask<Debugger.EvaluateOnCallFrameReturnType>(
       'Debugger.evaluateOnCallFrame',

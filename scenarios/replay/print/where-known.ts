@@ -1,4 +1,7 @@
-/** Finds where the variables of an expression have their values: a debugger shows `undefined` before they are declared. */
+/**
+ * Finds where the variables of an expression have their values: a debugger shows `undefined` before they are
+ * declared.
+ */
 import type { Path as AnyPath } from '../../../sim/guest/index.ts';
 
 interface Span {
@@ -30,7 +33,10 @@ export interface Known {
   readonly later?: { readonly name: string; readonly line: number };
 }
 
-/** Where to evaluate an expression that is wanted on this line. If the line declares one of its variables, that is right after it; of a function's parameter, in the function. */
+/**
+ * Where to evaluate an expression that is wanted on this line. If the line declares one of its variables,
+ * that is right after it; of a function's parameter, in the function.
+ */
 export function whereKnown(program: AnyPath, line: number, expression: string): Known {
   const used = new Set(expression.match(/(?<![.\w$])[A-Za-z_$][\w$]*/g));
   const covers = ({ start, end }: Span): boolean => start.line <= line && line <= end.line;
@@ -39,7 +45,8 @@ export function whereKnown(program: AnyPath, line: number, expression: string): 
   program.traverse({
     Function(path) {
       const { node, scope } = path as Path;
-      // Functions inside come after those around them. One that begins on the line may be the value of what the line declares.
+      // Functions inside come after those around them. One that begins on the line may be the value of what
+      // the line declares.
       if (covers(node.loc) && node.loc.start.line < line) around = path as Path;
       const isParameter = ([name, { kind }]: [string, { kind: string }]): boolean =>
         kind === 'param' && used.has(name);

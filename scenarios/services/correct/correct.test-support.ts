@@ -11,7 +11,8 @@ export async function expectJudgedRightly(name: string): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'correct-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   cpSync(fileURLToPath(new URL('.', import.meta.url)), folder, { recursive: true });
-  // With the cache of this repository, because preparing PostgreSQL and compiling these packages takes longer than the runs.
+  // With the cache of this repository, because preparing PostgreSQL and compiling these packages takes longer
+  // than the runs.
   mkdirSync(join(root, 'node_modules/.cache'), { recursive: true });
   installPackage(folder, 'bullmq', 'express', 'ioredis', 'pg', 'ws', '.cache');
   // Each worker would load all packages.

@@ -3,7 +3,10 @@ import { storySentence } from '../../../reports/story/step.ts';
 import { inMacrotask, runSeed } from '../../index.ts';
 import type { Scenario } from '../../index.ts';
 
-/** Expects that one of 20 seeds of a service of this folder is violated, and that this step of its story decides. */
+/**
+ * Expects that one of 20 seeds of a service of this folder is violated, and that this step of its story
+ * decides.
+ */
 export async function expectDecidingStep(service: string, decides: RegExp, from = 1): Promise<void> {
   const { default: scenario } = (await import(`./${service}/${service}.scenario.mjs`)) as {
     default: Scenario;

@@ -5,7 +5,10 @@ import { runSeed } from '../../run/run-seed.ts';
 import { linesOnNode } from '../../../sim/guest/same-as-node.test-support.ts';
 import { folder, names, otherHosts, worldOf } from './worlds.ts';
 
-/** The output of programs that need other hosts, as recorded with real ones. The other programs also run on Node. */
+/**
+ * The output of programs that need other hosts, as recorded with real ones. The other programs also run on
+ * Node.
+ */
 const printed: { readonly [program: string]: readonly string[] } = {
   bullmq: [
     'urgent to bob',

@@ -17,10 +17,16 @@ import { aboutUndefined, undefinedUses } from './undefined-uses.ts';
 /** What V8 says about a mistake in code. Our code throws none of these on purpose. */
 const ofEngine =
   /is not (a function|a constructor|defined|iterable)|^Cannot (read|set) propert|^Cannot destructure/;
-/** Programs see Linux on x64. On another machine, packages find no build for that, and say so in their own words. */
+/**
+ * Programs see Linux on x64. On another machine, packages find no build for that, and say so in their own
+ * words.
+ */
 const ofAddon = /native (addon|binding|build|module)|bindings file|\blinux(musl)?-x64/i;
 
-/** `Error.prepareStackTrace` during an event. A program that catches an error mostly reads its stack, to log it. */
+/**
+ * `Error.prepareStackTrace` during an event. A program that catches an error mostly reads its stack, to log
+ * it.
+ */
 export const examinedStack: typeof programStack = (error, frames) => {
   const stack = programStack(error, frames) as string;
   const guest = currentGuest();

@@ -26,7 +26,10 @@ function howEnded(error: unknown, ending: Ending): HowFailed | null {
   return isAssertion(error) ? 'failed-assertion' : 'unhandled-rejection';
 }
 
-/** The values in the field `about` of an error: `Object.assign(new Error('order 7 was charged twice'), { about: { order: 7 } })`. */
+/**
+ * The values in the field `about` of an error: `Object.assign(new Error('order 7 was charged twice'), {
+ * about: { order: 7 } })`.
+ */
 export function valuesOf(error: unknown): NamedValues | undefined {
   const { about } = (error ?? {}) as { readonly about?: unknown };
   if (typeof about !== 'object' || about === null) return undefined;

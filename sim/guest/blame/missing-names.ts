@@ -1,4 +1,7 @@
-/** Recognises the errors of a program that uses a name of Node which it does not find here, although its own Node has it. */
+/**
+ * Recognises the errors of a program that uses a name of Node which it does not find here, although its own
+ * Node has it.
+ */
 import process from 'node:process';
 import { CannotRun } from '../../cannot-run.ts';
 import { runningVersion } from '../../platform/node-version.ts';

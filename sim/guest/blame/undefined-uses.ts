@@ -1,4 +1,7 @@
-/** Finds the globals and the exports of Node's modules that an error may be about. The evidence is its message, and the line that threw. */
+/**
+ * Finds the globals and the exports of Node's modules that an error may be about. The evidence is its
+ * message, and the line that threw.
+ */
 import { modules } from '../names/modules.ts';
 
 /** A module or `globalThis`, and a name in it. */

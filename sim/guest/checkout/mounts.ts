@@ -9,7 +9,10 @@ export interface Mount {
 
 type Side = keyof Mount;
 
-/** Code in no mount has a path by its place next to the first one: `../../lib/db.ts` is `/outside/2/lib/db.ts`. With 0 it is on another drive. */
+/**
+ * Code in no mount has a path by its place next to the first one: `../../lib/db.ts` is
+ * `/outside/2/lib/db.ts`. With 0 it is on another drive.
+ */
 const OUTSIDE = /^\/outside\/(\d+)(\/.*)?$/;
 
 export class Mounts {
@@ -42,8 +45,8 @@ export class Mounts {
   }
 
   /**
-   * Where the code at a path may be, the most likely place first. `/app/../../lib` has become `/lib`, so that may be in any folder above the project.
-   * The last of those is the root, so a real path is found, too.
+   * Where the code at a path may be, the most likely place first. `/app/../../lib` has become `/lib`, so that
+   * may be in any folder above the project. The last of those is the root, so a real path is found, too.
    */
   places(shown: string): readonly string[] {
     const real = this.real(shown);

@@ -1,4 +1,7 @@
-/** Distinguishes this package's own code from the programs that it runs. Its simulated servers are programs, too, but belong to no project. */
+/**
+ * Distinguishes this package's own code from the programs that it runs. Its simulated servers are programs,
+ * too, but belong to no project.
+ */
 import { fileURLToPath } from 'node:url';
 import { slashed } from '../../platform/real-paths.ts';
 

@@ -1,4 +1,6 @@
-/** Finds real paths in the texts that programs get: `--config=C:\shop\prices.json`, a URL of a file, or JSON. */
+/**
+ * Finds real paths in the texts that programs get: `--config=C:\shop\prices.json`, a URL of a file, or JSON.
+ */
 import type { Mount } from './mounts.ts';
 
 /** A path does not begin in the middle of a word or of another path, and the name of its folder ends here. */

@@ -1,4 +1,7 @@
-/** The project of a program: the real folders with its code and packages, and where it sees them. These paths are the same on every machine. */
+/**
+ * The project of a program: the real folders with its code and packages, and where it sees them. These paths
+ * are the same on every machine.
+ */
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isIn, realFolder, realPath } from '../../platform/real-paths.ts';
@@ -11,7 +14,10 @@ import { makeShownIn } from './paths-in-text.ts';
 export interface Project {
   /** The real folder. */
   readonly real: string;
-  /** The working directory of its programs: `/app`. In a workspace it keeps its place among the others: `/workspace/packages/shop`. */
+  /**
+   * The working directory of its programs: `/app`. In a workspace it keeps its place among the others:
+   * `/workspace/packages/shop`.
+   */
   readonly shown: string;
   readonly mounts: Mounts;
   /** Replaces the real paths in a text. */
@@ -42,7 +48,10 @@ export function projectIn(real: string): Project {
   return project;
 }
 
-/** The project or its workspace, the folders of packages above, and packages that are links to other folders, as `npm link` makes them. */
+/**
+ * The project or its workspace, the folders of packages above, and packages that are links to other folders,
+ * as `npm link` makes them.
+ */
 function mountsOf(project: string): readonly Mount[] {
   const workspace = workspaceOf(project);
   const top = { real: workspace, shown: workspace === project ? '/app' : '/workspace' };

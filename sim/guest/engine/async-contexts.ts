@@ -1,6 +1,6 @@
 /**
- * Node's stack of asynchronous contexts. An error that nothing catches leaves entries on it, which would later end the process. Node clears the stack; here, the contexts
- * below belong to other code of the thread.
+ * Node's stack of asynchronous contexts. An error that nothing catches leaves entries on it, which would
+ * later end the process. Node clears the stack; here, the contexts below belong to other code of the thread.
  */
 import { internals } from './internals.ts';
 

@@ -1,6 +1,6 @@
 /**
- * What Node's bindings have, and the simulated ones lack. A new version of Node may call it. Then the run ends without a verdict: the call neither
- * reaches the real machine, nor looks like an error of the program.
+ * What Node's bindings have, and the simulated ones lack. A new version of Node may call it. Then the run
+ * ends without a verdict: the call neither reaches the real machine, nor looks like an error of the program.
  */
 import { unsupportedNode } from '../../platform/supported-nodes.ts';
 import { currentGuest } from '../program/current.ts';
@@ -28,7 +28,9 @@ const harmless: { readonly [binding: string]: readonly string[] } = {
   util: ['markPromiseAsHandled'],
 };
 
-/** By the name of a binding, or of a class in it. They are made once a thread, because every boot needs them. */
+/**
+ * By the name of a binding, or of a class in it. They are made once a thread, because every boot needs them.
+ */
 const bases = new Map<string, Binding>();
 const methods = new Map<string, PropertyDescriptorMap>();
 
@@ -89,7 +91,9 @@ function functionsOf(object: object | null | undefined): string[] {
 
 const optional = new Map<string, boolean>();
 
-/** Whether Node's library reads the method without calling it, as it does to find out whether a handle has it. */
+/**
+ * Whether Node's library reads the method without calling it, as it does to find out whether a handle has it.
+ */
 function isOptional(method: string): boolean {
   if (!optional.has(method)) {
     const { sources } = internals();

@@ -1,4 +1,7 @@
-/** Call sites for programs that set `Error.prepareStackTrace`, as `depd` and `callsites` do. They name the paths that programs see. */
+/**
+ * Call sites for programs that set `Error.prepareStackTrace`, as `depd` and `callsites` do. They name the
+ * paths that programs see.
+ */
 import { isAbsolute } from 'node:path';
 import { slashed } from '../../platform/real-paths.ts';
 import { isOwnCode } from '../checkout/own-code.ts';

@@ -1,4 +1,7 @@
-/** Programs on a Node whose library is not the one that we know. The tests change its sources before a program loads them. */
+/**
+ * Programs on a Node whose library is not the one that we know. The tests change its sources before a program
+ * loads them.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

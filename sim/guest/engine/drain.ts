@@ -1,8 +1,9 @@
 /**
  * Runs all promises and ticks to their end, so that an event of a program is complete when it returns.
  *
- * Node has no public function for this. `process._tickCallback` is what Node itself runs after each callback. It does nothing
- * inside a promise's callback, so worlds with programs cannot run there. `canDrain` detects both problems.
+ * Node has no public function for this. `process._tickCallback` is what Node itself runs after each callback.
+ * It does nothing inside a promise's callback, so worlds with programs cannot run there. `canDrain` detects
+ * both problems.
  */
 import process from 'node:process';
 import { unsupportedNode } from '../../platform/supported-nodes.ts';
@@ -45,8 +46,8 @@ export function drain(): void {
       done += 1;
       return;
     } catch (error) {
-      // Node's own handler for a tick that threw. It also restores the stack of asynchronous contexts, without which the process
-      // would end later.
+      // Node's own handler for a tick that threw. It also restores the stack of asynchronous contexts,
+      // without which the process would end later.
       inner._fatalException!(error, false);
     }
   }

@@ -1,9 +1,9 @@
 /**
- * What Node's library is made of: the sources of its modules, and the bindings through which they ask the operating system. Programs get an instance of their own
- * (`own-library.ts`).
+ * What Node's library is made of: the sources of its modules, and the bindings through which they ask the
+ * operating system. Programs get an instance of their own (`own-library.ts`).
  *
- * Node gives no public access to the bindings. The inspector does: it shows the scopes of functions, and there is the `require` of Node's own modules. This
- * needs no flag, so it also works in test runners.
+ * Node gives no public access to the bindings. The inspector does: it shows the scopes of functions, and
+ * there is the `require` of Node's own modules. This needs no flag, so it also works in test runners.
  */
 import inspector from 'node:inspector';
 import net from 'node:net';

@@ -1,6 +1,6 @@
 /**
- * Evaluates Node's own library once more, on other bindings. Modules that need nothing of the operating system are those of the thread
- * (`own-modules.ts`).
+ * Evaluates Node's own library once more, on other bindings. Modules that need nothing of the operating
+ * system are those of the thread (`own-modules.ts`).
  */
 import { Script } from 'node:vm';
 import { baseOf, completed } from './binding-refusals.ts';

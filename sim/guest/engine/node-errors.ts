@@ -1,4 +1,6 @@
-/** Node's own errors and checks of arguments, so that simulated functions fail with the same codes and texts. */
+/**
+ * Node's own errors and checks of arguments, so that simulated functions fail with the same codes and texts.
+ */
 import { internals } from './internals.ts';
 
 interface Errors {

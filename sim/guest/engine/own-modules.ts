@@ -1,4 +1,7 @@
-/** The modules of Node's library of which each program has its own instance, because they keep state, or ask the operating system for something. */
+/**
+ * The modules of Node's library of which each program has its own instance, because they keep state, or ask
+ * the operating system for something.
+ */
 import { internals } from './internals.ts';
 
 const modules = new Set([
@@ -12,7 +15,10 @@ const modules = new Set([
 const families = /^(_http_|_tls_|internal\/(dns|http|http2|perf|readline|tls)\/)/;
 const files = /^(fs|fs\/promises|internal\/fs\/.*|internal\/webstreams\/adapters)$/;
 const processes = /^(child_process|internal\/(child_process(\/.*)?|cluster\/.*))$/;
-/** Modules that the program's own ones import from the thread. They keep no state of a program, or are changed for programs elsewhere. */
+/**
+ * Modules that the program's own ones import from the thread. They keep no state of a program, or are changed
+ * for programs elsewhere.
+ */
 const shared = new RegExp(
   `^(${[
     'assert|async_hooks|buffer|crypto|events|stream|string_decoder|util|util/types|v8',
@@ -34,8 +40,9 @@ export function isOwn(id: string): boolean {
 const judged = new Map<string, boolean>();
 
 /**
- * Whether a module that the program's library imports is the program's own, too. Node moves code to new modules, so one that no list names is judged by its
- * source: it is the program's own if it uses a binding, or imports such a module.
+ * Whether a module that the program's library imports is the program's own, too. Node moves code to new
+ * modules, so one that no list names is judged by its source: it is the program's own if it uses a binding,
+ * or imports such a module.
  */
 export function needsOwn(id: string): boolean {
   if (!judged.has(id)) judged.set(id, reachesOutside(id, new Set()));
@@ -61,7 +68,10 @@ export function isForProcesses(id: string): boolean {
   return processes.test(id);
 }
 
-/** The module that holds the code of `id`. Newer versions have moved `_http_agent` to `internal/http/agent`, and its siblings with it. */
+/**
+ * The module that holds the code of `id`. Newer versions have moved `_http_agent` to `internal/http/agent`,
+ * and its siblings with it.
+ */
 export function sourceOf(id: string, sources = internals().sources): string {
   const moved = id.replace(/^_http_/, 'internal/http/');
   return moved in sources ? moved : id;

@@ -62,8 +62,8 @@ export function newAsyncId(): number {
 }
 
 /**
- * A property that Node's library sets on handles. `owner_symbol`: the socket or stream of the handle. `onpskexchange`: the callback of TLS for keys
- * that both ends know.
+ * A property that Node's library sets on handles. `owner_symbol`: the socket or stream of the handle.
+ * `onpskexchange`: the callback of TLS for keys that both ends know.
  */
 export function handleProperty(name: 'owner_symbol' | 'onpskexchange'): symbol {
   return internals().internalBinding('symbols')[name] as symbol;

@@ -1,7 +1,8 @@
 /**
- * All programs share the real thread's queues of ticks and promises. While one thread is blocked, others run inside its callback, and
- * must not run what it has queued. Ticks can be set aside. Promises cannot: if the blocked thread may have some, or is inside one, the
- * promises of all threads wait until its callback is over.
+ * All programs share the real thread's queues of ticks and promises. While one thread is blocked, others run
+ * inside its callback, and must not run what it has queued. Ticks can be set aside. Promises cannot: if the
+ * blocked thread may have some, or is inside one, the promises of all threads wait until its callback is
+ * over.
  */
 import { AsyncResource } from 'node:async_hooks';
 import process from 'node:process';

@@ -1,4 +1,7 @@
-/** Gives libuv's errors the numbers of Linux: in the binding `uv` of programs, and in the modules that they share with the thread. */
+/**
+ * Gives libuv's errors the numbers of Linux: in the binding `uv` of programs, and in the modules that they
+ * share with the thread.
+ */
 import { uvErrors } from '../linux/numbers.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Call } from '../program/intercept.ts';
@@ -29,7 +32,10 @@ export function uvBinding(): Binding {
   });
 }
 
-/** Node's classes of errors and `util.getSystemErrorName` look numbers up in the binding of the thread. Call it once, between events. */
+/**
+ * Node's classes of errors and `util.getSystemErrorName` look numbers up in the binding of the thread. Call
+ * it once, between events.
+ */
 export function interceptErrorNumbers(): void {
   const real = internals().internalBinding('uv');
   const own = uvBinding();

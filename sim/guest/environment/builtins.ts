@@ -1,4 +1,7 @@
-/** Makes Node's modules for a program. `names/modules.ts` says which of their names are Node's own, simulated or refused. */
+/**
+ * Makes Node's modules for a program. `names/modules.ts` says which of their names are Node's own, simulated
+ * or refused.
+ */
 import { createRequire, isBuiltin } from 'node:module';
 import { isOwn } from '../engine/own-modules.ts';
 import { nodeError, unsupported } from '../errors/errors.ts';

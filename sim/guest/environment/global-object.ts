@@ -1,7 +1,8 @@
 /**
- * A program's `globalThis`. Properties that a program sets are its own. As in Node, they can also be used as bare names
- * (`global.config = …`, then `config.port`). The engine looks these up in the thread's real global object, so a getter there
- * forwards to the current program. The same getter hides the thread's globals that the program must not find.
+ * A program's `globalThis`. Properties that a program sets are its own. As in Node, they can also be used as
+ * bare names (`global.config = …`, then `config.port`). The engine looks these up in the thread's real global
+ * object, so a getter there forwards to the current program. The same getter hides the thread's globals that
+ * the program must not find.
  */
 import { isVisible, verdictOf } from '../names/verdicts.ts';
 import { currentGuest } from '../program/current.ts';
@@ -19,7 +20,8 @@ export function makeGlobalObject(own: Readonly<Holder>, seen: SeenNode): object 
   const define = (name: string | symbol, value: unknown): void =>
     void Object.defineProperty(target, name, { value, writable: true, configurable: true });
   for (const [name, value] of Object.entries(own)) if (isSeen(name, seen)) define(name, value);
-  // Packages share objects under registered symbols. Without this, undici would find Node's own, which uses real sockets.
+  // Packages share objects under registered symbols. Without this, undici would find Node's own, which uses
+  // real sockets.
   for (const symbol of Object.getOwnPropertySymbols(globalThis))
     if (symbol !== Symbol.toStringTag) define(symbol, undefined);
   for (const name of ['undici.globalDispatcher.1', 'undici.globalDispatcher.2', 'undici.globalOrigin.1'])
@@ -42,7 +44,10 @@ export function makeGlobalObject(own: Readonly<Holder>, seen: SeenNode): object 
   return global;
 }
 
-/** Hides the globals that not every program may find: newer ones, those that nobody has judged, and those of a test runner. Call it before each run. */
+/**
+ * Hides the globals that not every program may find: newer ones, those that nobody has judged, and those of a
+ * test runner. Call it before each run.
+ */
 export function hideGlobals(): void {
   const oldest = { ...unnamedNode, isNamed: true };
   for (const name of Object.getOwnPropertyNames(globalThis))
@@ -50,8 +55,8 @@ export function hideGlobals(): void {
 }
 
 /**
- * Old code assigns undeclared variables, and so changes the thread's global object. Moves names that are new since `before` to
- * the program's own global object.
+ * Old code assigns undeclared variables, and so changes the thread's global object. Moves names that are new
+ * since `before` to the program's own global object.
  * @param before the names that existed when the program started
  */
 export function claimUndeclared(global: object, before: ReadonlySet<string>): void {

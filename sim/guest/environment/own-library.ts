@@ -1,6 +1,7 @@
 /**
- * An instance of Node's library for one program: its own `fs`, `net`, `http` and others, on simulated bindings. So Node itself decides about errors, timeouts and
- * the order of events, and what a program changes in a class stays its own.
+ * An instance of Node's library for one program: its own `fs`, `net`, `http` and others, on simulated
+ * bindings. So Node itself decides about errors, timeouts and the order of events, and what a program changes
+ * in a class stays its own.
  */
 import type * as Fs from 'node:fs';
 import type { LibraryParts } from '../engine/library-instance.ts';
@@ -43,7 +44,8 @@ export const libraryOf = perBoot((guest) => {
 
 function replacedIn(guest: Guest): LibraryParts['replaced'] {
   return {
-    // A program has no file descriptors of the thread. `Connected.open` knows those that it got from its parent.
+    // A program has no file descriptors of the thread. `Connected.open` knows those that it got from its
+    // parent.
     'internal/util': (ofThread) =>
       Object.create(ofThread(), {
         ...utilOnLinux,

@@ -1,8 +1,9 @@
 /**
- * A program can reach globals of the thread that it was not given (`Function('return this')()`, `date.constructor`, a library's
- * cached `setTimeout`). So the thread's clock, random numbers and timers check which program's event is being handled, and act as
- * that program's. Outside of events they work normally. Real sockets, servers and processes are refused during events, so that
- * nothing leaves the simulated world unnoticed.
+ * A program can reach globals of the thread that it was not given (`Function('return this')()`,
+ * `date.constructor`, a library's cached `setTimeout`). So the thread's clock, random numbers and timers
+ * check which program's event is being handled, and act as that program's. Outside of events they work
+ * normally. Real sockets, servers and processes are refused during events, so that nothing leaves the
+ * simulated world unnoticed.
  */
 import childProcess from 'node:child_process';
 import dgram from 'node:dgram';
@@ -46,7 +47,8 @@ let isInstalled = false;
 export function interceptRealGlobals(): void {
   if (isInstalled) return;
   isInstalled = true;
-  // Node's private modules cannot be reached for the first time during an event. And this one draws random numbers when it loads.
+  // Node's private modules cannot be reached for the first time during an event. And this one draws random
+  // numbers when it loads.
   minimatch();
   interceptClock();
   interceptPerformance();

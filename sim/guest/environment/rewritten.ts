@@ -1,4 +1,7 @@
-/** Exports of Node 22 that are written anew here, because Node's own reach the real machine or differ between its versions. */
+/**
+ * Exports of Node 22 that are written anew here, because Node's own reach the real machine or differ between
+ * its versions.
+ */
 import type { Globs } from '../node/fs/glob.ts';
 import { makeGlobs } from '../node/fs/glob.ts';
 import { webSocketClasses } from '../node/websocket/classes.ts';

@@ -1,4 +1,7 @@
-/** Lists the objects of JavaScript and Node that all programs of a thread share, and that programs may change: classes, prototypes, modules. */
+/**
+ * Lists the objects of JavaScript and Node that all programs of a thread share, and that programs may change:
+ * classes, prototypes, modules.
+ */
 import { createRequire, SourceMap } from 'node:module';
 import { createHistogram, constants as ofPerformance } from 'node:perf_hooks';
 import { osConstants } from '../linux/numbers.ts';

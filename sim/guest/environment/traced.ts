@@ -46,7 +46,10 @@ function traceRequests(guest: Guest, server: Server): void {
   Object.defineProperty(server, 'emit', { value, writable: true, configurable: true });
 }
 
-/** A timer's callback does work of its own. If people will read the run, a note says where the program had set it. */
+/**
+ * A timer's callback does work of its own. If people will read the run, a note says where the program had set
+ * it.
+ */
 function noteTimers(guest: Guest, exports: { Timeout: Timer }): void {
   const { note, isTold } = guest.ports;
   const noted = (callback: Callback, repeats: boolean): Callback => {

@@ -1,8 +1,10 @@
 /**
- * The errors of the current run for which the simulator is to blame. A program may catch such an error, and go wrong because of it: a handler answers
- * with status 500, and a check fails. So after one, a violation gets no verdict.
+ * The errors of the current run for which the simulator is to blame. A program may catch such an error, and
+ * go wrong because of it: a handler answers with status 500, and a check fails. So after one, a violation
+ * gets no verdict.
  *
- * Probes are the exception. While it starts, a package may try a native addon or a command, and silently do without it.
+ * Probes are the exception. While it starts, a package may try a native addon or a command, and silently do
+ * without it.
  */
 import { CannotRun } from '../../cannot-run.ts';
 import { currentGuest } from '../program/current.ts';

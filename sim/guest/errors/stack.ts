@@ -1,6 +1,7 @@
 /**
- * Stacks as programs see them. Programs send them over networks and store them, so they contain only the program's own frames,
- * with paths as if the project were in `/app`. Node's frames and the real folder differ between machines.
+ * Stacks as programs see them. Programs send them over networks and store them, so they contain only the
+ * program's own frames, with paths as if the project were in `/app`. Node's frames and the real folder differ
+ * between machines.
  */
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
@@ -41,7 +42,8 @@ interface Frame {
 /** Removes the frames of Node and of this package. */
 function framesOfProgram(sites: readonly NodeJS.CallSite[]): Frame[] {
   const frames = sites.map(realSite);
-  // The kernel enters a program through `workAs`, so the frames after it are the world's. A stack of ten frames may not reach that far.
+  // The kernel enters a program through `workAs`, so the frames after it are the world's. A stack of ten
+  // frames may not reach that far.
   const enteredAt = frames.findIndex(
     (frame) => frame.getFunctionName() === runAs.name && isOwnCode(frame.getFileName() ?? ''),
   );
@@ -115,7 +117,10 @@ export function lineInProgram(): string | null {
   return frame === undefined ? null : `${frame.file}:${frame.line}`;
 }
 
-/** The line that called, with the path that programs see: one of the program's own files, or else of a package. Null: no program did. */
+/**
+ * The line that called, with the path that programs see: one of the program's own files, or else of a
+ * package. Null: no program did.
+ */
 export function shownCaller(): string | null {
   if (currentGuest() === null) return null;
   const frames = withStackOf(FRAMES, currentFrames);

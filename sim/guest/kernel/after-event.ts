@@ -1,6 +1,7 @@
 /**
- * Listeners of a run may use promises. A callback of a promise cannot be told from those of the program whose event is being handled.
- * So listeners wait until the event is over, and their promises run to their end before the next one.
+ * Listeners of a run may use promises. A callback of a promise cannot be told from those of the program whose
+ * event is being handled. So listeners wait until the event is over, and their promises run to their end
+ * before the next one.
  */
 import { drain } from '../engine/drain.ts';
 import { noPatches, switchTo } from '../monkey-patches/monkey-patches.ts';

@@ -1,11 +1,11 @@
 /**
- * The event loop of one program, with the phases of Node: timers that are due, then all I/O that is ready, then immediates.
- * Whatever becomes ready meanwhile waits for the next round. Within a round, the seed decides which socket, file or other source
- * comes first. Callbacks of one source keep their order, and so do timers and immediates. Many programs rely on an order that is
- * not guaranteed.
+ * The event loop of one program, with the phases of Node: timers that are due, then all I/O that is ready,
+ * then immediates. Whatever becomes ready meanwhile waits for the next round. Within a round, the seed
+ * decides which socket, file or other source comes first. Callbacks of one source keep their order, and so do
+ * timers and immediates. Many programs rely on an order that is not guaranteed.
  *
- * Callbacks take time, because otherwise hardly two would ever be ready at once: mostly some microseconds, sometimes
- * milliseconds, as for a garbage collection or a large document.
+ * Callbacks take time, because otherwise hardly two would ever be ready at once: mostly some microseconds,
+ * sometimes milliseconds, as for a garbage collection or a large document.
  */
 import type { Random } from '../../../core/ports.ts';
 import { Alarms } from '../../streams/alarms.ts';

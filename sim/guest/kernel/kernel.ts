@@ -1,12 +1,13 @@
 /**
- * The kernel of a simulated machine. It turns ordinary asynchronous programs into a `Process`. Inputs from its ports (a datagram, a
- * deadline, a completed fsync) become callbacks of a program (running-program.ts). Time passes only between events.
+ * The kernel of a simulated machine. It turns ordinary asynchronous programs into a `Process`. Inputs from
+ * its ports (a datagram, a deadline, a completed fsync) become callbacks of a program (running-program.ts).
+ * Time passes only between events.
  *
- * The machine runs the program of its service, and the processes and threads that this one starts. They share the disk and the network
- * stack. As in a container, all end when the first one does.
+ * The machine runs the program of its service, and the processes and threads that this one starts. They share
+ * the disk and the network stack. As in a container, all end when the first one does.
  *
- * Fault model: as for any host. If a program is killed, its machine closes its connections, and refuses new ones until the program
- * runs again. A machine without power is silent.
+ * Fault model: as for any host. If a program is killed, its machine closes its connections, and refuses new
+ * ones until the program runs again. A machine without power is silent.
  */
 import type { DiskError, Ports, Process, Random } from '../../../core/ports.ts';
 import { CannotRun } from '../../cannot-run.ts';

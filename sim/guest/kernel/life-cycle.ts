@@ -22,7 +22,10 @@ type State =
   /** It has not run yet. */
   | { readonly name: 'new' }
   | { readonly name: 'running' }
-  /** It has begun to end, but its listeners of `exit` wait for the end of the current callback. Only promises of that callback still run. */
+  /**
+   * It has begun to end, but its listeners of `exit` wait for the end of the current callback. Only promises
+   * of that callback still run.
+   */
   | { readonly name: 'postponed'; readonly exit: () => void; readonly call: Error }
   /** The postponed exit goes on. `call` has the stack of its beginning. */
   | { readonly name: 'exiting'; readonly call: Error }
@@ -52,7 +55,10 @@ export class LifeCycle implements Life {
   #state: State = { name: 'new' };
   /** Invariant: empty after `end` and `kill`. A parent may add one before the first boot. */
   #atEnd: (() => void)[] = [];
-  /** Invariant: null after `end` and `kill`, and when a postponed exit goes on. So an exit is postponed once at most. */
+  /**
+   * Invariant: null after `end` and `kill`, and when a postponed exit goes on. So an exit is postponed once
+   * at most.
+   */
   #mustPostponeExit: (() => boolean) | null = null;
 
   constructor(guest: Guest, owner: Owner) {

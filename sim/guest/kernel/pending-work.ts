@@ -1,4 +1,7 @@
-/** What a program waits for: the callbacks in its event loop, and work that the machine does for it. It is dropped as a whole when the program ends. */
+/**
+ * What a program waits for: the callbacks in its event loop, and work that the machine does for it. It is
+ * dropped as a whole when the program ends.
+ */
 import type { DiskError, Ports } from '../../../core/ports.ts';
 import type { Alarm } from '../../streams/connection.ts';
 import type { ActiveResources } from '../program/active-resources.ts';
@@ -17,7 +20,10 @@ export class PendingWork {
   /** Invariant: each has an alarm of the machine, and keeps the program running. */
   readonly #jobs = new Set<Job>();
   #fsyncs = 0;
-  /** Invariant: once it is true, jobs and fsyncs that finish call nothing. A restarted program has a new `PendingWork`. */
+  /**
+   * Invariant: once it is true, jobs and fsyncs that finish call nothing. A restarted program has a new
+   * `PendingWork`.
+   */
   #isDropped = false;
 
   constructor(host: ProgramHost) {

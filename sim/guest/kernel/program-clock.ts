@@ -1,7 +1,13 @@
-/** The clock of one program. The world's events take no time, but a program may wait for its disk, or busy-wait until time has passed. */
+/**
+ * The clock of one program. The world's events take no time, but a program may wait for its disk, or
+ * busy-wait until time has passed.
+ */
 import type { Ports } from '../../../core/ports.ts';
 
-/** Time does not pass during an event. If a program polls the clock in a loop, it advances after this many reads. */
+/**
+ * Time does not pass during an event. If a program polls the clock in a loop, it advances after this many
+ * reads.
+ */
 const READS_MAX = 20_000;
 const BUSY_WAIT_US = 1_000;
 

@@ -1,6 +1,6 @@
 /**
- * One process or thread on a simulated machine: its modules, globals and event loop. After each callback, all promises and ticks run to
- * their end. So events stay atomic, as the world requires.
+ * One process or thread on a simulated machine: its modules, globals and event loop. After each callback, all
+ * promises and ticks run to their end. So events stay atomic, as the world requires.
  */
 import type { DiskError, Ports } from '../../../core/ports.ts';
 import type { CannotRun } from '../../cannot-run.ts';
@@ -78,8 +78,8 @@ export class RunningProgram implements ChildGuest {
   #stackTraceLimit = FRAMES;
 
   /*
-   * Made anew by each end, which so drops all callbacks that were waiting. A known gap: what `finally` blocks and promises schedule
-   * after the end lands in the new one, and runs after a restart.
+   * Made anew by each end, which so drops all callbacks that were waiting. A known gap: what `finally` blocks
+   * and promises schedule after the end lands in the new one, and runs after a restart.
    */
 
   #pending: PendingWork;

@@ -1,4 +1,7 @@
-/** The numbers of Linux for errors and signals. Windows and macOS have others, and programs store and send them. */
+/**
+ * The numbers of Linux for errors and signals. Windows and macOS have others, and programs store and send
+ * them.
+ */
 import { constants } from 'node:os';
 
 const table = <T extends object>(values: T): T => Object.assign(Object.create(null) as T, values);
@@ -18,7 +21,10 @@ const errno: Numbers = table({
   ETIMEDOUT: 110, ETXTBSY: 26, EWOULDBLOCK: 11, EXDEV: 18,
 });
 
-/** The errors of libuv whose numbers depend on the system, without their minus sign. `os.constants` lacks some. */
+/**
+ * The errors of libuv whose numbers depend on the system, without their minus sign. `os.constants` lacks
+ * some.
+ */
 export const uvErrors: Numbers = table({
   ...errno,
   EFTYPE: 4028,

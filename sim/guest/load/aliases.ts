@@ -1,4 +1,7 @@
-/** Path aliases of TypeScript, such as `@app/*`. tsx, Nest and bundlers follow them, so programs that these start rely on them. */
+/**
+ * Path aliases of TypeScript, such as `@app/*`. tsx, Nest and bundlers follow them, so programs that these
+ * start rely on them.
+ */
 import type { TsConfigResult } from 'get-tsconfig';
 import { createPathsMatcher, getTsconfig } from 'get-tsconfig';
 import { dirname, join, resolve } from 'node:path';
@@ -35,7 +38,10 @@ export function aliasFileFor(folder: string): string | null {
 
 const setting = new Map<string, boolean>();
 
-/** Whether TypeScript's fields are assigned in the constructor, as it did before classes of JavaScript had fields. Then one without a value does not exist. */
+/**
+ * Whether TypeScript's fields are assigned in the constructor, as it did before classes of JavaScript had
+ * fields. Then one without a value does not exist.
+ */
 export function assignsFields(file: string): boolean {
   const folder = dirname(file);
   let assigns = setting.get(folder);

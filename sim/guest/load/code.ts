@@ -1,6 +1,7 @@
 /**
- * Compiles files to functions. A file is compiled once for each thread, into a function with the program's globals as parameters,
- * and called again for each boot. So modules start with fresh state, while the engine's optimised code is kept. All paths here are real.
+ * Compiles files to functions. A file is compiled once for each thread, into a function with the program's
+ * globals as parameters, and called again for each boot. So modules start with fresh state, while the
+ * engine's optimised code is kept. All paths here are real.
  */
 import { extname, sep } from 'node:path';
 import { Script } from 'node:vm';
@@ -115,7 +116,10 @@ function compile(file: string, source = readSource(file), kind = kindOf(file)): 
   return { ...about, make: functionOf(file, code, kind, about.awaits) };
 }
 
-/** Packages hide `import(…)` from compilers in `new Function`. There it would be the real one, which cannot load a program's modules. */
+/**
+ * Packages hide `import(…)` from compilers in `new Function`. There it would be the real one, which cannot
+ * load a program's modules.
+ */
 function withOwnImport(text: string): string {
   return text.replace(
     /new Function\((['"])(\w+)\1, *(['"])return import\(\2\);?\3\)/g,
@@ -130,7 +134,10 @@ function importsLater(text: string): boolean {
 
 let isInspected: (file: string) => boolean = () => false;
 
-/** A debugger sees a variable outside of a function only if the function uses it. In these files, it sees all of the module. Asked once for each file. */
+/**
+ * A debugger sees a variable outside of a function only if the function uses it. In these files, it sees all
+ * of the module. Asked once for each file.
+ */
 export function keepVariables(of: (file: string) => boolean): void {
   isInspected = of;
 }

@@ -1,9 +1,15 @@
-/** Reads the names that a module exports from its text, so that a wrong name is reported before the module runs. */
+/**
+ * Reads the names that a module exports from its text, so that a wrong name is reported before the module
+ * runs.
+ */
 import { readSource } from '../../platform/line-ends.ts';
 import { kindOf } from './code.ts';
 import { transformed } from './transform-cache.ts';
 
-/** @returns null if they are known only after it has run: it is CommonJS, or re-exports another module completely */
+/**
+ * @returns null if they are known only after it has run: it is CommonJS, or re-exports another module
+ *   completely
+ */
 export function exportedNames(file: string): readonly string[] | null {
   if (kindOf(file) !== 'module') return null;
   const { code } = transformed(file, readSource(file), true);

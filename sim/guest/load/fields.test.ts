@@ -1,4 +1,7 @@
-/** Classes of TypeScript do what they do when its own compiler has translated them, with the settings of the project. */
+/**
+ * Classes of TypeScript do what they do when its own compiler has translated them, with the settings of the
+ * project.
+ */
 import typescript from 'typescript';
 import { expect, test } from 'vitest';
 import { folderWith, runHosts } from '../harness.test-support.ts';

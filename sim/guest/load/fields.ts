@@ -1,6 +1,7 @@
 /**
- * Fields of classes in TypeScript, as its compiler orders them: first those that stand for parameters of the constructor, then the others. Babel does it the other way
- * round, so `private rows = this.db.rows` would not find its `db`.
+ * Fields of classes in TypeScript, as its compiler orders them: first those that stand for parameters of the
+ * constructor, then the others. Babel does it the other way round, so `private rows = this.db.rows` would not
+ * find its `db`.
  */
 import type { Node } from './transform.ts';
 

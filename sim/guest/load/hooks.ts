@@ -1,7 +1,9 @@
 /**
- * Hooks for ECMAScript modules (`module.register`). They decide where an import leads, and may give a module other code. Tracing packages wrap modules so.
+ * Hooks for ECMAScript modules (`module.register`). They decide where an import leads, and may give a module
+ * other code. Tracing packages wrap modules so.
  *
- * Hooks are asynchronous, but modules run in one piece. So before an import runs, all that it needs is resolved and loaded through the hooks, as on Node.
+ * Hooks are asynchronous, but modules run in one piece. So before an import runs, all that it needs is
+ * resolved and loaded through the hooks, as on Node.
  */
 import { Buffer } from 'node:buffer';
 import { fileURLToPath } from '../linux/file-urls.ts';

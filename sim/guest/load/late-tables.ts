@@ -1,4 +1,7 @@
-/** Packages of tables (`tables.ts`) in one program: it uses the shared functions, until it looks at the module itself. */
+/**
+ * Packages of tables (`tables.ts`) in one program: it uses the shared functions, until it looks at the module
+ * itself.
+ */
 import type { Loader, Module, ModuleClass } from './module-class.ts';
 import type { TextFunctions } from './tables.ts';
 import { sharedFunctions } from './tables.ts';

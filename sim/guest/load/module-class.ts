@@ -1,6 +1,7 @@
 /**
- * The class `Module` of `node:module`, as one program has it. `require` goes through its functions, in Node's steps, because packages replace them to see or
- * change what is loaded: tracing (`_load`, `prototype.require`), aliases (`_resolveFilename`), compilers (`_extensions`, `prototype._compile`).
+ * The class `Module` of `node:module`, as one program has it. `require` goes through its functions, in Node's
+ * steps, because packages replace them to see or change what is loaded: tracing (`_load`,
+ * `prototype.require`), aliases (`_resolveFilename`), compilers (`_extensions`, `prototype._compile`).
  */
 import { SourceMap } from 'node:module';
 import { dirname, extname, isAbsolute, join, resolve } from 'node:path/posix';
@@ -133,7 +134,10 @@ export function makeModuleClass(loader: Loader): Made {
   }
   const { _compile: compile, require: requireIn } = Own.prototype;
 
-  /** Runs a file as it is on the disk, from the code that the thread has compiled, unless the program has its own compiler. */
+  /**
+   * Runs a file as it is on the disk, from the code that the thread has compiled, unless the program has its
+   * own compiler.
+   */
   const javaScript: Extension = (module, filename) => {
     const isPlain = module._compile === compile && Class.wrap === wrap && Class.wrapper === wrapper;
     if (files.kindOf(filename) === 'module') module.exports = loader.requireModule(filename);

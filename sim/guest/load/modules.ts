@@ -1,4 +1,7 @@
-/** Loads the modules of one boot of a program, as Node would. CommonJS is the work of its class `Module` (`module-class.ts`). */
+/**
+ * Loads the modules of one boot of a program, as Node would. CommonJS is the work of its class `Module`
+ * (`module-class.ts`).
+ */
 import { dirname, extname } from 'node:path/posix';
 import { isDrainReplaced } from '../engine/drain.ts';
 import { verdictOf } from '../names/verdicts.ts';
@@ -92,7 +95,8 @@ export class Modules {
     };
     const { required, imported } = preloadsOf(globals);
     this.#Module._preloadModules(required);
-    // Node runs the first module inside a promise if it is an ECMAScript module, so its microtasks come before its ticks.
+    // Node runs the first module inside a promise if it is an ECMAScript module, so its microtasks come
+    // before its ticks.
     if (imported.length > 0) this.#loadAfter(imported, entry, load).catch(failed);
     // While another thread is blocked, promises may have to wait, and that thread may wait for this one.
     else if (isModule && isDrainReplaced()) void load()?.catch(failed);
@@ -178,7 +182,10 @@ export class Modules {
     return module;
   }
 
-  /** Much TypeScript is written as modules and compiled to CommonJS. So it may use the names that CommonJS has. */
+  /**
+   * Much TypeScript is written as modules and compiled to CommonJS. So it may use the names that CommonJS
+   * has.
+   */
   #ownNamesOf(target: string, module: EsModule): readonly unknown[] {
     if (!/ts/.test(extname(target))) return [];
     const own = this.#standIn(target, module.exports, this.#loaded.size === 0);
@@ -281,7 +288,8 @@ export class Modules {
     return this.#hooks?.codeOf(target) ?? this.#files.codeOf(target);
   }
   /**
-   * Looks at a module and all that it imports, before any of them runs. Named exports of Node's modules have their values from then.
+   * Looks at a module and all that it imports, before any of them runs. Named exports of Node's modules have
+   * their values from then.
    * @returns whether one of them has a top-level await
    */
   #link(target: string): boolean {
@@ -291,7 +299,8 @@ export class Modules {
     this.#graphs.push(graph);
     for (const { name, by } of graph.builtins) {
       const facade = this.#facadeOf(name);
-      // Every version of Node 20 has these names, so a program may import them, as long as it does not call them.
+      // Every version of Node 20 has these names, so a program may import them, as long as it does not call
+      // them.
       checkNames(by, (one) => one in facade || verdictOf(name, one)?.since === 20);
     }
     return graph.awaiting.has(target);

@@ -11,8 +11,8 @@ export function newNamespace(): object {
 }
 
 /**
- * The exports of a CommonJS or Node module, as an ECMAScript module sees them: `default` is the whole, and its properties are
- * named exports.
+ * The exports of a CommonJS or Node module, as an ECMAScript module sees them: `default` is the whole, and
+ * its properties are named exports.
  * @param isComplete whether the other module has finished; otherwise names may be missing
  */
 export function importedOf(exports: unknown, isComplete = true): object {

@@ -1,4 +1,6 @@
-/** Modules that run before a program: `NODE_OPTIONS=--import ./tracing.mjs`. Tracing packages are started so. */
+/**
+ * Modules that run before a program: `NODE_OPTIONS=--import ./tracing.mjs`. Tracing packages are started so.
+ */
 import type { Globals } from '../program/guest.ts';
 
 export interface Preloads {

@@ -1,4 +1,7 @@
-/** Finds and compiles code by the paths that programs see. The functions that it calls work with real paths, and all projects of a thread share their results. */
+/**
+ * Finds and compiles code by the paths that programs see. The functions that it calls work with real paths,
+ * and all projects of a thread share their results.
+ */
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { readSource } from '../../platform/line-ends.ts';

@@ -1,6 +1,7 @@
 /**
- * Finds the file for an import. It does not use Node's own resolution, whose conditions differ between versions: updating Node
- * must not select other files of a package, and so change a run. All paths here are real.
+ * Finds the file for an import. It does not use Node's own resolution, whose conditions differ between
+ * versions: updating Node must not select other files of a package, and so change a run. All paths here are
+ * real.
  */
 import { existsSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';

@@ -1,16 +1,20 @@
 /**
- * Packages of tables and pure functions, which are evaluated once a thread, not for each boot. `mime-types` sorts the 2,500 types of `mime-db`, which takes as
- * long as loading the rest of express.
+ * Packages of tables and pure functions, which are evaluated once a thread, not for each boot. `mime-types`
+ * sorts the 2,500 types of `mime-db`, which takes as long as loading the rest of express.
  *
- * Programs cannot change the shared copy or tell it from their own: only files that do nothing but call the functions below use it, and these take and return
- * texts. Other files (`mime.types.md = …`) make the program evaluate its own copy (`modules.ts`).
+ * Programs cannot change the shared copy or tell it from their own: only files that do nothing but call the
+ * functions below use it, and these take and return texts. Other files (`mime.types.md = …`) make the program
+ * evaluate its own copy (`modules.ts`).
  */
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { packageOf } from '../checkout/packages.ts';
 import { isPatched } from '../monkey-patches/monkey-patches.ts';
 
-/** The functions of each package. To add one, make sure that they keep no state and use no globals of a program. */
+/**
+ * The functions of each package. To add one, make sure that they keep no state and use no globals of a
+ * program.
+ */
 const packages: { readonly [name: string]: readonly string[] } = {
   'mime-types': ['charset', 'contentType', 'extension', 'lookup'],
 };

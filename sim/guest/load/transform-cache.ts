@@ -1,6 +1,7 @@
 /**
- * Caches transformed files between runs, next to the project's packages. An entry is valid for one path, text and version of the
- * transformer. Several workers may write at once: entries appear atomically. If the folder is not writable, nothing is cached.
+ * Caches transformed files between runs, next to the project's packages. An entry is valid for one path, text
+ * and version of the transformer. Several workers may write at once: entries appear atomically. If the folder
+ * is not writable, nothing is cached.
  */
 import { createHash } from 'node:crypto';
 import {
@@ -77,7 +78,10 @@ function write(entry: string, text: string): void {
   }
 }
 
-/** Removes old entries, because files come and go, especially tests. The prepared data of PostgreSQL is in this folder, too. */
+/**
+ * Removes old entries, because files come and go, especially tests. The prepared data of PostgreSQL is in
+ * this folder, too.
+ */
 function removeOld(folder: string, beforeMs: number): void {
   for (const name of readdirSync(folder)) {
     if (name.startsWith('postgres-')) continue;

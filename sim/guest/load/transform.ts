@@ -1,6 +1,6 @@
 /**
- * Converts ECMAScript modules and TypeScript to function bodies. Line numbers stay the same, so stacks, breakpoints and coverage
- * are right without a source map.
+ * Converts ECMAScript modules and TypeScript to function bodies. Line numbers stay the same, so stacks,
+ * breakpoints and coverage are right without a source map.
  */
 import type * as Package from 'jiti';
 import { createRequire } from 'node:module';
@@ -72,7 +72,8 @@ export function transform(
   try {
     return transformWithBabel(file, source, isModule, look);
   } finally {
-    // Babel changes these when it is loaded. A program's stacks must not depend on whether its files were cached.
+    // Babel changes these when it is loaded. A program's stacks must not depend on whether its files were
+    // cached.
     Object.assign(Error, { stackTraceLimit, prepareStackTrace });
   }
 }

@@ -1,4 +1,7 @@
-/** Identifies the code of the transformer, for caches of its results. The build puts the hash in place of this module (`build.mjs`). */
+/**
+ * Identifies the code of the transformer, for caches of its results. The build puts the hash in place of this
+ * module (`build.mjs`).
+ */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

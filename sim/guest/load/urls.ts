@@ -1,4 +1,7 @@
-/** URLs of modules, and their targets: the path of a file, or the name of one of Node's modules. Hooks may add a query to both. */
+/**
+ * URLs of modules, and their targets: the path of a file, or the name of one of Node's modules. Hooks may add
+ * a query to both.
+ */
 import { isBuiltin } from 'node:module';
 import { fileURLToPath, pathToFileURL } from '../linux/file-urls.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Lets changes of shared classes be found fast, and undone. `Object.defineProperty(Array.prototype, 'last', { value })` adds a property
- * that no loop shows and that nobody can remove, and `Object.freeze(Object.prototype)` is for ever.
+ * Lets changes of shared classes be found fast, and undone.
+ * `Object.defineProperty(Array.prototype, 'last', { value })` adds a property that no loop shows and that
+ * nobody can remove, and `Object.freeze(Object.prototype)` is for ever.
  */
 import type { SharedObject } from './monkey-patches.ts';
 import { wasDefined } from './monkey-patches.ts';

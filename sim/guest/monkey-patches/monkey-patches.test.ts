@@ -1,4 +1,6 @@
-/** What a program changes in the classes and settings of its thread reaches no other host, and no later run. */
+/**
+ * What a program changes in the classes and settings of its thread reaches no other host, and no later run.
+ */
 import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
 import { folderWith, runHosts } from '../harness.test-support.ts';

@@ -1,10 +1,10 @@
 /**
- * Programs monkey-patch classes and settings that all programs of their thread share: `Promise.delay ??= …`, a wrapped
- * `EventEmitter.prototype.emit`. On real machines each would have its own. So a patch is applied only while its program runs, as an
- * operating system switches the registers of a processor.
+ * Programs monkey-patch classes and settings that all programs of their thread share: `Promise.delay ??= …`,
+ * a wrapped `EventEmitter.prototype.emit`. On real machines each would have its own. So a patch is applied
+ * only while its program runs, as an operating system switches the registers of a processor.
  *
- * Patches are looked for after a program has loaded modules, because packages make them then. One that is made later stays applied for
- * all programs of the run, and is undone when the run ends.
+ * Patches are looked for after a program has loaded modules, because packages make them then. One that is
+ * made later stays applied for all programs of the run, and is undone when the run ends.
  */
 import { ofWarnings, settings, settleSettings, unsettleSettings } from './settings.ts';
 
@@ -22,7 +22,10 @@ export interface SharedObject {
 interface Snapshot extends SharedObject {
   readonly properties: ReadonlyMap<Key, PropertyDescriptor>;
   readonly size: number;
-  /** To find changes fast: how many properties are like those of an assignment, and those that have a value or a getter. */
+  /**
+   * To find changes fast: how many properties are like those of an assignment, and those that have a value or
+   * a getter.
+   */
   readonly names: number;
   readonly symbols: number;
   readonly keys: readonly Key[];
@@ -78,7 +81,9 @@ export function wasDefined(object: object): void {
   defined.add(object);
 }
 
-/** A run begins. Code outside of programs may have changed classes since the last one, and goes on with them. */
+/**
+ * A run begins. Code outside of programs may have changed classes since the last one, and goes on with them.
+ */
 export function beginRun(): void {
   settleSettings();
   snapshots = snapshots.map((place) => {
@@ -127,7 +132,10 @@ export function afterLoading(): MonkeyPatches {
   return applied;
 }
 
-/** Undoes what is left of the programs of a world. @returns the names of classes and settings by which one may have disturbed others */
+/**
+ * Undoes what is left of the programs of a world.
+ * @returns the names of classes and settings by which one may have disturbed others
+ */
 export function undoLatePatches(): readonly string[] {
   switchTo(noPatches);
   beforeLoading();
@@ -179,8 +187,9 @@ function found(): MonkeyPatch[] {
 }
 
 /**
- * Mostly nothing has changed, so this must be fast. A definition is noted (`definitions.ts`), and an assignment makes a property that
- * `Object.keys` lists, if it is no symbol. To list all properties would take thrice as long.
+ * Mostly nothing has changed, so this must be fast. A definition is noted (`definitions.ts`), and an
+ * assignment makes a property that `Object.keys` lists, if it is no symbol. To list all properties would take
+ * thrice as long.
  */
 function hasChanged({ object, names, symbols, keys, values, getters }: Snapshot): boolean {
   if (defined.has(object)) return true;

@@ -17,7 +17,10 @@ const instead: { readonly [name: string]: string } = {
 /** What every function has. */
 const ofFunctions = ['length', 'name', 'prototype', 'arguments', 'caller'];
 
-/** Removes the names that the program must not find, and puts in the refusals. @param exports an object of this program alone */
+/**
+ * Removes the names that the program must not find, and puts in the refusals.
+ * @param exports an object of this program alone
+ */
 export function admit<T extends object>(module: string, exports: T, seen: SeenNode): T {
   for (const name of hiddenIn(module, exports, seen)) Reflect.deleteProperty(exports, name);
   for (const name of refusedIn(module, seen)) {
@@ -30,7 +33,10 @@ export function admit<T extends object>(module: string, exports: T, seen: SeenNo
   return exports;
 }
 
-/** As `admit`, for an object that others use, too. A module that is a class keeps its statics: `hide.ts` sees to those. */
+/**
+ * As `admit`, for an object that others use, too. A module that is a class keeps its statics: `hide.ts` sees
+ * to those.
+ */
 export function admitShared(module: string, exports: object, seen: SeenNode): object {
   const isWhole = hiddenIn(module, exports, seen).length + refusedIn(module, seen).length === 0;
   return isWhole || typeof exports === 'function' ? exports : admit(module, copyOf(exports), seen);

@@ -1,7 +1,10 @@
 /** The verdicts on global names. `verdicts.ts` explains them. */
 import type { Judged } from './verdicts.ts';
 
-/** Programs have the language of the running Node, whatever version they see: its syntax cannot be hidden either. */
+/**
+ * Programs have the language of the running Node, whatever version they see: its syntax cannot be hidden
+ * either.
+ */
 const language = `
   AggregateError Array ArrayBuffer AsyncDisposableStack BigInt BigInt64Array BigUint64Array Boolean DataView
   DisposableStack Error EvalError Float16Array Float32Array Float64Array Function Infinity Int16Array

@@ -1,4 +1,7 @@
-/** Hides the members of shared objects that nobody has judged. A new version of Node may add one that reads the real clock. */
+/**
+ * Hides the members of shared objects that nobody has judged. A new version of Node may add one that reads
+ * the real clock.
+ */
 import { createRequire } from 'node:module';
 import { createHistogram } from 'node:perf_hooks';
 import { unsupported } from '../errors/errors.ts';

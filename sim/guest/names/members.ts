@@ -1,8 +1,10 @@
 /**
- * The functions and getters of the objects that all programs of a thread share: classes of the language, and those of Node that need no operating system.
- * Programs have those of the running Node, whatever version they see. Numbers and texts need no verdict.
+ * The functions and getters of the objects that all programs of a thread share: classes of the language, and
+ * those of Node that need no operating system. Programs have those of the running Node, whatever version they
+ * see. Numbers and texts need no verdict.
  *
- * A path begins at a global, at a module, or at a prototype that has no name (`hide.ts`). After its colon come the names.
+ * A path begins at a global, at a module, or at a prototype that has no name (`hide.ts`). After its colon
+ * come the names.
  */
 
 /** Pure, or simulated by `real-globals.ts`. */

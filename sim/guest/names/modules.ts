@@ -19,7 +19,10 @@ export const streamClasses: { readonly [module: string]: string } = {
   _stream_writable: 'Writable',
 };
 
-/** Loading one of these is refused, in a way that packages take for an older Node. The text says what to do instead. */
+/**
+ * Loading one of these is refused, in a way that packages take for an older Node. The text says what to do
+ * instead.
+ */
 export const refusedModules: { readonly [module: string]: string } = {
   ffi: 'Use a package without native code.',
   sqlite: 'Make the database a service of its own.',

@@ -7,7 +7,10 @@ import { isJudgedModule, verdictOf } from './verdicts.ts';
 
 const real = createRequire(import.meta.url);
 
-/** What a new process has, without the additions of the test runner. Node lists some modules with `node:` only, and older versions not at all. */
+/**
+ * What a new process has, without the additions of the test runner. Node lists some modules with `node:`
+ * only, and older versions not at all.
+ */
 const { globals, exports } = JSON.parse(
   execFileSync(process.execPath, ['--no-warnings', '--input-type=module'], {
     encoding: 'utf8',
@@ -19,7 +22,8 @@ const { globals, exports } = JSON.parse(
   }),
 ) as { globals: string[]; exports: [string, string[]][] };
 
-// If one of these fails on a new version of Node, read what each name does, and give it a verdict in this folder.
+// If one of these fails on a new version of Node, read what each name does, and give it a verdict in this
+// folder.
 
 test('every global of this Node has a verdict', () => {
   // A script without a file has all modules as globals.

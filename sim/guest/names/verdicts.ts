@@ -1,4 +1,7 @@
-/** Decides which names of Node a program finds. A name that no table lists is absent, so what Node adds cannot reach a run before somebody has judged it. */
+/**
+ * Decides which names of Node a program finds. A name that no table lists is absent, so what Node adds cannot
+ * reach a run before somebody has judged it.
+ */
 import type { SeenNode } from '../program/seen-node.ts';
 import { globals } from './globals.ts';
 import { aliases, modules, refusedModules, streamClasses } from './modules.ts';
@@ -46,7 +49,10 @@ export function verdictOf(holder: string, name: string): Verdict | undefined {
   return verdicts.get(name) ?? verdicts.get(name.replace(/_.*/, '_*')) ?? verdicts.get('*');
 }
 
-/** Whether that version of Node has the name. A scenario that names no version also has the pure additions of the running Node. */
+/**
+ * Whether that version of Node has the name. A scenario that names no version also has the pure additions of
+ * the running Node.
+ */
 export function isInVersion({ kind, since }: Verdict, { major, isNamed }: SeenNode): boolean {
   return since <= major || (!isNamed && kind === 'pure');
 }

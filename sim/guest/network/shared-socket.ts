@@ -1,4 +1,7 @@
-/** Sockets that several processes may hold: the ends of pipes, and connections that were sent to another process. A socket closes with its last holder. */
+/**
+ * Sockets that several processes may hold: the ends of pipes, and connections that were sent to another
+ * process. A socket closes with its last holder.
+ */
 import type { Connection } from '../../streams/connection.ts';
 
 /** The default size of a Unix socket's buffer on Linux. Node's pipes are such sockets. */

@@ -1,6 +1,6 @@
 /**
- * Counts the work that a program has left. As on Node, it ends when nothing is left: no request under way, and no timer, server or socket
- * in use, except those for which it has called `unref`.
+ * Counts the work that a program has left. As on Node, it ends when nothing is left: no request under way,
+ * and no timer, server or socket in use, except those for which it has called `unref`.
  */
 
 /** A server, a socket, a file that is watched, or all timers. */

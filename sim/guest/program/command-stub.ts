@@ -25,5 +25,8 @@ export interface CommandAnswer {
   readonly takesMs?: number;
 }
 
-/** Answers a command. A string is its standard output. It must keep no state, and use no clock or random numbers. */
+/**
+ * Answers a command. A string is its standard output. It must keep no state, and use no clock or random
+ * numbers.
+ */
 export type CommandStub = (call: CommandCall) => string | CommandAnswer;

@@ -38,7 +38,10 @@ export function outside<A extends unknown[]>(call: (...args: A) => void): (...ar
   };
 }
 
-/** A program's monkey patches stay until another one runs, because a change makes compiled code slow for a while. */
+/**
+ * A program's monkey patches stay until another one runs, because a change makes compiled code slow for a
+ * while.
+ */
 function become(guest: Guest | null): void {
   if (guest !== null) switchTo(guest.monkeyPatches);
   current = guest;

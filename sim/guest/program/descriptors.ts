@@ -1,4 +1,6 @@
-/** The descriptors that a process gets from its parent: standard input, output and error, and further ones. */
+/**
+ * The descriptors that a process gets from its parent: standard input, output and error, and further ones.
+ */
 import { Buffer } from 'node:buffer';
 import { SharedSocket } from '../network/shared-socket.ts';
 

@@ -1,4 +1,7 @@
-/** A guest is one running program: a process or a thread. Its globals and modules reach the simulated world only through this interface. */
+/**
+ * A guest is one running program: a process or a thread. Its globals and modules reach the simulated world
+ * only through this interface.
+ */
 import type * as Fs from 'node:fs';
 import type * as Net from 'node:net';
 import type * as Os from 'node:os';
@@ -86,8 +89,8 @@ export interface Guest {
 }
 
 /**
- * A process or a thread, as the program that started it sees it. Call its code only through `io`. While a thread is blocked, the others of its
- * process take turns inside its callback.
+ * A process or a thread, as the program that started it sees it. Call its code only through `io`. While a
+ * thread is blocked, the others of its process take turns inside its callback.
  */
 export interface ChildGuest extends Guest {
   /** Other programs are about to run inside the current callback of this one. */
@@ -96,7 +99,10 @@ export interface ChildGuest extends Guest {
   readonly readyAtUs: number;
   /** Whether it waits for an fsync. */
   readonly isSyncing: boolean;
-  /** Takes a turn at a time that the world has not reached. @param mayGoOn asked before each callback; if not, that one waits */
+  /**
+   * Takes a turn at a time that the world has not reached.
+   * @param mayGoOn asked before each callback; if not, that one waits
+   */
   turnAhead(atUs: number, mayGoOn: () => boolean): void;
 }
 

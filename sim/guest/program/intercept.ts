@@ -1,4 +1,7 @@
-/** Intercepts functions, classes and properties of the real thread. During an event they act for the current guest; otherwise they work as before. */
+/**
+ * Intercepts functions, classes and properties of the real thread. During an event they act for the current
+ * guest; otherwise they work as before.
+ */
 import { currentGuest } from './current.ts';
 import type { Guest } from './guest.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Closes the resources that programs leak in their thread, such as async hooks and Node's HTTP parsers. A leak slows down later runs, and keeps a
- * whole world in memory. Programs that were killed close nothing, nor do those that still run when a world ends.
+ * Closes the resources that programs leak in their thread, such as async hooks and Node's HTTP parsers. A
+ * leak slows down later runs, and keeps a whole world in memory. Programs that were killed close nothing, nor
+ * do those that still run when a world ends.
  */
 import type { Random } from '../../../core/ports.ts';
 import type { Guest } from './guest.ts';

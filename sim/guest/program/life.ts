@@ -24,6 +24,9 @@ export interface Life {
   atEnd(listener: () => void): void;
   /** If `isNeeded` says so, the listeners of `exit` run after the promises of the current callback. */
   postponeExitIf(isNeeded: () => boolean): void;
-  /** The program is about to end. @returns whether `exit` will be called later; otherwise the caller ends it now */
+  /**
+   * The program is about to end.
+   * @returns whether `exit` will be called later; otherwise the caller ends it now
+   */
   tryPostponeExit(exit: () => void): boolean;
 }

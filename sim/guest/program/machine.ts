@@ -1,4 +1,7 @@
-/** The state that all processes and threads of a machine share. As with a container, it is made anew when the program of the service ends. */
+/**
+ * The state that all processes and threads of a machine share. As with a container, it is made anew when the
+ * program of the service ends.
+ */
 import type { Alarm } from '../../streams/connection.ts';
 import type { Project } from '../checkout/project.ts';
 import type { ProcessTable } from './process-table.ts';

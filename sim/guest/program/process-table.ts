@@ -44,7 +44,10 @@ export class ProcessTable {
     return [...this.#all.values()].filter((one) => one !== this.first && !one.hasEnded);
   }
 
-  /** The receivers of `kill(target)`, as on Linux: 0 is the sender's group, -1 all children, and other negative numbers are groups. */
+  /**
+   * The receivers of `kill(target)`, as on Linux: 0 is the sender's group, -1 all children, and other
+   * negative numbers are groups.
+   */
   receivers(target: number, sender: OsProcess): readonly OsProcess[] {
     if (target === -1) return this.children.filter((one) => one !== sender);
     const group = target === 0 ? sender.group : -target;

@@ -13,7 +13,9 @@ export interface Program {
   readonly names: ReadonlyMap<string, readonly number[]>;
   readonly env: { readonly [name: string]: string };
   readonly argv: readonly string[];
-  /** Stubs of other commands: a function, the path of a program, or null for a command that is not installed. */
+  /**
+   * Stubs of other commands: a function, the path of a program, or null for a command that is not installed.
+   */
   readonly commands?: { readonly [name: string]: CommandStub | string | null } | undefined;
   /** The child process that it is, or is a thread of. Default: the process of the service. */
   readonly process?: OsProcess | undefined;

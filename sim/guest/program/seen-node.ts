@@ -1,4 +1,7 @@
-/** The version of Node that programs see. A scenario names it, so that it does not depend on the Node that runs Stormglass. */
+/**
+ * The version of Node that programs see. A scenario names it, so that it does not depend on the Node that
+ * runs Stormglass.
+ */
 import type { Guest } from './guest.ts';
 
 export interface SeenNode {

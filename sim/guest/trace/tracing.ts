@@ -1,7 +1,8 @@
 /**
- * Follows requests through the programs of a recorded run, as distributed tracing does. The programs need no instrumentation: the
- * data of a connection remembers which request it was written for, and asynchronous contexts carry that through promises, timers
- * and callbacks. It changes nothing in the run, and costs nothing in runs that are not recorded.
+ * Follows requests through the programs of a recorded run, as distributed tracing does. The programs need no
+ * instrumentation: the data of a connection remembers which request it was written for, and asynchronous
+ * contexts carry that through promises, timers and callbacks. It changes nothing in the run, and costs
+ * nothing in runs that are not recorded.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Observation } from '../../../core/ports.ts';
@@ -81,7 +82,10 @@ export function currentRequest({ ports: { node, boot } }: Guest): string {
   return current.getStore()?.request ?? `boot ${node}.${boot}`;
 }
 
-/** The request for which the program gives work to another process. Undefined: it acts by itself, or the run is not recorded. */
+/**
+ * The request for which the program gives work to another process. Undefined: it acts by itself, or the run
+ * is not recorded.
+ */
 export function currentCause(guest: Guest): string | undefined {
   return isTraced(guest) ? current.getStore()?.request : undefined;
 }
@@ -105,7 +109,10 @@ function shownPlace(guest: Guest): string {
   return inOwnFolder(guest, currentPlace(guest) ?? '');
 }
 
-/** In a recorded run, `work` is something that the program does by itself, unless it already belongs to a request. */
+/**
+ * In a recorded run, `work` is something that the program does by itself, unless it already belongs to a
+ * request.
+ */
 export function workAlone(guest: Guest, work: () => void): void {
   if (current.getStore() !== undefined) work();
   else current.run({ request: `timer ${numberOf(guest)}`, place: null }, work);
@@ -227,12 +234,17 @@ function note({ ports }: Guest, observation: Observation): void {
   ports.note!(observation);
 }
 
-/** A request has read a key or a file, and changed it if `after` is another value. Null: it does not exist. */
+/**
+ * A request has read a key or a file, and changed it if `after` is another value. Null: it does not exist.
+ */
 export interface DataUse {
   readonly key: string;
   readonly before: string | null;
   readonly after: string | null;
-  /** The program only gets the value, or replaces it whatever it was. Undefined: one step reads and changes it. */
+  /**
+   * The program only gets the value, or replaces it whatever it was. Undefined: one step reads and changes
+   * it.
+   */
   readonly how?: 'read' | 'replaced' | undefined;
   /** Of a hash, if it used only these. */
   readonly fields?: readonly string[] | undefined;
@@ -241,7 +253,10 @@ export interface DataUse {
 
 /** What the program of a built-in server reports of its work. */
 export interface Tracer {
-  /** @param left the number of bytes that have arrived after the beginning of the request. @returns the request's id */
+  /**
+   * @param left the number of bytes that have arrived after the beginning of the request.
+   * @returns the request's id
+   */
   take(
     socket: object,
     protocol: 'redis' | 'postgres',

@@ -1,7 +1,8 @@
 /**
- * Runs several PostgreSQL backends in the memory of one PGlite, which supports only one. PostgreSQL's backends are processes that
- * have only shared memory in common. So each one has a copy of all other memory here, which is restored before it runs, like a
- * context switch of an operating system. Transactions, locks and isolation are PostgreSQL's own.
+ * Runs several PostgreSQL backends in the memory of one PGlite, which supports only one. PostgreSQL's
+ * backends are processes that have only shared memory in common. So each one has a copy of all other memory
+ * here, which is restored before it runs, like a context switch of an operating system. Transactions, locks
+ * and isolation are PostgreSQL's own.
  */
 import { heartbeat } from '../../heartbeat.ts';
 import type { OpenFile } from './files.ts';
@@ -16,7 +17,10 @@ import { checkSchema } from './schema.ts';
 /** The size of PGlite's stack. Between statements, only its first bytes are used. */
 const STACK_BYTES = 8 << 20;
 const STACK_KEPT_BYTES = 16_384;
-/** PostgreSQL's marks at the beginning of its shared memory, and of the table of segments that were added later. */
+/**
+ * PostgreSQL's marks at the beginning of its shared memory, and of the table of segments that were added
+ * later.
+ */
 const SHARED_MAGIC = 679_834_894;
 const SEGMENTS_MAGIC = 0x9a50_3d32;
 const SEGMENT_BYTES = 24;
@@ -92,7 +96,8 @@ export class Memory {
     module.libraries.usedBytes = 0;
     module.files.streams = module.files.streams.slice(0, 3);
     module.alarmAtMs = Infinity;
-    // The backend creates its own shared memory. Before it registers there, that is replaced by the common one.
+    // The backend creates its own shared memory. Before it registers there, that is replaced by the common
+    // one.
     module.start(pid, () => this.share(shared));
   }
 
@@ -107,7 +112,10 @@ export class Memory {
     });
   }
 
-  /** Variables, the beginning of the stack, the heap around the shared memory, and the libraries of extensions. */
+  /**
+   * Variables, the beginning of the stack, the heap around the shared memory, and the libraries of
+   * extensions.
+   */
   #ownParts(heapEnd: number): Range[] {
     const { reserved, used } = this.#module.libraries;
     const common = [this.#shared, this.#segments, reserved].sort((a, b) => a.from - b.from);
@@ -133,7 +141,10 @@ export interface Database {
   shared: readonly Uint8Array[];
   readonly files: DataFiles;
   readonly backends: Suspended[];
-  /** Backends that have run. The memory of the others is still that of the template, and so is `shared` before the first has run. */
+  /**
+   * Backends that have run. The memory of the others is still that of the template, and so is `shared` before
+   * the first has run.
+   */
   readonly used: Set<number>;
 }
 

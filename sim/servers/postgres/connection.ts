@@ -1,4 +1,7 @@
-/** One client of a PostgreSQL server. Its messages go to its own backend. It gets answers when the data is durable. */
+/**
+ * One client of a PostgreSQL server. Its messages go to its own backend. It gets answers when the data is
+ * durable.
+ */
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { simulator } from '../simulator.ts';
@@ -14,7 +17,10 @@ const SSL_REQUEST = 80_877_103;
 const GSS_REQUEST = 80_877_104;
 /** A batch ends with one of these messages: simple query, function call, sync, flush. */
 const LAST = 'QFSH';
-/** Settings that belong to the connection itself, and those that would end the process of an idle one, which all connections share here. */
+/**
+ * Settings that belong to the connection itself, and those that would end the process of an idle one, which
+ * all connections share here.
+ */
 const fixed = [
   ...['user', 'database', 'replication', 'client_encoding'],
   ...['idle_in_transaction_session_timeout', 'idle_session_timeout', 'transaction_timeout'],
@@ -164,7 +170,10 @@ export class Connection {
     }
   }
 
-  /** A statement has failed within its savepoint. As without one, this ends what is around it: the transaction, or a savepoint of the client. */
+  /**
+   * A statement has failed within its savepoint. As without one, this ends what is around it: the
+   * transaction, or a savepoint of the client.
+   */
   #failTransaction(): void {
     this.#run(protocol.statement(`ROLLBACK TO ${SAVEPOINT}`));
     this.#run(protocol.statement(`RELEASE ${SAVEPOINT}`));
@@ -218,7 +227,10 @@ export class Connection {
     return { ...answer, messages };
   }
 
-  /** After a transaction: its locks are free, and others may have notifications. A transaction can notify without writing anything. */
+  /**
+   * After a transaction: its locks are free, and others may have notifications. A transaction can notify
+   * without writing anything.
+   */
   #notifyOthers(mayHaveNotified: boolean): void {
     this.#server.locks.released(this.#backend);
     if (mayHaveNotified) for (const other of this.#server.connections) if (other !== this) other.#notice();

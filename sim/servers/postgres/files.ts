@@ -1,4 +1,7 @@
-/** Keeps the data directories of several databases in one file system. They share the bytes of unchanged files. */
+/**
+ * Keeps the data directories of several databases in one file system. They share the bytes of unchanged
+ * files.
+ */
 
 export interface FileNode {
   contents: Uint8Array | { readonly [name: string]: FileNode };

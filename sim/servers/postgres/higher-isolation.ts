@@ -20,7 +20,10 @@ export class HigherIsolation {
     this.#run = run;
   }
 
-  /** Whether a statement begins a transaction that has to wait until others have ended. @param state before it */
+  /**
+   * Whether a statement begins a transaction that has to wait until others have ended.
+   * @param state before it
+   */
   beginsAlone(traced: TracedStatement | undefined, state: string): boolean {
     const { oneByOne } = this.#trial;
     if (oneByOne === undefined || traced === undefined || state !== 'I') return false;

@@ -1,4 +1,7 @@
-/** The part of a simulated PostgreSQL server that belongs to the thread: the database itself, which outlives the program, as files do. */
+/**
+ * The part of a simulated PostgreSQL server that belongs to the thread: the database itself, which outlives
+ * the program, as files do.
+ */
 import { CannotRun } from '../../cannot-run.ts';
 import type { Guest } from '../../guest/index.ts';
 import type { Database } from './backends.ts';
@@ -20,7 +23,10 @@ export interface Answer {
 export interface Server {
   readonly backends: number;
   readonly trial: Trial;
-  /** Backends that have run since the database was created. After a crash, some are in the middle of a transaction. */
+  /**
+   * Backends that have run since the database was created. After a crash, some are in the middle of a
+   * transaction.
+   */
   inUse(): readonly number[];
   /** Lets a backend answer protocol messages. */
   run(backend: number, message: Uint8Array): Answer;

@@ -1,6 +1,7 @@
 /**
- * Loads the libraries of extensions when a backend needs them. PGlite has one process, so Emscripten loads each library once. Here
- * every backend has memory of its own, in which the library must have the same address and begin with the same content.
+ * Loads the libraries of extensions when a backend needs them. PGlite has one process, so Emscripten loads
+ * each library once. Here every backend has memory of its own, in which the library must have the same
+ * address and begin with the same content.
  */
 
 export interface Range {
@@ -13,7 +14,10 @@ type Imported = (...args: number[]) => unknown;
 /** All libraries together need less. */
 const RESERVED_BYTES = 1 << 20;
 const ALIGNMENT = 64;
-/** Positions in Emscripten's record of an open library: its address and size, the content of its file, and its name. */
+/**
+ * Positions in Emscripten's record of an open library: its address and size, the content of its file, and its
+ * name.
+ */
 const ADDRESS = 12;
 const SIZE = 16;
 const FILE = 28;
@@ -48,7 +52,10 @@ export class Libraries {
     this.#free = free;
   }
 
-  /** Call it before the first backend starts. Libraries that are open by then belong to the memory of every backend. */
+  /**
+   * Call it before the first backend starts. Libraries that are open by then belong to the memory of every
+   * backend.
+   */
   reserve(calloc: (count: number, size: number) => number): void {
     const from = calloc(1, RESERVED_BYTES);
     this.reserved = { from, to: from + RESERVED_BYTES };

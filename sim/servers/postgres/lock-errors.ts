@@ -1,10 +1,15 @@
-/** The errors of statements that have waited for a lock in vain, and what PostgreSQL tells about such a lock. */
+/**
+ * The errors of statements that have waited for a lock in vain, and what PostgreSQL tells about such a lock.
+ */
 import type { Outcome } from './locks.ts';
 import { refusal } from './protocol.ts';
 
 export const FIRST_PID = 42;
 
-/** The condition for the rows of `pg_locks` about the lock that a backend met, from PostgreSQL's error context. */
+/**
+ * The condition for the rows of `pg_locks` about the lock that a backend met, from PostgreSQL's error
+ * context.
+ */
 export function conditionOf(context: string): string {
   const [, transaction] = /on transaction (\d+)/.exec(context) ?? [];
   if (transaction !== undefined) return `locktype = 'transactionid' and transactionid = '${transaction}'`;

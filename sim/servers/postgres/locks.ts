@@ -1,10 +1,13 @@
 /**
- * Tracks which backend waits for the locks of which other. A backend cannot pause in the middle of a statement here, because
- * others run in the same memory. So a statement that meets a lock is undone, and tried again when the connection that holds the
- * lock has ended its transaction.
+ * Tracks which backend waits for the locks of which other. A backend cannot pause in the middle of a
+ * statement here, because others run in the same memory. So a statement that meets a lock is undone, and
+ * tried again when the connection that holds the lock has ended its transaction.
  */
 
-/** `deadlock_timeout`: PostgreSQL looks for a deadlock when a statement has waited for so long. So the one that began to wait first fails. */
+/**
+ * `deadlock_timeout`: PostgreSQL looks for a deadlock when a statement has waited for so long. So the one
+ * that began to wait first fails.
+ */
 const DEADLOCK_MS = 1_000;
 
 /** The limits of a wait, in milliseconds. 0: none. */

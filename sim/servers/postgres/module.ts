@@ -1,6 +1,6 @@
 /**
- * Runs PGlite's WebAssembly module synchronously, without other threads. Its clock, random numbers and alarms are simulated, so
- * runs are reproducible, and a backend that would wait for a lock can be interrupted.
+ * Runs PGlite's WebAssembly module synchronously, without other threads. Its clock, random numbers and alarms
+ * are simulated, so runs are reproducible, and a backend that would wait for a lock can be interrupted.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -160,7 +160,10 @@ export class PostgresModule {
     return this.#exports[name]!.value;
   }
 
-  /** Runs PostgreSQL until it waits for its client. @param join called before it registers in shared memory */
+  /**
+   * Runs PostgreSQL until it waits for its client.
+   * @param join called before it registers in shared memory
+   */
   start(pid: number, join: () => void): void {
     const { Module } = this.#db;
     Module._pgl_setPGliteActive(1);
@@ -172,7 +175,8 @@ export class PostgresModule {
     Module.callMain([...this.#arguments, '-D', '/pglite/data', 'postgres']);
     if (this.#joins !== null) throw new Error('PostgreSQL could not start another backend.');
     Module._pgl_startPGlite();
-    // The first backend has the number of the process, so a signal to it would reach this one, and end it. `signal()` calls the handler instead.
+    // The first backend has the number of the process, so a signal to it would reach this one, and end it.
+    // `signal()` calls the handler instead.
     this.#exports['pqsignal_be']!(SIGUSR1, SIG_IGN);
   }
 
@@ -207,7 +211,10 @@ export class PostgresModule {
     return Buffer.concat(parts);
   }
 
-  /** Starts the current backend's random numbers anew, because a backend draws its start before there is a world. */
+  /**
+   * Starts the current backend's random numbers anew, because a backend draws its start before there is a
+   * world.
+   */
   reseed(): void {
     this.#drawBytes(this.memory, this.addressOf('pg_global_prng_state'), RANDOM_STATE_BYTES);
   }
@@ -219,7 +226,8 @@ export class PostgresModule {
 
   #ringNow(): void {
     this.alarmAtMs = Infinity;
-    // PostgreSQL handles a signal only if its own process number is that of the process, which is the same for all backends here.
+    // PostgreSQL handles a signal only if its own process number is that of the process, which is the same
+    // for all backends here.
     const pid = this.#word(this.addressOf('MyProcPid'));
     this.#setWord(this.addressOf('MyProcPid'), PROCESS);
     this.#exports['_emscripten_timeout']!(0, this.#nowMs());
@@ -227,7 +235,8 @@ export class PostgresModule {
   }
 
   #nowMs(): number {
-    // PostgreSQL creates its shared memory, counts how many files it may open, reads the clock, and then registers.
+    // PostgreSQL creates its shared memory, counts how many files it may open, reads the clock, and then
+    // registers.
     if (this.#hasCountedFiles && this.#joins !== null) {
       this.#joins();
       this.#joins = null;
@@ -313,7 +322,10 @@ export class PostgresModule {
 
 /** PL/pgSQL, and the dictionaries of full-text search. */
 const LIBRARIES = ['plpgsql', 'dict_snowball'];
-/** A module that exports the function it imports, `f.f` with two numbers. Tables accept only functions of WebAssembly. */
+/**
+ * A module that exports the function it imports, `f.f` with two numbers. Tables accept only functions of
+ * WebAssembly.
+ */
 const WRAPPER = Buffer.from('0061736d0100000001070160027f7f017f02070101660166000007050101660000', 'hex');
 const RTLD_NOW = 2;
 const RTLD_GLOBAL = 256;
@@ -336,7 +348,10 @@ const settings = Object.entries({
   autovacuum: 'off',
 }).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
 
-/** Loads PGlite's code with its own clock and random numbers. The current program must not notice that a thread did this for its first world. */
+/**
+ * Loads PGlite's code with its own clock and random numbers. The current program must not notice that a
+ * thread did this for its first world.
+ */
 function evaluate(file: string, now: () => number): PgliteModule {
   class Clock extends Date {
     constructor(...given: [] | [number]) {

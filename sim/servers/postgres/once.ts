@@ -2,7 +2,10 @@
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 
 const LOOK_MS = 100;
-/** After this time the others try it themselves. That is harmless, because each makes a file of its own and renames it. */
+/**
+ * After this time the others try it themselves. That is harmless, because each makes a file of its own and
+ * renames it.
+ */
 const PATIENCE_MS = 120_000;
 const sleeper = new Int32Array(new SharedArrayBuffer(4));
 

@@ -1,6 +1,6 @@
 /**
- * Finds the user's installation of PGlite, and creates a data directory with `initdb`. That takes seconds, so it is done once for
- * each machine, in a separate process with a fixed clock and fixed random numbers.
+ * Finds the user's installation of PGlite, and creates a data directory with `initdb`. That takes seconds, so
+ * it is done once for each machine, in a separate process with a fixed clock and fixed random numbers.
  */
 import type { SpawnSyncReturns } from 'node:child_process';
 import { spawnSync } from 'node:child_process';
@@ -66,7 +66,10 @@ const script = `
 let found: Package | null = null;
 let prepared: string | null = null;
 
-/** Finds PGlite, and prepares a data directory unless there is one. Call it outside of events. @throws CannotRun, or an Error with the command to install PGlite */
+/**
+ * Finds PGlite, and prepares a data directory unless there is one. Call it outside of events.
+ * @throws CannotRun, or an Error with the command to install PGlite
+ */
 export function prepare(): void {
   const { main, version } = findPackage();
   if (prepared !== null) return;
@@ -85,7 +88,11 @@ export function dataDirectory(): Uint8Array {
   return gunzipSync(readFileSync(prepared));
 }
 
-/** Makes the data directory in another process, as an archive. @param main the file of PGlite. @throws CannotRun */
+/**
+ * Makes the data directory in another process, as an archive.
+ * @param main the file of PGlite.
+ * @throws CannotRun
+ */
 export function initdb(main: string, file: string): void {
   // Threads of one process have the same process number.
   const own = `${file}.${randomUUID()}`;

@@ -1,4 +1,7 @@
-/** Locks, time limits, extensions: what a program sees is recorded from PostgreSQL 15. Times are in tenths of a second. */
+/**
+ * Locks, time limits, extensions: what a program sees is recorded from PostgreSQL 15. Times are in tenths of
+ * a second.
+ */
 import { expect, test } from 'vitest';
 import { projectWith, runHosts } from '../../guest/harness.test-support.ts';
 import { database } from './database.test-support.ts';

@@ -8,7 +8,10 @@ export interface Schema {
   readonly file: string;
 }
 
-/** Parts that cannot contain the end of a statement (quoted texts, bodies of functions, comments), or that end. */
+/**
+ * Parts that cannot contain the end of a statement (quoted texts, bodies of functions, comments), or that
+ * end.
+ */
 const PARTS = /--.*|\/\*[^]*?\*\/|'(?:''|[^'])*'|"[^"]*"|(\$\w*\$)[^]*?\1|;/g;
 
 /** Data that follows its statement, as pg_dump writes it. */

@@ -51,7 +51,10 @@ export class Trace {
     return this.#requests.get(batch);
   }
 
-  /** Call it when a statement has run, before its answer is sent. @param state of the transaction, as in `ReadyForQuery` */
+  /**
+   * Call it when a statement has run, before its answer is sent.
+   * @param state of the transaction, as in `ReadyForQuery`
+   */
   ran(batch: readonly Message[], answer: Uint8Array, state: string): void {
     const request = this.#requests.get(batch);
     if (request === undefined) return;

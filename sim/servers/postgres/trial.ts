@@ -1,4 +1,7 @@
-/** A trial runs a seed once more, and isolates transactions better than its programs ask for. So it shows what comes from their overlap. */
+/**
+ * A trial runs a seed once more, and isolates transactions better than its programs ask for. So it shows what
+ * comes from their overlap.
+ */
 
 export interface Trial {
   /** These transactions are SERIALIZABLE. */
@@ -8,7 +11,9 @@ export interface Trial {
     /** PostgreSQL refused the statement of this request: it could not serialize access (SQLSTATE 40001). */
     readonly onRefused: (request: string) => void;
   };
-  /** The transactions that these requests begin wait until no other one is open, unless that takes too long. */
+  /**
+   * The transactions that these requests begin wait until no other one is open, unless that takes too long.
+   */
   readonly oneByOne?: ReadonlySet<string> | 'all';
 }
 

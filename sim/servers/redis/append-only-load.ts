@@ -1,4 +1,7 @@
-/** Reads the append-only file when the server starts. It judges a damaged file as Redis does: a missing end is cut off, anything else is refused. */
+/**
+ * Reads the append-only file when the server starts. It judges a damaged file as Redis does: a missing end is
+ * cut off, anything else is refused.
+ */
 import fs from 'node:fs';
 import { basename } from 'node:path';
 import { ProtocolError, Requests } from './requests.ts';

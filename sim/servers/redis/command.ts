@@ -119,7 +119,10 @@ function checkedTimeout(ms: number): number {
   return ms;
 }
 
-/** Reads a range of indices. Negative ones count from the end. @returns a function from the length to start (included) and end (excluded) */
+/**
+ * Reads a range of indices. Negative ones count from the end.
+ * @returns a function from the length to start (included) and end (excluded)
+ */
 export function readSpan(start: string, stop: string): (length: number) => [from: number, to: number] {
   const [first, last] = [integer(start), integer(stop)];
   return (length) => {

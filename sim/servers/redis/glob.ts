@@ -1,4 +1,7 @@
-/** Redis' patterns: `*`, `?`, `[a-z]`, `[^a]`, `\`. The time grows with the length of the text, however many stars there are. */
+/**
+ * Redis' patterns: `*`, `?`, `[a-z]`, `[^a]`, `\`. The time grows with the length of the text, however many
+ * stars there are.
+ */
 
 type Range = readonly [low: number, high: number];
 /** A condition for one character: a code, or a set. */
@@ -23,7 +26,8 @@ export function matcher(pattern: string): (text: string) => boolean {
 
 function matches(parts: readonly One[], text: string): boolean {
   let [part, at] = [0, 0];
-  // After the latest star, and where the text goes on behind it. A longer match for an earlier star would not help.
+  // After the latest star, and where the text goes on behind it. A longer match for an earlier star would not
+  // help.
   let [retry, from] = [-1, 0];
   while (at < text.length) {
     const one = parts[part];

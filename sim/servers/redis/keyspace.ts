@@ -1,4 +1,7 @@
-/** One database: keys, values, and expiry times. An expired key counts as missing, and is removed when a command uses it. */
+/**
+ * One database: keys, values, and expiry times. An expired key counts as missing, and is removed when a
+ * command uses it.
+ */
 import type { Limits } from './data/compact.ts';
 import { updateForm } from './data/compact.ts';
 import { Hash, Members } from './data/hash.ts';
@@ -20,7 +23,10 @@ export interface KeyEvents {
   readonly hidesEnded: boolean;
   /** @param event the name of the event in notifications */
   changed(db: Keyspace, key: string, event: string): void;
-  /** The same for a change that clients who watch the key do not see. @param event null: it is not published */
+  /**
+   * The same for a change that clients who watch the key do not see.
+   * @param event null: it is not published
+   */
   noted(db: Keyspace, key: string, event: string | null): void;
   /** A key that did not exist has a value. */
   created(db: Keyspace, key: string): void;
@@ -36,7 +42,9 @@ export interface KeyTrace {
   expires(db: Keyspace, key: string, value: Value | undefined, agoMs: number): void;
 }
 
-/** From this number of keys with a time, those that have ended are removed even if no command asks for them. */
+/**
+ * From this number of keys with a time, those that have ended are removed even if no command asks for them.
+ */
 const SWEEP_FROM = 1024;
 
 export class Keyspace {

@@ -1,4 +1,7 @@
-/** Clients by the names that they listen to: channels, or keys. Of one name, the client that came first is the first. */
+/**
+ * Clients by the names that they listen to: channels, or keys. Of one name, the client that came first is the
+ * first.
+ */
 import type { Client } from './client.ts';
 
 const noClients: ReadonlySet<Client> = new Set();

@@ -1,4 +1,7 @@
-/** Decides which changes of keys are published. The letters of the setting `notify-keyspace-events` stand for kinds of events. */
+/**
+ * Decides which changes of keys are published. The letters of the setting `notify-keyspace-events` stand for
+ * kinds of events.
+ */
 
 const letters: readonly (readonly [pattern: RegExp, letter: string])[] = [
   [/^new$/, 'n'],

@@ -1,4 +1,7 @@
-/** The answers of commands, and their encoding in both versions of the protocol. Strings are bytes, one character each. */
+/**
+ * The answers of commands, and their encoding in both versions of the protocol. Strings are bytes, one
+ * character each.
+ */
 import { RedisError } from './errors.ts';
 import { general } from './numbers.ts';
 

@@ -22,7 +22,10 @@ export class ProtocolError extends Error {
 export class Requests {
   #text = '';
   #at = 0;
-  /** The state of an incomplete command: its words, how many more follow, the length of the next one, and the bytes that were read. */
+  /**
+   * The state of an incomplete command: its words, how many more follow, the length of the next one, and the
+   * bytes that were read.
+   */
   #words: string[] = [];
   #missing = 0;
   #length: number | null = null;

@@ -1,6 +1,6 @@
 /**
- * The SCAN family. What exists from the first call to the last is returned, whatever is added or removed meanwhile. Small values
- * are returned at once.
+ * The SCAN family. What exists from the first call to the last is returned, whatever is added or removed
+ * meanwhile. Small values are returned at once.
  */
 import { Options } from './command.ts';
 import type { Names } from './data/names.ts';

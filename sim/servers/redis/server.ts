@@ -192,7 +192,11 @@ export class Server implements KeyEvents {
     return client === this.replication.master ? null : refusalOf(this, command, name);
   }
 
-  /** Runs a command of a file, before clients connect. Keys do not expire meanwhile, because they still existed when it first ran. @returns whether there is such a command */
+  /**
+   * Runs a command of a file, before clients connect. Keys do not expire meanwhile, because they still
+   * existed when it first ran.
+   * @returns whether there is such a command
+   */
   replay(client: Client, words: readonly string[]): boolean {
     const command = this.find(words);
     if (command === undefined || !fits(command, words)) return false;
@@ -385,7 +389,10 @@ export class Server implements KeyEvents {
     }
   }
 
-  /** When Redis has last looked for keys that have ended. It then removes them, although no command asks for them. */
+  /**
+   * When Redis has last looked for keys that have ended. It then removes them, although no command asks for
+   * them.
+   */
   get sweptAtMs(): number {
     return this.nowMs - ((this.nowMs - this.startedAtMs) % SWEEP_MS);
   }

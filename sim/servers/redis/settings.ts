@@ -1,4 +1,7 @@
-/** The settings, as on Redis' command line: `--appendonly yes`. Only settings that have an effect here can be changed. */
+/**
+ * The settings, as on Redis' command line: `--appendonly yes`. Only settings that have an effect here can be
+ * changed.
+ */
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { syncFolder } from '../sync-folder.ts';

@@ -9,7 +9,10 @@ const servers = bothServers();
 
 const patiently = { timeout: 60_000, interval: 5 };
 
-/** The answers that each client gets. A step is `client: command`, or waits for an answer: `client hears: text`, `until: command → text`. */
+/**
+ * The answers that each client gets. A step is `client: command`, or waits for an answer:
+ * `client hears: text`, `until: command → text`.
+ */
 async function heard(port: number, steps: readonly string[]): Promise<{ readonly [client: string]: string }> {
   const sockets = new Map<string, Socket>();
   const texts: { [client: string]: string } = {};

@@ -1,7 +1,7 @@
 /**
- * Snapshots of all keys in the file `dump.rdb`. As in Redis, the setting `save` says after how many seconds and changes one is
- * written, while the server goes on. After a crash, the server has the data of the latest one. The file contains commands, and not
- * Redis' own format.
+ * Snapshots of all keys in the file `dump.rdb`. As in Redis, the setting `save` says after how many seconds
+ * and changes one is written, while the server goes on. After a crash, the server has the data of the latest
+ * one. The file contains commands, and not Redis' own format.
  */
 import fs from 'node:fs';
 import { join } from 'node:path';

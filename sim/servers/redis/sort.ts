@@ -36,7 +36,8 @@ export function sort({ db, isScript }: Client, words: readonly string[], mayStor
     !(value instanceof Sequence || value instanceof Members || value instanceof SortedSet)
   )
     throw errors.wrongType;
-  // A pattern without a star means: as they are. Only a set has no order of its own, which it needs if others can see it.
+  // A pattern without a star means: as they are. Only a set has no order of its own, which it needs if others
+  // can see it.
   const isAsIs = by !== null && !by.includes('*');
   const byName = isAsIs && value instanceof Members && (target !== null || isScript);
   let items: readonly string[];

@@ -66,7 +66,10 @@ interface Asked {
   readonly reverse?: boolean;
 }
 
-/** All commands that return the members of a range. @param asked the options that the command's name implies */
+/**
+ * All commands that return the members of a range.
+ * @param asked the options that the command's name implies
+ */
 export function range(db: Keyspace, words: readonly string[], asked: Asked): Reply {
   const { members, withScores } = find(db, words, 1, asked);
   return withScores ? new Scored(members) : members.map(([member]) => member);

@@ -1,4 +1,7 @@
-/** How a program uses the keys of a command. A program that reads a value, and later replaces it, may undo what others did meanwhile. */
+/**
+ * How a program uses the keys of a command. A program that reads a value, and later replaces it, may undo
+ * what others did meanwhile.
+ */
 import type { DataUse } from '../../guest/index.ts';
 
 export interface Use {

@@ -1,4 +1,7 @@
-/** The program with which Stormglass tests itself on a Node that it does not know. A run's hash covers the time of each event, so a timer brings what it finds into the hash. */
+/**
+ * The program with which Stormglass tests itself on a Node that it does not know. A run's hash covers the
+ * time of each event, so a timer brings what it finds into the hash.
+ */
 import assert from 'node:assert/strict';
 import { createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';

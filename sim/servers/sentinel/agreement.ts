@@ -15,7 +15,10 @@ export function agree(sentinel: Sentinel, master: Master): void {
   } else sentinel.announce('-odown', master);
 }
 
-/** Asks the others whether the master is down, and for their votes during an election. @param isUrgent whether to ask again already */
+/**
+ * Asks the others whether the master is down, and for their votes during an election.
+ * @param isUrgent whether to ask again already
+ */
 export function ask(sentinel: Sentinel, master: Master, isUrgent: boolean): void {
   const { host, port } = master.address;
   for (const peer of master.peers.values()) {

@@ -1,4 +1,7 @@
-/** Sentinels find one another through the servers that they watch: each publishes where it is, and who the master is. */
+/**
+ * Sentinels find one another through the servers that they watch: each publishes where it is, and who the
+ * master is.
+ */
 import type { Instance, Peer, Replica } from './instance.ts';
 import { DataServer, isSame, Master } from './instance.ts';
 import type { Sentinel } from './sentinel.ts';

@@ -1,4 +1,6 @@
-/** The servers that a Sentinel watches, as it knows them: masters, their replicas, and the other Sentinels. */
+/**
+ * The servers that a Sentinel watches, as it knows them: masters, their replicas, and the other Sentinels.
+ */
 import { Link } from './link.ts';
 
 export interface Address {
@@ -125,7 +127,9 @@ export class Master extends DataServer {
     return this.state !== 'none';
   }
 
-  /** The address to tell clients. As soon as a promoted replica says that it is a master, it is that one's. */
+  /**
+   * The address to tell clients. As soon as a promoted replica says that it is a master, it is that one's.
+   */
   get current(): Address {
     const isPromoted = this.state === 'reconf_slaves' || this.state === 'update_config';
     return isPromoted && this.promoted !== null ? this.promoted.address : this.address;

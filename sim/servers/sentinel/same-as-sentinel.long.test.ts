@@ -47,7 +47,8 @@ test.skipIf(missing !== null)(
       const other = master === 'replica1' ? 'replica2' : 'replica1';
       const heard = (): readonly string[] => all.flatMap((one) => one.heard);
       while (!heard().some((text) => text.endsWith('role is slave'))) await sleep(50);
-      // Chance and the load of the machine decide whether a Sentinel seems down for a moment, or loses an election.
+      // Chance and the load of the machine decide whether a Sentinel seems down for a moment, or loses an
+      // election.
       const events = heard().filter(
         (text) => !/^([+-]sdown sentinel|-failover-abort-not-elected)/.test(text),
       );

@@ -24,7 +24,10 @@ export class Sentinel {
     this.id = server.runId;
   }
 
-  /** Stores what must survive a restart. If the disk refuses it, the Sentinel goes on without. @returns whether it is stored */
+  /**
+   * Stores what must survive a restart. If the disk refuses it, the Sentinel goes on without.
+   * @returns whether it is stored
+   */
   save(): boolean {
     try {
       this.#store.write(this);

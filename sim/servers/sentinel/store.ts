@@ -1,4 +1,7 @@
-/** The file of a Sentinel: its epochs, its vote, and the servers that it knows. It has the form of `sentinel.conf`. */
+/**
+ * The file of a Sentinel: its epochs, its vote, and the servers that it knows. It has the form of
+ * `sentinel.conf`.
+ */
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { syncFolder } from '../sync-folder.ts';

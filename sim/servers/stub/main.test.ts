@@ -4,7 +4,10 @@ import { folderWith, runHosts } from '../../guest/harness.test-support.ts';
 import type { Files } from '../../guest/harness.test-support.ts';
 import { attachServer, serverProgram } from '../attach.ts';
 
-/** What a client prints that talks to a stub on the host `bank`. The stub has no troubles, and its answers are in `bank.ts`. */
+/**
+ * What a client prints that talks to a stub on the host `bank`. The stub has no troubles, and its answers are
+ * in `bank.ts`.
+ */
 async function linesOf(files: Files): Promise<readonly string[]> {
   const folder = folderWith(files);
   const settings = { latencyMs: [5, 100], lateMs: [0, 0], errors: 0, lostAnswers: 0, lateAnswers: 0 };

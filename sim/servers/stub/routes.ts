@@ -9,7 +9,10 @@ export interface StubRequest {
   readonly body: unknown;
 }
 
-/** Gets the request, and all earlier ones that were carried out. @returns a `Response`, or data to send as JSON */
+/**
+ * Gets the request, and all earlier ones that were carried out.
+ * @returns a `Response`, or data to send as JSON
+ */
 export type StubAnswer = (
   request: StubRequest & {
     readonly params: { readonly [name: string]: string };

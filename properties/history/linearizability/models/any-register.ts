@@ -1,4 +1,7 @@
-/** Registers of two kinds in one history: versioned ones, and ones that keep siblings. A key of one kind never equals a key of the other. */
+/**
+ * Registers of two kinds in one history: versioned ones, and ones that keep siblings. A key of one kind never
+ * equals a key of the other.
+ */
 import type { AnyModel, Model } from '../model.ts';
 import { register, type RegisterOp } from './register.ts';
 import { siblings, type SiblingsOp, type SiblingStrategy } from './siblings.ts';
@@ -9,7 +12,10 @@ export type Either =
 
 const nothingYet: Either = { of: null, state: null };
 
-/** The model of both kinds, reported as `linearizable-register`. @param strategies of the keys that keep siblings */
+/**
+ * The model of both kinds, reported as `linearizable-register`.
+ * @param strategies of the keys that keep siblings
+ */
 export function anyRegister(
   strategies: readonly SiblingStrategy[],
 ): Model<Either, RegisterOp | SiblingsOp, unknown> {

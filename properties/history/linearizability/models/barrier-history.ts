@@ -1,6 +1,6 @@
 /**
- * Prepares a history of barriers, so that the model can judge each tree by itself. An arrival becomes two operations. The end of
- * a session becomes one operation for each tree that it affects.
+ * Prepares a history of barriers, so that the model can judge each tree by itself. An arrival becomes two
+ * operations. The end of a session becomes one operation for each tree that it affects.
  */
 import { addAt, countAt, madeAt } from '../../../map-entries.ts';
 import { countWhile } from '../../../count-while.ts';
@@ -42,14 +42,23 @@ export interface BarrierOp {
   readonly terms: BarrierTerms | null;
   /** 0: unknown. */
   readonly session: number;
-  /** The operation took effect between these times. Without recorded times, or in a tree without deadlines: −Infinity and Infinity. */
+  /**
+   * The operation took effect between these times. Without recorded times, or in a tree without deadlines:
+   * −Infinity and Infinity.
+   */
   readonly notBeforeUs: number;
   readonly notAfterUs: number;
-  /** Greater than 0 if the participant left while this arrival waited. The two operations of the arrival share the number. */
+  /**
+   * Greater than 0 if the participant left while this arrival waited. The two operations of the arrival share
+   * the number.
+   */
   readonly arrival: number;
   /** For the end of a session: the session may have expired, and others in the same log entry. */
   readonly expired: boolean;
-  /** For an arrival: the participant is a member in every order and arrives only once. Such arrivals are interchangeable. */
+  /**
+   * For an arrival: the participant is a member in every order and arrives only once. Such arrivals are
+   * interchangeable.
+   */
   readonly stays: boolean;
 }
 
@@ -79,7 +88,10 @@ interface Ends {
   recorded?: Operation;
 }
 
-/** Splits a history into operations of single trees. Times come from one recorder. Without times, a deadline may have passed at any moment. */
+/**
+ * Splits a history into operations of single trees. Times come from one recorder. Without times, a deadline
+ * may have passed at any moment.
+ */
 export function prepareBarriers(
   operations: readonly Operation[],
   sessionTtlUs: number,
@@ -193,8 +205,8 @@ export function prepareBarriers(
   }
 
   /**
-   * The end of a session, as an operation of one tree. It lies between the bounds that the history gives. Without bounds it may
-   * not have happened.
+   * The end of a session, as an operation of one tree. It lies between the bounds that the history gives.
+   * Without bounds it may not have happened.
    */
   function endOfSession(tree: string, session: number): Operation {
     const { closed, recorded, maybeClosed = false } = ends.get(session) ?? {};
@@ -281,8 +293,8 @@ function unreportedEnd(id: number, op: BarrierOp, invokedAt: number): Operation 
 }
 
 /**
- * Maps each barrier to its tree, which is named after one of its barriers. Two barriers belong to the same tree if one was ever
- * the parent of the other.
+ * Maps each barrier to its tree, which is named after one of its barriers. Two barriers belong to the same
+ * tree if one was ever the parent of the other.
  */
 function treesOf(operations: readonly Operation[]): ReadonlyMap<string, string> {
   const above = new Map<string, string>();
@@ -314,9 +326,10 @@ function timesOf(operations: readonly Operation[]): readonly { readonly us: numb
 }
 
 /**
- * Marks arrivals that are interchangeable. Without this, the search would try every set of concurrent arrivals that can trip a
- * generation, and all of them lead to the same state. Participants that may leave meanwhile, or may not have joined yet, stay
- * distinct. So do all arrivals of a tree with deadlines, because a deadline runs from the first arrival.
+ * Marks arrivals that are interchangeable. Without this, the search would try every set of concurrent
+ * arrivals that can trip a generation, and all of them lead to the same state. Participants that may leave
+ * meanwhile, or may not have joined yet, stay distinct. So do all arrivals of a tree with deadlines, because
+ * a deadline runs from the first arrival.
  */
 export function foreseeArrivals(operations: readonly Operation[]): readonly Operation[] {
   const arrivals = new Map<string, number>();

@@ -1,6 +1,6 @@
 /**
- * Prepares a history of barriers for the brute-force checker: arrivals become two operations, ends of sessions are operations,
- * and deadlines may pass unobserved.
+ * Prepares a history of barriers for the brute-force checker: arrivals become two operations, ends of
+ * sessions are operations, and deadlines may pass unobserved.
  */
 import type { Operation } from '../../history.ts';
 import type { Relation } from '../brute-force.test-support.ts';
@@ -83,7 +83,10 @@ export function spelledOut(history: BarrierHistory): SpelledOut {
 const sorted = (answer: Answer): string =>
   JSON.stringify(Object.entries(answer).sort(([a], [b]) => (a < b ? -1 : 1)));
 
-/** Unobserved changes that are possible before a step that ends by `to`: deadlines that pass, and the end of a log entry with ends of sessions. */
+/**
+ * Unobserved changes that are possible before a step that ends by `to`: deadlines that pass, and the end of a
+ * log entry with ends of sessions.
+ */
 function unseen(t: SmallTree, to: number, isEnd: boolean): readonly SmallTree[] {
   const all = [t];
   for (const one of all) {

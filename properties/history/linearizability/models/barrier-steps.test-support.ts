@@ -1,4 +1,7 @@
-/** A slow and simple implementation of a tree of barriers on plain data, for comparing checkers. It shares no code with the model. */
+/**
+ * A slow and simple implementation of a tree of barriers on plain data, for comparing checkers. It shares no
+ * code with the model.
+ */
 import type { Operation, Waited } from '../../history.ts';
 
 /** A request: see `BarrierRequest`. `end` is the end of a session, which no client requests. */
@@ -74,13 +77,16 @@ export interface SmallTree {
   /** The greatest creation by name. */
   last: Record<string, number>;
   now: number;
-  /** Barriers that lost their last participant in a log entry with ends of sessions that is not complete; null: there is none. */
+  /**
+   * Barriers that lost their last participant in a log entry with ends of sessions that is not complete;
+   * null: there is none.
+   */
   entry: string[] | null;
 }
 
 /**
- * The bug of a tree: arrivals of others count twice; a child trips first; participants that left still count; a reset keeps
- * arrivals; deadlines pass early.
+ * The bug of a tree: arrivals of others count twice; a child trips first; participants that left still count;
+ * a reset keeps arrivals; deadlines pass early.
  */
 export type Fault = 'twice' | 'childFirst' | 'ghosts' | 'carried' | 'early';
 
@@ -176,7 +182,10 @@ function takeOut(b: Small, p: string, emptied: string[]): void {
   if (Object.keys(b.who).length === 0 && b.parent === '') emptied.push(b.name);
 }
 
-/** A request, its client, and its earliest time. `in` and `out` are the halves of an arrival, `end` is the end of a session. */
+/**
+ * A request, its client, and its earliest time. `in` and `out` are the halves of an arrival, `end` is the end
+ * of a session.
+ */
 export interface Step {
   readonly id: number;
   readonly f: Asked['f'] | 'in' | 'out' | 'end';
@@ -194,7 +203,10 @@ export interface Come {
   readonly next: SmallTree;
 }
 
-/** All possible results of a step in a tree. @param creation the creation of a barrier that this step creates */
+/**
+ * All possible results of a step in a tree.
+ * @param creation the creation of a barrier that this step creates
+ */
 export function steps(t: SmallTree, step: Step, creation: number, fault?: Fault): readonly Come[] {
   const { op, id } = step;
   const comes: Come[] = [];

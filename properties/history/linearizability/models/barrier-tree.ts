@@ -1,10 +1,11 @@
 /**
- * A tree of barriers as a sequential object. Generations, participants that join and leave, and trees of barriers follow
- * java.util.concurrent's Phaser. A broken generation stays broken until a reset, as in CyclicBarrier. This code shares nothing
- * with the core, whose rules it checks.
+ * A tree of barriers as a sequential object. Generations, participants that join and leave, and trees of
+ * barriers follow java.util.concurrent's Phaser. A broken generation stays broken until a reset, as in
+ * CyclicBarrier. This code shares nothing with the core, whose rules it checks.
  *
- * An arrival is two operations: `arriveIn` counts it, and `arriveOut` reads how the generation ended. Clients are not told when a
- * deadline passes. So the model breaks a generation with a deadline only where an answer requires it.
+ * An arrival is two operations: `arriveIn` counts it, and `arriveOut` reads how the generation ended. Clients
+ * are not told when a deadline passes. So the model breaks a generation with a deadline only where an answer
+ * requires it.
  */
 
 /** The options of a barrier. Times are in microseconds. */
@@ -31,7 +32,10 @@ export interface BarrierMember {
 /** The state of one barrier. */
 export interface BarrierNow {
   readonly name: string;
-  /** The log position at which the barrier was created. 0: unknown, but greater than that of earlier barriers of the same name. */
+  /**
+   * The log position at which the barrier was created. 0: unknown, but greater than that of earlier barriers
+   * of the same name.
+   */
   readonly creation: number;
   readonly terms: BarrierTerms;
   readonly generation: number;
@@ -56,8 +60,8 @@ export interface BarrierTree {
   /** The earliest possible time, because a deadline has passed. */
   readonly now: number;
   /**
-   * Set while a log entry ends several sessions and the thresholds are not checked yet: the barriers that lost their last
-   * participant. Otherwise `null`.
+   * Set while a log entry ends several sessions and the thresholds are not checked yet: the barriers that
+   * lost their last participant. Otherwise `null`.
    */
   readonly unsettled: readonly string[] | null;
 }
@@ -174,7 +178,10 @@ export function without(
   return { tree: { ...tree, barriers }, emptied };
 }
 
-/** Checks the threshold of each barrier once, parents first. @param emptied barriers without a parent that have just lost their last participant */
+/**
+ * Checks the threshold of each barrier once, parents first.
+ * @param emptied barriers without a parent that have just lost their last participant
+ */
 export function settled(tree: BarrierTree, emptied: readonly string[]): BarrierTree {
   let now: BarrierTree = tree.unsettled === null ? tree : { ...tree, unsettled: null };
   for (const name of emptied) {
@@ -262,7 +269,10 @@ function byName(a: readonly unknown[], b: readonly unknown[]): number {
   return String(a[0]) < String(b[0]) ? -1 : 1;
 }
 
-/** Whether `a` allows every continuation that `b` allows: they are equal, or become equal once the deadlines that have passed in `b` pass in `a`. */
+/**
+ * Whether `a` allows every continuation that `b` allows: they are equal, or become equal once the deadlines
+ * that have passed in `b` pass in `a`.
+ */
 export function stands(a: BarrierTree, b: BarrierTree): boolean {
   if (a === b || isNoLater(a, b)) return true;
   return lapsed(a, b.now).some((one) => isNoLater(one, b));

@@ -52,8 +52,8 @@ const creates: Readonly<Record<BarrierShape['kind'], readonly Asked[]>> = {
 };
 
 /**
- * A history of barriers. It is correct if the barriers are: each operation takes effect within its interval (one of unknown
- * result may do so later, or never).
+ * A history of barriers. It is correct if the barriers are: each operation takes effect within its interval
+ * (one of unknown result may do so later, or never).
  */
 export function barrierHistory(draws: Draws, shape: BarrierShape): BarrierOperation[] {
   const { fault } = shape;

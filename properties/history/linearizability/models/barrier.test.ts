@@ -295,7 +295,10 @@ describe('a barrier', () => {
 });
 
 describe('many participants that arrive at once', () => {
-  /** 64 participants, three quarters of them are enough, and each request has an answer for only one of its halves. */
+  /**
+   * 64 participants, three quarters of them are enough, and each request has an answer for only one of its
+   * halves.
+   */
   const crowd = (generations: readonly number[]): readonly Step[] => {
     const members = Array.from({ length: 64 }, (_, i) => i + 1);
     return [

@@ -1,20 +1,25 @@
 /**
- * Barriers: full, partial, timed, and in trees. A tree is one object, because a barrier depends on its ancestors.
+ * Barriers: full, partial, timed, and in trees. A tree is one object, because a barrier depends on its
+ * ancestors.
  *
- * An arrival is two operations. The first counts it. It takes effect before the client is told that it waits, or, if the client
- * was not told, before it learns how the generation ended. The second reads how the generation ended. If the generation had
- * already ended, the arrival changes nothing, and the two may directly follow each other.
+ * An arrival is two operations. The first counts it. It takes effect before the client is told that it waits,
+ * or, if the client was not told, before it learns how the generation ended. The second reads how the
+ * generation ended. If the generation had already ended, the arrival changes nothing, and the two may
+ * directly follow each other.
  *
- * Clients are not told when a deadline passes. It may have passed at any time after the earliest possible first arrival, and the
- * model assumes so only where an answer requires it. The end of a session is a separate operation in each tree. Several sessions
- * may expire in one log entry, and deadlines may pass in it, too. Thresholds are checked after all of them.
+ * Clients are not told when a deadline passes. It may have passed at any time after the earliest possible
+ * first arrival, and the model assumes so only where an answer requires it. The end of a session is a
+ * separate operation in each tree. Several sessions may expire in one log entry, and deadlines may pass in
+ * it, too. Thresholds are checked after all of them.
  *
  * A state is a small set of possible trees, without those that another one covers.
  *
  * The model does not check
  * - whether creations of different names ascend; those of one name must;
- * - which session sent an operation, if the history does not say: it may be any session, a different one each time;
- * - whether a limit was reached, a specification was invalid, or a session was still usable: such errors are accepted;
+ * - which session sent an operation, if the history does not say: it may be any session, a different one each
+ *   time;
+ * - whether a limit was reached, a specification was invalid, or a session was still usable: such errors are
+ *   accepted;
  * - whether an operation took effect after its session had ended.
  */
 import type { Model } from '../model.ts';
@@ -66,7 +71,10 @@ interface Result {
   readonly next: BarrierTree;
 }
 
-/** A parent accepts no arrivals while a child is this many generations behind. Otherwise outcomes that the child needs would be forgotten. */
+/**
+ * A parent accepts no arrivals while a child is this many generations behind. Otherwise outcomes that the
+ * child needs would be forgotten.
+ */
 const behindMax = 15;
 /** The default time to live of a session. */
 const usualSessionTtlUs = 30_000_000;
@@ -126,10 +134,15 @@ const rules: Omit<Model<BarrierState, BarrierOp, BarrierValue>, 'prepare'> = {
   describeState: (state) => state.map(describeTree).join(' or '),
 };
 
-/** The model `barrier`: one object for each tree of barriers. Sessions expire after 30 s without a request. */
+/**
+ * The model `barrier`: one object for each tree of barriers. Sessions expire after 30 s without a request.
+ */
 export const barrier: Model<BarrierState, BarrierOp, BarrierValue> = barrierWithSessionsOf(usualSessionTtlUs);
 
-/** The same for another time to live. Participants leave when their session ends. @param sessionTtlUs the shortest of all clients */
+/**
+ * The same for another time to live. Participants leave when their session ends.
+ * @param sessionTtlUs the shortest of all clients
+ */
 export function barrierWithSessionsOf(sessionTtlUs: number): Model<BarrierState, BarrierOp, BarrierValue> {
   return { ...rules, needsWhole: true, prepare: (operations) => prepareBarriers(operations, sessionTtlUs) };
 }
@@ -333,7 +346,10 @@ function heard(tree: BarrierTree, b: BarrierNow | undefined, op: BarrierOp): rea
   return results;
 }
 
-/** Ends a session and removes its participants. If it expired, more sessions may expire in the same log entry before thresholds are checked. */
+/**
+ * Ends a session and removes its participants. If it expired, more sessions may expire in the same log entry
+ * before thresholds are checked.
+ */
 function ended(tree: BarrierTree, op: BarrierOp): readonly BarrierTree[] {
   const unknown = tree.barriers.flatMap((b) =>
     b.members.filter((m) => isUnclear(b, m, op)).map((m) => `${b.name} ${m.name}`),

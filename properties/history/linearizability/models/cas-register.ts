@@ -1,6 +1,6 @@
 /**
- * A register with `read`, `write` and `cas`, which writes if the current value is `from` (Jepsen's `cas-register`). It holds any
- * JSON value, and `null` before the first write.
+ * A register with `read`, `write` and `cas`, which writes if the current value is `from` (Jepsen's
+ * `cas-register`). It holds any JSON value, and `null` before the first write.
  */
 import { withProvedReaches } from '../bad-model.ts';
 import type { Model } from '../model.ts';

@@ -1,4 +1,7 @@
-/** Shared by queues and stacks: an operation puts a value in, and another one takes one out, or answers `null` if there is none. */
+/**
+ * Shared by queues and stacks: an operation puts a value in, and another one takes one out, or answers `null`
+ * if there is none.
+ */
 import type { Model } from '../model.ts';
 import { canonical, shownValue } from './json-value.ts';
 import { asked, demandValue, isOneOf, type Keyed, keyOf, wellFormed } from './keyed.ts';

@@ -1,4 +1,7 @@
-/** A counter with `read`, `add`, and `addAndGet`, which answers the sum. It starts at 0 and may become negative. */
+/**
+ * A counter with `read`, `add`, and `addAndGet`, which answers the sum. It starts at 0 and may become
+ * negative.
+ */
 import type { Model } from '../model.ts';
 import { asked, isOneOf, keyOf, wellFormed, type Keyed } from './keyed.ts';
 

@@ -1,9 +1,10 @@
 /**
- * Compares a model with a simple implementation of the same object: random small histories are judged by the search and by a
- * slow, obviously correct checker (`brute-force.test-support.ts`). The implementation shares no code with the model.
+ * Compares a model with a simple implementation of the same object: random small histories are judged by the
+ * search and by a slow, obviously correct checker (`brute-force.test-support.ts`). The implementation shares
+ * no code with the model.
  *
- * Set STORMGLASS_DIFFERENTIAL=100000 in the environment to test that many histories of each model, and half as many with a
- * changed answer. It never lowers the usual numbers.
+ * Set STORMGLASS_DIFFERENTIAL=100000 in the environment to test that many histories of each model, and half
+ * as many with a changed answer. It never lowers the usual numbers.
  */
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../history.ts';
@@ -32,7 +33,10 @@ export interface Spelled<S, Op> {
   says?(op: Op, answer: unknown, value: unknown): boolean;
   /** Draws a request. @param n the number of the operation, to make values unique */
   draw(draws: Draws, n: number, client: number): Op;
-  /** Another answer than `answer`, correct or not; `undefined`: there is none. @param history for the answers of others */
+  /**
+   * Another answer than `answer`, correct or not; `undefined`: there is none.
+   * @param history for the answers of others
+   */
   flip(draws: Draws, op: Op, answer: unknown, history: readonly Operation[]): unknown;
   /** The greatest number of operations in a history. Default: 8. */
   readonly operationsMax?: number;
@@ -41,8 +45,9 @@ export interface Spelled<S, Op> {
 }
 
 /**
- * Twice what found faults: 55 were planted in the search and in the models, one at a time, such as a reversed comparison. 40 were
- * caught, all within 107 histories. The others changed no verdict. differential.long.test.ts asks for more.
+ * Twice what found faults: 55 were planted in the search and in the models, one at a time, such as a reversed
+ * comparison. 40 were caught, all within 107 histories. The others changed no verdict.
+ * differential.long.test.ts asks for more.
  */
 const usual = 220;
 const flippedUsual = 200;
@@ -73,7 +78,10 @@ interface Drawn {
   readonly concurrency: number;
 }
 
-/** Each operation takes effect between its call and its answer. One of unknown result may do so then, later, or never. */
+/**
+ * Each operation takes effect between its call and its answer. One of unknown result may do so then, later,
+ * or never.
+ */
 export function rightHistory<S, Op>(
   draws: Draws,
   object: Spelled<S, Op>,
@@ -189,7 +197,10 @@ function judged<S, Op>(
 
 const percent = (part: number, all: number): string => `${((100 * part) / all).toFixed(1)} %`;
 
-/** The tests that prove a model, inside a `describe`. @param flipPercent the share of histories with a changed answer */
+/**
+ * The tests that prove a model, inside a `describe`.
+ * @param flipPercent the share of histories with a changed answer
+ */
 export function provesAgainstBruteForce<State, Op, Value>(
   model: Model<State, Op, Value>,
   object: Spelled<unknown, Op>,
@@ -262,7 +273,10 @@ export function provesAgainstBruteForce<State, Op, Value>(
   });
 }
 
-/** Searches each component, as `checkLinearizable` does, but without one technique. @param doubt the answer to doubt in each component; −1: none */
+/**
+ * Searches each component, as `checkLinearizable` does, but without one technique.
+ * @param doubt the answer to doubt in each component; −1: none
+ */
 function searchParts(
   model: AnyModel,
   parts: readonly Component[],

@@ -1,10 +1,11 @@
 /**
- * A lock with fencing tokens: each grant has a token greater than all before it, so that other services can refuse former owners
- * (Hazelcast's fenced lock, as Jepsen tests it). `acquire` answers the token, or `false` without effect if the lock is held, even
- * by the same client. `release` answers `true`, or `false` without effect if the client does not hold the lock.
+ * A lock with fencing tokens: each grant has a token greater than all before it, so that other services can
+ * refuse former owners (Hazelcast's fenced lock, as Jepsen tests it). `acquire` answers the token, or `false`
+ * without effect if the lock is held, even by the same client. `release` answers `true`, or `false` without
+ * effect if the client does not hold the lock.
  *
- * A grant of unknown result has an unknown token, at least one greater than the last. The model keeps this lower bound, which
- * excludes no possible answer.
+ * A grant of unknown result has an unknown token, at least one greater than the last. The model keeps this
+ * lower bound, which excludes no possible answer.
  */
 import type { Model } from '../model.ts';
 import { answered, asked } from './keyed.ts';

@@ -1,6 +1,8 @@
 /** Values that clients write and read: any JSON. Values are equal if they mean the same JSON. */
 
-/** Sorts the keys of all objects in the value, so that equal values have equal text. Scalars stay as they are. */
+/**
+ * Sorts the keys of all objects in the value, so that equal values have equal text. Scalars stay as they are.
+ */
 export function canonical(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(canonical);
@@ -26,8 +28,9 @@ export function isSameValue(a: unknown, b: unknown): boolean {
 }
 
 /**
- * A map key for a value: equal for two values if and only if they mean the same. Numbers and most strings stand for themselves.
- * Other values, and strings that begin with the mark, are written as JSON after the mark.
+ * A map key for a value: equal for two values if and only if they mean the same. Numbers and most strings
+ * stand for themselves. Other values, and strings that begin with the mark, are written as JSON after the
+ * mark.
  */
 export function nameOfValue(value: unknown): string | number {
   if (typeof value === 'number') return value;

@@ -1,4 +1,7 @@
-/** Shared by the general models: an operation is `{ f, key?, … }`. A history may contain several objects of one kind, distinguished by key. */
+/**
+ * Shared by the general models: an operation is `{ f, key?, … }`. A history may contain several objects of
+ * one kind, distinguished by key.
+ */
 import type { Operation } from '../../history.ts';
 
 /** The object's key. Absent if there is only one object. */
@@ -13,7 +16,8 @@ export function keyOf(op: Keyed): string | number | null {
 
 /** A test for operations of these names. */
 export function isOneOf(...names: readonly string[]): (op: unknown) => boolean {
-  // Called twice for each operation. A few comparisons are several times faster than a lookup in an array or a set.
+  // Called twice for each operation. A few comparisons are several times faster than a lookup in an array or
+  // a set.
   const [a, b, c, ...others] = names;
   return (op) => {
     if (typeof op !== 'object' || op === null) return false;

@@ -1,8 +1,8 @@
 /**
- * Uses later answers to limit the search for strings that grow by appending. Each order of concurrent appends leaves another
- * string, and all of them would stay possible until a get shows which one it was. But a later get already tells now: the string
- * must be a prefix of its answer, unless a put comes in between. And strings that are no prefix of any answer are
- * indistinguishable.
+ * Uses later answers to limit the search for strings that grow by appending. Each order of concurrent appends
+ * leaves another string, and all of them would stay possible until a get shows which one it was. But a later
+ * get already tells now: the string must be a prefix of its answer, unless a put comes in between. And
+ * strings that are no prefix of any answer are indistinguishable.
  */
 import { madeAt } from '../../../map-entries.ts';
 import { countWhile } from '../../../count-while.ts';
@@ -32,7 +32,10 @@ export class Ahead {
   }
 }
 
-/** The greatest number of writes of unknown result for which indistinguishable strings are kept. Each may double their number. */
+/**
+ * The greatest number of writes of unknown result for which indistinguishable strings are kept. Each may
+ * double their number.
+ */
 const unknownWritesMax = 8;
 
 interface Asked {
@@ -47,12 +50,15 @@ interface Get {
   readonly completedAt: number;
 }
 
-/** The number of later gets that are searched for a prefix. Only the first of them can be affected by a concurrent put. */
+/**
+ * The number of later gets that are searched for a prefix. Only the first of them can be affected by a
+ * concurrent put.
+ */
 const getsAsked = 3;
 
 /**
- * Adds to puts and appends what later gets show, or that they have no visible effect. @param doubted position of an operation
- * whose answer must not be used; −1: none
+ * Adds to puts and appends what later gets show, or that they have no visible effect. @param doubted position
+ * of an operation whose answer must not be used; −1: none
  */
 export function foreseeTexts(operations: readonly Operation[], doubted: number): readonly Operation[] {
   const gets: Get[] = [];
@@ -92,8 +98,8 @@ export function foreseeTexts(operations: readonly Operation[], doubted: number):
 }
 
 /**
- * A test whether a get shows the text of a write. A write of unknown result that no get shows can be left out: nothing reads it
- * before the next put.
+ * A test whether a get shows the text of a write. A write of unknown result that no get shows can be left
+ * out: nothing reads it before the next put.
  */
 function sightings(anywhere: ReadonlySet<string>): (op: Asked) => boolean {
   const sorted = [...anywhere].sort((a, b) => (a < b ? -1 : 1));
@@ -102,7 +108,10 @@ function sightings(anywhere: ReadonlySet<string>): (op: Asked) => boolean {
     longest.some((text) => (f === 'put' ? text.startsWith(value!) : text.includes(value!)));
 }
 
-/** The puts of a history by their text. If puts come between an operation and a get, the last of them wrote a prefix of what the get shows. */
+/**
+ * The puts of a history by their text. If puts come between an operation and a get, the last of them wrote a
+ * prefix of what the get shows.
+ */
 class Puts {
   readonly #lengths: readonly number[];
   /** By text, in order of invocation: the invocation time, and the latest completion time up to this put. */

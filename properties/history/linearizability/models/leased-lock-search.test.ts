@@ -1,4 +1,7 @@
-/** The model of a lock with leases against one that is spelled out: at every instant it may find that the lease has run out, and need not. */
+/**
+ * The model of a lock with leases against one that is spelled out: at every instant it may find that the
+ * lease has run out, and need not.
+ */
 import type { Outcome, Spelled } from './differential.test-support.ts';
 import { provesAgainstBruteForce } from './differential.test-support.ts';
 import type { LeasedLockOp } from './leased-lock.ts';

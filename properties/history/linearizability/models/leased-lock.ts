@@ -1,13 +1,14 @@
 /**
- * A lock with a lease: after the lease has expired, another client may acquire the lock, whether or not the owner released it.
+ * A lock with a lease: after the lease has expired, another client may acquire the lock, whether or not the
+ * owner released it.
  *
- * Each operation takes effect at one instant between its call and its answer, in microseconds of the recorder's clock
- * (`invokedUs`, `completedUs`). A lease *may* expire once its length has passed since the earliest possible grant, but need not.
- * So the model finds a lock that is granted too early, not one that is granted late. Without recorded times, a lease may expire
- * at any moment.
+ * Each operation takes effect at one instant between its call and its answer, in microseconds of the
+ * recorder's clock (`invokedUs`, `completedUs`). A lease *may* expire once its length has passed since the
+ * earliest possible grant, but need not. So the model finds a lock that is granted too early, not one that is
+ * granted late. Without recorded times, a lease may expire at any moment.
  *
- * `acquire`, `renew` and `release` answer `true`, or `false` without effect: the lock is held, even by the same client, or the
- * client does not hold it.
+ * `acquire`, `renew` and `release` answer `true`, or `false` without effect: the lock is held, even by the
+ * same client, or the client does not hold it.
  */
 import type { Operation } from '../../history.ts';
 import type { Model } from '../model.ts';
@@ -18,9 +19,13 @@ import { clientOf, demandClient, nameOfClient, withClients, type Owned } from '.
 /** A request to a `leased-lock`. */
 export type LeasedLockOp = Owned & {
   readonly f: 'acquire' | 'renew' | 'release';
-  /** The length of the lease from the grant or renewal on, an integer of microseconds. Default: the model's. */
+  /**
+   * The length of the lease from the grant or renewal on, an integer of microseconds. Default: the model's.
+   */
   readonly leaseUs?: number;
-  /** Written by `prepare`: the earliest and latest time at which the operation took effect. Absent: unknown. */
+  /**
+   * Written by `prepare`: the earliest and latest time at which the operation took effect. Absent: unknown.
+   */
   readonly fromUs?: number;
   readonly byUs?: number;
 };
@@ -146,8 +151,9 @@ function demandOf(op: LeasedLockOp, leaseUs: number | null): string | null {
 }
 
 /**
- * Adds to each operation the earliest and latest time at which it took effect. A recorder may read its clock before or after the
- * event, so times may fall while positions in the history rise. Then the limits are widened.
+ * Adds to each operation the earliest and latest time at which it took effect. A recorder may read its clock
+ * before or after the event, so times may fall while positions in the history rise. Then the limits are
+ * widened.
  */
 function withTimes(operations: readonly Operation[], handles: (op: never) => boolean): readonly Operation[] {
   const isOpen = (o: Operation): boolean =>

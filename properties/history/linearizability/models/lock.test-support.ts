@@ -1,4 +1,7 @@
-/** Random small histories of a lock, correct and incorrect, and a simple implementation of a lock, for comparing checkers. */
+/**
+ * Random small histories of a lock, correct and incorrect, and a simple implementation of a lock, for
+ * comparing checkers.
+ */
 import type { Operation, Waited } from '../../history.ts';
 import type { Relation } from '../brute-force.test-support.ts';
 import type { Draws } from '../random-history.test-support.ts';
@@ -51,7 +54,10 @@ export interface LockShape {
   readonly fault?: Fault | undefined;
 }
 
-/** The last waiter is served first; leases end too early; new clients pass those that wait; tokens of another lock are used. */
+/**
+ * The last waiter is served first; leases end too early; new clients pass those that wait; tokens of another
+ * lock are used.
+ */
 export type Fault = 'unfair' | 'early' | 'barging' | 'tokens';
 
 interface Running {
@@ -64,7 +70,10 @@ interface Running {
   place: number;
 }
 
-/** A lock with one owner, a queue, and leases and sessions that end some time after they may. It may have a bug. */
+/**
+ * A lock with one owner, a queue, and leases and sessions that end some time after they may. It may have a
+ * bug.
+ */
 class SmallLock {
   readonly #fault: Fault | undefined;
   own: { s: number; h: string; t: number; n: number; ttl: number; next: number; until: number } | null = null;
@@ -183,8 +192,8 @@ class SmallLock {
 }
 
 /**
- * A history of a lock. It is correct if the lock is: each operation takes effect within its interval (one of unknown result may
- * do so later, or never).
+ * A history of a lock. It is correct if the lock is: each operation takes effect within its interval (one of
+ * unknown result may do so later, or never).
  */
 export function lockHistory(draws: Draws, shape: LockShape): LockOperation[] {
   const lock = new SmallLock(shape.fault);
@@ -369,7 +378,9 @@ interface Known {
   readonly served: boolean;
 }
 
-/** One lock with tokens up to `tokenMax`, for one history, because the recorded times limit what is allowed. */
+/**
+ * One lock with tokens up to `tokenMax`, for one history, because the recorded times limit what is allowed.
+ */
 export function concreteLock(history: readonly LockOperation[], tokenMax: number): Relation<ConcreteLock> {
   const known = new Map<unknown, Known>(history.map((o) => [o.op, know(o, history)]));
   return {

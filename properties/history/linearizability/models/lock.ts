@@ -1,23 +1,26 @@
 /**
- * A fenced lock with a lease and a queue. Its operations are `acquire`, `release`, `renew`, the end of a session, and operations
- * elsewhere that carried a token.
+ * A fenced lock with a lease and a queue. Its operations are `acquire`, `release`, `renew`, the end of a
+ * session, and operations elsewhere that carried a token.
  *
- * Clients are not told when a lease expires. A holding may *lapse* at or after `notBefore`, which follows from when the grant or
- * the last renewal was invoked, and from the length of the lease. The model lets it lapse only where an answer requires it.
- * Nothing is lost, because it can still lapse before any later operation.
+ * Clients are not told when a lease expires. A holding may *lapse* at or after `notBefore`, which follows
+ * from when the grant or the last renewal was invoked, and from the length of the lease. The model lets it
+ * lapse only where an answer requires it. Nothing is lost, because it can still lapse before any later
+ * operation.
  *
- * Some steps have two possible outcomes: an acquire of unknown result may have re-entered the lock, or acquired it anew. So a
- * state is a small set of possible *cases*, without those that another one covers.
+ * Some steps have two possible outcomes: an acquire of unknown result may have re-entered the lock, or
+ * acquired it anew. So a state is a small set of possible *cases*, without those that another one covers.
  *
  * The model does not check
- * - registers behind a guard: they have their own model. It checks only whether the guard may have let an operation pass;
+ * - registers behind a guard: they have their own model. It checks only whether the guard may have let an
+ *   operation pass;
  * - the order of a session's end among operations of other locks: it is a separate operation for each lock;
- * - which session sent an operation, if the history does not say: it may be any session with that holder, a different one each
- *   time;
- * - the order of waiters that were not told that they wait, or did not learn the outcome; or whether a waiter was passed over
- *   that later gave up: it may have left the queue just before;
+ * - which session sent an operation, if the history does not say: it may be any session with that holder, a
+ *   different one each time;
+ * - the order of waiters that were not told that they wait, or did not learn the outcome; or whether a waiter
+ *   was passed over that later gave up: it may have left the queue just before;
  * - how long a waiter waited, and whether a `cancel` took effect: the waiter learns the outcome;
- * - whether a queue or a holding was full, or any error other than STALE_TOKEN and NOT_OWNER: these answers are accepted.
+ * - whether a queue or a holding was full, or any error other than STALE_TOKEN and NOT_OWNER: these answers
+ *   are accepted.
  */
 import { addAt, madeAt } from '../../../map-entries.ts';
 import { seconds } from '../../../words.ts';
@@ -65,8 +68,9 @@ export type LockValue =
   | { readonly error: string };
 
 /**
- * An operation as the model judges it. `prepare` derives it from the request and the whole history. An acquire whose client was
- * told that it waits becomes two operations, `enqueue` and `grant`. `guard` is an operation elsewhere that carried a token.
+ * An operation as the model judges it. `prepare` derives it from the request and the whole history. An
+ * acquire whose client was told that it waits becomes two operations, `enqueue` and `grant`. `guard` is an
+ * operation elsewhere that carried a token.
  */
 export interface LockOp {
   readonly f: 'acquire' | 'enqueue' | 'grant' | 'release' | 'renew' | 'guard' | 'close';
@@ -93,7 +97,10 @@ export interface LockOp {
   readonly waiter: number;
   /** For `enqueue`: the waiter is known to have acquired the lock later. */
   readonly served: boolean;
-  /** For `enqueue`: its position, from 1, among the waiters that are known to have acquired the lock; 0: unknown. */
+  /**
+   * For `enqueue`: its position, from 1, among the waiters that are known to have acquired the lock; 0:
+   * unknown.
+   */
   readonly turn: number;
 }
 
@@ -111,8 +118,9 @@ export interface LockHolding {
 }
 
 /**
- * A waiter that was told that it waits, and that is known to have acquired the lock later. Other waiters do not block the queue: one that
- * gave up may have left just before the next grant, and the outcome of the rest is unknown.
+ * A waiter that was told that it waits, and that is known to have acquired the lock later. Other waiters do
+ * not block the queue: one that gave up may have left just before the next grant, and the outcome of the rest
+ * is unknown.
  */
 export interface LockWaiter {
   readonly id: number;
@@ -199,8 +207,8 @@ const rules: Omit<Model<LockState, LockOp, LockValue>, 'prepare'> = {
     return op.f === 'grant' || op.f === 'acquire' ? 2 : 0;
   },
 
-  // An acquire without an answer can be moved to just before the operation that finds the lock held. But the first operation that
-  // names an unknown token decides which acquire it belongs to.
+  // An acquire without an answer can be moved to just before the operation that finds the lock held. But the
+  // first operation that names an unknown token decides which acquire it belongs to.
   postponable: (op, value, follower, answer) =>
     value === undefined &&
     (op.f === 'acquire' || op.f === 'grant') &&
@@ -228,7 +236,10 @@ const rules: Omit<Model<LockState, LockOp, LockValue>, 'prepare'> = {
 /** The model `lock`: one object for each lock. Sessions expire after 30 s without a request. */
 export const lock: Model<LockState, LockOp, LockValue> = lockWithSessionsOf(usualSessionTtlUs);
 
-/** The same for another time to live. A holding ends with its session. @param sessionTtlUs the shortest of all clients */
+/**
+ * The same for another time to live. A holding ends with its session.
+ * @param sessionTtlUs the shortest of all clients
+ */
 export function lockWithSessionsOf(sessionTtlUs: number): Model<LockState, LockOp, LockValue> {
   return { ...rules, needsWhole: true, prepare: (operations) => prepare(operations, sessionTtlUs) };
 }
@@ -288,8 +299,8 @@ function granted(s: LockCase, op: LockOp, reply: Fields | undefined): readonly L
   if (queue === null) return [];
   const token = reply?.token ?? 0;
   if (reply !== undefined && (reply.count !== 1 || token <= s.last)) return [];
-  // A queued request is granted by a later log entry, so not before the entry that preceded it. Without an answer, the entry is
-  // unknown.
+  // A queued request is granted by a later log entry, so not before the entry that preceded it. Without an
+  // answer, the entry is unknown.
   const from = op.f === 'grant' && reply !== undefined ? Math.max(op.notBeforeUs, free.now) : op.notBeforeUs;
   const own: LockHolding = {
     session: op.session,
@@ -306,7 +317,8 @@ function granted(s: LockCase, op: LockOp, reply: Fields | undefined): readonly L
 /** The remaining queue once `op` has acquired the free lock; `null` if another waiter was first. */
 function queueBefore(s: LockCase, op: LockOp, isHeard: boolean): readonly LockWaiter[] | null {
   if (op.f === 'grant' && isHeard) return s.queue[0]?.id === op.waiter ? s.queue.slice(1) : null;
-  // It may have waited without being told. Then it was queued before every waiter that had not been told when it was invoked.
+  // It may have waited without being told. Then it was queued before every waiter that had not been told when
+  // it was invoked.
   const mayHaveWaited = op.waitUs > 0 && s.queue.every((w) => op.invokedAt <= w.heardAt);
   return s.queue.length === 0 || mayHaveWaited ? s.queue : null;
 }
@@ -449,7 +461,10 @@ function isPrepared(op: unknown): boolean {
   return typeof op === 'object' && op !== null && 'notBeforeUs' in op && 'sessionUntilUs' in op;
 }
 
-/** Tokens ascend and the queue is served in order. So the tokens of granted waiters show the order in which they were queued. */
+/**
+ * Tokens ascend and the queue is served in order. So the tokens of granted waiters show the order in which
+ * they were queued.
+ */
 function foresee(operations: readonly Operation[], doubted: number): readonly Operation[] {
   const tokens = new Map<number, number>();
   operations.forEach((o, position) => {
@@ -475,7 +490,10 @@ function foresee(operations: readonly Operation[], doubted: number): readonly Op
   return foreseen;
 }
 
-/** Splits a history into operations of single locks. Times come from one recorder. Without times, a lease may expire at any moment. */
+/**
+ * Splits a history into operations of single locks. Times come from one recorder. Without times, a lease may
+ * expire at any moment.
+ */
 function prepare(operations: readonly Operation[], sessionTtlUs: number): readonly Operation[] {
   if (operations.some((o) => isPrepared(o.op))) return operations;
   /** Ids of acquires that were queued and then granted. */
@@ -484,7 +502,10 @@ function prepare(operations: readonly Operation[], sessionTtlUs: number): readon
   const alive = new Map<string, number>();
   /** By lock: its sessions, in order; 0 stands for an unknown session. */
   const sessions = new Map<string, Set<number>>();
-  /** By lock and token, in order of time: answers that show the length of the next lease, and renewals without an answer. */
+  /**
+   * By lock and token, in order of time: answers that show the length of the next lease, and renewals without
+   * an answer.
+   */
   const terms = new Map<
     string,
     { readonly at: number; readonly nextTtlUs: number; readonly fixed: boolean }[]
@@ -509,8 +530,8 @@ function prepare(operations: readonly Operation[], sessionTtlUs: number): readon
   function renewedFor(name: string, o: Operation): number {
     let reported = { at: -Infinity, nextTtlUs: leastTtlUs };
     for (const one of terms.get(name) ?? []) {
-      // A length that the client named stays the same. Otherwise the previous renewal fixed it. Without its answer, it may be the
-      // minimum.
+      // A length that the client named stays the same. Otherwise the previous renewal fixed it. Without its
+      // answer, it may be the minimum.
       if (one.fixed) return one.nextTtlUs;
       if (one.at < o.invokedAt && one.at > reported.at) reported = one;
     }
@@ -564,7 +585,8 @@ function prepare(operations: readonly Operation[], sessionTtlUs: number): readon
       token,
       waitUs,
       ttlUs,
-      // Positions are kept only where they matter, because operations that differ in nothing are interchangeable.
+      // Positions are kept only where they matter, because operations that differ in nothing are
+      // interchangeable.
       invokedAt: (f === 'acquire' || f === 'grant') && waitUs > 0 ? o.invokedAt : 0,
       completedAt: f === 'enqueue' ? o.completedAt : 0,
       waiter: raw.of ?? 0,

@@ -1,6 +1,6 @@
 /**
- * A lock without an owner: any client may release it (Jepsen's `mutex`). `acquire` and `release` answer `true`, or `false`
- * without effect if the lock was held, or free.
+ * A lock without an owner: any client may release it (Jepsen's `mutex`). `acquire` and `release` answer
+ * `true`, or `false` without effect if the lock was held, or free.
  */
 import { withProvedReaches } from '../bad-model.ts';
 import type { Model } from '../model.ts';

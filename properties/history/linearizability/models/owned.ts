@@ -8,7 +8,10 @@ export interface Owned extends Keyed {
   readonly client?: string | number;
 }
 
-/** What the models of these locks share. @param demand what is wrong with an operation; `null` if nothing is */
+/**
+ * What the models of these locks share.
+ * @param demand what is wrong with an operation; `null` if nothing is
+ */
 export function ownedLock<Op extends Owned & { readonly f: string }>(
   name: string,
   demand: (op: Op) => string | null = demandClient,
@@ -35,8 +38,8 @@ export function withClients(
 }
 
 /**
- * The client that asks; the number 1 and the string "1" are different clients. @throws Error if the operation names no client and
- * `prepare` added none
+ * The client that asks; the number 1 and the string "1" are different clients. @throws Error if the operation
+ * names no client and `prepare` added none
  */
 export function clientOf(op: Owned): string | number {
   if (op.client === undefined) {

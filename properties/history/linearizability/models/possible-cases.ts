@@ -1,4 +1,7 @@
-/** States that are small sets of possible cases, without those that another one covers. `stands`: whether `a` allows all that `b` allows. */
+/**
+ * States that are small sets of possible cases, without those that another one covers. `stands`: whether `a`
+ * allows all that `b` allows.
+ */
 
 export function undominated<Case>(all: readonly Case[], stands: (a: Case, b: Case) => boolean): Case[] {
   let kept: Case[] = [];

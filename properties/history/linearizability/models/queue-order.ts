@@ -1,14 +1,15 @@
 /**
- * Makes queues cheap to search: no order of concurrent enqueues has to be chosen. The queue is a *set* of values, each with the
- * interval of its enqueue. A dequeue may take a value unless the enqueue of another value in the set returned before that of the
- * first was called.
+ * Makes queues cheap to search: no order of concurrent enqueues has to be chosen. The queue is a *set* of
+ * values, each with the interval of its enqueue. A dequeue may take a value unless the enqueue of another
+ * value in the set returned before that of the first was called.
  *
- * Proof that this accepts exactly the linearizable histories. Given an order of operations under that rule, let the enqueue of
- * each value v take effect at the latest of these: the calls of the enqueues of all values that are dequeued no later than v, and
- * the last empty answers before these in the given order. This point lies within the interval of v's enqueue (otherwise the rule
- * was broken when the first of the two values was dequeued), and before its dequeue. So the enqueues have the order of the
- * dequeues, and the queue is empty where an answer says so. Conversely, a queue never returns a value while one that certainly
- * precedes it is still inside. (Compare the patterns of Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability
+ * Proof that this accepts exactly the linearizable histories. Given an order of operations under that rule,
+ * let the enqueue of each value v take effect at the latest of these: the calls of the enqueues of all values
+ * that are dequeued no later than v, and the last empty answers before these in the given order. This point
+ * lies within the interval of v's enqueue (otherwise the rule was broken when the first of the two values was
+ * dequeued), and before its dequeue. So the enqueues have the order of the dequeues, and the queue is empty
+ * where an answer says so. Conversely, a queue never returns a value while one that certainly precedes it is
+ * still inside. (Compare the patterns of Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability
  * proofs", 2013.)
  */
 import { countWhile } from '../../../count-while.ts';
@@ -52,7 +53,8 @@ export function afterDequeue(queued: readonly Queued[], value: unknown): readonl
     const interval = one.interval!;
     if (returned < interval.from) continue;
     if (value === undefined ? interval.claimed : !isSameValue(one.value, value)) continue;
-    // If values are equal, take the one that can block others most. Taking the other one later is never harder.
+    // If values are equal, take the one that can block others most. Taking the other one later is never
+    // harder.
     if (tried.has(nameOfValue(one.value))) continue;
     tried.add(nameOfValue(one.value));
     rest.push(queued.filter((other) => other !== one));
@@ -67,8 +69,9 @@ interface Asked {
 }
 
 /**
- * Adds to each enqueue its interval. It also lets the enqueue take effect at once if no dequeue may have found the queue empty
- * meanwhile: a value that is present early blocks nothing. Leaves out enqueues of unknown result whose value no answer shows.
+ * Adds to each enqueue its interval. It also lets the enqueue take effect at once if no dequeue may have
+ * found the queue empty meanwhile: a value that is present early blocks nothing. Leaves out enqueues of
+ * unknown result whose value no answer shows.
  *
  * @param doubted position of an operation whose answer must not be used; −1: none
  */

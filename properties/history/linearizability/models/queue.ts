@@ -27,7 +27,10 @@ export type QueueValue = unknown;
 /** The possible contents, each with the oldest value first where the order matters. */
 export type QueueState = PossibleStates<readonly Queued[]>;
 
-/** The model `queue`. A dequeue of unknown result has several possible outcomes if the order of enqueues is left open. */
+/**
+ * The model `queue`. A dequeue of unknown result has several possible outcomes if the order of enqueues is
+ * left open.
+ */
 export const queue: Model<QueueState, QueueOp, QueueValue> = nondeterministic<
   readonly Queued[],
   QueueOp,

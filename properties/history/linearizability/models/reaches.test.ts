@@ -1,6 +1,7 @@
 /**
- * A model that says in advance from which state to which its operations lead (`Model.reaches`) is believed: the search does not ask its `step` any
- * longer. So what it says has to be what `step` does, whatever state there is and whatever was asked and answered.
+ * A model that says in advance from which state to which its operations lead (`Model.reaches`) is believed:
+ * the search does not ask its `step` any longer. So what it says has to be what `step` does, whatever state
+ * there is and whatever was asked and answered.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

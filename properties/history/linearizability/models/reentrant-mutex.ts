@@ -1,7 +1,7 @@
 /**
- * A lock that its owner may acquire again, up to a limit, and frees with as many releases (Hazelcast's reentrant lock, as Jepsen
- * tests it). `acquire` and `release` answer `true`, or `false` without effect: another client holds the lock, the owner has
- * reached the limit, or the client does not hold it.
+ * A lock that its owner may acquire again, up to a limit, and frees with as many releases (Hazelcast's
+ * reentrant lock, as Jepsen tests it). `acquire` and `release` answer `true`, or `false` without effect:
+ * another client holds the lock, the owner has reached the limit, or the client does not hold it.
  */
 import type { Model } from '../model.ts';
 import { wholeNumber } from '../whole-number.ts';

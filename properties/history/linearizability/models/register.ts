@@ -1,10 +1,12 @@
 /**
- * A versioned register: `get`, `put`, `delete`, and `cas`, which compares versions. Each write gives the key a version greater
- * than every earlier one of that key, including deleted ones. An absent key has version 0. The system chooses the versions
- * (usually log indexes), so the model reads them from the answers and checks that they ascend.
+ * A versioned register: `get`, `put`, `delete`, and `cas`, which compares versions. Each write gives the key
+ * a version greater than every earlier one of that key, including deleted ones. An absent key has version 0.
+ * The system chooses the versions (usually log indexes), so the model reads them from the answers and checks
+ * that they ascend.
  *
- * A write of unknown result has an unknown version. The state then holds a lower bound, until an operation shows the version. Any
- * greater integer is possible, so the least one excludes no possible answer and allows no impossible one.
+ * A write of unknown result has an unknown version. The state then holds a lower bound, until an operation
+ * shows the version. Any greater integer is possible, so the least one excludes no possible answer and allows
+ * no impossible one.
  */
 import type { Model } from '../model.ts';
 import { demandFields, wellFormed } from './keyed.ts';
@@ -17,7 +19,10 @@ export type RegisterOp =
   /** Writes if the key has this version; 0: if the key is absent. */
   | { readonly f: 'cas'; readonly key: string | number; readonly version: number; readonly value: unknown };
 
-/** A get answers value and version, a put its version, a delete whether the key existed, a cas whether it wrote. */
+/**
+ * A get answers value and version, a put its version, a delete whether the key existed, a cas whether it
+ * wrote.
+ */
 export type RegisterValue =
   | { readonly value: unknown; readonly version: number }
   | { readonly version: number }
@@ -32,7 +37,10 @@ export interface RegisterState {
   readonly present: boolean;
   /** `null` if absent. */
   readonly value: unknown;
-  /** The version of the value. If the key is absent, the greatest version so far. A lower bound unless `exact`. */
+  /**
+   * The version of the value. If the key is absent, the greatest version so far. A lower bound unless
+   * `exact`.
+   */
   readonly version: number;
   /** False: the version is `version` or greater. Always false for an absent key. */
   readonly exact: boolean;

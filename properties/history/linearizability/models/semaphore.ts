@@ -1,6 +1,7 @@
 /**
- * A semaphore: `acquire` takes permits, `release` returns them. Both answer `true`, or `false` without effect if too few permits
- * are left, or if the client does not hold that many (Hazelcast's semaphore, as Jepsen tests it).
+ * A semaphore: `acquire` takes permits, `release` returns them. Both answer `true`, or `false` without effect
+ * if too few permits are left, or if the client does not hold that many (Hazelcast's semaphore, as Jepsen
+ * tests it).
  */
 import type { Model } from '../model.ts';
 import { wholeNumber } from '../whole-number.ts';

@@ -1,7 +1,8 @@
 /**
- * Makes sets cheap to search. If no operation reads the whole set, each element is an independent object. Otherwise, if nothing
- * is removed and each element is added once, the reads show the order of the adds: elements of a smaller read were added before
- * those that only a larger read shows. The state is then a count of the adds in that order.
+ * Makes sets cheap to search. If no operation reads the whole set, each element is an independent object.
+ * Otherwise, if nothing is removed and each element is added once, the reads show the order of the adds:
+ * elements of a smaller read were added before those that only a larger read shows. The state is then a count
+ * of the adds in that order.
  */
 import { groupBy } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
@@ -13,7 +14,10 @@ export const elementPrefix = 'element ';
 /** The greatest number of elements that a message shows. */
 const shownMax = 24;
 
-/** Elements between which the order does not matter. Groups are in the order of the adds. The last group holds elements that no read shows. */
+/**
+ * Elements between which the order does not matter. Groups are in the order of the adds. The last group holds
+ * elements that no read shows.
+ */
 export interface Group {
   /** The size of the smallest read that shows them; Infinity: none does. */
   readonly readSize: number;
@@ -25,8 +29,8 @@ export interface Group {
 /** Facts about an operation that the reads show. */
 export class Counted {
   /**
-   * For an add: the set has at least `from` and fewer than `to` elements when it takes effect. For a read: it has exactly `from`;
-   * −1: the read is never legal.
+   * For an add: the set has at least `from` and fewer than `to` elements when it takes effect. For a read: it
+   * has exactly `from`; −1: the read is never legal.
    */
   readonly from: number;
   readonly to: number;
@@ -39,7 +43,10 @@ export class Counted {
     this.inDoubt = inDoubt;
     this.groups = groups;
   }
-  /** Operations are compared as JSON. Adds of one group are equal, unless the doubted read shows only some of them. */
+  /**
+   * Operations are compared as JSON. Adds of one group are equal, unless the doubted read shows only some of
+   * them.
+   */
   toJSON(): readonly unknown[] {
     return [this.from, this.inDoubt];
   }
@@ -117,8 +124,8 @@ export function apartByElement(
 }
 
 /**
- * Adds to each operation how many elements the set must have, if the reads show the order of the adds. Otherwise returns the
- * operations unchanged.
+ * Adds to each operation how many elements the set must have, if the reads show the order of the adds.
+ * Otherwise returns the operations unchanged.
  */
 export function foreseeCounts(operations: readonly Operation[], doubted: number): readonly Operation[] {
   const added = new Map<string, unknown>();
@@ -174,8 +181,9 @@ function groupsOf(
 }
 
 /**
- * The number of elements that the set must have for this answer. −1: the answer shows an element twice, shows one that was never
- * added, or misses one of a smaller read. Without groups, it is not compared with other reads.
+ * The number of elements that the set must have for this answer. −1: the answer shows an element twice, shows
+ * one that was never added, or misses one of a smaller read. Without groups, it is not compared with other
+ * reads.
  */
 function countOf(
   shown: unknown,

@@ -1,6 +1,6 @@
 /**
- * A set: `add`, `remove`, `contains`, and `read`, which answers the whole set. `add` and `remove` may answer whether they changed
- * it. If no operation reads the whole set, each element is judged separately.
+ * A set: `add`, `remove`, `contains`, and `read`, which answers the whole set. `add` and `remove` may answer
+ * whether they changed it. If no operation reads the whole set, each element is judged separately.
  */
 import type { Model } from '../model.ts';
 import { canonical, shownValue, textOf, withText } from './json-value.ts';
@@ -35,8 +35,8 @@ export type SetOp = Keyed &
   );
 
 /**
- * A read answers the elements in any order, each once. `contains` answers a boolean. `add` and `remove` answer whether they
- * changed the set, or `null`.
+ * A read answers the elements in any order, each once. `contains` answers a boolean. `add` and `remove`
+ * answer whether they changed the set, or `null`.
  */
 export type SetValue = readonly unknown[] | boolean | null;
 

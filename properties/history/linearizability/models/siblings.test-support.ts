@@ -1,6 +1,6 @@
 /**
- * Random small histories of a register that keeps concurrent values, correct and incorrect, and a simple implementation with
- * sets, for comparing checkers.
+ * Random small histories of a register that keeps concurrent values, correct and incorrect, and a simple
+ * implementation with sets, for comparing checkers.
  */
 import type { Operation } from '../../history.ts';
 import type { Relation } from '../brute-force.test-support.ts';
@@ -44,7 +44,10 @@ export interface Written {
   readonly standing: readonly { readonly dot: string; readonly value: number }[];
 }
 
-/** A dot is used twice; a blind write removes everything; a write keeps what it has seen; a delete is forgotten. */
+/**
+ * A dot is used twice; a blind write removes everything; a write keeps what it has seen; a delete is
+ * forgotten.
+ */
 export type Fault = 'dots' | 'blind' | 'stubborn' | 'forgetful';
 
 const dotOf = (actor: string, counter: number): string => `${actor}:${counter}`;
@@ -141,8 +144,8 @@ interface Running {
 }
 
 /**
- * A history of one key. It is correct if the register is: each operation takes effect within its interval (one of unknown result
- * may do so later, or never).
+ * A history of one key. It is correct if the register is: each operation takes effect within its interval
+ * (one of unknown result may do so later, or never).
  */
 export function siblingHistory(draws: Draws, shape: SiblingShape): SiblingHistory {
   const key = keys[draws.below(keys.length)]!;

@@ -1,6 +1,7 @@
 /**
- * A register that keeps concurrent values, with one of four strategies. The model compares whole answers: siblings and context.
- * This code shares nothing with the core, whose rules it checks. The longest matching prefix of a key decides its strategy.
+ * A register that keeps concurrent values, with one of four strategies. The model compares whole answers:
+ * siblings and context. This code shares nothing with the core, whose rules it checks. The longest matching
+ * prefix of a key decides its strategy.
  */
 import type { Model } from '../model.ts';
 import { isSamePlain } from '../same-plain.ts';

@@ -1,6 +1,6 @@
 /**
- * When each value was taken out of a queue or a stack. If a value was put in once, the answer that shows it tells when. This
- * excludes orders of puts that contradict later answers, so the search need not try them.
+ * When each value was taken out of a queue or a stack. If a value was put in once, the answer that shows it
+ * tells when. This excludes orders of puts that contradict later answers, so the search need not try them.
  */
 import { countAt } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
@@ -31,7 +31,9 @@ export function isNeverTaken({ takenFrom }: { readonly takenFrom?: number }): bo
   return takenFrom === Infinity;
 }
 
-/** Equal for two lists of items if and only if they allow the same answers. Joined JSON texts are unambiguous. */
+/**
+ * Equal for two lists of items if and only if they allow the same answers. Joined JSON texts are unambiguous.
+ */
 export function identityOfItems(items: readonly Item[]): string {
   return items.map((item) => (isNeverTaken(item) ? '-' : textOf(item.value))).join(' ');
 }

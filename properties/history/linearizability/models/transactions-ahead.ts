@@ -1,6 +1,7 @@
 /**
- * Makes transactions cheap to search. Keys that no transaction connects, directly or through others, are independent objects. A
- * transaction of unknown result is left out if no answer shows anything that it writes.
+ * Makes transactions cheap to search. Keys that no transaction connects, directly or through others, are
+ * independent objects. A transaction of unknown result is left out if no answer shows anything that it
+ * writes.
  */
 import type { Operation } from '../../history.ts';
 import { nameOfValue } from './json-value.ts';

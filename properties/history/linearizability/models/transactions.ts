@@ -1,7 +1,7 @@
 /**
- * Registers that are read and written in transactions. `txn` takes a list of reads and writes, and answers the same list with the
- * values that were read. Linearizable transactions are strictly serializable. Each register holds any JSON value, and `null`
- * before the first write.
+ * Registers that are read and written in transactions. `txn` takes a list of reads and writes, and answers
+ * the same list with the values that were read. Linearizable transactions are strictly serializable. Each
+ * register holds any JSON value, and `null` before the first write.
  */
 import type { Model } from '../model.ts';
 import { isSameValue, shownValue, textOf } from './json-value.ts';

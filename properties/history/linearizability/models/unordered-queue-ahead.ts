@@ -1,16 +1,17 @@
 /**
- * Makes queues without an order cheap to search. Only an empty answer depends on when a value was in the queue. So each value may
- * be present as briefly as its operations allow: from the return of its enqueue to the call of its dequeue, or not at all if
- * these two overlap. Then no order has to be chosen. This works for values that were enqueued once and dequeued once.
+ * Makes queues without an order cheap to search. Only an empty answer depends on when a value was in the
+ * queue. So each value may be present as briefly as its operations allow: from the return of its enqueue to
+ * the call of its dequeue, or not at all if these two overlap. Then no order has to be chosen. This works for
+ * values that were enqueued once and dequeued once.
  */
 import { madeAt } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
 import { nameOfValue } from './json-value.ts';
 
 /**
- * The effect of an operation on the contents. `none`: no effect, because it can take place next to the other operation on its
- * value. `claimed`: enqueues a value that one certain dequeue takes, or takes it. `unseen`: enqueues a value that no answer
- * shows. `useless`: an enqueue that can be left out.
+ * The effect of an operation on the contents. `none`: no effect, because it can take place next to the other
+ * operation on its value. `claimed`: enqueues a value that one certain dequeue takes, or takes it. `unseen`:
+ * enqueues a value that no answer shows. `useless`: an enqueue that can be left out.
  */
 export type Presence = 'none' | 'claimed' | 'unseen' | 'useless';
 

@@ -1,4 +1,7 @@
-/** A queue without an order: `enqueue`, and `dequeue`, which takes any of the values, or answers `null` if there are none. */
+/**
+ * A queue without an order: `enqueue`, and `dequeue`, which takes any of the values, or answers `null` if
+ * there are none.
+ */
 import type { Model } from '../model.ts';
 import { nondeterministic, type PossibleStates } from '../nondeterministic.ts';
 import { container } from './container.ts';
@@ -23,7 +26,9 @@ export type UnorderedQueueOp = Keyed &
       }
   );
 
-/** A dequeue answers the value that it took, or `null` if there was none. The answer of `enqueue` is ignored. */
+/**
+ * A dequeue answers the value that it took, or `null` if there was none. The answer of `enqueue` is ignored.
+ */
 export type UnorderedQueueValue = unknown;
 
 /** A value with the number of its copies in the queue. */

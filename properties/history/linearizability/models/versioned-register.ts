@@ -1,6 +1,7 @@
 /**
- * A register that counts its changes: `read`, `write`, and `cas`, which writes if the current value is `from`. The version starts
- * at 0, and each change adds 1 (the register with which Jepsen tests etcd). Fields that an answer leaves out may have any value.
+ * A register that counts its changes: `read`, `write`, and `cas`, which writes if the current value is
+ * `from`. The version starts at 0, and each change adds 1 (the register with which Jepsen tests etcd). Fields
+ * that an answer leaves out may have any value.
  */
 import type { Operation } from '../../history.ts';
 import type { Model } from '../model.ts';
@@ -21,13 +22,19 @@ export type VersionedRegisterOp = Keyed &
       }
   );
 
-/** Version and value after the operation. Unknown if the version is absent or `null`, or if the value is absent. */
+/**
+ * Version and value after the operation. Unknown if the version is absent or `null`, or if the value is
+ * absent.
+ */
 export interface VersionedAnswer {
   readonly version?: number | null;
   readonly value?: unknown;
 }
 
-/** A write may answer `null`, and a cas `true`: it took effect, without details. `false`: the current value was another one. */
+/**
+ * A write may answer `null`, and a cas `true`: it took effect, without details. `false`: the current value
+ * was another one.
+ */
 export type VersionedRegisterValue = VersionedAnswer | boolean | null;
 
 /** The value and its version. */

@@ -1,4 +1,7 @@
-/** Applies the patches to Node's source. They undo what differs between its versions, because a seed has the same run on all of them. */
+/**
+ * Applies the patches to Node's source. They undo what differs between its versions, because a seed has the
+ * same run on all of them.
+ */
 import { withLf } from '../../../platform/line-ends.ts';
 import { isInRange, runningVersion } from '../../../platform/node-version.ts';
 import { refuseNode } from '../binding-refusals.ts';

@@ -65,6 +65,7 @@ export const childProcessPatches: readonly Patch[] = [
     /process\.env(?=\.NODE_CLUSTER_SCHED_POLICY)/,
     '({ ...process.env })',
   ],
-  // Without a policy, the operating system may give a connection to any worker. So round robin is a valid choice there, too.
+  // Without a policy, the operating system may give a connection to any worker. So round robin is a valid
+  // choice there, too.
   ['internal/cluster/primary', 'round robin', always, /schedulingPolicy !== SCHED_RR \|\|/, ''],
 ];

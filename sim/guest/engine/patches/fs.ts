@@ -7,7 +7,8 @@ const dates = ['atime', 'mtime', 'ctime', 'birthtime']
   .join(' ');
 
 export const fsPatches: readonly Patch[] = [
-  // Newer versions open, read or write, and close a file in one step. Here others may come between, as on older ones.
+  // Newer versions open, read or write, and close a file in one step. Here others may come between, as on
+  // older ones.
   [
     'fs',
     'readFile in steps',

@@ -1,4 +1,6 @@
-/** What other versions of Node do differently in their modules for HTTP/2, and how to undo it: see `apply.ts`. */
+/**
+ * What other versions of Node do differently in their modules for HTTP/2, and how to undo it: see `apply.ts`.
+ */
 import type { Patch } from './patch.ts';
 import { since } from './patch.ts';
 
@@ -80,7 +82,8 @@ export const http2Patches: readonly Patch[] = [
     /if \(state\.flags & STREAM_FLAGS_HAS_TRAILERS\)(?= \{[^}]*writePending = 1)/,
     'if (false)',
   ],
-  // Newer versions let the other end go on only when the program has read the data, not when its stream has got it.
+  // Newer versions let the other end go on only when the program has read the data, not when its stream has
+  // got it.
   [
     'internal/http2/core',
     'window opens on arrival',

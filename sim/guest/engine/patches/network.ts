@@ -1,4 +1,7 @@
-/** What other versions of Node do differently in their modules for timers, sockets and HTTP, and how to undo it: see `apply.ts`. */
+/**
+ * What other versions of Node do differently in their modules for timers, sockets and HTTP, and how to undo
+ * it: see `apply.ts`.
+ */
 import type { Patch } from './patch.ts';
 import { since } from './patch.ts';
 

@@ -2,8 +2,8 @@
 import type { VersionRange } from '../../../platform/node-version.ts';
 
 /**
- * On the `versions` that it names, a patch must find its text. They are measured, and cover the supported versions only. On other versions a patch
- * applies if it finds its text.
+ * On the `versions` that it names, a patch must find its text. They are measured, and cover the supported
+ * versions only. On other versions a patch applies if it finds its text.
  */
 export type Patch = readonly [
   module: string,
@@ -15,7 +15,10 @@ export type Patch = readonly [
   times?: number,
 ];
 
-/** Each of these versions and the later ones of its major version. The last range stays open for later major versions. */
+/**
+ * Each of these versions and the later ones of its major version. The last range stays open for later major
+ * versions.
+ */
 export function since(...firsts: string[]): VersionRange[] {
   return firsts.map((first, i) => (i === firsts.length - 1 ? [first] : [first, first.split('.')[0]!]));
 }

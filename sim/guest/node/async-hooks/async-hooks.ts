@@ -1,6 +1,7 @@
 /**
- * `node:async_hooks` for one program. Contexts and hooks belong to the thread. Here a hook sees only its own program, which has its own
- * numbers for asynchronous resources. `destroy` is never called, because the seed does not control garbage collection.
+ * `node:async_hooks` for one program. Contexts and hooks belong to the thread. Here a hook sees only its own
+ * program, which has its own numbers for asynchronous resources. `destroy` is never called, because the seed
+ * does not control garbage collection.
  */
 import type { AsyncResourceOptions, HookCallbacks } from 'node:async_hooks';
 import real from 'node:async_hooks';

@@ -1,4 +1,7 @@
-/** The bits of a NaN depend on the processor and on the version of V8. Programs that write one into a message or a file always write those of `NaN`. */
+/**
+ * The bits of a NaN depend on the processor and on the version of V8. Programs that write one into a message
+ * or a file always write those of `NaN`.
+ */
 import { currentGuest } from '../../program/current.ts';
 import type { Call, Holder } from '../../program/intercept.ts';
 

@@ -1,6 +1,6 @@
 /**
- * `Buffer.from(text)`. Node cuts short buffers from one piece of memory, and programs see the rest of it: `buffer.buffer` sent by mistake.
- * Here each program has its own memory, without old data.
+ * `Buffer.from(text)`. Node cuts short buffers from one piece of memory, and programs see the rest of it:
+ * `buffer.buffer` sent by mistake. Here each program has its own memory, without old data.
  */
 import { currentGuest } from '../../program/current.ts';
 import type { Globals } from '../../program/guest.ts';

@@ -57,7 +57,9 @@ function commandFor(guest: Guest, { file, args = [], cwd, envPairs = [] }: Optio
   return commandOf(guest, { file, args: args.slice(1), env, cwd: resolve(own, String(cwd ?? '')) });
 }
 
-/** @returns the target of each descriptor; null: it is closed; undefined: the program has no such descriptor */
+/**
+ * @returns the target of each descriptor; null: it is closed; undefined: the program has no such descriptor
+ */
 function targetsOf(
   guest: Guest,
   stdio: readonly Stdio[],
@@ -137,7 +139,8 @@ export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Bin
         stop();
         this.onexit(status, signal);
       };
-      // libuv handles the end of a child after the other events of the same round, such as the child's last output.
+      // libuv handles the end of a child after the other events of the same round, such as the child's last
+      // output.
       this.soon(() => guest.immediate(guest.bound(notify)));
     }
 

@@ -1,4 +1,7 @@
-/** Decides what a command line means: a program of Node, a stub of the scenario, or nothing. Real commands never run. */
+/**
+ * Decides what a command line means: a program of Node, a stub of the scenario, or nothing. Real commands
+ * never run.
+ */
 import { basename, resolve } from 'node:path/posix';
 import { unsupported } from '../../errors/errors.ts';
 import { filesOf } from '../../load/program-files.ts';

@@ -1,6 +1,6 @@
 /**
- * `node:crypto` with random numbers from the seed. Work that Node does on other threads is done at once, and reported a moment
- * later.
+ * `node:crypto` with random numbers from the seed. Work that Node does on other threads is done at once, and
+ * reported a moment later.
  */
 import real from 'node:crypto';
 import { promisify } from 'node:util';
@@ -66,7 +66,9 @@ export function makeCrypto(guest: Guest): object {
       const notify: Callback = (error, value) => void (callback as Callback)(error ?? undefined, value);
       return later(us, compute)(...args.slice(0, -1), notify);
     };
-  /** A function of Node's library. Its module is loaded on first use, because most programs need none of them. */
+  /**
+   * A function of Node's library. Its module is loaded on first use, because most programs need none of them.
+   */
   const node =
     (name: string, module = 'random') =>
     (...args: unknown[]): unknown =>

@@ -1,4 +1,7 @@
-/** The orders of elliptic curves: how many points one has. Node tells them only in keys that describe their curve completely (RFC 3279, 2.3.5). */
+/**
+ * The orders of elliptic curves: how many points one has. Node tells them only in keys that describe their
+ * curve completely (RFC 3279, 2.3.5).
+ */
 import real from 'node:crypto';
 import { infoOf, numbersIn } from './der.ts';
 

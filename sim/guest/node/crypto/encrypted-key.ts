@@ -1,4 +1,7 @@
-/** A private key with a password, as `generateKeyPair` writes it: PBES2 (RFC 8018, A.4), whose salt is drawn by the seed. */
+/**
+ * A private key with a password, as `generateKeyPair` writes it: PBES2 (RFC 8018, A.4), whose salt is drawn
+ * by the seed.
+ */
 import type { KeyObject } from 'node:crypto';
 import real from 'node:crypto';
 import { unsupported } from '../../errors/errors.ts';

@@ -1,4 +1,7 @@
-/** Random numbers and derived keys. Node's library gives such jobs to other threads. Here they are done at once, and reported after a time. */
+/**
+ * Random numbers and derived keys. Node's library gives such jobs to other threads. Here they are done at
+ * once, and reported after a time.
+ */
 import type { Binding } from '../../engine/binding.ts';
 import type { Guest } from '../../program/guest.ts';
 import { fillFrom } from './numbers.ts';

@@ -1,4 +1,7 @@
-/** The classes for the key exchange of Diffie and Hellman, with private keys from the seed. Node computes the public ones. */
+/**
+ * The classes for the key exchange of Diffie and Hellman, with private keys from the seed. Node computes the
+ * public ones.
+ */
 import real from 'node:crypto';
 import { orderOf } from './curves.ts';
 import { drawExponent } from './key-pairs.ts';

@@ -1,6 +1,6 @@
 /**
- * Makes keys from the random numbers of the seed. Node's own functions cannot be seeded. But they check the options, and a throw-away key of theirs tells how the
- * algorithm and its parameters are written.
+ * Makes keys from the random numbers of the seed. Node's own functions cannot be seeded. But they check the
+ * options, and a throw-away key of theirs tells how the algorithm and its parameters are written.
  */
 import type { KeyObject } from 'node:crypto';
 import real from 'node:crypto';

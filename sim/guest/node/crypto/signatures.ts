@@ -1,4 +1,7 @@
-/** Signatures and encryption that need random numbers, with those of the seed. Node does the work on curves and with the modulus. */
+/**
+ * Signatures and encryption that need random numbers, with those of the seed. Node does the work on curves
+ * and with the modulus.
+ */
 import type { KeyObject } from 'node:crypto';
 import real from 'node:crypto';
 import { unsupported } from '../../errors/errors.ts';

@@ -1,6 +1,6 @@
 /**
- * Checks and copies the arguments of `crypto.subtle`. Node does so at the call, so a program may use its buffers again while it waits
- * for the result.
+ * Checks and copies the arguments of `crypto.subtle`. Node does so at the call, so a program may use its
+ * buffers again while it waits for the result.
  */
 import { webCryptoAlgorithms, webCryptoConversions } from '../../engine/private-parts.ts';
 

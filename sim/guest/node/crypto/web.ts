@@ -1,6 +1,7 @@
 /**
- * `crypto.subtle`. Node imports keys, so they are real `CryptoKey`s, and checks what they may do. The work that Node does on other threads is done here by the
- * functions of `node:crypto`, with random numbers from the seed.
+ * `crypto.subtle`. Node imports keys, so they are real `CryptoKey`s, and checks what they may do. The work
+ * that Node does on other threads is done here by the functions of `node:crypto`, with random numbers from
+ * the seed.
  */
 import type { KeyObject } from 'node:crypto';
 import real from 'node:crypto';
@@ -219,7 +220,8 @@ export function makeSubtle(seeded: Seeded, wait: () => Promise<void>): object {
       } catch (problem) {
         refusal = problem;
       }
-      // Versions of Node differ in the mistakes that they find at the call. So all mistakes are reported after the same time.
+      // Versions of Node differ in the mistakes that they find at the call. So all mistakes are reported
+      // after the same time.
       await wait();
       if (refusal !== null) throw refusal;
       try {

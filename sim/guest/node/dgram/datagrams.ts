@@ -1,4 +1,7 @@
-/** Datagram sockets (UDP), as Node's library asks the operating system for them. The world transports datagrams anyway. */
+/**
+ * Datagram sockets (UDP), as Node's library asks the operating system for them. The world transports
+ * datagrams anyway.
+ */
 import { Buffer } from 'node:buffer';
 import type { Binding } from '../../engine/binding.ts';
 import { unsupported } from '../../errors/errors.ts';
@@ -92,7 +95,10 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
     send6(...args: Send): number {
       return this.#send(...args);
     }
-    /** A connected socket gives no address. @returns the number of an error, or 0: the request completes later */
+    /**
+     * A connected socket gives no address.
+     * @returns the number of an error, or 0: the request completes later
+     */
     #send(...[request, chunks, , ...rest]: Send): number {
       const hasCallback = rest.at(-1) === true;
       const { port, address } =

@@ -1,6 +1,6 @@
 /**
- * `node:diagnostics_channel`. Its channels are shared by the whole thread, so each program gets its own. Otherwise hosts could
- * communicate through them.
+ * `node:diagnostics_channel`. Its channels are shared by the whole thread, so each program gets its own.
+ * Otherwise hosts could communicate through them.
  */
 import type { Channel, ChannelListener } from 'node:diagnostics_channel';
 import real from 'node:diagnostics_channel';
@@ -14,7 +14,8 @@ export function makeDiagnosticsChannel(): object {
   const channel = (name: Name): Channel => {
     let known = channels.get(name);
     if (known === undefined) {
-      // The channel's real name is a symbol, so that no other code can find it. Listeners get the name that they know.
+      // The channel's real name is a symbol, so that no other code can find it. Listeners get the name that
+      // they know.
       known = Object.assign(real.channel(Symbol(String(name))), { name });
       channels.set(name, known);
     }

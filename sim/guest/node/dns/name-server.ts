@@ -1,4 +1,6 @@
-/** Asks a name server that the program has chosen, such as Consul or one of its own, with the real protocol. */
+/**
+ * Asks a name server that the program has chosen, such as Consul or one of its own, with the real protocol.
+ */
 import type { Answer, DecodedPacket, RecordType } from 'dns-packet';
 import { decode, encode, RECURSION_DESIRED } from 'dns-packet';
 import { Buffer } from 'node:buffer';

@@ -1,4 +1,7 @@
-/** Name lookups, as Node's library asks the operating system and name servers for them. They know the names that the scenario gives its hosts. */
+/**
+ * Name lookups, as Node's library asks the operating system and name servers for them. They know the names
+ * that the scenario gives its hosts.
+ */
 import { isIP, isIPv4 } from 'node:net';
 import type { Binding } from '../../engine/binding.ts';
 import { framesIn, withStackOf } from '../../errors/stack.ts';

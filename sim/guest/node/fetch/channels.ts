@@ -1,4 +1,7 @@
-/** Publishes the requests of `fetch` to tracing tools, on the channels that Node's `fetch` has for them. They may add headers. */
+/**
+ * Publishes the requests of `fetch` to tracing tools, on the channels that Node's `fetch` has for them. They
+ * may add headers.
+ */
 import { Buffer } from 'node:buffer';
 import type { Channel } from 'node:diagnostics_channel';
 import type { ClientRequest, IncomingMessage } from 'node:http';

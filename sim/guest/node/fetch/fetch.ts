@@ -1,6 +1,6 @@
 /**
- * `fetch` over the program's own `node:http`. Node's `fetch` opens real sockets and cannot be redirected. Its `Request`,
- * `Response` and streams are used.
+ * `fetch` over the program's own `node:http`. Node's `fetch` opens real sockets and cannot be redirected. Its
+ * `Request`, `Response` and streams are used.
  */
 import type * as Http from 'node:http';
 import type { Agent, AgentOptions, ClientRequest, IncomingMessage } from 'node:http';

@@ -1,6 +1,6 @@
 /**
- * Forms as bodies of `Request` and `Response`, and so of `fetch`. Node writes a random text between their parts, which the seed does not
- * decide.
+ * Forms as bodies of `Request` and `Response`, and so of `fetch`. Node writes a random text between their
+ * parts, which the seed does not decide.
  */
 import type { Random } from '../../../../core/ports.ts';
 import { interceptClass } from '../../program/intercept.ts';

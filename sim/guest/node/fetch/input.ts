@@ -23,7 +23,10 @@ export function inputOf(
   );
 }
 
-/** Most requests are plain. A `Request` costs more, because it has a signal of its own. @returns null: `Request` decides, or refuses it */
+/**
+ * Most requests are plain. A `Request` costs more, because it has a signal of its own.
+ * @returns null: `Request` decides, or refuses it
+ */
 function plainInput(input: unknown, init: RequestInit, text: string | null): Plain | null {
   const { method = 'GET', headers, body } = init;
   if (typeof input !== 'string' && !(input instanceof URL)) return null;

@@ -1,4 +1,7 @@
-/** The bindings through which Node's library uses files: `fs`, `fs_dir` and `fs_event_wrap`, on the disk of the machine. */
+/**
+ * The bindings through which Node's library uses files: `fs`, `fs_dir` and `fs_event_wrap`, on the disk of
+ * the machine.
+ */
 import type { Binding } from '../../engine/binding.ts';
 import type { Device } from '../../program/descriptors.ts';
 import type { Guest } from '../../program/guest.ts';

@@ -1,4 +1,7 @@
-/** Node's library calls the operating system in three forms: it waits for the result, gives an object with a callback, or gets a promise. */
+/**
+ * Node's library calls the operating system in three forms: it waits for the result, gives an object with a
+ * callback, or gets a promise.
+ */
 import type { Binding } from '../../engine/binding.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Steps } from './steps.ts';

@@ -1,11 +1,15 @@
 /**
- * Finds the paths that match glob patterns, in Node's order. Each version of Node looks at other files, and finds others near links and hidden names, so this
- * one search serves them all. It asks for each look at the disk, and leaves it to the caller to wait or not.
+ * Finds the paths that match glob patterns, in Node's order. Each version of Node looks at other files, and
+ * finds others near links and hidden names, so this one search serves them all. It asks for each look at the
+ * disk, and leaves it to the caller to wait or not.
  */
 import type { Dirent, Stats } from 'node:fs';
 import { posix } from 'node:path';
 
-/** A part of a pattern between slashes: a name, a test of names, or `**`. An empty name at the end asks for a folder. */
+/**
+ * A part of a pattern between slashes: a name, a test of names, or `**`. An empty name at the end asks for a
+ * folder.
+ */
 export type Part = string | { test(name: string): boolean } | symbol;
 export type Kind = Dirent | Stats;
 

@@ -1,4 +1,7 @@
-/** `fs.glob`, `fs.globSync` and `glob` of `fs/promises`, on the program's own `fs`. Node's copy of minimatch parses the patterns. */
+/**
+ * `fs.glob`, `fs.globSync` and `glob` of `fs/promises`, on the program's own `fs`. Node's copy of minimatch
+ * parses the patterns.
+ */
 import type * as Fs from 'node:fs';
 import { posix } from 'node:path';
 import { validators } from '../../engine/node-errors.ts';

@@ -1,6 +1,7 @@
 /**
- * The initial files of a machine: the program's project, as on the real disk, and the usual empty folders. Like a container image
- * it is read-only and the same on every machine, so times, owners and permissions are not those of the checkout.
+ * The initial files of a machine: the program's project, as on the real disk, and the usual empty folders.
+ * Like a container image it is read-only and the same on every machine, so times, owners and permissions are
+ * not those of the checkout.
  */
 import { Buffer } from 'node:buffer';
 import type { Stats } from 'node:fs';
@@ -61,7 +62,9 @@ export class Image {
       for (let folder = shown; folder !== '/'; folder = dirname(folder)) this.#folders.add(folder);
   }
 
-  /** A scenario may tell a program the real path of a file, which then means the same file. Other paths stay. */
+  /**
+   * A scenario may tell a program the real path of a file, which then means the same file. Other paths stay.
+   */
   ownPath(path: string): string {
     const { mounts } = this.#project;
     const isReal = mounts.all.some(({ real }) => isIn(path, real) && !this.#folders.has(real));

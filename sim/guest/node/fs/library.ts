@@ -3,7 +3,10 @@ import type * as Fs from 'node:fs';
 import { nodeError } from '../../errors/errors.ts';
 import type { Guest } from '../../program/guest.ts';
 
-/** The program's `process`, as these modules see it. Their warnings reach the program: each has its own modules, which warn once. */
+/**
+ * The program's `process`, as these modules see it. Their warnings reach the program: each has its own
+ * modules, which warn once.
+ */
 export function processFor(guest: Guest): object {
   const own = guest.globals['process'] as NodeJS.Process & { noDeprecation?: boolean };
   const emitWarning = (message: string, name = 'Warning', code?: string): void => {
@@ -33,7 +36,10 @@ export function lazyProperties(require: (id: string) => unknown) {
   };
 }
 
-/** For `openAsBlob`. Node reads the file later, and fails if it has changed meanwhile. @param module returns the program's module `fs` */
+/**
+ * For `openAsBlob`. Node reads the file later, and fails if it has changed meanwhile.
+ * @param module returns the program's module `fs`
+ */
 export function makeBlobOf(module: () => typeof Fs) {
   return (path: string, { type = '' }: { readonly type?: string } = {}): Blob => {
     let bytes: Buffer<ArrayBuffer>;

@@ -1,4 +1,7 @@
-/** A recursive `readdir`. Versions of Node differ in its order, in the links that it follows and in its system calls. Programs get those of Node 20.19. */
+/**
+ * A recursive `readdir`. Versions of Node differ in its order, in the links that it follows and in its system
+ * calls. Programs get those of Node 20.19.
+ */
 import type { Dirent } from 'node:fs';
 import { posix } from 'node:path';
 import type { Binding } from '../../engine/binding.ts';

@@ -108,7 +108,10 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
     return missing.slice(1).reduce((first) => dirname(first), withoutSlash(text));
   }
 
-  /** It takes no time, because versions of Node call it more or less often. @returns 0: a file; 1: a folder; negative: neither */
+  /**
+   * It takes no time, because versions of Node call it more or less often.
+   * @returns 0: a file; 1: a folder; negative: neither
+   */
   function internalModuleStat(...given: unknown[]): number {
     // Some versions give the binding first.
     const found = quietly(at(textOf(given.at(-1) as Path)));

@@ -87,7 +87,10 @@ export class OpenFiles {
     return FIRST + at;
   }
 
-  /** Gives an open file to a child process. It stays open there when this program closes it. Null: there is none. */
+  /**
+   * Gives an open file to a child process. It stays open there when this program closes it. Null: there is
+   * none.
+   */
   share(descriptor: number): Device | null {
     const file = this.#files[descriptor - FIRST];
     if (file === undefined || file === null) return null;

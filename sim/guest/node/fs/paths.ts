@@ -5,7 +5,10 @@ export type Path = string | Uint8Array;
 /** How a program wants to get names; undefined: as text. */
 export type Encoding = BufferEncoding | 'buffer' | null | undefined;
 
-/** A byte that belongs to no character of UTF-8 becomes a surrogate of its own, so that the text of each name differs from all others. */
+/**
+ * A byte that belongs to no character of UTF-8 becomes a surrogate of its own, so that the text of each name
+ * differs from all others.
+ */
 const ODD = 0xdc00;
 const odd = /[\udc80-\udcff]/;
 

@@ -23,7 +23,10 @@ const texts = {
 
 export type ProblemCode = keyof typeof texts;
 
-/** Thrown before the name of the system call is known. It is not an `Error`, because it needs no stack, and programs often look for missing files. */
+/**
+ * Thrown before the name of the system call is known. It is not an `Error`, because it needs no stack, and
+ * programs often look for missing files.
+ */
 export class Problem {
   readonly code: ProblemCode;
   constructor(code: ProblemCode) {

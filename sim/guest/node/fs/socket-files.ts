@@ -1,4 +1,7 @@
-/** The files of Unix sockets. As on Linux, they stay when a program is killed, and then nobody can listen there until they are removed. */
+/**
+ * The files of Unix sockets. As on Linux, they stay when a program is killed, and then nobody can listen
+ * there until they are removed.
+ */
 import { resolve } from 'node:path/posix';
 import { newNotes } from './notes.ts';
 import { Problem } from './problems.ts';

@@ -1,7 +1,7 @@
 /**
- * File operations as steps, each of which is one system call. Synchronous functions run all steps at once. In asynchronous ones,
- * each step takes time, and other operations may come between, as in Node. So a program that does not wait may see half of a
- * file.
+ * File operations as steps, each of which is one system call. Synchronous functions run all steps at once. In
+ * asynchronous ones, each step takes time, and other operations may come between, as in Node. So a program
+ * that does not wait may see half of a file.
  */
 import type { DiskError } from '../../../../core/ports.ts';
 import { stopIfEnded } from '../../program/exit.ts';

@@ -1,4 +1,7 @@
-/** In a recorded run: notes which files a program reads and changes, and for which request. Only those that it has ever written. */
+/**
+ * In a recorded run: notes which files a program reads and changes, and for which request. Only those that it
+ * has ever written.
+ */
 import { resolve } from 'node:path/posix';
 import { isOwnCode } from '../../checkout/own-code.ts';
 import type { Guest } from '../../program/guest.ts';
@@ -23,7 +26,10 @@ export class FileTrace {
     this.#volume = volume;
   }
 
-  /** The request that the program works on. Ask before the first step of an operation: later ones have no context. */
+  /**
+   * The request that the program works on. Ask before the first step of an operation: later ones have no
+   * context.
+   */
   get request(): string {
     return currentRequest(this.#machine);
   }

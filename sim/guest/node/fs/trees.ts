@@ -1,6 +1,7 @@
 /**
- * Functions of newer versions of Node's binding that copy or remove whole folders. Node 20 has them in JavaScript, and programs see the same on all versions: the same
- * errors, and the same system calls one after another.
+ * Functions of newer versions of Node's binding that copy or remove whole folders. Node 20 has them in
+ * JavaScript, and programs see the same on all versions: the same errors, and the same system calls one after
+ * another.
  */
 import type * as Fs from 'node:fs';
 import { dirname, resolve } from 'node:path/posix';

@@ -1,6 +1,6 @@
 /**
- * The file system of a machine: its disk, layered over the image. A file of the image is copied to the disk before it changes.
- * Everything that is written is subject to the disk's fault model (sim/disk.ts).
+ * The file system of a machine: its disk, layered over the image. A file of the image is copied to the disk
+ * before it changes. Everything that is written is subject to the disk's fault model (sim/disk.ts).
  */
 import { dirname } from 'node:path/posix';
 import type { Disk, FileHandle, Ports } from '../../../../core/ports.ts';
@@ -51,7 +51,10 @@ export class Volume {
     return path.slice(1);
   }
 
-  /** @param follows whether to follow a link at the end of the path. Throws `ENOENT` if a folder on the way is missing */
+  /**
+   * @param follows whether to follow a link at the end of the path. Throws `ENOENT` if a folder on the way is
+   *   missing
+   */
   locate(path: string, follows = true): Place {
     return walk(this.#image.ownPath(path), follows, (next, covered) => this.#look(next, covered));
   }

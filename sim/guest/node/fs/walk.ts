@@ -1,4 +1,7 @@
-/** Follows a path as Linux does: `..` is the parent of the folder that a link led to, and a path that ends with a slash is that of a folder. */
+/**
+ * Follows a path as Linux does: `..` is the parent of the folder that a link led to, and a path that ends
+ * with a slash is that of a folder.
+ */
 import { Buffer } from 'node:buffer';
 import type { Kind, Notes } from './notes.ts';
 import { Problem } from './problems.ts';

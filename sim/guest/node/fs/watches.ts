@@ -1,6 +1,6 @@
 /**
- * Emits changes of files and folders as inotify does, in the order and number of Linux' events. A watch belongs to the file that its path led to, also after the file
- * was renamed.
+ * Emits changes of files and folders as inotify does, in the order and number of Linux' events. A watch
+ * belongs to the file that its path led to, also after the file was renamed.
  */
 import { basename, dirname } from 'node:path/posix';
 import type { Kind } from './notes.ts';
@@ -13,7 +13,9 @@ type What = 'written' | 'changed' | 'created' | 'removed' | 'moved' | 'folder' |
 /** @param name within a watched folder; empty: the event is about the watched file itself */
 export type WatchListener = (event: Event, name: string) => void;
 
-/** A watched file or folder. All who watch it hear its events, also those that were not read when they began. */
+/**
+ * A watched file or folder. All who watch it hear its events, also those that were not read when they began.
+ */
 interface Watched {
   /** Where it is now; null: it is gone. */
   path: string | null;

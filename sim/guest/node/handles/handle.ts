@@ -1,4 +1,7 @@
-/** Handles of the operating system, as Node's library sees them: what streams and datagram sockets have in common. */
+/**
+ * Handles of the operating system, as Node's library sees them: what streams and datagram sockets have in
+ * common.
+ */
 import type { StreamFields } from '../../engine/private-parts.ts';
 import { handleProperty, newAsyncId, streamFields } from '../../engine/private-parts.ts';
 import { uvBinding } from '../../engine/uv-errors.ts';

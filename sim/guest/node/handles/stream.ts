@@ -1,4 +1,7 @@
-/** What all streams of the operating system have in common, as Node's library sees them: sockets, TLS over them, and streams of JavaScript. */
+/**
+ * What all streams of the operating system have in common, as Node's library sees them: sockets, TLS over
+ * them, and streams of JavaScript.
+ */
 import { Buffer } from 'node:buffer';
 import { nodeError } from '../../errors/errors.ts';
 import type { Request } from './handle.ts';
@@ -49,7 +52,10 @@ export abstract class Stream extends Handle {
     from.#heir = listener;
     to.isReading = from.isReading;
   }
-  /** HTTP/2 reads the data of this stream. The program still learns of its end, and of errors. Null: the program reads again. */
+  /**
+   * HTTP/2 reads the data of this stream. The program still learns of its end, and of errors. Null: the
+   * program reads again.
+   */
   readBy(reader: ((data: Uint8Array) => void) | null): void {
     this.#reader = reader;
   }
@@ -134,7 +140,10 @@ export abstract class Stream extends Handle {
     state[fields.kLastWriteWasAsync] = error === null ? 1 : 0;
     return error ?? 0;
   }
-  /** A write of newer versions of Node, which bring no request. @returns the request; 0: the write has succeeded */
+  /**
+   * A write of newer versions of Node, which bring no request.
+   * @returns the request; 0: the write has succeeded
+   */
   writeWithRequest(method: 'writeBuffer', ...args: [Uint8Array]): Request | number {
     const request: Request & { writeStatus: number | null } = {
       writeStatus: null,

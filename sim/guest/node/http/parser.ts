@@ -1,6 +1,6 @@
 /**
- * Node's HTTP parser. Its list of connections reads the real clock, and is ordered by memory address. This one uses the machine's clock, and the order in which
- * connections came.
+ * Node's HTTP parser. Its list of connections reads the real clock, and is ordered by memory address. This
+ * one uses the machine's clock, and the order in which connections came.
  */
 import type { Binding } from '../../engine/binding.ts';
 import { drain } from '../../engine/drain.ts';

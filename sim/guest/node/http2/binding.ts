@@ -1,4 +1,7 @@
-/** HTTP/2 as Node's library asks its binding for it. Node's own binding sends in the real event loop, so it cannot run here. */
+/**
+ * HTTP/2 as Node's library asks its binding for it. Node's own binding sends in the real event loop, so it
+ * cannot run here.
+ */
 import type { Binding } from '../../engine/binding.ts';
 import type { Surroundings } from '../handles/handle.ts';
 import { Calls } from './calls.ts';

@@ -1,6 +1,6 @@
 /**
- * Calls of Node's library. In Node, each call that comes from the event loop is followed by the ticks and promises that it caused, although more calls
- * may follow in the same event.
+ * Calls of Node's library. In Node, each call that comes from the event loop is followed by the ticks and
+ * promises that it caused, although more calls may follow in the same event.
  */
 import process from 'node:process';
 import { drain } from '../../engine/drain.ts';

@@ -1,4 +1,7 @@
-/** What one end of an HTTP/2 connection knows: its streams, the settings of both ends, and how much each may send. */
+/**
+ * What one end of an HTTP/2 connection knows: its streams, the settings of both ends, and how much each may
+ * send.
+ */
 import type { Buffer } from 'node:buffer';
 import type { Headers } from '../../../wire/http2-message.ts';
 import { BodyCheck } from '../../../wire/http2-message.ts';
@@ -8,7 +11,10 @@ import type { Change } from './settings.ts';
 import { initialSettings } from './settings.ts';
 import { CONNECTION_WINDOW, Receiving } from './windows.ts';
 
-/** Kinds of headers, as Node's library calls them: of a request, of its response, of the response to a promised request, or later ones. */
+/**
+ * Kinds of headers, as Node's library calls them: of a request, of its response, of the response to a
+ * promised request, or later ones.
+ */
 export type Category = 0 | 1 | 2 | 3;
 
 /** What a stream sends in one frame. */
@@ -125,7 +131,10 @@ export class Connection {
     this.streams.delete(id);
     this.ready.delete(stream);
   }
-  /** The end that got them does not handle streams after this one. @param own those that this end has begun */
+  /**
+   * The end that got them does not handle streams after this one.
+   * @param own those that this end has begun
+   */
   closeAfter(lastId: number, own: boolean): void {
     for (const id of [...this.streams.keys()])
       if (id > lastId && this.isOwn(id) === own) this.close(id, REFUSED_STREAM);

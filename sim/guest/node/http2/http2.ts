@@ -1,4 +1,7 @@
-/** Node's module `http2`. Many packages load it and never use it, so its library is evaluated only when a program asks for more than constants. */
+/**
+ * Node's module `http2`. Many packages load it and never use it, so its library is evaluated only when a
+ * program asks for more than constants.
+ */
 import { createRequire } from 'node:module';
 import type { Guest } from '../../program/guest.ts';
 

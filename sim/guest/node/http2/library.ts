@@ -1,4 +1,7 @@
-/** What Node's library for HTTP/2 gives its binding: callbacks, and arrays through which both exchange numbers. */
+/**
+ * What Node's library for HTTP/2 gives its binding: callbacks, and arrays through which both exchange
+ * numbers.
+ */
 import type { Http2Session } from './session.ts';
 import type { Http2Stream } from './stream.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Sends frames on an HTTP/2 connection. The standard leaves their order open. This is that of nghttp2, which Node uses, because programs notice it: settings and
- * pings, other frames, requests while the other end takes them, and data.
+ * Sends frames on an HTTP/2 connection. The standard leaves their order open. This is that of nghttp2, which
+ * Node uses, because programs notice it: settings and pings, other frames, requests while the other end takes
+ * them, and data.
  */
 import { Buffer } from 'node:buffer';
 import {
@@ -164,7 +165,10 @@ export class Sender {
     else this.#connection.ready.add(stream);
   }
 
-  /** Sends headers of a stream that exists. @param after what follows: its body, nothing, or something that is sent later */
+  /**
+   * Sends headers of a stream that exists.
+   * @param after what follows: its body, nothing, or something that is sent later
+   */
   headers(id: number, block: string, after: Source | 'nothing' | 'later'): void {
     const { streams, limits, events } = this.#connection;
     this.#others.push({
@@ -188,7 +192,11 @@ export class Sender {
     stream.source = source;
     this.resume(id);
   }
-  /** A server answers a request that the client has not made. @param to the stream of another request. @returns as `request` */
+  /**
+   * A server answers a request that the client has not made.
+   * @param to the stream of another request.
+   * @returns as `request`
+   */
   promise(to: number, block: string): number {
     const { remote, streams } = this.#connection;
     if (!streams.has(to)) return ERR_STREAM_CLOSED;

@@ -1,4 +1,7 @@
-/** A session of HTTP/2, as Node's library sees it: it takes over a socket, and calls the program when something arrives. */
+/**
+ * A session of HTTP/2, as Node's library sees it: it takes over a socket, and calls the program when
+ * something arrives.
+ */
 import { Buffer } from 'node:buffer';
 import { ALTSVC, ORIGIN, textsOf } from '../../../wire/http2-frames.ts';
 import type { Headers } from '../../../wire/http2-message.ts';
@@ -22,7 +25,10 @@ import { Transport } from './transport.ts';
 
 /** The type of a session in Node's library. */
 const SERVER = 0;
-/** Bits of the first field: which events the program listens to, and whether it knows the settings of the other end. */
+/**
+ * Bits of the first field: which events the program listens to, and whether it knows the settings of the
+ * other end.
+ */
 const LISTENS_TO_SETTINGS = 1 << 0;
 const KNOWS_SETTINGS = 1 << 1;
 const LISTENS_TO_PINGS = 1 << 2;
@@ -194,12 +200,19 @@ export class Http2Session extends Handle {
     this.transport.schedule();
     return stream;
   }
-  /** A stream is cancelled. Node also cancels all streams of a socket that has closed; then the program has not given up. */
+  /**
+   * A stream is cancelled. Node also cancels all streams of a socket that has closed; then the program has
+   * not given up.
+   */
   cancelled(id: number): void {
     const isClosed = (this.#socket as { readonly destroyed?: boolean }).destroyed === true;
     if (!this.connection.isServer && !isClosed) cancelsOnStream(this.around.guest, this.#socket, id);
   }
-  /** A server answers a request that the client has not made. @param to the stream of another request. @returns as `request` */
+  /**
+   * A server answers a request that the client has not made.
+   * @param to the stream of another request.
+   * @returns as `request`
+   */
   promise(to: number, headers: Block, options: number): Http2Stream | number {
     const id = this.transport.sender.promise(to, blockOf(headers));
     this.transport.schedule();

@@ -27,7 +27,9 @@ const known: readonly (readonly [name: keyof Settings, id: number])[] = [
   ['enableConnectProtocol', 8],
 ];
 
-/** Where Node's array holds the number of settings that only programs know. Their numbers and values follow. */
+/**
+ * Where Node's array holds the number of settings that only programs know. Their numbers and values follow.
+ */
 const CUSTOM_AT = known.length + 1;
 
 /** Those that apply before the other end has sent any. */

@@ -205,7 +205,9 @@ export class Http2Stream extends Stream {
   }
 }
 
-/** Node's array for the state of a stream: its state, weights, whether each end has sent all, and its window. */
+/**
+ * Node's array for the state of a stream: its state, weights, whether each end has sent all, and its window.
+ */
 const noState = [1, 0, 0, 0, 0, 0];
 function stateOf({ hasSentAll, hasReceivedAll, receiving }: StreamState): readonly number[] {
   const state = hasSentAll ? (hasReceivedAll ? 7 : 5) : hasReceivedAll ? 6 : 2;

@@ -1,6 +1,6 @@
 /**
- * Carries the frames of an HTTP/2 session over its socket. As in Node, all that is ready is written together, in the next round of the event loop, and waits while the
- * socket has not taken the last write.
+ * Carries the frames of an HTTP/2 session over its socket. As in Node, all that is ready is written together,
+ * in the next round of the event loop, and waits while the socket has not taken the last write.
  */
 import type { Guest } from '../../program/guest.ts';
 import { noteAnswer } from '../../trace/tracing.ts';
@@ -42,7 +42,9 @@ export class Transport {
   #hasStoppedReading = false;
   #isClosing = false;
   #isClosed = false;
-  /** What the current write completes: writes of streams, and, in a recorded run, requests that it answers. */
+  /**
+   * What the current write completes: writes of streams, and, in a recorded run, requests that it answers.
+   */
   #completed: (readonly [Request, Http2Stream])[] = [];
   #answered: string[] = [];
   /** Streams to reset after it. */

@@ -29,7 +29,10 @@ export class Receiving {
   receive(length: number): void {
     this.#received += length;
   }
-  /** @returns by how much the other end may go on; 0: it is not told yet. nghttp2 waits until half of the window is used */
+  /**
+   * @returns by how much the other end may go on; 0: it is not told yet. nghttp2 waits until half of the
+   *   window is used
+   */
   use(length: number): number {
     this.#used += length;
     const update = Math.min(this.#used, this.#received);

@@ -1,6 +1,6 @@
 /**
- * Gives programs American English on every machine, because the locale affects what they send. The locale of a thread cannot be
- * changed, so functions that use it get it as an argument.
+ * Gives programs American English on every machine, because the locale affects what they send. The locale of
+ * a thread cannot be changed, so functions that use it get it as an argument.
  */
 import { currentGuest } from '../../program/current.ts';
 import type { Holder } from '../../program/intercept.ts';
@@ -41,7 +41,10 @@ function classesOf(holder: object): readonly string[] {
   );
 }
 
-/** It goes last in the list, because the thread's locale also stands in for `[]` and for unknown ones such as `'default'`. */
+/**
+ * It goes last in the list, because the thread's locale also stands in for `[]` and for unknown ones such as
+ * `'default'`.
+ */
 function withLanguage(args: readonly unknown[], at: number): readonly unknown[] {
   if (currentGuest() === null || args[at] === null) return args;
   const all = [...args];

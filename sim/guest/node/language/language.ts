@@ -1,6 +1,6 @@
 /**
- * Replaces parts of the language whose results depend on timing, or on the version of Node: garbage collection, compilation on
- * other threads, texts of errors.
+ * Replaces parts of the language whose results depend on timing, or on the version of Node: garbage
+ * collection, compilation on other threads, texts of errors.
  */
 
 /** A `WeakRef` that keeps its target, because the seed does not control garbage collection. */

@@ -1,10 +1,15 @@
 import { expect } from 'vitest';
 import { expectSameAsNode } from '../../same-as-node.test-support.ts';
 
-/** Resolvers send no request for a name with an empty part, so a test with it stays on loopback on Node, too. */
+/**
+ * Resolvers send no request for a name with an empty part, so a test with it stays on loopback on Node, too.
+ */
 export const noName = 'no..name';
 
-/** The start of a program with sockets. Events of two sockets have no fixed order, so it prints one line for each name. */
+/**
+ * The start of a program with sockets. Events of two sockets have no fixed order, so it prints one line for
+ * each name.
+ */
 const start = `
   import { once } from 'node:events';
   import net from 'node:net';

@@ -1,4 +1,7 @@
-/** Reads and writes a shared socket for one handle of a program. Writes that do not fit wait here, and are lost if the program ends. */
+/**
+ * Reads and writes a shared socket for one handle of a program. Writes that do not fit wait here, and are
+ * lost if the program ends.
+ */
 import type { Parcel, SharedSocket } from '../../network/shared-socket.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
 

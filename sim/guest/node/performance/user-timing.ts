@@ -1,4 +1,7 @@
-/** Marks, measures and their observers, from the program's instance of Node's library. They are loaded on first use, because most programs only read `performance.now()`. */
+/**
+ * Marks, measures and their observers, from the program's instance of Node's library. They are loaded on
+ * first use, because most programs only read `performance.now()`.
+ */
 import type { Guest } from '../../program/guest.ts';
 import type { Call } from '../../program/intercept.ts';
 import { perBoot } from '../../program/per-boot.ts';

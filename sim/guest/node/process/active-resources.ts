@@ -1,4 +1,7 @@
-/** Lists the timers, sockets and requests that keep a program running, for tools such as `why-is-node-running`. */
+/**
+ * Lists the timers, sockets and requests that keep a program running, for tools such as
+ * `why-is-node-running`.
+ */
 import type { Guest } from '../../program/guest.ts';
 
 export function resourceFunctions(guest: Guest): object {

@@ -1,4 +1,7 @@
-/** `process.env`. It records which missing names the program's own files read, because that is often why a program fails. */
+/**
+ * `process.env`. It records which missing names the program's own files read, because that is often why a
+ * program fails.
+ */
 import { nodeError } from '../../errors/errors.ts';
 import { callerInProgram } from '../../errors/stack.ts';
 

@@ -23,7 +23,9 @@ function interceptProperties(): void {
     interceptProperty(holder, name, (guest) => (guest.globals['process'] as NodeJS.Process)[name]);
 }
 
-/** An uncaught error belongs to the current program, not to a test runner that listens on the real process. */
+/**
+ * An uncaught error belongs to the current program, not to a test runner that listens on the real process.
+ */
 function interceptEvents(): void {
   const events = process as unknown as { emit: (name: string, ...rest: unknown[]) => boolean };
   const { emit } = events;

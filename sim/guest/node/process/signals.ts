@@ -11,7 +11,10 @@ const { listenerCount } = EventEmitter.prototype;
 
 const emitterOf = ({ globals }: Guest): EventEmitter => globals['process'] as EventEmitter;
 
-/** Signals that do not end a process without a listener. Node ignores SIGPIPE, and SIGUSR1 starts its inspector. */
+/**
+ * Signals that do not end a process without a listener. Node ignores SIGPIPE, and SIGUSR1 starts its
+ * inspector.
+ */
 const harmless = new Set(['SIGCHLD', 'SIGCONT', 'SIGURG', 'SIGWINCH', 'SIGPIPE', 'SIGUSR1']);
 
 export function isHarmless(signal: string): boolean {

@@ -107,8 +107,9 @@ function waitAsync(thread: Thread, place: Place, us: number): Promise<Outcome> {
 }
 
 /**
- * A promise that calls the callbacks of `then` itself. It settles in a callback of its own, so the order is the same. But a thread can
- * then go on while the promises of the engine wait (`queues.ts`), as those of pino's transports must.
+ * A promise that calls the callbacks of `then` itself. It settles in a callback of its own, so the order is
+ * the same. But a thread can then go on while the promises of the engine wait (`queues.ts`), as those of
+ * pino's transports must.
  */
 function newOutcome(): { readonly promise: Promise<Outcome>; readonly settle: (outcome: Outcome) => void } {
   let resolve!: (outcome: Outcome) => void;
@@ -155,7 +156,10 @@ function notify(thread: Thread, { buffer, offset }: Place, count: number): numbe
   return woken.length;
 }
 
-/** Each thread has its own object for the same memory. Only a write shows that. No thread can see it, because one runs at a time. */
+/**
+ * Each thread has its own object for the same memory. Only a write shows that. No thread can see it, because
+ * one runs at a time.
+ */
 function isSameMemory(one: SharedArrayBuffer, other: SharedArrayBuffer, offset: number): boolean {
   if (one === other) return true;
   const [written, read] = [new Uint8Array(one, offset, 1), new Uint8Array(other, offset, 1)];

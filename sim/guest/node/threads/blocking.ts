@@ -1,6 +1,7 @@
 /**
- * A thread that blocks. Its callback cannot be suspended, so the other threads of its process run inside it, on a clock that is ahead of
- * the world's. Their timers, files and messages go on. The network does not, because the world's event is not over.
+ * A thread that blocks. Its callback cannot be suspended, so the other threads of its process run inside it,
+ * on a clock that is ahead of the world's. Their timers, files and messages go on. The network does not,
+ * because the world's event is not over.
  */
 import { CannotRun } from '../../../cannot-run.ts';
 import { drainsDone } from '../../engine/drain.ts';
@@ -12,7 +13,10 @@ import type { Thread } from './thread.ts';
 
 /** A wait is given up after this many turns of other threads. */
 const TURNS_MAX = 100_000;
-/** While a thread is held up, the others go on for this long at most. After that, their time limits might end by mistake. */
+/**
+ * While a thread is held up, the others go on for this long at most. After that, their time limits might end
+ * by mistake.
+ */
 const AHEAD_MAX_US = 100_000;
 /** Enough to get past the frames of the simulation. */
 const FRAMES = 20;

@@ -1,4 +1,6 @@
-/** `MessageChannel`, `MessagePort` and `BroadcastChannel` of one program. Each message is a separate callback. */
+/**
+ * `MessageChannel`, `MessagePort` and `BroadcastChannel` of one program. Each message is a separate callback.
+ */
 import { inspect } from 'node:util';
 import type { NodeEventTarget } from '../../engine/private-parts.ts';
 import { eventTargets } from '../../engine/private-parts.ts';
@@ -118,7 +120,10 @@ function makeChannels(guest: Guest): Channels {
       this.emit('message', withPorts(value, this.#arrived));
     }
 
-    /* Node's class calls these. The first listener for messages starts a port, and the program then waits for it. */
+    /*
+     * Node's class calls these. The first listener for messages starts a port, and the program then waits for
+     * it.
+     */
 
     [targets.kCreateEvent](value: unknown, type: string): Event {
       return type === 'message'

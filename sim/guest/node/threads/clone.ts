@@ -1,9 +1,15 @@
-/** Copies a value for another thread, with the structured clone algorithm. Ports move with the copy, and shared memory stays shared. */
+/**
+ * Copies a value for another thread, with the structured clone algorithm. Ports move with the copy, and
+ * shared memory stays shared.
+ */
 import { types } from 'node:util';
 import { isMarkedUntransferable } from '../../engine/private-parts.ts';
 import { nodeError, unsupported } from '../../errors/errors.ts';
 
-/** The engine does not know simulated ports. It copies this property of a port instead, which holds the position in the transfer list. */
+/**
+ * The engine does not know simulated ports. It copies this property of a port instead, which holds the
+ * position in the transfer list.
+ */
 export const PORT_MARK = '\0port';
 
 /** The ports that move with the value that is being copied. */

@@ -121,7 +121,10 @@ export function startThread(
   return { thread, input, terminate };
 }
 
-/** Keeps the class and the properties of an error, which a structured clone does not. @returns makes the parent's copy */
+/**
+ * Keeps the class and the properties of an error, which a structured clone does not.
+ * @returns makes the parent's copy
+ */
 function copyOfError(error: unknown): () => unknown {
   const copies = errorCopies();
   try {

@@ -1,4 +1,7 @@
-/** The `process` of a worker thread: the same process as that of its parent, with its own arguments, environment and streams. */
+/**
+ * The `process` of a worker thread: the same process as that of its parent, with its own arguments,
+ * environment and streams.
+ */
 import type { Readable, Writable } from 'node:stream';
 import { codedError } from '../../engine/node-errors.ts';
 import type { EntryModule } from '../../program/program.ts';
@@ -12,13 +15,20 @@ export interface Streams {
   readonly stderr: Writable;
 }
 
-/** The properties that a new thread gets from its parent. Call it when the thread is made, because the parent may change them. */
-export function inheritedFrom(parent: NodeJS.Process, first: EntryModule, options: WorkerOptions): object {
+/**
+ * The properties that a new thread gets from its parent. Call it when the thread is made, because the parent
+ * may change them.
+ */
+export function inheritedFrom(
+  parent: NodeJS.Process,
+  entryModule: EntryModule,
+  options: WorkerOptions,
+): object {
   const { pid, ppid, cwd, umask, uptime } = parent;
   const env = options.env === SHARE_ENV ? parent.env : makeEnvironment(textsOf(options.env ?? parent.env));
   // Its threads block between tasks, which cannot be simulated. With its own switch, they wait for messages.
-  if (first.file.includes('/piscina/dist/')) Object.assign(env, { PISCINA_DISABLE_ATOMICS: '1' });
-  const script = first.text === undefined ? first.file : '[worker eval]';
+  if (entryModule.file.includes('/piscina/dist/')) Object.assign(env, { PISCINA_DISABLE_ATOMICS: '1' });
+  const script = entryModule.text === undefined ? entryModule.file : '[worker eval]';
   return {
     pid,
     ppid,

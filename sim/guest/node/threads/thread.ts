@@ -67,7 +67,9 @@ export class Thread {
     });
   }
 
-  /** Schedules a callback in the loop of a thread. It does not come before the time on this thread's clock. */
+  /**
+   * Schedules a callback in the loop of a thread. It does not come before the time on this thread's clock.
+   */
   signal(to: Thread, callback: () => void): void {
     if (to.hasEnded) return;
     const { guest } = to;
@@ -100,7 +102,10 @@ export class Thread {
     return true;
   }
 
-  /** In a recorded run, the returned function runs work as a part of the request that this thread works on now. */
+  /**
+   * In a recorded run, the returned function runs work as a part of the request that this thread works on
+   * now.
+   */
   follow(): (work: () => void) => void {
     const { guest } = this;
     if (!isTraced(guest)) return (work) => work();

@@ -1,4 +1,7 @@
-/** Decides the time zone: a program has that of its variable `TZ`, and all other code of a run has UTC. The real machine's zone never counts. */
+/**
+ * Decides the time zone: a program has that of its variable `TZ`, and all other code of a run has UTC. The
+ * real machine's zone never counts.
+ */
 import process from 'node:process';
 import { isMainThread } from 'node:worker_threads';
 import { unsupported } from '../../errors/errors.ts';
@@ -29,7 +32,8 @@ export function interceptTimeZones(): void {
 export function inUtc<T>(work: () => T): T {
   if (isInUtc || samples.every((ms) => new Date(ms).getTimezoneOffset() === 0)) return work();
   const { TZ: before } = process.env;
-  // The variable works only in the main thread. There it also reaches other realms, such as that of a test of Jest.
+  // The variable works only in the main thread. There it also reaches other realms, such as that of a test of
+  // Jest.
   if (isMainThread) process.env['TZ'] = 'UTC';
   else interceptTimeZones();
   isInUtc = true;

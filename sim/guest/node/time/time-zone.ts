@@ -1,4 +1,7 @@
-/** Time zones, computed from Node's own database. The zone of a thread cannot be changed in a worker, and each program may have another one. */
+/**
+ * Time zones, computed from Node's own database. The zone of a thread cannot be changed in a worker, and each
+ * program may have another one.
+ */
 
 const DAY_MS = 86_400_000;
 /** The range of `Date`. */
@@ -65,7 +68,10 @@ function parseOffset(text: string): number {
   return text.includes('-') ? -ms : ms;
 }
 
-/** The instant of a local time. For one that is skipped or repeated, the offset before the change counts (ECMA-262, `UTC(t)`). */
+/**
+ * The instant of a local time. For one that is skipped or repeated, the offset before the change counts
+ * (ECMA-262, `UTC(t)`).
+ */
 export function instantOf(zone: Zone, localMs: number): number {
   const before = zone.offsetMs(localMs - DAY_MS);
   const after = zone.offsetMs(localMs + DAY_MS);

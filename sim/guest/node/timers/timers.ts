@@ -1,6 +1,6 @@
 /**
- * The clock of Node's own timers. Node keeps all timers of a program in lists, and asks the operating system for one alarm: the next one. Immediates run after the
- * sockets and files that are ready.
+ * The clock of Node's own timers. Node keeps all timers of a program in lists, and asks the operating system
+ * for one alarm: the next one. Immediates run after the sockets and files that are ready.
  */
 import type { Alarm } from '../../../streams/connection.ts';
 import type { Binding } from '../../engine/binding.ts';
@@ -88,7 +88,10 @@ export function makeTimerBinding(guest: Guest, inner: () => InnerTimers): Bindin
   };
 }
 
-/** Node numbers timers together with everything else that happens in the thread. Here, numbers do not depend on other programs. */
+/**
+ * Node numbers timers together with everything else that happens in the thread. Here, numbers do not depend
+ * on other programs.
+ */
 export function numberTimers({ Timeout, knownTimersById }: InnerTimers): void {
   const numbers = new WeakMap<object, number>();
   let last = 0;

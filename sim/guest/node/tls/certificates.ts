@@ -1,4 +1,7 @@
-/** Checks certificates as OpenSSL does: the chain up to a trusted one, and their dates. Node's library checks the names. */
+/**
+ * Checks certificates as OpenSSL does: the chain up to a trusted one, and their dates. Node's library checks
+ * the names.
+ */
 import { X509Certificate } from 'node:crypto';
 import { rootCertificates } from 'node:tls';
 
@@ -56,7 +59,8 @@ function problemOf(
     used.push(issuer);
     last = issuer;
   }
-  // Simulated clocks begin in the past, where certificates of today are not valid yet. That would be no fault of the program.
+  // Simulated clocks begin in the past, where certificates of today are not valid yet. That would be no fault
+  // of the program.
   return used.some(({ validTo }) => Date.parse(validTo) < nowMs) ? 'CERT_HAS_EXPIRED' : null;
 }
 

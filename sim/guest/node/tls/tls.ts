@@ -1,6 +1,7 @@
 /**
- * TLS without encryption. Both ends exchange names, protocols and certificates, and check them as with the real one; the data after that is plain. Real records have
- * random lengths, which would change the timing of a run.
+ * TLS without encryption. Both ends exchange names, protocols and certificates, and check them as with the
+ * real one; the data after that is plain. Real records have random lengths, which would change the timing of
+ * a run.
  */
 import { Buffer } from 'node:buffer';
 import { X509Certificate } from 'node:crypto';
@@ -251,7 +252,10 @@ export function makeTlsWrap(around: Surroundings): Binding {
       return null;
     }
 
-    /** TLS 1.3 has two when the connection is open, and none of use before. Older versions have one from the start. */
+    /**
+     * TLS 1.3 has two when the connection is open, and none of use before. Older versions have one from the
+     * start.
+     */
     #getsSessions(name: string): void {
       const get = (number: number): void => {
         this.#session = Buffer.from(`${name}, ${number}`);

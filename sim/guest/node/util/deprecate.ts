@@ -1,4 +1,7 @@
-/** `util.deprecate` for one program. Node warns of each code once in a process, so later runs would get no warning. */
+/**
+ * `util.deprecate` for one program. Node warns of each code once in a process, so later runs would get no
+ * warning.
+ */
 import type { deprecate } from 'node:util';
 import type { Globals } from '../../program/guest.ts';
 

@@ -1,4 +1,6 @@
-/** `node:util`. Most of it is pure; the rest uses the program's timers, clock, environment, stack and signals. */
+/**
+ * `node:util`. Most of it is pure; the rest uses the program's timers, clock, environment, stack and signals.
+ */
 import real from 'node:util';
 import { callSites } from '../../errors/stack.ts';
 import { KILLED } from '../../linux/numbers.ts';

@@ -1,4 +1,7 @@
-/** An open WebSocket connection: sends messages in order, answers pings, and takes part in the closing handshake. */
+/**
+ * An open WebSocket connection: sends messages in order, answers pings, and takes part in the closing
+ * handshake.
+ */
 import { frameOf, FrameReader, opcodes, ProtocolError, type Frame } from './frames.ts';
 import type { Upgraded } from './handshake.ts';
 import { Messages, payloadOf, statusOf, type Status } from './messages.ts';

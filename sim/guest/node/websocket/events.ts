@@ -1,4 +1,7 @@
-/** The events of a WebSocket, for programs whose version of Node has no such globals, and its properties `onopen` and the like. */
+/**
+ * The events of a WebSocket, for programs whose version of Node has no such globals, and its properties
+ * `onopen` and the like.
+ */
 type Init<Fields> = ConstructorParameters<typeof Event>[1] & Partial<Fields>;
 
 export class CloseEvent extends Event {

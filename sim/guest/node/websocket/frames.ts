@@ -69,7 +69,10 @@ export class FrameReader {
     };
   }
 
-  /** The first chunk, with at least so many bytes. Chunks are joined only then, so a long frame is copied once. */
+  /**
+   * The first chunk, with at least so many bytes. Chunks are joined only then, so a long frame is copied
+   * once.
+   */
   #front(length: number): Buffer {
     if (this.#chunks[0]!.length < length) this.#chunks = [Buffer.concat(this.#chunks)];
     return this.#chunks[0]!;

@@ -1,4 +1,7 @@
-/** What the frames of a server mean: messages, which may be in fragments and compressed (RFC 7692), and the status of a close. */
+/**
+ * What the frames of a server mean: messages, which may be in fragments and compressed (RFC 7692), and the
+ * status of a close.
+ */
 import { isUtf8 } from 'node:buffer';
 import { constants, inflateRawSync } from 'node:zlib';
 import { opcodes, ProtocolError, type Frame } from './frames.ts';

@@ -1,4 +1,7 @@
-/** A world has `WebSocket` only from Node 22 on. So here it runs on the real `http`, against a server on loopback. */
+/**
+ * A world has `WebSocket` only from Node 22 on. So here it runs on the real `http`, against a server on
+ * loopback.
+ */
 import { randomBytes } from 'node:crypto';
 import http from 'node:http';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** The class `WebSocket`, over the program's own `node:http`. Node's opens real sockets, and writes other bytes from one version to the next. */
+/**
+ * The class `WebSocket`, over the program's own `node:http`. Node's opens real sockets, and writes other
+ * bytes from one version to the next.
+ */
 import type * as Http from 'node:http';
 import { closeStatusOf, dataOf, needArgument, targetOf } from './arguments.ts';
 import { Connection } from './connection.ts';
@@ -15,8 +18,8 @@ export interface Surroundings {
   readonly CloseEvent: typeof CloseEvent;
   readonly ErrorEvent: typeof ErrorEvent;
   /**
-   * Node 22 says in `error` what went wrong, but has no `error` for a broken connection. Later versions follow the
-   * standard: `error` without a reason, then `close`.
+   * Node 22 says in `error` what went wrong, but has no `error` for a broken connection. Later versions
+   * follow the standard: `error` without a reason, then `close`.
    */
   readonly failsAsNode22: boolean;
 }

@@ -1,6 +1,6 @@
 /**
- * `node:zlib` without threads, because they finish at unpredictable times. Node's streams request the work as usual. It is done
- * at once, and reported a moment later.
+ * `node:zlib` without threads, because they finish at unpredictable times. Node's streams request the work as
+ * usual. It is done at once, and reported a moment later.
  */
 import type { Duplex } from 'node:stream';
 import type { ZlibOptions } from 'node:zlib';

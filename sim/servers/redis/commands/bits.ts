@@ -47,7 +47,10 @@ function bitAt(value: string, offset: number): number {
   return place < value.length ? (value.charCodeAt(place) >> (7 - (offset % 8))) & 1 : 0;
 }
 
-/** The first bit (included) and the last (excluded) of a range. Commands count in bytes, or in bits if they say so. */
+/**
+ * The first bit (included) and the last (excluded) of a range. Commands count in bytes, or in bits if they
+ * say so.
+ */
 function range(
   value: string,
   [start = '0', stop = '-1', unit = 'BYTE']: readonly string[],

@@ -141,7 +141,10 @@ function remove({ db }: Client, [, key, howMany, item]: Words): Reply {
   return removed;
 }
 
-/** The indices of an item, in the order of the search. @param count the most to find. Negative: from the end of the list */
+/**
+ * The indices of an item, in the order of the search.
+ * @param count the most to find. Negative: from the end of the list
+ */
 function placesOf(list: List, item: string, count: number): number[] {
   const places: number[] = [];
   let i = count < 0 ? list.length : -1;

@@ -52,7 +52,10 @@ export const persistence: Commands = {
 const PLACEHOLDER = 'key';
 const HASH_LENGTH = 40;
 
-/** Payloads contain commands, and not Redis' own format. So those of other servers are refused, as Redis refuses newer ones. */
+/**
+ * Payloads contain commands, and not Redis' own format. So those of other servers are refused, as Redis
+ * refuses newer ones.
+ */
 function restore({ db, server }: Client, words: Words): Reply {
   const [, key, time, payload] = words;
   const options = new Options(words, 4);

@@ -200,7 +200,10 @@ export function readStreams(
   return { ...reading, keys: rest.slice(0, length / 2), ids: rest.slice(length / 2) };
 }
 
-/** Answers with entries of several streams, or waits for one of them. @param entriesOf reads the stream at this position of the command */
+/**
+ * Answers with entries of several streams, or waits for one of them.
+ * @param entriesOf reads the stream at this position of the command
+ */
 export function answerOrWait(
   client: Client,
   { keys, blockMs }: Reading,

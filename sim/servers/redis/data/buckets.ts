@@ -1,6 +1,6 @@
 /**
- * Names in buckets by their hashes, as in the hash tables of Redis. So a scan can go on from a cursor, while names come and go
- * and the table grows: it returns every name that was there all the time.
+ * Names in buckets by their hashes, as in the hash tables of Redis. So a scan can go on from a cursor, while
+ * names come and go and the table grows: it returns every name that was there all the time.
  */
 
 const LEAST = 4;
@@ -48,7 +48,10 @@ export class Buckets {
     for (const bucket of old) if (bucket !== undefined) for (const name of bucket) this.#put(name);
   }
 
-  /** @param cursor 0: start @returns about this many names, and the cursor to go on with. 0: these were the last ones */
+  /**
+   * @param cursor 0: start
+   * @returns about this many names, and the cursor to go on with. 0: these were the last ones
+   */
   scan(cursor: number, count: number): { readonly next: number; readonly names: readonly string[] } {
     const names: string[] = [];
     let next = cursor >>> 0;
@@ -71,7 +74,10 @@ export class Buckets {
   }
 }
 
-/** The next bucket, counted from the highest bit. Then a bucket that was split or united when the table changed its size is neither left out nor begun again. */
+/**
+ * The next bucket, counted from the highest bit. Then a bucket that was split or united when the table
+ * changed its size is neither left out nor begun again.
+ */
 function after(cursor: number, count: number): number {
   return reversed(reversed(cursor | ~(count - 1)) + 1);
 }

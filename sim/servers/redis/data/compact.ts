@@ -1,6 +1,6 @@
 /**
- * Redis keeps small values in one piece, and returns that whole when it is scanned. A value that has outgrown this form never returns
- * to it. The limits are settings.
+ * Redis keeps small values in one piece, and returns that whole when it is scanned. A value that has outgrown
+ * this form never returns to it. The limits are settings.
  */
 import { Hash, Members } from './hash.ts';
 import type { SortedSet } from './sorted-set.ts';

@@ -1,7 +1,7 @@
 /**
- * Compiles Lua 5.1 to a JavaScript function, which the engine optimises like any other. So scripts are about as fast as the
- * server itself. Existing Lua interpreters for JavaScript implement a newer version of the language with different numbers, where
- * `10 / 2` is `5.0`.
+ * Compiles Lua 5.1 to a JavaScript function, which the engine optimises like any other. So scripts are about
+ * as fast as the server itself. Existing Lua interpreters for JavaScript implement a newer version of the
+ * language with different numbers, where `10 / 2` is `5.0`.
  */
 import type { Token } from './tokens.ts';
 import { SyntaxProblem, tokensOf } from './tokens.ts';

@@ -1,4 +1,7 @@
-/** Lua's operators. Compiled scripts call them with the line number and the name of the operand, for error messages. */
+/**
+ * Lua's operators. Compiled scripts call them with the line number and the name of the operand, for error
+ * messages.
+ */
 import { general } from '../numbers.ts';
 import type { Value } from './values.ts';
 import { EndlessScript, first, LuaError, Many, none, spread, Table, typeOf } from './values.ts';

@@ -1,4 +1,7 @@
-/** `math.random` in scripts. It returns the same numbers in each server, as in Redis, which has its own generator: that of C's `lrand48`. */
+/**
+ * `math.random` in scripts. It returns the same numbers in each server, as in Redis, which has its own
+ * generator: that of C's `lrand48`.
+ */
 import { fail } from './operations.ts';
 import { number } from './string-library.ts';
 import type { Value } from './values.ts';

@@ -1,6 +1,6 @@
 /**
- * Lua values in JavaScript: nil is `undefined`, strings are bytes (one character each), and functions are functions. Several
- * results of a call are a `Many`; a single result is itself.
+ * Lua values in JavaScript: nil is `undefined`, strings are bytes (one character each), and functions are
+ * functions. Several results of a call are a `Many`; a single result is itself.
  */
 
 export type Value = unknown;

@@ -1,4 +1,7 @@
-/** Which history of changes this server has, and how far. The latest part is kept, for replicas that were cut off for a short time. */
+/**
+ * Which history of changes this server has, and how far. The latest part is kept, for replicas that were cut
+ * off for a short time.
+ */
 import { hashOf } from '../scripts.ts';
 
 export const NO_ID = '0'.repeat(40);

@@ -147,7 +147,9 @@ export class Replicas {
     return this.all.filter((replica) => !replica.isWaiting && replica.offset >= offset).length;
   }
 
-  /** WAIT: answers when so many replicas have the client's writes, or with the number that have them in time. */
+  /**
+   * WAIT: answers when so many replicas have the client's writes, or with the number that have them in time.
+   */
   wait(client: Client, count: number, timeoutMs: number): number | undefined {
     const { offset } = client;
     const now = this.countAt(offset);

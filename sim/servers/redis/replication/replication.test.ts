@@ -161,7 +161,10 @@ describe('a master with a replica', () => {
     expect(ours).toEqual(real);
   });
 
-  /** Everything that a client hears. It sends the first lines while its server is a master, and the last one when it has become a replica. */
+  /**
+   * Everything that a client hears. It sends the first lines while its server is a master, and the last one
+   * when it has become a replica.
+   */
   async function heardBy(
     group: Group,
     first: string,
@@ -201,7 +204,10 @@ describe('a master with a replica', () => {
     expect(ours).toBe(real);
   });
 
-  /** Everything that a client hears, from its first lines to this text. `then` gets the answer to the first of them. */
+  /**
+   * Everything that a client hears, from its first lines to this text. `then` gets the answer to the first of
+   * them.
+   */
   async function heardAfter(
     group: Group,
     server: string,

@@ -1,6 +1,7 @@
 /**
- * Replication as in Redis 7.0: a master sends its changes to its replicas after it has answered its clients. So a failover loses what
- * was on the way. A replica that was cut off for a short time gets what it missed; others get a copy of all data.
+ * Replication as in Redis 7.0: a master sends its changes to its replicas after it has answered its clients.
+ * So a failover loses what was on the way. A replica that was cut off for a short time gets what it missed;
+ * others get a copy of all data.
  */
 import { Client } from '../client.ts';
 import { RedisError } from '../errors.ts';

@@ -1,7 +1,10 @@
 /** Random commands with few keys and values, so that they affect each other. */
 import fc from 'fast-check';
 
-/** The placeholders of templates. Other words are sent unchanged. `a|b`: one of them, `a?`: optional, `a+`: once or more, `[a b]?`: both or none. */
+/**
+ * The placeholders of templates. Other words are sent unchanged. `a|b`: one of them, `a?`: optional, `a+`:
+ * once or more, `[a b]?`: both or none.
+ */
 const words: { readonly [word: string]: fc.Arbitrary<string> } = {
   key: fc.constantFrom('a', 'b', 'c', 'd'),
   value: fc.constantFrom(

@@ -1,7 +1,10 @@
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
-/** A free port on loopback. Systems give higher ones to outgoing connections, which could take it a moment later. */
+/**
+ * A free port on loopback. Systems give higher ones to outgoing connections, which could take it a moment
+ * later.
+ */
 export async function freePort(): Promise<number> {
   for (;;) {
     const port = randomInt(10_000, 32_000);

@@ -80,7 +80,10 @@ export class Group {
     return this.named(await this.askPlainly(name, ...words));
   }
 
-  /** The answer as it is. Offsets need that, because they may equal a port; and digests, because they look like ids. */
+  /**
+   * The answer as it is. Offsets need that, because they may equal a port; and digests, because they look
+   * like ids.
+   */
   async askPlainly(name: string, ...words: readonly string[]): Promise<string> {
     const [answer] = await answersOf(
       this.portOf(name),

@@ -1,4 +1,7 @@
-/** Starts real Redis servers on loopback for a test. They write nothing to disk, and are ended by their process id. */
+/**
+ * Starts real Redis servers on loopback for a test. They write nothing to disk, and are ended by their
+ * process id.
+ */
 import { spawn, spawnSync } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { freePort } from './free-port.test-support.ts';
