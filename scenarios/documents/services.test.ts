@@ -47,6 +47,8 @@ test.each(examples)(
 );
 
 test('the faults of the guide hit the wallet', async () => {
+  // The page shows the wallet before its fix.
+  project.write('wallet.ts', project.files.get('wallet.ts')!);
   const { code, out } = await project.run('run --scenario wallet-faults.ts --seeds 2');
   expectExcerpt(out, project.captures.get('npx stormglass run --scenario wallet-faults.ts --seeds 2'));
   expect(out).toMatch(/weather +[1-9]\d* crashes.* [1-9]\d* partitions/);

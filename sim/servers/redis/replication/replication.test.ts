@@ -229,6 +229,8 @@ describe('a master with a replica', () => {
 
   test('messages of shards reach the clients of replicas', async () => {
     for (const group of groups.values()) {
+      // The test before has just made it a replica again. A message is lost until it has caught up.
+      await group.until('link_status:up', 'replica', 'INFO', 'replication');
       const publish = (): Promise<string> => group.ask('master', 'SPUBLISH', 'news', 'x');
       expect(await heardAfter(group, 'replica', 'SSUBSCRIBE news\r\n', publish, '\r\nx\r\n')).toContain(
         'smessage',
