@@ -231,6 +231,21 @@ export default tseslint.config(
       'import-x/no-restricted-paths': ['error', { zones: [...folderZones, ...layerZones, ...entryZones] }],
     },
   },
+  {
+    files: ['sim/guest/**/*.ts'],
+    ignores: ['sim/guest/engine/**', '**/*.test.ts', '**/*.test-support.ts'],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        spreadLiteral,
+        {
+          // The loader gives one module of its own the name internal/preload, as Node does.
+          selector: String.raw`:matches(Literal[value=/^internal\W(?!preload)/], TemplateElement[value.raw=/^internal\W/])`,
+          message: "Only engine/ names Node's private modules. Add it to engine/private-modules.ts.",
+        },
+      ],
+    },
+  },
   // knip looks for cycles in the whole project. Here an editor shows them at once.
   {
     files: ['sim/{guest,servers}/**/*.ts'],

@@ -18,7 +18,10 @@ const changeProcess = [
  * Tests that run programs. The first run replaces globals of its process for good, so no other tests share
  * that process.
  */
-const runPrograms = ['{sim/guest,sim/servers,scenarios/services,scenarios/replay/print}/**/*.test.ts'];
+const runPrograms = [
+  '{sim/guest,sim/servers,scenarios/services,scenarios/replay/print}/**/*.test.ts',
+  'scenarios/{run/final-calls,shrink/programs}.test.ts',
+];
 
 const folders = '{core,sim,properties,reports,scenarios}';
 /** Sweeps that `npm run test:long` runs, and `npm test` does not (.ci/README.md). */

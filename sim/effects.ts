@@ -5,14 +5,14 @@
  * Healing a quorum stops every episode through `limitTo`: only the healed hosts, and the links among them,
  * recover. The rest stays broken until everything is healed.
  */
+import type { Random } from '../core/ports.ts';
 import type { Damage, DamageKind } from './disk-damage.ts';
 import type { FaultControl, LinkWeather } from './faults.ts';
-import type { Random } from '../core/ports.ts';
 import type { Host } from './host.ts';
 import type { Network } from './network.ts';
 import type { WorldPlan } from './plan.ts';
-import { Touch } from './touches.ts';
 import type { Met } from './touches.ts';
+import { Touch } from './touches.ts';
 
 /** Called when the state of a host has to change. */
 export interface HostLife {
@@ -146,12 +146,12 @@ export class EpisodeControl implements FaultControl {
     else network.forgetTouch(from, to, this.besides);
   }
   crash(number: number, power: boolean): void {
-    const wasAtWork = this.effects.host(number).isAtWork;
+    const wasRunning = this.effects.host(number).isRunning;
     const crashed = this.effects.on(number, (host) => {
       host.downs += 1;
       this.effects.life.takeDown(host, power);
     });
-    if (wasAtWork) this.touches();
+    if (wasRunning) this.touches();
     else this.awaits(crashed, 'missed');
   }
   restart(number: number): void {

@@ -87,7 +87,7 @@ export class Host {
   }
 
   /** Whether a crash would interrupt anything. */
-  get isAtWork(): boolean {
+  get isRunning(): boolean {
     return this.up && (this.hasHeard || this.disk.fsyncsInFlight > 0 || this.timers.armed().length > 0);
   }
 

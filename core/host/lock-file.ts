@@ -21,7 +21,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { HostError, systemCode } from './host-error.ts';
-import { isOlderReleaseAtWork, nameOf, ownHolder, parseHolder } from './lock-holder.ts';
+import { isOlderReleaseRunning, nameOf, ownHolder, parseHolder } from './lock-holder.ts';
 import { openLocked } from './os-lock.ts';
 
 const lockName = 'lock';
@@ -52,7 +52,7 @@ export class LockFile {
       ofFile = openLocked(path, constants.O_RDWR | constants.O_CREAT);
       // Another machine may have released the folder, and removed the file, after this process opened it.
       if (ofFile === null || !isAt(path, ofFile)) throw inUse(folder);
-      if (isOlderReleaseAtWork(holderIn(path))) throw inUse(folder);
+      if (isOlderReleaseRunning(holderIn(path))) throw inUse(folder);
       ftruncateSync(ofFile);
       writeSync(ofFile, `${JSON.stringify(ownHolder())}\n`, 0);
       return new LockFile(path, ofFolder, ofFile);

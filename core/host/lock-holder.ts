@@ -53,7 +53,7 @@ export function nameOf(holder: Holder | null): string {
 /**
  * Whether a process of an older release uses the folder. This is unknown for processes in other containers.
  */
-export function isOlderReleaseAtWork(holder: Holder | null): boolean {
+export function isOlderReleaseRunning(holder: Holder | null): boolean {
   return holder !== null && holder.host === undefined && isAlive(holder);
 }
 

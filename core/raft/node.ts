@@ -7,9 +7,9 @@
 import type { ClientMessage } from '../client-messages.ts';
 import type { CoreErrorCode } from '../errors.ts';
 import type { WriteBatch } from '../wal/contract.ts';
-import { describeRaft } from './describe.ts';
-import { changeRefusal, continueChange, startChange } from './changing.ts';
 import type { ChangeEnd } from './changing.ts';
+import { changeRefusal, continueChange, startChange } from './changing.ts';
+import { describeRaft } from './describe.ts';
 import { onPersisted, takeWrite } from './durability.ts';
 import {
   onElectionDeadline,
@@ -30,15 +30,15 @@ import type { Outbox } from './outbox.ts';
 import type { EndedReads } from './pending-reads.ts';
 import { onReadIndex, onReadIndexReply, read } from './reads.ts';
 import { mayRejoin, onRejoined, onRepair, onRepaired } from './repair.ts';
-import { bytesRefusal, onAppendReply, onHeartbeatReply, propose, refusalOf } from './replication.ts';
 import type { ProposedCommand } from './replication.ts';
+import { bytesRefusal, onAppendReply, onHeartbeatReply, propose, refusalOf } from './replication.ts';
 import { rearmElection } from './roles.ts';
-import { onSnapshotChunk, onSnapshotInstalled } from './snapshot-receiving.ts';
-import { onSnapshotChunkReply } from './snapshot-sending.ts';
 import { heedHosts, heedMessage, heedQuestion, heedTask, onSleep, sleepIfAgreed } from './sleep.ts';
 import type { Hosts } from './sleeper.ts';
-import { RaftState } from './state.ts';
+import { onSnapshotChunk, onSnapshotInstalled } from './snapshot-receiving.ts';
+import { onSnapshotChunkReply } from './snapshot-sending.ts';
 import type { IssuedWrite, Role } from './state.ts';
+import { RaftState } from './state.ts';
 import { startTransfer, transferRefusal } from './transfer.ts';
 
 /** An input of a Raft replica. */
@@ -191,7 +191,9 @@ export class RaftNode {
     return true;
   }
 
-  /** The state as plain data, for people. `tellEntry` and `tellMessage` describe commands and messages. */
+  /**
+   * The state as plain data, for people. `formatEntry` and `formatMessage` describe commands and messages.
+   */
   describe(
     formatEntry: (command: unknown) => string,
     formatMessage: (message: RaftMessage) => string,

@@ -178,13 +178,13 @@ function useOfFile(
 function withRightCauses(requests: readonly Request[]): readonly Request[] {
   const byId = new Map(requests.map((one) => [one.id, one]));
   /** By host and step: what the host worked on. */
-  const atWork = new Map<string, Set<string>>();
+  const inProgress = new Map<string, Set<string>>();
   for (const { asker, sent, cause, server, answered, id } of requests) {
-    addTo(atWork, `${asker} ${sent}`, cause);
-    addTo(atWork, `${server} ${answered}`, id);
+    addTo(inProgress, `${asker} ${sent}`, cause);
+    addTo(inProgress, `${server} ${answered}`, id);
   }
   return requests.map((one) => {
-    const active = one.heard < 0 ? undefined : atWork.get(`${one.asker} ${one.heard}`);
+    const active = one.heard < 0 ? undefined : inProgress.get(`${one.asker} ${one.heard}`);
     if (active === undefined || active.has(one.cause) || !/^(boot|timer) /.test(one.cause)) return one;
     const own = valuesIn(one);
     let cause: string | undefined;

@@ -45,7 +45,7 @@ export class Watchdog {
     const slept = Math.min(sleptMs, this.everyMs) * sleepPart;
     this.#countedMs = beats === this.#beats ? this.#countedMs + workedMs + slept : 0;
     this.#beats = beats;
-    const isReporting = Atomics.load(this.#life, heartbeats.telling) === 1;
+    const isReporting = Atomics.load(this.#life, heartbeats.reporting) === 1;
     return this.#countedMs >= this.#limitMs * (isReporting ? reportFactor : 1);
   }
 }
@@ -65,13 +65,14 @@ export class WorkerTime {
     this.#loop = worker.performance.eventLoopUtilization();
   }
 
-  /** @param atWork the number of workers that share the time of the process */
-  sinceLast(atWork: number): Spent {
+  /** @param busyWorkers the number of workers that share the time of the process */
+  sinceLast(busyWorkers: number): Spent {
     const { user, system } = process.cpuUsage(this.#process);
     this.#process = process.cpuUsage();
     const worked = this.#threadTimeMs();
     // Where the system does not tell the time of a thread, it is estimated.
-    const workedMs = worked === null ? (user + system) / 1000 / atWork : worked - (this.#worked ?? worked);
+    const workedMs =
+      worked === null ? (user + system) / 1000 / busyWorkers : worked - (this.#worked ?? worked);
     this.#worked = worked;
     const before = this.#loop;
     this.#loop = this.#worker.performance.eventLoopUtilization();

@@ -2,28 +2,28 @@
  * Requests of the main thread and replies of a worker, as plain data. Functions cannot be sent to a worker,
  * so scenarios are sent as references: by name for the catalogue, by file and export for a user's scenario.
  */
-import type { StoryCalls } from '../../reports/story/programs/calls-of-story.ts';
 import type { Finding } from '../../properties/finding.ts';
 import type { RecordedOperation } from '../../properties/history/history.ts';
 import type { RunPage } from '../../reports/page/run-page.ts';
+import type { StoryCalls } from '../../reports/story/programs/calls-of-story.ts';
 import type { Deviation } from '../../sim/explore/schedule.ts';
+import type { ScenarioPlan } from '../author/scenario.ts';
 import type { Bounds } from '../explore/bounds.ts';
 import type { Explored, Violating } from '../explore/explorer.ts';
 import type { FoundSchedule } from '../explore/search.ts';
-import type { ExportFormat } from '../replay/export-run.ts';
-import type { ScenarioPlan } from '../author/scenario.ts';
-import type { ScenarioDescription, ScenarioRef, Source } from '../project/scenario-ref.ts';
-import type { PrintPoint } from '../replay/print/print-point.ts';
-import type { PageRequest } from '../replay/page-of-run.ts';
 import type { InputProblem } from '../input/input-error.ts';
+import type { ScenarioDescription, ScenarioRef, Source } from '../project/scenario-ref.ts';
+import type { ExactTest } from '../replay/exact-test-text.ts';
+import type { ExportFormat } from '../replay/export-run.ts';
+import type { PageRequest } from '../replay/page-of-run.ts';
+import type { PrintPoint } from '../replay/print/print-point.ts';
+import type { Pinned } from '../replay/repro-fit.ts';
+import type { WhatIfOutcome, WhatIfQuestion, WhatIfRun, WhatIfSubject } from '../replay/what-if.ts';
 import type { SeedResult, TracedEvent } from '../run/run-contract.ts';
 import type { LedTo } from '../run/what-led-to.ts';
-import type { ExactTest } from '../replay/exact-test-text.ts';
-import type { Pinned } from '../replay/repro-fit.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
 import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
 import type { FoundViolation } from '../shrink/try-run.ts';
-import type { WhatIfOutcome, WhatIfQuestion, WhatIfRun, WhatIfSubject } from '../replay/what-if.ts';
 
 /** The operations of clients in a run. */
 export interface RecordedHistory {
@@ -115,7 +115,7 @@ export type Request =
     }
   /** Runs one of them again for its story. */
   | {
-      readonly type: 'tell';
+      readonly type: 'explain';
       readonly ref: ScenarioRef;
       readonly bounds: Partial<Bounds>;
       readonly violation: FoundSchedule;
@@ -174,8 +174,8 @@ export type ThreadState = { readonly type: 'busy' } | { readonly type: 'rested' 
 /**
  * Slots of the shared life signs of a worker: a count that rises while it runs, and the virtual time reached,
  * in ms. With `locate` also the number of the current event (0: none yet), its host, and the part of its time
- * below one ms. `telling` is 1 when the run is over and its reports are being made. `thread` is the worker's
- * thread, as the system knows it.
+ * below one ms. `reporting` is 1 when the run is over and its reports are being made. `thread` is the
+ * worker's thread, as the system knows it.
  */
 export const heartbeats = {
   beats: 0,
@@ -183,7 +183,7 @@ export const heartbeats = {
   event: 2,
   host: 3,
   microseconds: 4,
-  telling: 5,
+  reporting: 5,
   thread: 6,
   slots: 7,
 } as const;

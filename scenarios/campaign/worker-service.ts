@@ -43,7 +43,7 @@ export class WorkerService {
   #exploring: { readonly key: string; readonly explorer: Explorer } | null = null;
 
   /**
-   * @param life shared with the main thread: `lifeSigns` names its slots
+   * @param life shared with the main thread: `heartbeats` names its slots
    * @param load loads a scenario; tests pass another function
    */
   constructor(
@@ -70,7 +70,7 @@ export class WorkerService {
    */
   async serve(request: Request, give: (reply: Reply) => void): Promise<void> {
     this.#beat(0);
-    Atomics.store(this.#life, heartbeats.telling, 0);
+    Atomics.store(this.#life, heartbeats.reporting, 0);
     try {
       const work = await this.#prepare(request);
       await inMacrotask(() => give(work()));
@@ -100,7 +100,7 @@ export class WorkerService {
       case 'tell-seed':
         return () => {
           // The run has ended before. Telling it may take longer.
-          Atomics.store(this.#life, heartbeats.telling, 1);
+          Atomics.store(this.#life, heartbeats.reporting, 1);
           const { seed, finding, findIsolation } = request;
           const ledTo = explainSeed(scenario, seed, finding, { findIsolation, onProgress });
           return { type: 'seed-told', ledTo };
@@ -144,7 +144,7 @@ export class WorkerService {
         const { bounds } = explorer;
         return () => ({ type: 'explored', bounds, runs: request.schedules.map((one) => explorer.run(one)) });
       }
-      case 'tell': {
+      case 'explain': {
         const explorer = await this.#explorer(scenario, request.bounds);
         return () => ({ type: 'told', violation: explorer.explain(request.violation), seedEpoch });
       }
@@ -233,10 +233,10 @@ export class WorkerService {
     const ran = runSeed(scenario, request.seed, { ...options, tellStory: printing === null });
     const notPrinted = printing?.end();
     const [finding] = ran.findings;
-    const isUntold = printing !== null && finding !== undefined;
-    const result = isUntold ? { ...ran, ...explainSeed(scenario, request.seed, finding, options) } : ran;
+    const needsStory = printing !== null && finding !== undefined;
+    const result = needsStory ? { ...ran, ...explainSeed(scenario, request.seed, finding, options) } : ran;
     // All events have ended; making the reports may take longer.
-    Atomics.store(this.#life, heartbeats.telling, 1);
+    Atomics.store(this.#life, heartbeats.reporting, 1);
     flush();
     const record = runRecorder?.record(scenario.name, request.seed, plan.world);
     const exported = (request.exports ?? []).map(

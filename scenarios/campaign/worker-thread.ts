@@ -8,7 +8,7 @@ import { Watchdog, WorkerTime } from './watchdog.ts';
 import { heartbeats, type Part, type Reply, type Request, type ThreadState } from './worker-messages.ts';
 
 /** Workers with a request under way. */
-let atWork = 0;
+let busyWorkers = 0;
 
 export interface LostAt {
   readonly seq: number;
@@ -139,10 +139,10 @@ class WorkerThread implements RunWorker {
     return new Promise<Reply>((resolve, reject) => {
       this.#onPart = onPart;
       const watch = this.#watch(watchdogMs);
-      atWork += 1;
+      busyWorkers += 1;
       const leave = (): void => {
         clearInterval(watch);
-        atWork -= 1;
+        busyWorkers -= 1;
       };
       this.#settle = {
         resolve: (reply) => {
@@ -184,7 +184,7 @@ class WorkerThread implements RunWorker {
         thread = this.#thread;
         time = new WorkerTime(thread, this.#life);
       }
-      if (!watchdog.add(time.sinceLast(atWork))) return;
+      if (!watchdog.add(time.sinceLast(busyWorkers))) return;
       clearInterval(watch);
       void this.#giveUp();
     }, watchdog.everyMs);

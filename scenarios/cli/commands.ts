@@ -99,7 +99,7 @@ export const commands = {
       what: needed('repro.json, report.html, or the name of a scenario'),
       seed: text('seed to run: of a scenario, or of a repro with the same faults and operations'),
       'other-seeds': text(
-        'if a repro holds now, try its faults and operations with this many other seeds (200; 0: none)',
+        'if a repro holds now, try its faults and operations with up to this many other seeds (200; 0: none)',
       ),
       trace: flag('print every event'),
       until: text('stop after the event with this number, and print the last events before it'),

@@ -1,21 +1,22 @@
 /** `stormglass explore`: tries every order of messages, timeouts and crashes in a small world. */
 import { availableParallelism } from 'node:os';
+import { exitCodes, type Verdict } from '../../reports/result/verdict.ts';
 import {
   formatDeviations,
   formatEndless,
   formatExploration,
   formatSearching,
 } from '../../reports/terminal/exploration.ts';
-import { exitCodes, type Verdict } from '../../reports/result/verdict.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { plainJson } from '../../reports/words/visible-text.ts';
 import { defaultWatchdogMs, maxWorkers, unexpected } from '../campaign/campaign.ts';
-import { acquireWorker, WorkerLost } from '../campaign/worker-thread.ts';
 import type { Reply, Request } from '../campaign/worker-messages.ts';
+import { acquireWorker, WorkerLost } from '../campaign/worker-thread.ts';
 import type { Bounds } from '../explore/bounds.ts';
 import type { Violating } from '../explore/explorer.ts';
 import { search, type Ask, type Found } from '../explore/search.ts';
 import { shownPath } from '../input/shown-path.ts';
+import { stopOnSignal } from '../input/stop-on-signal.ts';
 import { checkWritable, writeWhole } from '../input/whole-file.ts';
 import { Outlet, standardOut } from '../output/outlet.ts';
 import { loadConfig } from '../project/config.ts';
@@ -25,7 +26,6 @@ import { violationOf } from '../replay/shrunk-repro.ts';
 import { wallTime, workerCount } from './arguments.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { selectScenarios } from './select.ts';
-import { stopOnSignal } from '../input/stop-on-signal.ts';
 
 const redrawEveryMs = 200;
 const plainEveryMs = 60_000;
@@ -147,7 +147,7 @@ function askOf(ref: ScenarioRef, bounds: Partial<Bounds>, watchdogMs: number): A
     ask: async (schedules) => (await explored(schedules)).runs,
     complete: async () => (await explored([])).bounds,
     explain: async (violation) => {
-      const reply = await ask({ type: 'tell', ref, bounds, violation });
+      const reply = await ask({ type: 'explain', ref, bounds, violation });
       if (reply.type !== 'told') throw unexpected(reply);
       return { ...reply.violation, seedEpoch: reply.seedEpoch };
     },

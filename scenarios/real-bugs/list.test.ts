@@ -1,5 +1,5 @@
 /** The list, the programs, the pinned packages and the page agree. Nothing is installed. */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { realBugs } from './list.ts';
 import { usualSeeds } from './options.ts';
@@ -54,5 +54,7 @@ test('the page has the results that the list expects', () => {
   );
   const found = realBugs.filter(({ isOutOfReach }) => !isOutOfReach);
   const mended = found.filter((bug) => bug.mended !== undefined);
-  expect(page).toContain(`${realBugs.length} tried, ${found.length} found, ${mended.length} of these`);
+  expect(page).toContain(
+    `finds ${found.length} of these ${realBugs.length} bugs. For ${mended.length} of them`,
+  );
 });

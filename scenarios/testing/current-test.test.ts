@@ -2,8 +2,6 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { callingLine, currentTest } from './current-test.ts';
 
-const later = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-
 test('alone', () => {
   expect(currentTest()).toEqual({
     test: { file: 'scenarios/testing/current-test.test.ts', name: 'alone' },
@@ -12,12 +10,22 @@ test('alone', () => {
 });
 
 describe('at once', () => {
-  test.concurrent('the first to begin', async ({ expect }) => {
+  let begun = 0;
+  let letOthersEnd = () => {};
+  const mayEnd = new Promise<void>((resolve) => (letOthersEnd = resolve));
+  const stayRunning = () => {
+    begun += 1;
+    return mayEnd;
+  };
+
+  test.concurrent('the first to begin', async ({ expect, task }) => {
     const names = [currentTest()?.test.name];
-    await later(20);
+    await expect.poll(() => begun).toBe(3);
     names.push(currentTest()?.test.name);
-    // By then the others have ended.
-    await later(200);
+    letOthersEnd();
+    await expect
+      .poll(() => task.suite!.tasks.filter(({ result }) => result?.state === 'run'))
+      .toHaveLength(1);
     expect([...names, currentTest()?.fullName]).toEqual([
       'the first to begin',
       'the first to begin',
@@ -28,12 +36,12 @@ describe('at once', () => {
   test.concurrent('the last to begin', async ({ expect }) => {
     const helper = () => currentTest();
     expect(helper()).toMatchObject({ test: { name: 'the last to begin' } });
-    await later(50);
+    await stayRunning();
   });
 
   test.concurrent.each([1, 2])('with %i', async () => {
     const reported = currentTest()!;
-    await later(50);
+    await stayRunning();
     expect(reported.test.name).toBe('');
     expect(reported.fullName).toMatch(/#\d+$/);
   });
@@ -42,7 +50,7 @@ describe('at once', () => {
 test('the outermost call from the file counts', () => {
   const file = fileURLToPath(import.meta.url);
   const stack = `Error: where
-    at testAtWork (/app/node_modules/stormglass/x.js:3:1)
+    at currentTest (/app/node_modules/stormglass/x.js:3:1)
     at helper (${file}:12:15)
     at async ${file}:40:3
     at run (/app/node_modules/vitest/y.js:1:1)`;

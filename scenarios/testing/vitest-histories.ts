@@ -4,20 +4,20 @@
  * nothing is written.
  */
 import { randomUUID } from 'node:crypto';
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Operation } from '../../properties/history/history.ts';
 import type { CheckResult } from '../../properties/history/linearizability/check.ts';
 import type { AnyModel } from '../../properties/history/linearizability/model.ts';
+import type { HistoryPage } from '../../reports/page/history/history-page.ts';
 import { commandOfTest } from '../../reports/words/commands.ts';
 import { counted, exact } from '../../reports/words/figures.ts';
-import type { HistoryPage } from '../../reports/page/history/history-page.ts';
-import type { HandedHistory } from '../page/history-pages.ts';
-import { buildIdentity } from '../project/build-identity.ts';
-import { historyViolation } from '../page/history-violation.ts';
-import { handOverFolder } from './vitest-hand-over.ts';
-import { currentTest } from './current-test.ts';
 import { writeWhole } from '../input/whole-file.ts';
+import type { HandedHistory } from '../page/history-pages.ts';
+import { historyViolation } from '../page/history-violation.ts';
+import { buildIdentity } from '../project/build-identity.ts';
+import { currentTest } from './current-test.ts';
+import { handOverFolder } from './vitest-hand-over.ts';
 
 const histories = 'histories';
 
@@ -33,9 +33,9 @@ export interface FailedHistory {
 /** Errors while writing are only reported: they must not hide the result of the test. */
 export function handOverHistory(failed: FailedHistory): void {
   const folder = handOverFolder();
-  const atWork = currentTest();
-  if (folder === null || atWork === null) return;
-  const { test, fullName } = atWork;
+  const current = currentTest();
+  if (folder === null || current === null) return;
+  const { test, fullName } = current;
   try {
     const page = { ...pageOf(failed), name: test.name, command: commandOfTest(test) };
     const handed: HandedHistory = { file: test.file, name: fullName, page };

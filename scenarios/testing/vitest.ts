@@ -41,11 +41,11 @@ export interface ExpectHoldsOptions {
 export async function expectHolds(scenario: Scenario, options: ExpectHoldsOptions): Promise<void> {
   const startedAt = performance.now();
   const { first, seeds } = seedsToRun(options, process.env['STORMGLASS_SEED']);
-  const atWork = currentTest();
-  const test = atWork?.test ?? null;
+  const current = currentTest();
+  const test = current?.test ?? null;
   const folder = handOverFolder();
   const handing =
-    folder === null || atWork === null ? null : new HandingOver(folder, atWork.test, atWork.fullName);
+    folder === null || current === null ? null : new HandingOver(folder, current.test, current.fullName);
   const tally = tallyOf(scenario, first, seeds, test);
   const campaign = (): CampaignTally => campaignOf(tally, first, seeds);
   handing?.report(campaign());

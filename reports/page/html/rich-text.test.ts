@@ -60,10 +60,10 @@ test('any text reads the same without its marks, and cannot contain an element',
   );
 });
 
-test('300,000 characters that look like marks take linear time', () => {
-  // CPU time, because other processes share the machine.
-  const before = process.cpuUsage();
-  for (const one of ['"', '"a', 'a = ', 'token 1, ', 'a.']) rich(one.repeat(300_000 / one.length), colours);
-  // A search with backtracking would take minutes for the first one.
-  expect(process.cpuUsage(before).user).toBeLessThan(10_000_000);
+// A search with backtracking would take minutes for the first one, and so meet the timeout of the test.
+test('300,000 characters that look like marks are formatted without backtracking', () => {
+  for (const one of ['"', '"a', 'a = ', 'token 1, ', 'a.']) {
+    const text = one.repeat(300_000 / one.length);
+    expect(rich(text, colours).text.length).toBeGreaterThanOrEqual(text.length);
+  }
 });

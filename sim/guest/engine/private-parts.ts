@@ -69,6 +69,11 @@ export function handleProperty(name: 'owner_symbol' | 'onpskexchange'): symbol {
   return internals().internalBinding('symbols')[name] as symbol;
 }
 
+/** The native object behind a stream of Node. */
+export function handleOf(stream: object): object {
+  return (stream as { _handle: object })._handle;
+}
+
 /** Where Node's library expects the results of reads and writes in the state array of streams. */
 export interface StreamFields {
   readonly kReadBytesOrError: number;

@@ -1,6 +1,7 @@
 /** The simulated operating system, as Node's library asks for it. */
 import type { Binding } from '../engine/binding.ts';
 import type { SimulatedBindings } from '../engine/library-instance.ts';
+import { privateIds } from '../engine/private-modules.ts';
 import { uvBinding } from '../engine/uv-errors.ts';
 import { lookupHints, osConstants } from '../linux/numbers.ts';
 import { makeProcessWrap, makeSpawnSync } from '../node/child-process/binding.ts';
@@ -31,7 +32,7 @@ export function bindingsOf(guest: Guest, bind: Find, real: Find): SimulatedBindi
   let files: FileBindings | undefined;
   const filesOf = (): FileBindings => (files ??= makeFileBindings(guest, around, real('fs')));
   return {
-    timers: () => makeTimerBinding(guest, () => guest.library('internal/timers') as InnerTimers),
+    timers: () => makeTimerBinding(guest, () => guest.library(privateIds.timers) as InnerTimers),
     performance: () => makePerformance(guest, real('performance')),
     stream_wrap: () => stream_wrap,
     cares_wrap: () => ({ ...makeNameQueries(around), ...lookupHints }),

@@ -4,6 +4,7 @@
  */
 import { createRequire, isBuiltin } from 'node:module';
 import { isOwn } from '../engine/own-modules.ts';
+import { clusterModule } from '../engine/private-modules.ts';
 import { nodeError, unsupported } from '../errors/errors.ts';
 import { makeUrl } from '../linux/file-urls.ts';
 import { admit, admitShared, copyOf } from '../names/exports.ts';
@@ -43,7 +44,7 @@ const same: { readonly [module: string]: Make } = {
 
 const simulated: { readonly [module: string]: Make } = {
   async_hooks: makeAsyncHooks,
-  cluster: (guest) => guest.library(`internal/cluster/${isClusterWorker(guest) ? 'child' : 'primary'}`),
+  cluster: (guest) => clusterModule(guest, isClusterWorker(guest)),
   constants: (guest) => Object.freeze(admit('constants', copyOf(guest.library('constants')), seenBy(guest))),
   crypto: makeCrypto,
   diagnostics_channel: makeDiagnosticsChannel,

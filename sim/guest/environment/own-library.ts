@@ -9,6 +9,7 @@ import { instantiateLibrary } from '../engine/library-instance.ts';
 import { processOnLinux, urlOnLinux, utilOnLinux } from '../engine/linux-branches.ts';
 import { getOptionValue } from '../engine/options.ts';
 import { isForFiles, isForProcesses } from '../engine/own-modules.ts';
+import { privateIds } from '../engine/private-modules.ts';
 import { admitLoaded } from '../names/exports.ts';
 import { withoutFetch } from '../node/fetch/channels.ts';
 import { lazyProperties, makeBlobOf, processFor } from '../node/fs/library.ts';
@@ -34,7 +35,7 @@ export const libraryOf = perBoot((guest) => {
       return isForProcesses(id) ? guest.globals['process'] : processOnLinux;
     },
     onLoaded(id, exports) {
-      if (id === 'timers') numberTimers(guest.library('internal/timers') as InnerTimers);
+      if (id === 'timers') numberTimers(guest.library(privateIds.timers) as InnerTimers);
       putRewritten(guest, id, exports);
       admitLoaded(id, exports, seenBy(guest));
       traceModule(guest, id, exports);
@@ -46,21 +47,21 @@ function replacedIn(guest: Guest): LibraryParts['replaced'] {
   return {
     // A program has no file descriptors of the thread. `Connected.open` knows those that it got from its
     // parent.
-    'internal/util': (ofThread) =>
+    [privateIds.util]: (ofThread) =>
       Object.create(ofThread(), {
         ...utilOnLinux,
         guessHandleType: { value: () => 'PIPE' },
         defineLazyProperties: { value: lazyProperties((id) => guest.library(id)) },
       }) as object,
     // Node's own module reads the command line and the environment of the thread.
-    'internal/options': (ofThread) => ({
+    [privateIds.options]: (ofThread) => ({
       ...ofThread(),
       getOptionValue,
       getAllowUnauthorized: () =>
         (guest.globals['process'] as NodeJS.Process).env['NODE_TLS_REJECT_UNAUTHORIZED'] === '0',
     }),
-    'internal/url': urlOnLinux,
-    'internal/blob': (ofThread) => ({
+    [privateIds.url]: urlOnLinux,
+    [privateIds.blob]: (ofThread) => ({
       ...ofThread(),
       createBlobFromFilePath: makeBlobOf(() => guest.library('fs') as typeof Fs),
     }),

@@ -2,6 +2,7 @@
  * Exports of Node 22 that are written anew here, because Node's own reach the real machine or differ between
  * its versions.
  */
+import { privateIds } from '../engine/private-modules.ts';
 import type { Globs } from '../node/fs/glob.ts';
 import { makeGlobs } from '../node/fs/glob.ts';
 import { webSocketClasses } from '../node/websocket/classes.ts';
@@ -12,7 +13,7 @@ import { seenBy } from '../program/seen-node.ts';
 export function putRewritten(guest: Guest, id: string, exports: object): void {
   if (seenBy(guest).major < 22) return;
   if (id === 'http') put(exports, { ...webSocketClasses(guest), MessageEvent });
-  else if (id === 'internal/fs/promises')
+  else if (id === privateIds.fsPromises)
     put((exports as { exports: object }).exports, { glob: globsOf(guest).promised });
   else if (id === 'fs') {
     const { glob, globSync } = globsOf(guest);

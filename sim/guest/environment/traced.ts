@@ -1,6 +1,6 @@
 /** In recorded runs, `http` notes which request leads to which, and timers note when they run. */
 import type { IncomingMessage, Server } from 'node:http';
-import { sourceOf } from '../engine/own-modules.ts';
+import { privateIds } from '../engine/private-modules.ts';
 import { callerInProgram, inOwnFolder } from '../errors/stack.ts';
 import type { Guest } from '../program/guest.ts';
 import { isTraced, sends, serve, workAlone } from '../trace/tracing.ts';
@@ -18,10 +18,10 @@ type Timer = new (
 /** Changes a module of the library right after it was loaded. */
 export function traceModule(guest: Guest, id: string, exports: object): void {
   if (!isTraced(guest)) return;
-  if (id === 'internal/timers') noteTimers(guest, exports as { Timeout: Timer });
-  if (id === sourceOf('_http_server'))
+  if (id === privateIds.timers) noteTimers(guest, exports as { Timeout: Timer });
+  if (id === privateIds.httpServer)
     traceRequests(guest, (exports as { Server: { prototype: Server } }).Server.prototype);
-  if (id === sourceOf('_http_client')) {
+  if (id === privateIds.httpClient) {
     const module = exports as { ClientRequest: Class };
     const { ClientRequest } = module;
     const traced: Class = new Proxy(ClientRequest, {

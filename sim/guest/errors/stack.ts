@@ -42,7 +42,7 @@ interface Frame {
 /** Removes the frames of Node and of this package. */
 function framesOfProgram(sites: readonly NodeJS.CallSite[]): Frame[] {
   const frames = sites.map(realSite);
-  // The kernel enters a program through `workAs`, so the frames after it are the world's. A stack of ten
+  // The kernel enters a program through `runAs`, so the frames after it are the world's. A stack of ten
   // frames may not reach that far.
   const enteredAt = frames.findIndex(
     (frame) => frame.getFunctionName() === runAs.name && isOwnCode(frame.getFileName() ?? ''),

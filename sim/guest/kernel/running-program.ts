@@ -69,7 +69,7 @@ export class RunningProgram implements ChildGuest {
   /** Invariant: these two exist before any code of the program runs. */
   globals!: Globals;
   #modules!: Modules;
-  /** Null until the first module has begun to run. */
+  /** Set when the first module has begun to run. Until then it is null, or that of the boot before. */
   main: Module | null = null;
   /** Whether `main` still awaits something at its top level. */
   #isAwaiting = false;

@@ -1,5 +1,6 @@
 /** Applies the verdicts to the exports of a module. */
 import { createRequire } from 'node:module';
+import { privateIds } from '../engine/private-modules.ts';
 import { unsupported } from '../errors/errors.ts';
 import type { SeenNode } from '../program/seen-node.ts';
 import { isVisible, verdictOf, verdictsOf } from './verdicts.ts';
@@ -45,8 +46,8 @@ export function admitShared(module: string, exports: object, seen: SeenNode): ob
 /** As `admit`, for a module that the program's instance of Node's library has just loaded. */
 export function admitLoaded(id: string, exports: object, seen: SeenNode): void {
   // `fs.promises` and `dns.promises` come from private modules.
-  if (id === 'internal/fs/promises') admit('fs/promises', (exports as { exports: object }).exports, seen);
-  else if (id === 'internal/dns/promises') admit('dns/promises', exports, seen);
+  if (id === privateIds.fsPromises) admit('fs/promises', (exports as { exports: object }).exports, seen);
+  else if (id === privateIds.dnsPromises) admit('dns/promises', exports, seen);
   else if (!/^(_|internal\/)/.test(id)) admit(id, exports, seen);
 }
 

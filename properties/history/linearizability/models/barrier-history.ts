@@ -2,8 +2,8 @@
  * Prepares a history of barriers, so that the model can judge each tree by itself. An arrival becomes two
  * operations. The end of a session becomes one operation for each tree that it affects.
  */
-import { addAt, countAt, madeAt } from '../../../map-entries.ts';
 import { countWhile } from '../../../count-while.ts';
+import { addAt, countAt, madeAt } from '../../../map-entries.ts';
 import type { Operation, Waited } from '../../history.ts';
 import type { BarrierTerms } from './barrier-tree.ts';
 
@@ -76,7 +76,7 @@ interface Raw extends Partial<Waited>, Partial<BarrierTerms> {
 const renewsNothing = new Set(['SESSION_NOT_OPEN', 'STALE_REQUEST', 'SESSION_WINDOW_FULL']);
 
 /** Ids of session ends that the history does not contain. Clients never use such ids. */
-const firstUntoldId = -2_000_000_000;
+const firstUnreportedId = -2_000_000_000;
 
 /** Facts about the end of a session. */
 interface Ends {
@@ -198,7 +198,7 @@ export function prepareBarriers(
       for (const o of strangers) {
         const { barrier, participant } = o.op as { barrier: string; participant: string };
         const from = positionAt(o.invokedAt, (o.invokedUs ?? -Infinity) + sessionTtlUs);
-        made.push(unreportedEnd(firstUntoldId - o.id, { ...endIn(tree, 0), barrier, participant }, from));
+        made.push(unreportedEnd(firstUnreportedId - o.id, { ...endIn(tree, 0), barrier, participant }, from));
       }
     }
     return made;
@@ -220,7 +220,7 @@ export function prepareBarriers(
     const wasClosed = recorded === undefined ? mayClose : rawOf(recorded)!.reason === 'closed';
     const us = wasClosed ? alive.us : alive.us + sessionTtlUs;
     const from = wasClosed ? alive.at : positionAt(alive.at, us);
-    if (recorded === undefined) return unreportedEnd(firstUntoldId - session, op, from);
+    if (recorded === undefined) return unreportedEnd(firstUnreportedId - session, op, from);
     // The session cannot have ended before this. If it did, the history is not linearizable.
     if (from > recorded.completedAt)
       return { ...unreportedEnd(recorded.id, op, from), place: recorded.place };

@@ -1,5 +1,6 @@
 /** A child process that runs a program of Node. */
 import { builtinModules } from 'node:module';
+import { setUpChild, setUpClusterWorker } from '../../engine/private-modules.ts';
 import { filesOf } from '../../load/program-files.ts';
 import type { ChildGuest, Guest } from '../../program/guest.ts';
 import { processOf } from '../../program/process-table.ts';
@@ -69,7 +70,7 @@ export class NodeProcess extends Child {
     openChannel(guest, process.env);
     if (!('NODE_UNIQUE_ID' in env)) return;
     this.clusterWorker = guest;
-    (guest.builtin('cluster') as { _setupWorker(): void })._setupWorker();
+    setUpClusterWorker(guest);
     delete process.env['NODE_UNIQUE_ID'];
   }
 }
@@ -79,10 +80,7 @@ function openChannel(guest: Guest, env: NodeJS.ProcessEnv): void {
   const { NODE_CHANNEL_FD: fd, NODE_CHANNEL_SERIALIZATION_MODE: mode = 'json' } = { ...env };
   delete env['NODE_CHANNEL_FD'];
   delete env['NODE_CHANNEL_SERIALIZATION_MODE'];
-  (guest.library('child_process') as { _forkChild(fd: number, mode: string): void })._forkChild(
-    Number(fd),
-    mode,
-  );
+  setUpChild(guest, Number(fd), mode);
 }
 
 /** The code for `node -e`. It may use Node's modules without loading them. */

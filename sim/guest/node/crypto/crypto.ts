@@ -5,8 +5,8 @@
 import real from 'node:crypto';
 import { promisify } from 'node:util';
 import { validators } from '../../engine/node-errors.ts';
+import { cryptoModule } from '../../engine/private-modules.ts';
 import type { Guest } from '../../program/guest.ts';
-import type { Call } from '../../program/intercept.ts';
 import { classLike, makeExchanges } from './key-exchange.ts';
 import type { Pair } from './key-pairs.ts';
 import { makePair, makePrime, makeSecret } from './key-pairs.ts';
@@ -72,7 +72,7 @@ export function makeCrypto(guest: Guest): object {
   const node =
     (name: string, module = 'random') =>
     (...args: unknown[]): unknown =>
-      (guest.library(`internal/crypto/${module}`) as Record<string, Call>)[name]!(...args);
+      cryptoModule(guest, module)[name]!(...args);
   const randomBytes = node('randomBytes');
   const randomUUID = (options?: unknown): unknown => {
     const isPlain =

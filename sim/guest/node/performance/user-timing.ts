@@ -2,6 +2,7 @@
  * Marks, measures and their observers, from the program's instance of Node's library. They are loaded on
  * first use, because most programs only read `performance.now()`.
  */
+import { performanceModule } from '../../engine/private-modules.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Call } from '../../program/intercept.ts';
 import { perBoot } from '../../program/per-boot.ts';
@@ -27,15 +28,14 @@ export const classNames = [
 export const userTimingOf = perBoot(makeUserTiming);
 
 function makeUserTiming(guest: Guest): UserTiming {
-  const require = (id: string): object => guest.library(id);
   const all = Object.assign(
     {},
-    ...['performance_entry', 'observe', 'usertiming'].map((name) => require(`internal/perf/${name}`)),
+    ...['performance_entry', 'observe', 'usertiming'].map((name) => performanceModule(guest, name)),
   ) as Omit<UserTiming, 'classes' | 'nodeTiming' | 'timerify'> & UserTiming['classes'];
   return {
     ...all,
-    timerify: require('internal/perf/timerify') as Call,
-    nodeTiming: require('internal/perf/nodetiming'),
+    timerify: performanceModule(guest, 'timerify') as Call,
+    nodeTiming: performanceModule(guest, 'nodetiming'),
     classes: Object.fromEntries(classNames.map((name) => [name, all[name]!])),
   } as unknown as UserTiming;
 }

@@ -4,6 +4,7 @@ import real from 'node:process';
 import type { Writable } from 'node:stream';
 import { Readable } from 'node:stream';
 import { parseEnv } from 'node:util';
+import { httpParserOf } from '../../engine/private-modules.ts';
 import { nodeError, unsupported } from '../../errors/errors.ts';
 import { admit } from '../../names/exports.ts';
 import { isBuiltin } from '../../names/is-builtin.ts';
@@ -188,6 +189,6 @@ function bindingOf(guest: Guest, name: string): object | null {
   const of = (module: string): object => (guest.builtin(module) as { constants: object }).constants;
   if (name === 'constants') return { os: of('os'), fs: of('fs'), crypto: of('crypto'), zlib: of('zlib') };
   if (name !== 'http_parser') return null;
-  const { methods, HTTPParser } = guest.library('_http_common') as { methods: string[]; HTTPParser: unknown };
+  const { methods, HTTPParser } = httpParserOf(guest);
   return { methods: [...methods], HTTPParser };
 }

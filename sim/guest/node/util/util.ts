@@ -2,6 +2,7 @@
  * `node:util`. Most of it is pure; the rest uses the program's timers, clock, environment, stack and signals.
  */
 import real from 'node:util';
+import { utilFunction } from '../../engine/private-modules.ts';
 import { callSites } from '../../errors/stack.ts';
 import { KILLED } from '../../linux/numbers.ts';
 import { copyOf } from '../../names/exports.ts';
@@ -14,7 +15,7 @@ export function makeUtil(guest: Guest): object {
   const withTimers =
     (name: string) =>
     (...args: unknown[]): unknown =>
-      (guest.library(`internal/util/${name}`) as (typeof nodes)[string])(...args);
+      utilFunction(guest, name)(...args);
   const debuglog = makeDebuglog(() => guest.globals['process'] as NodeJS.Process);
   const simulated = {
     debuglog,

@@ -5,6 +5,7 @@
 import type { Duplex } from 'node:stream';
 import type { ZlibOptions } from 'node:zlib';
 import real from 'node:zlib';
+import { handleOf } from '../../engine/private-parts.ts';
 import { currentGuest } from '../../program/current.ts';
 import type { Holder } from '../../program/intercept.ts';
 import { intercept } from '../../program/intercept.ts';
@@ -34,7 +35,7 @@ export function interceptZlib(): void {
   for (const kind of kinds) {
     const stream = (real as unknown as Record<string, (() => Duplex) | undefined>)[`create${kind}`]?.();
     if (stream === undefined) continue;
-    interceptHandle(Object.getPrototypeOf((stream as unknown as { _handle: object })._handle) as Handle);
+    interceptHandle(Object.getPrototypeOf(handleOf(stream)) as Handle);
     stream.destroy();
   }
   for (const name of ofBuffers) intercept(real as unknown as Holder, name, (_, whole) => asStream(whole));

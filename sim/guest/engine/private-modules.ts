@@ -1,0 +1,53 @@
+/** Private modules and members of a guest's own instance of Node's library. */
+import type { Guest } from '../program/guest.ts';
+import type { Call } from '../program/intercept.ts';
+import { sourceOf } from './own-modules.ts';
+
+/** The ids of private modules that other folders replace, or change after they have loaded. */
+export const privateIds = {
+  blob: 'internal/blob',
+  dnsPromises: 'internal/dns/promises',
+  fsPromises: 'internal/fs/promises',
+  options: 'internal/options',
+  timers: 'internal/timers',
+  url: 'internal/url',
+  util: 'internal/util',
+  get httpClient(): string {
+    return sourceOf('_http_client');
+  },
+  get httpServer(): string {
+    return sourceOf('_http_server');
+  },
+} as const;
+
+export function clusterModule(guest: Guest, isWorker: boolean): object {
+  return guest.library(`internal/cluster/${isWorker ? 'child' : 'primary'}`);
+}
+
+/** The exports of one of the modules behind `node:crypto`: `random`, `scrypt` … */
+export function cryptoModule(guest: Guest, name: string): Record<string, Call> {
+  return guest.library(`internal/crypto/${name}`) as Record<string, Call>;
+}
+
+/** The exports of one of the modules behind `node:perf_hooks`: `observe`, `timerify` … */
+export function performanceModule(guest: Guest, name: string): object {
+  return guest.library(`internal/perf/${name}`);
+}
+
+/** A function of `node:util` that has a module of its own: `debounce`, `throttle`. */
+export function utilFunction(guest: Guest, name: string): Call {
+  return guest.library(`internal/util/${name}`) as Call;
+}
+
+export function httpParserOf(guest: Guest): { readonly methods: string[]; readonly HTTPParser: unknown } {
+  return guest.library('_http_common') as ReturnType<typeof httpParserOf>;
+}
+
+/** Connects a child process with its parent, as Node does at its start. */
+export function setUpChild(guest: Guest, fd: number, mode: string): void {
+  (guest.library('child_process') as { _forkChild(fd: number, mode: string): void })._forkChild(fd, mode);
+}
+
+export function setUpClusterWorker(guest: Guest): void {
+  (guest.builtin('cluster') as { _setupWorker(): void })._setupWorker();
+}
