@@ -1,5 +1,5 @@
 /** Private modules and members of a guest's own instance of Node's library. */
-import type { Guest } from '../program/guest.ts';
+import type { Guest, Library } from '../program/guest.ts';
 import type { Call } from '../program/intercept.ts';
 import { sourceOf } from './own-modules.ts';
 
@@ -25,8 +25,8 @@ export function clusterModule(guest: Guest, isWorker: boolean): object {
 }
 
 /** The exports of one of the modules behind `node:crypto`: `random`, `scrypt` … */
-export function cryptoModule(guest: Guest, name: string): Record<string, Call> {
-  return guest.library(`internal/crypto/${name}`) as Record<string, Call>;
+export function cryptoModule(library: Library, name: string): Record<string, Call> {
+  return library(`internal/crypto/${name}`) as Record<string, Call>;
 }
 
 /** The exports of one of the modules behind `node:perf_hooks`: `observe`, `timerify` … */

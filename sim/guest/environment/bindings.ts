@@ -22,17 +22,17 @@ import { makeTimerBinding } from '../node/timers/timers.ts';
 import { makeJsStream } from '../node/tls/js-stream.ts';
 import { makeSecureContext } from '../node/tls/secure-context.ts';
 import { makeTlsWrap } from '../node/tls/tls.ts';
-import type { Guest } from '../program/guest.ts';
+import type { Guest, Library } from '../program/guest.ts';
 
 type Find = (name: string) => Binding;
 
-export function bindingsOf(guest: Guest, bind: Find, real: Find): SimulatedBindings {
+export function bindingsOf(guest: Guest, library: Library, bind: Find, real: Find): SimulatedBindings {
   const stream_wrap = { streamBaseState: new Int32Array(8) };
   const around = surroundingsOf(guest, stream_wrap.streamBaseState);
   let files: FileBindings | undefined;
   const filesOf = (): FileBindings => (files ??= makeFileBindings(guest, around, real('fs')));
   return {
-    timers: () => makeTimerBinding(guest, () => guest.library(privateIds.timers) as InnerTimers),
+    timers: () => makeTimerBinding(guest, () => library(privateIds.timers) as InnerTimers),
     performance: () => makePerformance(guest, real('performance')),
     stream_wrap: () => stream_wrap,
     cares_wrap: () => ({ ...makeNameQueries(around), ...lookupHints }),

@@ -15,7 +15,7 @@ import { withoutFetch } from '../node/fetch/channels.ts';
 import { lazyProperties, makeBlobOf, processFor } from '../node/fs/library.ts';
 import type { InnerTimers } from '../node/timers/timers.ts';
 import { numberTimers } from '../node/timers/timers.ts';
-import type { Guest } from '../program/guest.ts';
+import type { Guest, Library } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import { isClusterWorker } from '../program/process-table.ts';
 import { seenBy } from '../program/seen-node.ts';
@@ -24,26 +24,29 @@ import { putRewritten } from './rewritten.ts';
 import { traceModule } from './traced.ts';
 
 /** The `require` of the instance. */
-export const libraryOf = perBoot((guest) => {
+export const libraryOf = perBoot((guest): Library => {
   let files: object | undefined;
-  return instantiateLibrary({
-    bindings: (bind, real) => bindingsOf(guest, bind, real),
-    replaced: replacedIn(guest),
+  // Not `guest.library`: a callback of this boot may run after a restart, and must not reach the next one.
+  const library: Library = (id) => require(id) as object;
+  const require = instantiateLibrary({
+    bindings: (bind, real) => bindingsOf(guest, library, bind, real),
+    replaced: replacedIn(guest, library),
     wallMs: () => guest.wallMs(),
     processIn(id) {
       if (isForFiles(id)) return (files ??= processFor(guest));
       return isForProcesses(id) ? guest.globals['process'] : processOnLinux;
     },
     onLoaded(id, exports) {
-      if (id === 'timers') numberTimers(guest.library(privateIds.timers) as InnerTimers);
+      if (id === 'timers') numberTimers(library(privateIds.timers) as InnerTimers);
       putRewritten(guest, id, exports);
       admitLoaded(id, exports, seenBy(guest));
       traceModule(guest, id, exports);
     },
   });
+  return library;
 });
 
-function replacedIn(guest: Guest): LibraryParts['replaced'] {
+function replacedIn(guest: Guest, library: Library): LibraryParts['replaced'] {
   return {
     // A program has no file descriptors of the thread. `Connected.open` knows those that it got from its
     // parent.
@@ -51,7 +54,7 @@ function replacedIn(guest: Guest): LibraryParts['replaced'] {
       Object.create(ofThread(), {
         ...utilOnLinux,
         guessHandleType: { value: () => 'PIPE' },
-        defineLazyProperties: { value: lazyProperties((id) => guest.library(id)) },
+        defineLazyProperties: { value: lazyProperties(library) },
       }) as object,
     // Node's own module reads the command line and the environment of the thread.
     [privateIds.options]: (ofThread) => ({
@@ -63,7 +66,7 @@ function replacedIn(guest: Guest): LibraryParts['replaced'] {
     [privateIds.url]: urlOnLinux,
     [privateIds.blob]: (ofThread) => ({
       ...ofThread(),
-      createBlobFromFilePath: makeBlobOf(() => guest.library('fs') as typeof Fs),
+      createBlobFromFilePath: makeBlobOf(() => library('fs') as typeof Fs),
     }),
     // `net` and `dgram` ask for it. The whole module would slow down the start of every server.
     cluster: () => (isClusterWorker(guest) ? guest.builtin('cluster') : { isPrimary: true, isWorker: false }),

@@ -59,3 +59,23 @@ test('a program that an error ends still cleans up, and ends because of the erro
   expect(lines).toEqual(['Uncaught Error: a mistake', 'cleaned up, 1']);
   expect(String(error)).toBe('Error: a mistake');
 });
+
+test('timers that a program sets after its exit do not disturb those of the restarted program', async () => {
+  const text = `
+    import fs from 'node:fs';
+    if (fs.existsSync('/tmp/ended')) {
+      setTimeout(() => console.log(Math.round(performance.now() / 100)), 1_000);
+      setTimeout(() => setImmediate(() => console.log('immediate')), 2_000);
+    } else {
+      fs.writeFileSync('/tmp/ended', '');
+      try {
+        process.exit(1);
+      } finally {
+        setImmediate(() => {});
+        setTimeout(() => {}, 500);
+      }
+    }`;
+  const { lines, exits } = await runProgram(text, { restartMs: 100, durationMs: 3_000 });
+  expect(lines).toEqual(['10', 'immediate']);
+  expect(exits.map(({ code }) => code)).toEqual([1, 0]);
+});

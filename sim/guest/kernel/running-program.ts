@@ -31,7 +31,7 @@ import { completeModuleClass } from '../node/module/module.ts';
 import { handleUncaught } from '../node/process/uncaught.ts';
 import { ActiveResources } from '../program/active-resources.ts';
 import { runAs } from '../program/current.ts';
-import type { ChildGuest, Globals, Guest, NodeModules } from '../program/guest.ts';
+import type { ChildGuest, Globals, Guest, Library, NodeModules } from '../program/guest.ts';
 import type { ProgramEnd } from '../program/life.ts';
 import type { Machine } from '../program/machine.ts';
 import type { ProgramFailure } from '../program/program-failure.ts';
@@ -197,8 +197,8 @@ export class RunningProgram implements ChildGuest {
   builtin(name: string): unknown {
     return this.#modules.builtin(name);
   }
-  library(id: string): object {
-    return libraryOf(this)(id) as object;
+  get library(): Library {
+    return libraryOf(this);
   }
   requireOf(file: string): (specifier: string) => unknown {
     return this.#modules.requireOf(file);

@@ -27,8 +27,8 @@ export interface Guest {
   /** A module of Node, as this program imports it. @param name without `node:` */
   builtin<Name extends keyof NodeModules>(name: Name): NodeModules[Name];
   builtin(name: string): unknown;
-  /** A module of the program's own instance of Node's library, also a private one: `internal/timers`. */
-  library(id: string): object;
+  /** The `require` of this boot's own instance of Node's library. It also finds private modules. */
+  readonly library: Library;
   /** `require` for a file that the program names itself. */
   requireOf(file: string): (specifier: string) => unknown;
   /** Whether the current callback has loaded modules. */
@@ -105,6 +105,8 @@ export interface ChildGuest extends Guest {
    */
   turnAhead(atUs: number, mayGoOn: () => boolean): void;
 }
+
+export type Library = (id: string) => object;
 
 export interface NodeModules {
   readonly fs: typeof Fs;

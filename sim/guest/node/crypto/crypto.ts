@@ -66,13 +66,14 @@ export function makeCrypto(guest: Guest): object {
       const notify: Callback = (error, value) => void (callback as Callback)(error ?? undefined, value);
       return later(us, compute)(...args.slice(0, -1), notify);
     };
+  const { library } = guest;
   /**
    * A function of Node's library. Its module is loaded on first use, because most programs need none of them.
    */
   const node =
     (name: string, module = 'random') =>
     (...args: unknown[]): unknown =>
-      cryptoModule(guest, module)[name]!(...args);
+      cryptoModule(library, module)[name]!(...args);
   const randomBytes = node('randomBytes');
   const randomUUID = (options?: unknown): unknown => {
     const isPlain =
