@@ -4,7 +4,7 @@ import { compiledSources } from './build/compiled-sources.ts';
 
 /** Tests that change their process: its working directory, its standard output, or the library of Node. */
 const changeProcess = [
-  'scenarios/{documents,services/correct,testing}/**/*.test.ts',
+  'scenarios/{documents,testing}/**/*.test.ts',
   'scenarios/cli/check.test.ts',
   // It finds what is left in its process.
   'scenarios/runtimes/leak-detector.test.ts',

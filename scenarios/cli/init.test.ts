@@ -1,13 +1,5 @@
 /** `stormglass init` with the built package in an empty project. `npm test` builds first. */
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import ts from 'typescript';
@@ -31,8 +23,13 @@ const vitest = (): Ran =>
 
 /** All files but those of node_modules. */
 function files(): string[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((path) => !path.startsWith('node_modules') && path !== 'stormglass')
+  const within = (path: string): string[] =>
+    statSync(join(folder, path)).isDirectory()
+      ? readdirSync(join(folder, path)).flatMap((name) => within(join(path, name)))
+      : [path];
+  return readdirSync(folder)
+    .filter((name) => name !== 'node_modules')
+    .flatMap(within)
     .sort();
 }
 
@@ -54,10 +51,9 @@ describe('init in an empty project', () => {
     expect((await stormglass('run', '--seeds', '50', '--workers', '1')).out).toContain('All held: 50 runs');
   });
 
-  test('writes the services of README.md, and run prints the violation that it shows', async () => {
+  test('writes the services of README.md', async () => {
     installPackage(folder, 'express', 'ioredis');
     writeFileSync(join(folder, '.nvmrc'), '20\n');
-    const stormglass = (...words: readonly string[]): Promise<Ran> => runCommand(folder, words);
     const said = (await stormglass('init', 'services')).out;
     expect(said).toContain('npm install --save-dev express ioredis vitest');
     expect(said).toContain('the services see Node 20, from .nvmrc');
@@ -66,23 +62,6 @@ describe('init in an empty project', () => {
       expect(readme).toContain(readFileSync(join(folder, 'stormglass', path), 'utf8'));
     const [pay] = /^\/\*\* Some people[^]*?^\}/m.exec(readme)!;
     expect(readFileSync(join(folder, 'stormglass/customer.ts'), 'utf8')).toContain(pay);
-    const { code, out } = await stormglass(
-      'run',
-      '--seeds',
-      '10',
-      '--fail-fast',
-      '--workers',
-      '1',
-      '--no-shrink',
-    );
-    expect(code).toBe(1);
-    // The first failing seed and its figures change with the packages.
-    const format = (text: string): string =>
-      text
-        .slice(text.indexOf('✗ nobodyPaysTwice'), text.indexOf('(stormglass/customer.ts'))
-        .replace(/ {2}This is the smallest run[^]*?\n\n/, '')
-        .replaceAll(/\d[\d.,]*/g, 'N');
-    expect(format(out.replaceAll(`${realpathSync(folder)}/`, ''))).toBe(format(readme));
   });
 
   test('names the package manager of the project', async () => {

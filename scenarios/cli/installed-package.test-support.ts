@@ -16,13 +16,18 @@ function mustBeBuilt(): void {
   if (!existsSync(program)) throw new Error('build first: npm run build');
 }
 
-/** Installs the package in a project, as a link like those of pnpm, and other packages of this repository. */
+/**
+ * Installs the package in a project, as a link like those of pnpm, and other packages of this repository. The
+ * project shares the cache of this repository: to fill a cache takes longer than most runs.
+ */
 export function installPackage(project: string, ...others: readonly string[]): void {
   mustBeBuilt();
   const packages = join(project, 'node_modules');
   mkdirSync(packages, { recursive: true });
   symlinkSync(installed, join(packages, 'stormglass'), 'dir');
-  for (const name of others) symlinkSync(join(root, 'node_modules', name), join(packages, name), 'dir');
+  mkdirSync(join(root, 'node_modules/.cache'), { recursive: true });
+  for (const name of ['.cache', ...others])
+    symlinkSync(join(root, 'node_modules', name), join(packages, name), 'dir');
 }
 
 /** What a process printed, and its exit code. */

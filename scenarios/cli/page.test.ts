@@ -174,7 +174,7 @@ describe('run --reporter html', () => {
   });
 
   test('an event that never ends is stopped, and leaves a repro and a page that replay', async () => {
-    const limit = ['--event-limit', '1s'];
+    const limit = ['--event-limit', '400ms'];
     const words = ['run', '--scenario', 'own/endless.mjs', '--seeds', '1', '--reporter', 'terminal,html'];
     const { code, out, err } = await stormglass(...words, '--no-what-if', '--out', 'endless', ...limit);
     expect(err).toBe('');
@@ -191,7 +191,7 @@ describe('run --reporter html', () => {
     const [name] = list('endless/runs');
     expect(name).toMatch(/^own-endless-1-process-alive-[0-9a-f]{6}\.html$/);
     const page = `endless/runs/${name!}`;
-    expect(read(page)).toContain('did not end within 1 s of processor time');
+    expect(read(page)).toContain('did not end within 0.4 s of processor time');
     expect(readPageRepro(readFileSync(at(page)))).toEqual({ repro });
     const again = await stormglass('replay', page, ...limit);
     expect(again.out).toContain('Same run: it reached an event that never ends');

@@ -36,11 +36,14 @@ afterAll(() => {
 });
 
 describe('a smaller repro', () => {
+  beforeAll(async () => {
+    expect((await stormglass('shrink', whole, '--out', 'shrunk')).code).toBe(1);
+  });
+
   test('is the same each time, also at the end of a run with several workers', async () => {
-    expect((await stormglass('shrink', whole, '--out', 'once')).code).toBe(1);
     await stormglass('shrink', whole, '--out', 'again');
     const name = `tickets-${failingSeed}.shrunk.json`;
-    expect(read(`again/${name}`)).toBe(read(`once/${name}`));
+    expect(read(`again/${name}`)).toBe(read(`shrunk/${name}`));
     const run = ['run', '--scenario', 'twice.mjs', '--seeds', '4', '--shrink'];
     const [one, two] = await Promise.all(
       ['1', '2'].map(async (workers) => {
@@ -52,7 +55,6 @@ describe('a smaller repro', () => {
   });
 
   test('is not written again if nothing more can be removed', async () => {
-    await stormglass('shrink', whole, '--out', 'shrunk');
     const name = `shrunk/tickets-${failingSeed}.shrunk.json`;
     const { code, out } = await stormglass('shrink', name, '--out', 'shrunk');
     expect(code).toBe(1);
@@ -78,7 +80,7 @@ describe('a smaller repro', () => {
       '--seed',
       '2',
       '--event-limit',
-      '1s',
+      '500ms',
       '--no-shrink',
       '--out',
       'spins',

@@ -1,4 +1,12 @@
-import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -8,6 +16,8 @@ let folder = '';
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'stormglass-unsupported-'));
   installPackage(folder);
+  // The cache holds the results of the self-test, so each test needs its own.
+  unlinkSync(join(folder, 'node_modules/.cache'));
   writeFileSync(
     join(folder, 'a.scenario.mjs'),
     `import { scenario, services } from 'stormglass';

@@ -1,4 +1,4 @@
-/** The examples of services that start PostgreSQL, shrink a run, or try a fix with many seeds. */
+/** The examples of services that take long: PostgreSQL, a failover, shrinking, `--print`, and many seeds. */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -12,6 +12,7 @@ const project = projectOf(
     'recipes/lost-update',
     'recipes/killed-worker',
     'guides/shrink',
+    'guides/replay-and-debug',
   ],
   ['express', 'ioredis', 'pg', '@electric-sql', '@grpc'],
 );
@@ -20,6 +21,17 @@ test('the backend loses an update in PostgreSQL, and holds if the database does 
   await project.expectAsShown('run --scenario points.ts --seed 1 --no-shrink', 1);
   project.fix('src/server.ts', /const \{ rows \}[^]*\[id, points\]\);/);
   await project.expectToHold('points.ts', 10);
+});
+
+test('the failover fails as its page shows', () =>
+  project.expectAsShown('run --scenario failover.ts --seed 5 --no-shrink', 1));
+
+test('the replay of the wallet shows its variables', async () => {
+  await project.run('run --scenario wallet-scenario.ts --seed 2 --no-shrink');
+  await project.expectAsShown(
+    "replay stormglass-out/wallet-2.json --print 'wallet.ts:9 [amount, balance]'",
+    1,
+  );
 });
 
 test('shrink writes the test that the guide shows', async () => {
@@ -39,7 +51,7 @@ test('a killed child process pays twice, and the job that checks first holds', a
   await project.expectToHold('payouts-scenario.ts', 5);
 });
 
-// It comes last, because the test of shrinking needs the mistake.
+// It comes last, because the other tests need the mistakes.
 test.each(examples)('with the fix of $file, twenty seeds hold', async ({ scenario, file, mistake }) => {
   project.fix(file, mistake);
   await project.expectToHold(scenario, 20);

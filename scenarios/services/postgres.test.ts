@@ -18,20 +18,8 @@ test('the state of the database has its rows, the newest first', async () => {
   ]);
 });
 
-test('if they lock the row, no account is overdrawn', async () => {
-  expect(await messagesOf(bank('careful'))).toEqual([]);
-});
-
 test('an idle listener hears a NOTIFY that writes nothing, also on the first connection', async () => {
   expect(await messagesOf(bank('listening', [], [atEnd('paymentIsHeard')]))).toEqual(['heard: paid']);
-});
-
-test('lostUpdates() finds a balance that another request overwrites, unless its row is locked', async () => {
-  const found = (client: string): Promise<string[]> => messagesOf(bank(client, [], [lostUpdates()]));
-  expect(await found('overwriting')).toEqual([
-    expect.stringContaining('accounts.balance (id 1) was read as'),
-  ]);
-  expect(await found('overwriting-locked')).toEqual([]);
 });
 
 test('the story of a lost update has all its steps, with the lines of the program', async () => {

@@ -13,6 +13,7 @@ import type { PlainOp, PlainValue } from './weak-history.test-support.ts';
 import { plainRegister, events, weakHistory } from './weak-history.test-support.ts';
 import type { SmallQueueOp } from '../linearizability/small-queue.test-support.ts';
 import { smallQueue } from '../linearizability/small-queue.test-support.ts';
+import { sweep } from '../sweep.test-support.ts';
 
 /** More versions than any of these histories needs. */
 const oneRegister = concreteRegister(24);
@@ -65,9 +66,9 @@ function compare<S>(
 let cycles = 0;
 
 describe('sequential consistency', () => {
-  test('agrees with brute force on 3,000 small histories of two or three registers', () => {
+  test('agrees with brute force on small histories of two or three registers', () => {
     cycles = 0;
-    const wrong = compare(3_000, plainSystem, plainRegister as AnyModel, (draws) =>
+    const wrong = compare(sweep(3_000), plainSystem, plainRegister as AnyModel, (draws) =>
       weakHistory(draws, {
         operations: 6 + draws.below(6),
         sessions: 2 + draws.below(2),
@@ -77,13 +78,13 @@ describe('sequential consistency', () => {
         cas: draws.chance(30),
       }),
     );
-    expect(wrong / 3_000).toBeGreaterThan(0.3);
-    expect(wrong / 3_000).toBeLessThan(0.7);
-    expect(cycles).toBeGreaterThan(300);
+    expect(wrong / sweep(3_000)).toBeGreaterThan(0.3);
+    expect(wrong / sweep(3_000)).toBeLessThan(0.7);
+    expect(cycles).toBeGreaterThan(sweep(3_000) / 10);
   });
 
-  test('agrees with brute force on 2,000 histories with repeated values', () => {
-    const wrong = compare(2_000, plainSystem, plainRegister as AnyModel, (draws) =>
+  test('agrees with brute force on histories with repeated values', () => {
+    const wrong = compare(sweep(2_000), plainSystem, plainRegister as AnyModel, (draws) =>
       weakHistory(draws, {
         operations: 6 + draws.below(6),
         sessions: 2 + draws.below(2),
@@ -93,12 +94,12 @@ describe('sequential consistency', () => {
         values: 3,
       }),
     );
-    expect(wrong / 2_000).toBeGreaterThan(0.3);
-    expect(wrong / 2_000).toBeLessThan(0.7);
+    expect(wrong / sweep(2_000)).toBeGreaterThan(0.3);
+    expect(wrong / sweep(2_000)).toBeLessThan(0.7);
   });
 
-  test('agrees with brute force on 2,000 histories where most processes have one operation', () => {
-    const wrong = compare(2_000, plainSystem, plainRegister as AnyModel, (draws) =>
+  test('agrees with brute force on histories where most processes have one operation', () => {
+    const wrong = compare(sweep(2_000), plainSystem, plainRegister as AnyModel, (draws) =>
       weakHistory(draws, {
         operations: 6 + draws.below(6),
         sessions: 2,
@@ -108,8 +109,8 @@ describe('sequential consistency', () => {
         cas: draws.chance(20),
       }).map((o) => (draws.chance(55) ? { ...o, process: 100 + o.id } : o)),
     );
-    expect(wrong / 2_000).toBeGreaterThan(0.2);
-    expect(wrong / 2_000).toBeLessThan(0.7);
+    expect(wrong / sweep(2_000)).toBeGreaterThan(0.2);
+    expect(wrong / sweep(2_000)).toBeLessThan(0.7);
   });
 
   test('needs no search if every operation has its own process: 20,000 on one register', () => {
@@ -137,14 +138,14 @@ describe('sequential consistency', () => {
     ['a queue', smallQueue as AnyModel],
     // Its answers show what an enqueue left, but no enqueue ends what stood there.
     ['the queue that comes with the package', builtInQueue as AnyModel],
-  ])('agrees with brute force on 2,000 of %s', (_, model) => {
-    const wrong = compare(2_000, queueSystem, model, (draws) => drawQueue(draws));
-    expect(wrong / 2_000).toBeGreaterThan(0.3);
-    expect(wrong / 2_000).toBeLessThan(0.7);
+  ])('agrees with brute force on %s', (_, model) => {
+    const wrong = compare(sweep(2_000), queueSystem, model, (draws) => drawQueue(draws));
+    expect(wrong / sweep(2_000)).toBeGreaterThan(0.3);
+    expect(wrong / sweep(2_000)).toBeLessThan(0.7);
   });
 
-  test('agrees with brute force on 700 histories of registers with versions in the answers', () => {
-    const wrong = compare(700, versionedSystem, register as AnyModel, (draws) => {
+  test('agrees with brute force on histories of registers with versions in the answers', () => {
+    const wrong = compare(sweep(700), versionedSystem, register as AnyModel, (draws) => {
       const shape = {
         operations: 5 + draws.below(5),
         processes: 3,
@@ -155,8 +156,8 @@ describe('sequential consistency', () => {
       const history = rightHistory(draws, shape);
       return draws.chance(80) ? mutated(draws, history) : history;
     });
-    expect(wrong / 700).toBeGreaterThan(0.3);
-    expect(wrong / 700).toBeLessThan(0.7);
+    expect(wrong / sweep(700)).toBeGreaterThan(0.3);
+    expect(wrong / sweep(700)).toBeLessThan(0.7);
   });
 
   test('holds for 300 linearizable histories of registers with versions, with places or without', () => {

@@ -10,6 +10,7 @@ import type { Guarantee, SessionGuarantees } from './session-guarantees.ts';
 import { checkSessionGuarantees } from './session-guarantees.ts';
 import type { PlainOp, PlainValue } from './weak-history.test-support.ts';
 import { plainRegister, events, weakHistory } from './weak-history.test-support.ts';
+import { sweep } from '../sweep.test-support.ts';
 
 const four: readonly Guarantee[] = [
   'readYourWrites',
@@ -423,19 +424,19 @@ function drawPlain(draws: Draws): readonly Operation<PlainOp, PlainValue>[] {
 }
 
 describe('the results match the definitions', () => {
-  test('on 4,000 small histories', () => {
-    const violated = compare(4_000, (draws) => {
+  test('on small histories', () => {
+    const violated = compare(sweep(4_000), (draws) => {
       const history = drawPlain(draws);
       return { result: checkSessionGuarantees(plainRegister, history), seen: seenOf(history) };
     });
-    expectMixed(violated, 4_000);
+    expectMixed(violated, sweep(4_000));
   });
 
-  test('on 2,000 small histories with versions', () => {
-    const violated = compare(2_000, (draws) => {
+  test('on small histories with versions', () => {
+    const violated = compare(sweep(2_000), (draws) => {
       const { history, seen } = versioned(draws, drawPlain(draws));
       return { result: checkSessionGuarantees(register, history), seen };
     });
-    expectMixed(violated, 2_000);
+    expectMixed(violated, sweep(2_000));
   });
 });

@@ -19,6 +19,20 @@ type KnownRun = readonly [property: string, bug: string, scenario: string, seed:
 const proving = new Set(proofs.map((run) => run.join(' ')));
 const answering = new Set(wrongAnswers.map((run) => run.join(' ')));
 
+/** For `npm test`: a few properties of Raft, and one or two of each primitive. */
+const sampled = [
+  'election-safety',
+  'log-matching',
+  'configuration-order',
+  'exactly-once',
+  'lock-exclusion',
+  'lease-not-late',
+  'barrier-one-outcome',
+  'causality',
+  'linearizable-barrier',
+];
+export const sampledProofs = proofs.filter(([property]) => sampled.includes(property));
+
 /** Declares a test for each run. */
 export function testPlantedRuns(runs: readonly KnownRun[]): void {
   test.each(runs.map((run) => [run.join(' '), run] as const))(

@@ -1,4 +1,4 @@
-/** One planted bug for each property. proof.long.test.ts runs the others. */
+/** A sample of the planted bugs. proof.long.test.ts runs the others. */
 import { describe, expect, test } from 'vitest';
 import { configurationOrder } from '../../../properties/index.ts';
 import { barrierSafety, lockSafety, siblingSafety } from '../catalogue/standards.ts';
@@ -6,7 +6,7 @@ import { bugs } from './all.ts';
 import { catalogued, catchBug, withoutBug } from './catch.ts';
 import { decidingEvents } from './deciding-events.test-support.ts';
 import { others, proofs, wrongAnswers } from './known-seeds.ts';
-import { testPlantedRuns } from './proof.test-support.ts';
+import { sampledProofs, testPlantedRuns } from './proof.test-support.ts';
 
 const judged = [...lockSafety, ...barrierSafety, ...siblingSafety, configurationOrder];
 const ids = [...new Set(judged.map((property) => property.id))];
@@ -24,7 +24,7 @@ test('every planted bug is run, and every deciding event belongs to a run', () =
   expect([...runs.keys()]).toEqual(expect.arrayContaining([...decidingEvents.keys()]));
 });
 
-testPlantedRuns(proofs);
+testPlantedRuns(sampledProofs);
 
 describe('the planted bugs', () => {
   test.each(bugs.map((bug) => [bug.id, bug] as const))(

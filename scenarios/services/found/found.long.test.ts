@@ -1,7 +1,9 @@
 import { test } from 'vitest';
 import { expectDecidingStep } from './found.test-support.ts';
 
-// It runs PostgreSQL, which takes longest.
+// These two take longest.
+test('mails', () => expectDecidingStep('mails', /^worker-\d crashed before it sent XACK orders mailers …$/));
+
 test('points', () =>
   expectDecidingStep(
     'points',

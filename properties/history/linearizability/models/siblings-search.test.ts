@@ -11,6 +11,7 @@ import { anyRegister } from './any-register.ts';
 import type { Fault, SiblingHistory } from './siblings.test-support.ts';
 import { concreteSiblings, flipped, siblingHistory, strategies } from './siblings.test-support.ts';
 import { siblings } from './siblings.ts';
+import { sweep } from '../../sweep.test-support.ts';
 
 const model = siblings(strategies) as unknown as AnyModel;
 /** The same operations among those of plain registers. */
@@ -45,13 +46,13 @@ const withoutOne: readonly Partial<Techniques>[] = [
 ];
 
 describe('the search with siblings', () => {
-  test('agrees with brute force on 2,000 small histories, and with each of its techniques off', async ({
+  test('agrees with brute force on small histories, and with each of its techniques off', async ({
     annotate,
   }) => {
     let wrong = 0;
     let withInfo = 0;
     let concurrent = 0;
-    const histories = 2_000;
+    const histories = sweep(2_000);
     for (let seed = 1; seed <= histories; seed += 1) {
       const history = draw(seed, 30, 40);
       const right = isRight(history);

@@ -1,0 +1,7 @@
+/** Compares the checkers with brute force on five times as many histories as `npm test` does. */
+import { vi } from 'vitest';
+
+vi.stubEnv('STORMGLASS_SWEEP', 'all');
+await import('./consistency/sequential.test.ts');
+await import('./consistency/session-guarantees.test.ts');
+await import('./linearizability/models/siblings-search.test.ts');

@@ -1,0 +1,3 @@
+import { slowSections, testSections } from './sections.test-support.ts';
+
+testSections(slowSections);
