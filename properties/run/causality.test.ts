@@ -38,10 +38,10 @@ test('the causal past of a step matches the definition, and contains the step', 
     const causes = causesOf(run);
     for (let step = 0; step < 60; step += 1) {
       const past = causalPast(causes, [step]);
-      for (let other = 0; other < 60; other += 1) {
-        expect(past[other] === 1).toBe(other === step || before[other]![step]);
-        pairs += past[other]!;
-      }
+      expect([...past].map((one) => one === 1)).toEqual(
+        before.map((row, other) => other === step || row[step]),
+      );
+      for (const one of past) pairs += one;
     }
   }
   // The test would prove little if all steps were related, or hardly any.
@@ -73,8 +73,10 @@ describe('vector clocks', () => {
       expect(clocks.map(([step]) => step)).toEqual([...chosen.keys()].filter((step) => chosen[step] === 1));
       const before = happenedBefore(run);
       for (const [a, clockOfA] of clocks) {
-        for (const [b, clockOfB] of clocks) {
-          expect(below(clockOfA, clockOfB)).toBe(before[a]![b]);
+        expect(clocks.map(([, clockOfB]) => below(clockOfA, clockOfB))).toEqual(
+          clocks.map(([b]) => before[a]![b]),
+        );
+        for (const [b] of clocks) {
           if (before[a]![b]!) ordered += 1;
           else if (a !== b && !before[b]![a]!) concurrent += 1;
         }

@@ -34,10 +34,10 @@ test('the replay of the wallet shows its variables', async () => {
   );
 });
 
-test('shrink writes the test that the guide shows', async () => {
+test('the invoices fail as their page shows, and shrink writes the test that the guide shows', async () => {
   const emitted = join(project.folder, 'paid-twice.test.ts');
   rmSync(emitted);
-  await project.run('run --scenario invoices.ts --seed 1 --no-shrink');
+  await project.expectAsShown('run --scenario invoices.ts --seed 1 --no-shrink', 1);
   await project.expectAsShown('shrink stormglass-out/invoices-1.json --emit vitest=paid-twice.test.ts', 1);
   expect(readFileSync(emitted, 'utf8')).toBe(project.files.get('paid-twice.test.ts'));
 });

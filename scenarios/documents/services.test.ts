@@ -7,8 +7,8 @@ import { expect, test } from 'vitest';
 import { examples } from './fixes.test-support.ts';
 import { expectExcerpt, projectOf } from './manual.test-support.ts';
 
-/** services.long.test.ts runs the failover. */
-const quick = examples.filter(({ scenario }) => scenario !== 'failover.ts');
+/** services.long.test.ts runs the others. */
+const quick = examples.slice(0, 1);
 
 const project = projectOf(
   [
@@ -18,7 +18,7 @@ const project = projectOf(
     'guides/replay-and-debug',
     'guides/crash-one-service',
   ],
-  ['express', 'ioredis', '@grpc'],
+  ['express', 'ioredis'],
 );
 
 test.each(quick)('$scenario fails as its page shows', ({ scenario, failingSeed }) =>

@@ -64,7 +64,8 @@ const shop = (spec: Partial<ScenarioSpec> = {}) =>
     workload: calls({ pay: ({ client, calls }) => ({ order: `${client}-${calls}` }) }),
     ...spec,
   });
-const run = (world: ReturnType<typeof shop>, seed = 1) => inMacrotask(() => runSeed(world, seed));
+const run = (world: ReturnType<typeof shop>, seed = 1) =>
+  inMacrotask(() => runSeed(world, seed, { tellStory: false }));
 
 test('an atEnd function checks the outcome of a run after all faults are healed', async () => {
   const judged = { properties: [atEnd('everyOrderIsPaidOnce')] };

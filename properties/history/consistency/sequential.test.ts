@@ -160,8 +160,8 @@ describe('sequential consistency', () => {
     expect(wrong / sweep(700)).toBeLessThan(0.7);
   });
 
-  test('holds for 300 linearizable histories of registers with versions, with places or without', () => {
-    for (let seed = 1; seed <= 300; seed += 1) {
+  test('holds for linearizable histories of registers with versions, with places or without', () => {
+    for (let seed = 1; seed <= sweep(300); seed += 1) {
       const draws = new Draws(seed);
       const history = rightHistory(draws, {
         operations: 60,
@@ -174,7 +174,7 @@ describe('sequential consistency', () => {
     }
   });
 
-  test('is decided for 300 of them with one changed answer', () => {
+  test('is decided for 300 such histories with one changed answer', () => {
     const verdicts = { holds: 0, violated: 0, undecided: 0 };
     for (let seed = 1; seed <= 300; seed += 1) {
       const draws = new Draws(seed);

@@ -118,16 +118,22 @@ export async function expectSameAgain(names: readonly string[]): Promise<void> {
   for (const name of names) expect([name, await runOf(name)]).toEqual([name, await firstRunOf(name)]);
 }
 
-/** `npm test` leaves out these programs: they are slow, and others use the same parts of Node. */
+/** `npm test` leaves out these programs: they are slow, and other tests use the same parts of Node. */
 export const slow: readonly string[] = [
   'axios',
+  'bullmq-sandboxed',
   'bullmq-threads',
   'execa',
+  'express-files',
   'fastify',
+  'http2',
   'mqtt',
+  'pg',
+  'pino-to-a-file',
   'pg-random',
   'pubsub',
   'rxjs',
   'socket-io',
   'undici',
+  'workerpool-threads',
 ];

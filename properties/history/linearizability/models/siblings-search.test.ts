@@ -78,22 +78,22 @@ describe('the search with siblings', () => {
     expect(concurrent / histories).toBeGreaterThan(0.1);
   });
 
-  test('agrees with brute force on 1,000 right histories with one changed answer, and refuses at least 30 % of them', async ({
+  test('agrees with brute force on right histories with one changed answer, and refuses at least 30 % of them', async ({
     annotate,
   }) => {
     let refused = 0;
-    for (let seed = 10_001; seed <= 11_000; seed += 1) {
+    for (let seed = 10_001; seed <= 10_000 + sweep(1_000); seed += 1) {
       const history = draw(seed, 100);
       const { verdict } = search(model, history, 1_000_000);
       expect(verdict === 'ok', `seed ${seed}`).toBe(isRight(history));
       if (verdict === 'violation') refused += 1;
     }
-    await annotate(`of 1,000 histories with one answer changed ${refused} refused`);
-    expect(refused).toBeGreaterThan(300);
+    await annotate(`of ${sweep(1_000)} histories with one answer changed ${refused} refused`);
+    expect(refused / sweep(1_000)).toBeGreaterThan(0.3);
   });
 
-  test('accepts 1,000 histories of a correct register, and finds each mistake in some of 300', () => {
-    for (let seed = 20_001; seed <= 21_000; seed += 1) {
+  test('accepts histories of a correct register, and finds each mistake in some of 300', () => {
+    for (let seed = 20_001; seed <= 20_000 + sweep(1_000); seed += 1) {
       expect(search(model, draw(seed, 0), 1_000_000).verdict, `seed ${seed}`).toBe('ok');
     }
     for (const fault of faults) {
