@@ -1,0 +1,50 @@
+/** One line in the log of a recorded run of programs. Stories choose their steps from these. */
+
+export type EntryKind =
+  /** A fault of the plan began or ended. */
+  | 'fault'
+  /** A program ended, or started again. */
+  | 'host'
+  /** A client began a call, and the call ended. */
+  | 'call'
+  | 'result'
+  /** A server took a request, and answered it. */
+  | 'request'
+  | 'answer'
+  /** Traffic that is no request: a WebSocket frame, a chunk of TCP, a message that a server pushes. */
+  | 'data'
+  /** A connection was opened or refused, or it ended. */
+  | 'connection'
+  /** An error was thrown. */
+  | 'error'
+  | 'printed'
+  | 'timer'
+  /** A key of Redis expired. */
+  | 'expiry'
+  /** A final check ended. */
+  | 'check';
+
+export interface Entry {
+  readonly kind: EntryKind;
+  /** The number of its event, and its virtual time in microseconds. */
+  readonly seq: number;
+  readonly at: number;
+  /** Its place among the observations of the record. It orders the entries of one event. */
+  readonly order: number;
+  /** Null for a fault that hits no single host. */
+  readonly host: number | null;
+  /** The rest of a sentence that begins with the name of the host. No full stop. */
+  readonly text: string;
+  /** What the program worked on: the id of a request, `call 12`, `check NAME`, `timer 3.1.4` or `boot 3.1`. */
+  readonly cause?: string;
+  /** The host at the other end. */
+  readonly peer?: number;
+  /** The line in the program's own files: `src/shop.ts:14`. */
+  readonly place?: string;
+  /** The line in a package: `ioredis/built/Redis.js:332`. */
+  readonly within?: string;
+  /** Something went wrong: an error, a reset, a request without an answer. */
+  readonly isBad?: boolean;
+  /** It happens in every healthy run and says nothing: a handshake, a ping, an idle connection that closes. */
+  readonly isRoutine?: boolean;
+}
