@@ -116,6 +116,7 @@ const layers = {
     ['project'],
     ['replay', 'explore'],
     ['shrink'],
+    ['explain'],
     ['campaign'],
     ['page'],
     ['output'],
