@@ -35,6 +35,22 @@ export interface Request {
   readonly values: readonly string[];
   /** Its place among all requests, in the order in which servers took them. One step may take several. */
   readonly order: number;
+  /** The indexes in `record.observations` of its taking, and of its answer. */
+  readonly observed: number;
+  readonly answerObserved?: number;
+  /** Counts the asker's connections to that server, from 1. */
+  readonly connection?: number;
+  /** An SQL statement ran in an explicit transaction. */
+  readonly inTransaction?: boolean;
+  /** The connections that held a lock for which an SQL statement waited. */
+  readonly waitedFor?: readonly { readonly asker: number; readonly connection: number }[];
+  /** The line of a package that sent it: `ioredis/built/Redis.js:332`. */
+  readonly within?: string;
+  /** A handshake or other chatter of a driver, which went well. */
+  readonly isRoutine?: boolean;
+  /** Of HTTP, the short headers that the programs set themselves: `x-tenant: acme, if-match: 7`. */
+  readonly headers?: string;
+  readonly answerHeaders?: string;
   /**
    * Steps: the asker sent it, the server took it, answered it, and the asker got the answer. -1: that did not
    * happen.
@@ -60,7 +76,7 @@ export function requestsOf(record: RunRecord): readonly Request[] {
   const exchange = new Exchange(record);
   const found = new Map<string, Found>();
   const cancels = cancelsOf(record);
-  for (const { step, observation } of record.observations) {
+  for (const [observed, { step, observation }] of record.observations.entries()) {
     if (observation.kind === 'requestTaken') {
       const {
         request: id,
@@ -85,6 +101,7 @@ export function requestsOf(record: RunRecord): readonly Request[] {
         text,
         values,
         order: found.size,
+        observed,
         sent,
         taken: step,
         answered: -1,
@@ -101,6 +118,7 @@ export function requestsOf(record: RunRecord): readonly Request[] {
       if (request === undefined) continue;
       const message = exchange.sentIn(step, request.asker);
       request.answered = step;
+      request.answerObserved = observed;
       request.heard = exchange.receivedIn(message);
       request.answer = text ?? record.texts.get(request.heard) ?? record.lostTexts.get(message) ?? '';
     }
@@ -118,7 +136,7 @@ export function requestsOf(record: RunRecord): readonly Request[] {
       if (asked?.protocol === 'redis') asked.used.push(used);
       else {
         const file = useOfFile(used, how, request, steps.host[step]!, step, found.size);
-        found.set(file.id, file);
+        found.set(file.id, { ...file, observed, answerObserved: observed });
       }
     }
     if (observation.kind === 'statementRan') {
@@ -147,7 +165,7 @@ function useOfFile(
   host: number,
   step: number,
   order: number,
-): Found {
+): Omit<Found, 'observed'> {
   const { key, after } = used;
   const what = how === 'read' ? 'read' : after === null ? 'remove' : how === 'replaced' ? 'write' : 'change';
   return {
