@@ -5,6 +5,7 @@ import type { Request } from './requests.ts';
 const ask = (text: string, order: number): Request => ({
   id: String(order),
   cause: '',
+  observed: 0,
   asker: 1,
   place: '',
   sent: 0,
