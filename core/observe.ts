@@ -377,6 +377,8 @@ export type ProgramObservation =
     }
   /** A key was removed, `agoUs` after its time had ended. */
   | { kind: 'dataExpired'; key: string; value: string; agoUs: number }
+  /** A stub treated a request badly, for the nth time (from 1) on this host. Only in recorded runs. */
+  | { kind: 'stubFailed'; request: string; nth: number; how: 'error' | 'lost-answer' | 'late-answer' }
   /** What the program prints next belongs to this request. */
   | { kind: 'workedOn'; request: string }
   /**

@@ -181,6 +181,12 @@ export interface Ports {
   readonly transport: Transport;
   readonly disk: Disk;
   readonly random: Random;
+  /**
+   * Further streams of a simulated host, so that their draws do not shift those of `random`. `timing` decides
+   * how long things take on the host; `stub` decides how a stub treats its requests.
+   * @internal
+   */
+  readonly randomFor?: ((purpose: 'timing' | 'stub') => Random) | undefined;
   /** What the machine has kept of the last process: see `Process.killed`. Absent after a power cut. */
   readonly left?: Process | undefined;
   /**

@@ -11,7 +11,8 @@
 import type { Observation, Ports, Process } from '../core/ports.ts';
 import type { HostClock } from './clocks.ts';
 import type { SimDisk } from './disk.ts';
-import type { Stream } from './random.ts';
+import { stateOf } from './random.ts';
+import type { Stream, Streams } from './random.ts';
 import type { HostTimers } from './timers.ts';
 import { HostTouches } from './touches.ts';
 
@@ -72,13 +73,34 @@ export class Host {
   readonly touches = new HostTouches();
   /** Whether a process of this host ever emitted anything. */
   hasEmitted = false;
+  readonly #streams: Streams;
+  /** The streams of `randomFor`. Only programs use them, so they are made on demand. */
+  #further: { timing?: Stream; stub?: Stream } = {};
+  /** The name of `random`, and the prefix of the other names. */
+  #name: string;
 
-  constructor(id: number, clock: HostClock, timers: HostTimers, disk: SimDisk, random: Stream) {
+  constructor(id: number, clock: HostClock, timers: HostTimers, disk: SimDisk, streams: Streams) {
     this.id = id;
     this.clock = clock;
     this.timers = timers;
     this.disk = disk;
-    this.random = random;
+    this.#streams = streams;
+    this.#name = `0/process/${id}`;
+    this.random = streams.of(this.#name);
+  }
+
+  /** See `Ports.randomFor`. */
+  randomFor(purpose: 'timing' | 'stub'): Stream {
+    return purpose === 'timing'
+      ? (this.#further.timing ??= this.#streams.ofDelays(`${this.#name}/timing`))
+      : (this.#further.stub ??= this.#streams.of(`${this.#name}/stub`));
+  }
+
+  /** The random numbers of the next boot depend on its number alone, not on what was drawn before. */
+  restartRandom(seed: number): void {
+    this.#name = `0/process/${this.id}/boot/${this.boot + 1}`;
+    this.random.restart(stateOf(seed, this.#name));
+    this.#further = {};
   }
 
   /** Whether a process runs here, paused or not. */
@@ -124,6 +146,7 @@ export function portsOf(host: Host, around: Surroundings): Ports {
     boot,
     servers: around.servers,
     random: host.random,
+    randomFor: (purpose) => host.randomFor(purpose),
     left: host.process ?? undefined,
     clock: {
       monotonicUs: () => clock.monotonicAt(around.nowUs),

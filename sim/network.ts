@@ -206,7 +206,7 @@ export class Network {
     const at = from * this.hosts + to;
     const known = this.links[at];
     if (known != null) return known;
-    const link = new Link(this.streams.of(`0/network/${from}>${to}`));
+    const link = new Link(this.streams.ofDelays(`0/network/${from}>${to}`));
     link.aim(this.plan);
     this.links[at] = link;
     return link;

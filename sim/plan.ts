@@ -107,6 +107,11 @@ export interface PhasePlan {
 /** The world's part of a plan. Hosts are servers 0 … servers−1, then clients. */
 export interface WorldPlan {
   readonly seed: number;
+  /**
+   * Replaces `seed` in the random streams that decide timing: links, fsyncs, and the event loops, files,
+   * sockets and threads of programs. Processes and faults keep their own random numbers. Default: `seed`.
+   */
+  readonly delaySeed?: number | undefined;
   readonly servers: number;
   readonly clients: number;
   /**

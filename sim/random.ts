@@ -122,19 +122,24 @@ export function streamOf(seed: number, name: string): Stream {
 /** The streams of one run, by name. `reseed` changes all of them at once, including those already in use. */
 export class Streams {
   readonly #seed: number;
-  readonly #open: { readonly name: string; readonly stream: Stream }[] = [];
+  readonly #delaySeed: number;
+  readonly #open: { readonly seed: number; readonly name: string; readonly stream: Stream }[] = [];
   #salt: number | null = null;
 
-  /** @param seed an integer from 0 to 2^53 − 1 */
-  constructor(seed: number) {
+  /** Both seeds are integers from 0 to 2^53 − 1. */
+  constructor(seed: number, delaySeed = seed) {
     this.#seed = seed;
+    this.#delaySeed = delaySeed;
   }
 
   /** The stream for a purpose, at its beginning: as from `streamOf`, or another one after `reseed`. */
   of(name: string): Stream {
-    const stream = new Stream(this.#stateOf(name));
-    this.#open.push({ name, stream });
-    return stream;
+    return this.#openStream(this.#seed, name);
+  }
+
+  /** As `of`, for a stream that decides timing. It comes from the seed of delays. */
+  ofDelays(name: string): Stream {
+    return this.#openStream(this.#delaySeed, name);
   }
 
   /**
@@ -144,10 +149,16 @@ export class Streams {
    */
   reseed(salt: number): void {
     this.#salt = salt;
-    for (const { name, stream } of this.#open) stream.restart(this.#stateOf(name));
+    for (const { seed, name, stream } of this.#open) stream.restart(this.#stateOf(seed, name));
   }
 
-  #stateOf(name: string): StreamState {
-    return stateOf(this.#seed, this.#salt === null ? name : `${name}/salt/${this.#salt}`);
+  #openStream(seed: number, name: string): Stream {
+    const stream = new Stream(this.#stateOf(seed, name));
+    this.#open.push({ seed, name, stream });
+    return stream;
+  }
+
+  #stateOf(seed: number, name: string): StreamState {
+    return stateOf(seed, this.#salt === null ? name : `${name}/salt/${this.#salt}`);
   }
 }

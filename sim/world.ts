@@ -37,13 +37,15 @@ import {
 import { SteeredOrder } from './explore/steered-order.ts';
 import type { Scout } from './explore/steered-order.ts';
 import type { Fault, Selectors } from './faults.ts';
+import { MessageHolder } from './held-back.ts';
+import type { HeldBack } from './held-back.ts';
 import { Host, NoSuchNodeError, portsOf } from './host.ts';
 import type { HostView } from './inspect.ts';
 import { MEMBERS, Members } from './members.ts';
 import { Network } from './network.ts';
 import { hostName, planLengthUs } from './plan.ts';
 import type { Decision, Resolution, WorldPlan } from './plan.ts';
-import { stateOf, Streams } from './random.ts';
+import { Streams } from './random.ts';
 import { notSynchronous, ProcessFailure } from './runtime.ts';
 import type { Runtime } from './runtime.ts';
 import { Scheduler } from './scheduler.ts';
@@ -133,6 +135,8 @@ export interface WorldSpec {
   readonly observe: (observation: Observation, envelope: Envelope, kind: string) => void;
   /** Frozen outcomes of single messages. */
   readonly decisions?: readonly Decision[] | undefined;
+  /** One message that arrives later. @internal */
+  readonly heldBack?: HeldBack | undefined;
   /** Recorded results of triggers and selectors. */
   readonly resolutions?: readonly Resolution[] | undefined;
   /** From this event on, all random numbers are different ones. */
@@ -190,6 +194,7 @@ export class World {
   private readonly trace = new Trace();
   private readonly streams: Streams;
   private readonly network: Network;
+  private readonly holder: MessageHolder | null;
   private readonly hosts: Host[] = [];
   private readonly effects: Effects;
   private readonly episodes: Episodes;
@@ -235,8 +240,9 @@ export class World {
     this.lengthUs = planLengthUs(plan);
     this.untilUs = this.lengthUs;
     this.reseedSeq = spec.reseedAt?.seq ?? 0;
-    this.streams = new Streams(plan.seed);
+    this.streams = new Streams(plan.seed, plan.delaySeed);
     this.network = new Network(count, plan.network, this.streams, spec.decisions ?? []);
+    this.holder = spec.heldBack === undefined ? null : new MessageHolder(spec.heldBack, codec);
     this.members = new Members(plan, () => this.streams.of('0/members'));
     const servers: number[] = [];
     for (let id = 0; id < plan.servers; id += 1) if (!this.isAbsent(id)) servers.push(id);
@@ -396,7 +402,7 @@ export class World {
    */
   startAgain(id: number): void {
     const host = this.hosts[id] as Host;
-    host.random.restart(stateOf(this.plan.seed, `0/process/${id}/boot/${host.boot + 1}`));
+    host.restartRandom(this.plan.seed);
     this.bringUp(host);
   }
 
@@ -450,7 +456,7 @@ export class World {
     const timers = new HostTimers(id, clock, this.scheduler);
     const disk = new SimDisk(
       plan.disk.fsync,
-      streams.of(`0/disk/${id}`),
+      streams.ofDelays(`0/disk/${id}`),
       plan.disk.tears === false ? nothingSurvives : streams.of(`0/disk/${id}/tear`),
       {
         nowUs: () => this.now,
@@ -466,7 +472,7 @@ export class World {
       plan.atlas?.includes(id) === true ? (plan.disk.rotsAtOnce ?? '') : null,
       plan.disk.tears !== 'ends',
     );
-    return new Host(id, clock, timers, disk, streams.of(`0/process/${id}`));
+    return new Host(id, clock, timers, disk, streams);
   }
 
   /** Numbers the event and adds it to the hash. */
@@ -677,6 +683,7 @@ export class World {
     if (host === undefined || host.id !== to) throw new NoSuchNodeError(from.id, to, this.hosts.length);
     const { network, scheduler, episodes } = this;
     const copies = network.offer(from.id, to);
+    if (this.holder !== null) this.holdBack(this.holder, `${from.id}>${to}`, message, copies);
     if (this.now >= episodes.sendsCountFromUs) episodes.sent(from.id, this.now);
     const { number, firstDelayUs: delayUs } = network;
     if (this.spec.onSend !== undefined) {
@@ -689,6 +696,14 @@ export class World {
     for (let copy = 1; copy < copies; copy += 1) {
       scheduler.schedule(this.now + network.secondDelayUs, DELIVER, to, from.id, number, body);
     }
+  }
+
+  /** Changes the delays that the network has just drawn. */
+  private holdBack(holder: MessageHolder, link: string, message: unknown, copies: number): void {
+    const { network, now } = this;
+    const held = (us: number): number => holder.arrivalUs(link, network.number, message, now + us) - now;
+    network.firstDelayUs = held(network.firstDelayUs);
+    if (copies > 1) network.secondDelayUs = held(network.secondDelayUs);
   }
 
   private fsyncStarted(id: number, request: number, doneAtUs: number, path: string, length: number): void {

@@ -32,6 +32,7 @@ const when = z.union([
 /** Parts of a plan keep fields that this version does not know: a scenario's own faults may carry more. */
 const worldPlan = z.looseObject({
   seed: z.int().positive(),
+  delaySeed: count.optional(),
   servers: z.int().positive(),
   clients: count,
   absent: z.array(count).optional(),

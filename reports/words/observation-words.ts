@@ -126,6 +126,12 @@ const clients = {
 
 const printedAs = { log: 'printed', warn: 'warned', error: 'printed an error' } as const;
 
+const stubFailures = {
+  error: 'answered with an error to',
+  'lost-answer': 'lost its answer to',
+  'late-answer': 'delayed its answer to',
+};
+
 const programs = {
   printed: (o) => `${printedAs[o.level]}: ${oneLine(o.text).trim()}`,
   exited: (o) =>
@@ -141,6 +147,7 @@ const programs = {
       : `changed ${shortValue(o.key)} from ${shortValue(o.before)} to ${shortValue(o.after)}`,
   statementRan: (o) => `ran the statement of request ${o.request}`,
   dataExpired: (o) => `removed ${shortValue(o.key)}, which had expired ${us(o.agoUs)} before`,
+  stubFailed: (o) => `${stubFailures[o.how]} request ${o.request}`,
   workedOn: (o) => `worked on request ${o.request}`,
   judging: (o) => `called ${shortValue(o.name)}()`,
   judged: (o) =>

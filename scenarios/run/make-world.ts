@@ -73,6 +73,7 @@ export function makeWorld(
           },
     ),
     decisions: [...(plan.decisions ?? []), ...(options.decisions ?? [])],
+    heldBack: options.heldBack,
     ...(options.resolutions === undefined ? {} : { resolutions: options.resolutions }),
     ...(options.reseedAt === undefined ? {} : { reseedAt: options.reseedAt }),
     ...(recorder === undefined

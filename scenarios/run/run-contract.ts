@@ -2,6 +2,7 @@
 import type { Handlers } from '../../properties/property.ts';
 import type { CountData, EventData, SeedOutcome } from '../../reports/result/tally.ts';
 import type { Scout } from '../../sim/explore/steered-order.ts';
+import type { HeldBack } from '../../sim/held-back.ts';
 import type { HostView } from '../../sim/inspect.ts';
 import type { Decision, Resolution } from '../../sim/plan.ts';
 import type { ReseedAt, SentMessage } from '../../sim/world.ts';
@@ -13,6 +14,8 @@ export interface RunOptions {
   /** A plan from a repro, instead of drawing one. */
   readonly plan?: ScenarioPlan;
   readonly decisions?: readonly Decision[];
+  /** One message, and its retransmissions, arrive later. All others keep their fate. @internal */
+  readonly heldBack?: HeldBack;
   /** Recorded results of triggers and selectors, from a repro. */
   readonly resolutions?: readonly Resolution[];
   /**

@@ -52,11 +52,13 @@ export function explainSeed(
 
 function ledTo(scenario: Scenario, plan: ScenarioPlan, options: RunOptions, finding: Finding): LedTo {
   const { decisions = [], resolutions, reseedAt, untilUs = Infinity, eachSecond, onProgress } = options;
+  const { heldBack } = options;
   const same: RunOptions = {
     plan,
     decisions,
     untilUs,
     ...(resolutions && { resolutions }),
+    ...(heldBack && { heldBack }),
     ...(reseedAt && { reseedAt }),
     ...(eachSecond && { eachSecond }),
     ...(onProgress && { onProgress }),

@@ -41,5 +41,5 @@ export { internalError, noteSimulatorError, takeSimulatorError } from './errors/
 export { realStack } from './errors/stack.ts';
 
 /* Follow requests in a recorded run. */
-export { makeTracer, workOn } from './trace/tracing.ts';
+export { currentRequest, makeTracer, workOn } from './trace/tracing.ts';
 export type { DataUse, Tracer } from './trace/tracing.ts';

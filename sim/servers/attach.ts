@@ -7,6 +7,7 @@ import { makeTracer, noteSimulatorError } from '../guest/index.ts';
 import { makePostgresHost } from './postgres/host.ts';
 import type { Simulator } from './simulator.ts';
 import { SIMULATOR } from './simulator.ts';
+import { makeStubHost } from './stub/host.ts';
 
 /** @param name of its folder. The file has the extension of this one: `.js` after the build */
 export function serverProgram(name: string): string {
@@ -18,6 +19,7 @@ export function attachServer(guest: Guest): void {
   const value: Simulator = {
     tracer: makeTracer(guest),
     postgres: makePostgresHost(guest),
+    stub: makeStubHost(guest),
     showData: (list) => void (guest.machine.listData = list),
     noteRefusal(answer, instead) {
       const message = `${guest.program.name} answered: ${answer}.`;

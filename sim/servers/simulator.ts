@@ -2,11 +2,13 @@
 import process from 'node:process';
 import type { Tracer } from '../guest/index.ts';
 import type { Host } from './postgres/host.ts';
+import type { StubHost } from './stub/host.ts';
 
 export interface Simulator {
   /** Null if the run is not recorded. */
   readonly tracer: Tracer | null;
   readonly postgres: Host;
+  readonly stub: StubHost;
   /** Lets people see the server's keys, rows or requests, when they look into a run. */
   showData(list: () => readonly string[]): void;
   /**

@@ -3,7 +3,7 @@
  * connections, sends again what gets lost, and refuses what still arrives. The next process continues with
  * the same stack. Only a power cut ends it.
  */
-import type { Ports, Process } from '../../core/ports.ts';
+import type { Ports, Process, Random } from '../../core/ports.ts';
 import { Alarms } from './alarms.ts';
 import type { Alarm } from './connection.ts';
 import { Endpoints } from './endpoints.ts';
@@ -18,12 +18,15 @@ export class NetworkStack<D extends Data = Uint8Array> implements Process {
   protected ports: Ports;
   readonly #timer: number;
 
-  /** @param timer the timer key for the deadlines */
-  constructor(ports: Ports, timer: number) {
+  /**
+   * @param timer the timer key for the deadlines
+   * @param random draws the ports and ids of connections
+   */
+  constructor(ports: Ports, timer: number, random: Random = ports.random) {
     this.ports = ports;
     this.#timer = timer;
     this.endpoints = new Endpoints({
-      random: ports.random,
+      random,
       send: (to, segment) => this.send(to, segment),
       later: (us, callback) => this.alarm(us, callback),
     });

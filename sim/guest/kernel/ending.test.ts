@@ -79,3 +79,26 @@ test('timers that a program sets after its exit do not disturb those of the rest
   expect(lines).toEqual(['10', 'immediate']);
   expect(exits.map(({ code }) => code)).toEqual([1, 0]);
 });
+
+test.each([
+  ['a finally block', 'try { process.exit(1); } finally { start("ghost"); }'],
+  ['a pending promise', 'Promise.resolve().then(() => start("ghost")); process.exit(1);'],
+])('timers and servers that %s starts after the exit do not survive the restart', async (_, ending) => {
+  const text = `
+    import fs from 'node:fs';
+    import net from 'node:net';
+    function start(name) {
+      net.createServer().listen(80, () => console.log(name, 'listens'));
+      setTimeout(() => console.log(name, 'woke'), 500);
+    }
+    if (fs.existsSync('/tmp/ended')) start('restarted');
+    else {
+      fs.writeFileSync('/tmp/ended', '');
+      setTimeout(() => { ${ending} }, 10);
+    }`;
+  for (const restartMs of [0, 100]) {
+    const { lines, exits } = await runProgram(text, { restartMs, durationMs: 2_000 });
+    expect(lines).toEqual(['restarted listens', 'restarted woke']);
+    expect(exits.map(({ code }) => code)).toEqual([1]);
+  }
+});

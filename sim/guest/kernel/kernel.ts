@@ -69,7 +69,7 @@ export class Kernel implements Process, ProgramHost {
   machine: Machine;
   /** The processes and threads that it has started, and that have not ended. */
   #others: readonly RunningProgram[] = [];
-  /** Their last callback may still be running. */
+  /** Programs that ended during this event. Promises of their last callback may still be running. */
   readonly #justEnded: RunningProgram[] = [];
   readonly #main: string;
   #armedAt = Infinity;
@@ -205,6 +205,7 @@ export class Kernel implements Process, ProgramHost {
   }
 
   #boot(): void {
+    this.#cleanUp();
     closeLeaksOfHost(this.service);
     this.#ending = null;
     this.networkStack.hasSent = false;
@@ -242,6 +243,7 @@ export class Kernel implements Process, ProgramHost {
       );
     this.ports.emit({ kind: 'exited', code, message: isClean ? '' : (failure?.message ?? '') });
     this.#stop();
+    this.#justEnded.push(this.service);
     // A supervisor does not start a program again that has done its work.
     if (failure === null) return;
     const { restartMs } = this.service.program;
@@ -249,9 +251,13 @@ export class Kernel implements Process, ProgramHost {
     else if (!isClean) this.#failure ??= failure;
   }
 
-  /** Drops the work of all programs, and closes their sockets. */
   #stop(): void {
     this.#restart?.cancel();
+    this.#killAll();
+  }
+
+  /** Drops the work of all programs, and closes their sockets. */
+  #killAll(): void {
     for (const program of [this.service, ...this.#others]) program.life.kill();
     this.#others = [];
     this.#stops += 1;
@@ -259,11 +265,12 @@ export class Kernel implements Process, ProgramHost {
     this.networkStack.closeAll();
   }
 
-  /** Promises of a program go on after `process.exit`, and may have opened more. */
+  /** Promises of a program go on after `process.exit`, and may have started more. A restart must not find it. */
   #cleanUp(): void {
-    for (const other of this.#justEnded.splice(0)) {
-      other.sockets.closeAll();
-      closeLeaksOf(other);
+    for (const ended of this.#justEnded.splice(0)) {
+      if (ended === this.service) this.#killAll();
+      ended.sockets.closeAll();
+      closeLeaksOf(ended);
     }
   }
 

@@ -5,6 +5,7 @@
 import type { DiskError, Ports } from '../../../core/ports.ts';
 import type { Alarm } from '../../streams/connection.ts';
 import type { ActiveResources } from '../program/active-resources.ts';
+import { timingOf } from '../program/timing.ts';
 import { EventLoop } from './event-loop.ts';
 import type { ProgramHost } from './program-host.ts';
 
@@ -29,7 +30,7 @@ export class PendingWork {
   constructor(host: ProgramHost) {
     this.#host = host;
     this.#clock = host.ports.clock;
-    this.loop = new EventLoop(host.ports.random);
+    this.loop = new EventLoop(timingOf(host.ports));
   }
 
   get isSyncing(): boolean {

@@ -77,10 +77,7 @@ export class RunningProgram implements ChildGuest {
   /** The program's value. Invariant: `Error` has it during the program's callbacks, and only then. */
   #stackTraceLimit = FRAMES;
 
-  /*
-   * Made anew by each end, which so drops all callbacks that were waiting. A known gap: what `finally` blocks
-   * and promises schedule after the end lands in the new one, and runs after a restart.
-   */
+  /* Made anew by each end, which so drops all callbacks that were waiting. */
 
   #pending: PendingWork;
 

@@ -2,6 +2,7 @@
 import type { Ports } from '../../../core/ports.ts';
 import { NetworkStack } from '../../streams/network-stack.ts';
 import { isSegment } from '../../streams/segment.ts';
+import { timingOf } from '../program/timing.ts';
 
 const LOOPBACK_US = 20;
 const nothing = new Uint8Array();
@@ -26,7 +27,9 @@ export class MachineNetwork extends NetworkStack {
   /** The stack that the last process of this machine has left, or a new one. */
   static of(ports: Ports, timer: number): MachineNetwork {
     const { left } = ports;
-    return left instanceof MachineNetwork ? left.continueWith(ports) : new MachineNetwork(ports, timer);
+    return left instanceof MachineNetwork
+      ? left.continueWith(ports)
+      : new MachineNetwork(ports, timer, timingOf(ports));
   }
 
   /** @param receive null: the port is free again */

@@ -2,7 +2,7 @@
 import type { Message } from './protocol.ts';
 import { errorField, statement } from './protocol.ts';
 import type { TracedStatement } from './trace.ts';
-import type { Trial } from './trial.ts';
+import type { Trial } from '../trial.ts';
 
 const begins = /^\s*(begin|start\s+transaction)\b/i;
 /** After these statements alone, a transaction has not read anything yet, and its level can be set. */

@@ -8,8 +8,8 @@ import type { Database } from './backends.ts';
 import { BACKENDS, Backends } from './backends.ts';
 import { PostgresModule } from './module.ts';
 import type { Schema } from './schema.ts';
-import type { Trial } from './trial.ts';
-import { trialHere } from './trial.ts';
+import type { Trial } from '../trial.ts';
+import { trialHere } from '../trial.ts';
 export interface Answer {
   readonly bytes: Uint8Array;
   /** The statement met a lock of another connection, and was cancelled. */

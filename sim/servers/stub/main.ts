@@ -12,6 +12,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { simulator } from '../simulator.ts';
 import { syncFolder } from '../sync-folder.ts';
+import type { StubFailure } from './host.ts';
 import type { Answers, StubRequest } from './routes.ts';
 import { findRoute } from './routes.ts';
 
@@ -34,6 +35,7 @@ const FOLDER = '/var/lib/stub';
 
 const ANSWERS = process.env['STUB_ANSWERS']!;
 const settings = JSON.parse(process.env['STUB']!) as Settings;
+const { random, fails } = simulator()?.stub ?? { random: Math.random, fails: () => true };
 const requests: StubRequest[] = [];
 const starting = start();
 simulator()?.showData(() =>
@@ -87,9 +89,12 @@ async function answer(
     return send(404, { error: `no answer to ${method} ${path}` });
   }
 
-  const chance = Math.random();
-  await sleep(between(settings.latencyMs));
-  if (chance < settings.errors) return send(503, { error: 'service unavailable' });
+  // Every request takes the same draws, so that its fate does not change that of others.
+  const failure = failureOf(random());
+  const latencyMs = between(settings.latencyMs);
+  const lateMs = between(settings.lateMs);
+  await sleep(latencyMs);
+  if (failure === 'error' && fails(failure)) return send(503, { error: 'service unavailable' });
   const asked: StubRequest = { method, path, query: Object.fromEntries(searchParams), headers, body };
   const value = await route.answer({ ...asked, params: route.params, requests: [...requests] });
   requests.push(asked);
@@ -101,13 +106,12 @@ async function answer(
     .catch(() => {});
 
   // From here on the request is carried out, whether or not the client gets the answer.
-  if (chance < settings.errors + settings.lostAnswers) {
+  if (failure === 'lost-answer' && fails(failure)) {
     console.log(`the answer got lost: ${words}`);
     request.socket.destroy();
     return;
   }
-  if (chance < settings.errors + settings.lostAnswers + settings.lateAnswers) {
-    const lateMs = between(settings.lateMs);
+  if (failure === 'late-answer' && fails(failure)) {
     console.log(`the answer takes ${Math.round(lateMs / 1_000)} s: ${words}`);
     await sleep(lateMs);
   }
@@ -115,8 +119,15 @@ async function answer(
   else send(200, value);
 }
 
+function failureOf(chance: number): StubFailure | null {
+  const { errors, lostAnswers, lateAnswers } = settings;
+  if (chance < errors) return 'error';
+  if (chance < errors + lostAnswers) return 'lost-answer';
+  return chance < errors + lostAnswers + lateAnswers ? 'late-answer' : null;
+}
+
 function between([least, most]: readonly [number, number]): number {
-  return least + Math.random() * (most - least);
+  return least + random() * (most - least);
 }
 
 function parsed(given: string): unknown {

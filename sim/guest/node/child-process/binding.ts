@@ -15,6 +15,7 @@ import type { Surroundings } from '../handles/handle.ts';
 import { Handle } from '../handles/handle.ts';
 import type { Connected } from '../net/connected.ts';
 import { checkSignal, emitSignal, listensForSignal, nameOfSignal } from '../process/signals.ts';
+import { timingOf } from '../../program/timing.ts';
 import type { Child } from './child.ts';
 import type { Command } from './command.ts';
 import { commandOf, titleOf } from './command.ts';
@@ -167,7 +168,7 @@ export function makeSpawnSync({ guest, code }: Surroundings, shareFile: ShareFil
     const descriptors = new Descriptors(targets.map((target) => target ?? null));
     try {
       if (targets.includes(undefined)) return { error: code('EBADF'), ...failed };
-      const result = resultOf(command, inputOf(stdio[0]!, targets[0]!), guest.ports.random)!;
+      const result = resultOf(command, inputOf(stdio[0]!, targets[0]!), timingOf(guest.ports))!;
       const isLate = timeout > 0 && result.takesUs > timeout * 1000;
       guest.spend(isLate ? timeout * 1000 : result.takesUs);
       const printed = isLate ? [] : [undefined, result.stdout, result.stderr];

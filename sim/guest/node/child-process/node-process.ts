@@ -5,6 +5,7 @@ import { filesOf } from '../../load/program-files.ts';
 import type { ChildGuest, Guest } from '../../program/guest.ts';
 import { processOf } from '../../program/process-table.ts';
 import { emitSignal, isHarmless, listensForSignal } from '../process/signals.ts';
+import { timingOf } from '../../program/timing.ts';
 import type { Launch } from './child.ts';
 import { Child } from './child.ts';
 import type { NodeCommand } from './command.ts';
@@ -37,7 +38,7 @@ export class NodeProcess extends Child {
         ...(script !== undefined && { entryModule: { file: entry, text: textOf(script) } }),
         prepare: (guest) => this.#prepare(guest, command, umask),
       },
-      parent.ports.random.between(...START_US),
+      timingOf(parent.ports).between(...START_US),
       ({ code }) => this.ends(code, this.#killedBy),
     );
   }

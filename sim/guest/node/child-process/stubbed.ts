@@ -8,6 +8,7 @@ import type { CommandAnswer } from '../../program/command-stub.ts';
 import { readNow, writeNow } from '../../program/descriptors.ts';
 import type { Guest } from '../../program/guest.ts';
 import { isHarmless } from '../process/signals.ts';
+import { timingOf } from '../../program/timing.ts';
 import type { Launch } from './child.ts';
 import { Child } from './child.ts';
 import type { StubCommand } from './command.ts';
@@ -113,7 +114,7 @@ export class StubProcess extends Child {
   }
 
   #answer(command: StubCommand, input: Buffer | null): void {
-    const result = resultOf(command, input, this.launch.parent.ports.random);
+    const result = resultOf(command, input, timingOf(this.launch.parent.ports));
     if (result === null) return this.#read(command, []);
     const { stdout, stderr, code, takesUs } = result;
     this.#after(takesUs, () =>

@@ -6,6 +6,7 @@ import { decode, encode, RECURSION_DESIRED } from 'dns-packet';
 import { Buffer } from 'node:buffer';
 import type { Alarm } from '../../../streams/connection.ts';
 import type { Guest } from '../../program/guest.ts';
+import { timingOf } from '../../program/timing.ts';
 
 export interface Server {
   readonly address: string;
@@ -39,7 +40,7 @@ export function askServers(
   name: string,
   notify: (found: Found) => void,
 ): () => void {
-  const id = guest.ports.random.below(65_536);
+  const id = timingOf(guest.ports).below(65_536);
   const port = guest.sockets.freePort();
   const question = encode({
     type: 'query',

@@ -8,6 +8,7 @@ import { framesIn, withStackOf } from '../../errors/stack.ts';
 import { addressOf, isLocal } from '../../network/addresses.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Surroundings } from '../handles/handle.ts';
+import { timingOf } from '../../program/timing.ts';
 import type { Found, Patience, Server, Wanted } from './name-server.ts';
 import { askServers } from './name-server.ts';
 
@@ -173,7 +174,7 @@ function nameOfAddress(address: string): string {
 function addressesOf(guest: Guest, name: string): string[] {
   if (isLocal(name)) return ['127.0.0.1'];
   const hosts = guest.hostsOf(name);
-  const first = hosts.length > 1 ? guest.ports.random.below(hosts.length) : 0;
+  const first = hosts.length > 1 ? timingOf(guest.ports).below(hosts.length) : 0;
   return [...hosts.slice(first), ...hosts.slice(0, first)].map(addressOf);
 }
 

@@ -6,6 +6,7 @@
 import type { DiskError } from '../../../../core/ports.ts';
 import { stopIfEnded } from '../../program/exit.ts';
 import type { Guest } from '../../program/guest.ts';
+import { timingOf } from '../../program/timing.ts';
 import type { Sync } from './open-files.ts';
 import { named, systemCall } from './problems.ts';
 
@@ -79,7 +80,7 @@ export function runLater<T>(guest: Guest, steps: Steps<T>, ended: (error: unknow
 }
 
 function perform(guest: Guest, step: Step, resume: (error: unknown, value?: unknown) => void): void {
-  const { random } = guest.ports;
+  const random = timingOf(guest.ports);
   const [min, max] = random.below(SLOW_EVERY) === 0 ? SLOW_US : CALL_US;
   guest.work(random.between(min, max), () => {
     let value: unknown;

@@ -9,6 +9,7 @@ import { canRunPromises, promiseUses, withoutPromises, withPromises } from '../.
 import { framesIn, lineInProgram, realStack, withStackOf } from '../../errors/stack.ts';
 import { currentGuest } from '../../program/current.ts';
 import { Exit } from '../../program/exit.ts';
+import { timingOf } from '../../program/timing.ts';
 import type { Thread } from './thread.ts';
 
 /** A wait is given up after this many turns of other threads. */
@@ -89,7 +90,7 @@ function takeTurns(thread: Thread, hasPromises: boolean): Reason | null {
     if (nowUs >= endUs) return reason ?? (endUs === Infinity ? 'nobody' : null);
     if (reason !== null && nowUs > startUs + AHEAD_MAX_US) return reason;
     const ready = free.filter((one) => readyAtUs(one) <= nowUs);
-    const next = ready[ready.length === 1 ? 0 : thread.guest.ports.random.below(ready.length)]!;
+    const next = ready[ready.length === 1 ? 0 : timingOf(thread.guest.ports).below(ready.length)]!;
     const uses = promiseUses();
     const mayGoOn = (): boolean => hasPromises || promiseUses() === uses;
     next.guest.turnAhead(nowUs, mayGoOn);

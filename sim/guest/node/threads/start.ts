@@ -5,6 +5,7 @@ import { errorCopies } from '../../engine/private-parts.ts';
 import { canRunPromises, watchPromises } from '../../engine/queues.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { EntryModule, Program } from '../../program/program.ts';
+import { timingOf } from '../../program/timing.ts';
 import { channelsOf } from './channels.ts';
 import { copyOf } from './clone.ts';
 import type { Mailbox } from './mailbox.ts';
@@ -92,7 +93,7 @@ export function startThread(
     prepare,
     failed,
   };
-  const afterUs = guest.ports.random.between(...START_US);
+  const afterUs = timingOf(guest.ports).between(...START_US);
   const startsAtUs = guest.clockUs + afterUs;
   const started = guest.start(program, startsAtUs - guest.ports.clock.monotonicUs(), ({ code }) => {
     if (!hasBooted) for (const one of [mailbox, ...data.moved]) one.close(thread);

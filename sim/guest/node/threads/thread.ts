@@ -1,6 +1,7 @@
 /** A thread of a simulated process, as the other threads see it. Each is a program of the machine. */
 import type { ChildGuest, Guest } from '../../program/guest.ts';
 import { currentRequest, isTraced, workOn } from '../../trace/tracing.ts';
+import { timingOf } from '../../program/timing.ts';
 
 /** The time until a thread notices what another one has sent. */
 const SIGNAL_US = [5, 100] as const;
@@ -74,7 +75,7 @@ export class Thread {
     if (to.hasEnded) return;
     const { guest } = to;
     if (to === this) return guest.io(this, callback);
-    const { random } = guest.ports;
+    const random = timingOf(guest.ports);
     const [min, max] = random.below(SLOW_EVERY) === 0 ? SLOW_US : SIGNAL_US;
     const atUs = Math.max(this.nowUs + random.between(min, max), this.#arrivals.get(to) ?? 0);
     this.#arrivals.set(to, atUs);

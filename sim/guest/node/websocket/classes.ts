@@ -4,6 +4,7 @@ import type { Guest } from '../../program/guest.ts';
 import { perBoot } from '../../program/per-boot.ts';
 import { seenBy } from '../../program/seen-node.ts';
 import { sends } from '../../trace/tracing.ts';
+import { timingOf } from '../../program/timing.ts';
 import { CloseEvent, ErrorEvent } from './events.ts';
 import { makeWebSocket } from './websocket.ts';
 
@@ -16,7 +17,7 @@ export const webSocketClasses = perBoot(makeClasses);
 
 function makeClasses(guest: Guest): Classes {
   const { major } = seenBy(guest);
-  const { random } = guest.ports;
+  const random = timingOf(guest.ports);
   // Where the program has these as globals, `instanceof` must hold.
   const nodes = globalThis as unknown as { CloseEvent: typeof CloseEvent; ErrorEvent: typeof ErrorEvent };
   const events = {

@@ -1,6 +1,6 @@
 /**
- * A trial runs a seed once more, and isolates transactions better than its programs ask for. So it shows what
- * comes from their overlap.
+ * A trial runs a seed once more with a server that behaves better: PostgreSQL isolates transactions more than
+ * the programs ask for, or a stub answers well. So it shows whether a violation depends on that.
  */
 
 export interface Trial {
@@ -15,6 +15,8 @@ export interface Trial {
    * The transactions that these requests begin wait until no other one is open, unless that takes too long.
    */
   readonly oneByOne?: ReadonlySet<string> | 'all';
+  /** The stub on this host leaves out its nth failure (see `stubFailed`); without `nth`, all of them. */
+  readonly answersWell?: { readonly host: number; readonly nth?: number };
 }
 
 let current: Trial = {};
