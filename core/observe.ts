@@ -396,6 +396,8 @@ export type ProgramObservation =
         readonly about?: { readonly [name: string]: string | number };
         /** The values that an assertion compared, if they are strings or numbers. */
         readonly compared?: { readonly expected: string | number; readonly actual: string | number };
+        /** It could not run in so many tries. `obstacle`, of the last one: `db refused the connection`. */
+        readonly couldNotRun?: { readonly tries: number; readonly obstacle: string };
       } | null;
     };
 

@@ -6,7 +6,7 @@ import type { CustomObservation, Envelope, KnownObservation, ObservationOf } fro
 import type { About, Evidence, Violation, WrongAnswer } from './finding.ts';
 
 /** A condition of the property. If a plan breaks it, the property is switched off. */
-export type Assumption = 'drift<=rho' | 'damage<=f';
+export type Assumption = 'drift<=rho' | 'damage<=f' | 'healed-at-end';
 /** The system that the property can watch. Recordings of real processes satisfy only `nothing`. */
 export type Need = 'nothing' | 'global-order' | 'virtual-time';
 

@@ -13,7 +13,7 @@ import { style } from '../words/style.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../result/tally.ts';
 import { formatFigures, formatHeader, formatTroubles, verdictSentence } from '../terminal/terminal.ts';
-import { verdictOf, type Verdict } from '../result/verdict.ts';
+import { uncalledChecks, verdictOf, type Verdict } from '../result/verdict.ts';
 import { cut } from '../words/visible-text.ts';
 
 const plain = style(false);
@@ -36,6 +36,13 @@ const titles: { readonly [V in Verdict]: string } = {
   interrupted: '? Interrupted',
 };
 
+function titleOf(campaign: CampaignTally): string {
+  const verdict = verdictOf(campaign);
+  return verdict === 'held' && uncalledChecks(campaign).length > 0
+    ? '? Not all was checked'
+    : titles[verdict];
+}
+
 interface Section {
   readonly kind: ViolationKind;
   readonly runs: number;
@@ -46,7 +53,7 @@ export function formatMarkdown(campaign: CampaignTally, inRepository: InReposito
   const { commit, scenarios } = campaign;
   const troubles = formatTroubles(campaign, plain);
   const parts = [
-    `## ${titles[verdictOf(campaign)]}`,
+    `## ${titleOf(campaign)}`,
     verdictSentence(campaign),
     `${codeSpan(formatHeader(campaign))} · commit ${codeName(commit)} · hash ${codeName(campaignHash(campaign))}`,
     ...matrix(scenarios),

@@ -17,6 +17,17 @@ export const exitCodes = {
 
 export type Verdict = keyof typeof exitCodes;
 
+/** The `atEnd()` functions that no run of their scenario has called, because it has no healed phase. */
+export function uncalledChecks({ scenarios }: CampaignTally): readonly string[] {
+  const checks = scenarios.flatMap(({ about, switchedOff, seeds }) =>
+    about.assumptions
+      .filter(({ assumes }) => assumes.includes('healed-at-end'))
+      .map(({ property }) => property)
+      .filter((property) => switchedOff.some((off) => off.property === property && off.seeds === seeds)),
+  );
+  return [...new Set(checks)];
+}
+
 /**
  * Nondeterminism outweighs a violation: what cannot be replayed proves nothing. A campaign that ran nothing
  * of a scenario is undecided, never held.

@@ -35,6 +35,15 @@ describe('a campaign', () => {
     expect(lines).toContain('Violated: 1 kind of violation in 2 of 2 runs, 1 min of virtual time in 41 s');
   });
 
+  test('does not call a final check violated in the seeds in which it could not run', () => {
+    const unchecked = { ...lostEntry, rule: 'could-not-run' };
+    const [tally] = campaign([outcome(1, [unchecked]), outcome(2, [lostEntry])]).scenarios;
+    expect(formatScenario(tally!, plain).slice(1)).toEqual([
+      `      ${lostEntry.property} violated in 1 seed: 2`,
+      `      ${lostEntry.property} could not run in 1 seed: 1`,
+    ]);
+  });
+
   test('judges coverage from minSeeds on, and only counts it below', () => {
     const untried = { ...outcome(1), reach: {} };
     expect(formatCampaign(campaign([untried], 1), plain)[0]).toMatch(/^Coverage not met/);

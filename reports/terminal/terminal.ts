@@ -16,7 +16,8 @@ import {
   untriedIn,
 } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../result/tally.ts';
-import { verdictOf, type Verdict } from '../result/verdict.ts';
+import { uncalledChecks, verdictOf, type Verdict } from '../result/verdict.ts';
+import { formatUncalled } from '../words/uncalled-checks.ts';
 import { someSeeds, formatKind } from './why.ts';
 
 const maxReachesNamed = 8;
@@ -35,15 +36,33 @@ export function formatHeader(campaign: CampaignTally): string {
 const endedOperations = ({ counts }: ScenarioTally): number =>
   counts.operationsOk + counts.operationsFail + counts.operationsInfo;
 
+/** A final check that could not run fails its seed, but does not show that its property is violated. */
+function formatSeedsOf({ property, seeds }: ViolationKind, { violations }: ScenarioTally): string[] {
+  const unchecked = new Set(
+    violations
+      .filter((one) => one.property === property && one.rule === 'could-not-run')
+      .map(({ seed }) => seed),
+  );
+  const line = (did: string, some: readonly number[]): string[] =>
+    some.length === 0 ? [] : [`${property} ${did} in ${counted(some.length, 'seed')}: ${someSeeds(some)}`];
+  return [
+    ...line(
+      'violated',
+      seeds.filter((seed) => !unchecked.has(seed)),
+    ),
+    ...line(
+      'could not run',
+      seeds.filter((seed) => unchecked.has(seed)),
+    ),
+  ];
+}
+
 /** One line a scenario, once it is done: what was run and whether it held. */
 export function formatScenario(tally: ScenarioTally, style: Style): string[] {
   const seeds = `${exact(tally.seeds)} ${tally.seeds === 1 ? 'seed ' : 'seeds'}`;
   const head = `  ${mark(tally, style)} ${tally.about.name.padEnd(25)}${seeds.padStart(12)}${duration(tally.virtualUs).padStart(13)}    ops${exact(endedOperations(tally)).padStart(12)}`;
   const notes = [
-    ...tally.kinds.map(
-      ({ property, seeds }) =>
-        `${property} violated in ${counted(seeds.length, 'seed')}: ${someSeeds(seeds)}`,
-    ),
+    ...tally.kinds.flatMap((kind) => formatSeedsOf(kind, tally)),
     ...(tally.undecided.length > 0 ? [`${counted(tally.undecided.length, 'verdict')} undecided`] : []),
     ...(tally.troubled > 0 ? [`${counted(tally.troubled, 'seed')} not to be trusted`] : []),
   ];
@@ -201,8 +220,11 @@ export function verdictSentence(campaign: CampaignTally): string {
   const open = sum(campaign, (s) => s.undecided.length);
   const idle = sum(campaign, (s) => (s.seeds === 0 ? 1 : 0));
   switch (verdictOf(campaign)) {
-    case 'held':
-      return `All held: ${did}${cut}`;
+    case 'held': {
+      const uncalled = uncalledChecks(campaign);
+      if (uncalled.length === 0) return `All held: ${did}${cut}`;
+      return `Not all was checked: nothing was violated in ${did}${cut} ${formatUncalled(uncalled)}`;
+    }
     case 'violated':
       return `Violated: ${counted(violations, 'kind')} of violation in ${exact(failingSeeds(campaign))} of ${did}${cut}`;
     case 'interrupted':

@@ -153,7 +153,9 @@ const programs = {
   judged: (o) =>
     o.problem === null
       ? `found nothing wrong in ${shortValue(o.name)}()`
-      : `found: ${oneLine(o.problem.message)}`,
+      : o.problem.couldNotRun === undefined
+        ? `found: ${oneLine(o.problem.message)}`
+        : `could not run ${shortValue(o.name)}(): ${oneLine(o.problem.couldNotRun.obstacle)}`,
 } satisfies Partial<Words>;
 
 const world = {

@@ -15,16 +15,18 @@ export function isAtEnd(property: Property): property is AtEndProperty {
 }
 
 /**
- * A property that is a plain assertion. A client calls the function once, after all faults are healed and all
+ * A property that is a plain assertion. A client calls the function after all faults are healed and all
  * calls have ended. If the function throws or rejects, that is a violation. It may wait or retry while the
- * services recover, for up to half a minute of virtual time.
+ * services recover, for up to half a minute of virtual time. If it could not run, because a connection broke,
+ * was refused or got no answer, it is called up to three times more. Then the run fails with the rule
+ * `could-not-run`.
  * @param name a function that the clients' module exports; also the id of the property
  */
 export function atEnd(name: string): AtEndProperty {
   return {
     id: name,
     sentence: `${name}() finds nothing wrong after all faults are healed and all calls have ended.`,
-    assumes: [],
+    assumes: ['healed-at-end'],
     needs: 'virtual-time',
     acrossGroups: true,
     calls: name,
@@ -39,7 +41,18 @@ export function atEnd(name: string): AtEndProperty {
             if (o.name !== name) return;
             state = 'ended';
             if (o.problem === null) return;
-            const { compared, ...problem } = o.problem;
+            const { compared, couldNotRun, ...problem } = o.problem;
+            if (couldNotRun !== undefined) {
+              const { tries, obstacle } = couldNotRun;
+              const tried = tries === 1 ? 'once' : `${tries} times`;
+              context.fail({
+                rule: 'could-not-run',
+                message: `${name}() could not run, so its property was not checked. It was tried ${tried} after all faults were healed, and ${obstacle}: ${problem.message}`,
+                details: problem.details,
+                evidence: [evidence(o, e, `could not run ${name}(): ${obstacle}`)],
+              });
+              return;
+            }
             context.fail({
               rule: 'assertion-failed',
               ...problem,

@@ -49,9 +49,10 @@ export interface ClientProcess extends Process {
   invoke(id: number, operation: unknown, group: number): void;
   /**
    * Calls a function that judges the system at the end (`atEnd`).
-   * @param ended receives the thrown error, or null, and what to do about it
+   * @param ended receives the thrown error, or null, and what to do about it. With `obstacle`, such as `db
+   *   refused the connection`, the function could not run: it is tried again
    */
-  judge?(name: string, ended: (error: unknown, advice?: readonly string[]) => void): void;
+  judge?(name: string, ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void): void;
 }
 
 /** The processes on the hosts. `C` is the configuration that is drawn for each seed: plain data. */

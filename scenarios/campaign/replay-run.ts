@@ -41,7 +41,9 @@ export interface ReplayOptions extends Pick<
  * the endless event, and is missing if that event is not known.
  */
 export interface Replayed
-  extends RunHosts, Pick<RanReply, 'result' | 'history' | 'exports' | 'page' | 'whatIf' | 'notPrinted'> {
+  extends
+    RunHosts,
+    Pick<RanReply, 'result' | 'history' | 'exports' | 'page' | 'whatIf' | 'notPrinted' | 'uncalled'> {
   readonly ended: boolean;
   /** The plan of the run, and the epoch in which seeds draw such plans; null if no worker reported it. */
   readonly drawn: { readonly plan: ScenarioPlan; readonly seedEpoch: number } | null;
@@ -82,8 +84,8 @@ export async function replayRun(options: ReplayOptions, acquire: AcquireWorker):
 }
 
 function replayedOf(reply: RanReply, known: RunHosts & Pick<Replayed, 'drawn'>): Replayed {
-  const { result, history, exports, page, whatIf, notPrinted } = reply;
-  return { ...known, result, ended: true, history, exports, page, whatIf, notPrinted };
+  const { result, history, exports, page, whatIf, notPrinted, uncalled } = reply;
+  return { ...known, result, ended: true, history, exports, page, whatIf, notPrinted, uncalled };
 }
 
 /**

@@ -144,6 +144,8 @@ export type Reply =
       readonly whatIf?: WhatIfQuestion | undefined;
       /** Sentences about expressions of `print` that have no value. */
       readonly notPrinted?: readonly string[] | undefined;
+      /** The `atEnd()` functions that the plan does not call. */
+      readonly uncalled?: readonly string[] | undefined;
     }
   | { readonly type: 'seed-told'; readonly ledTo: LedTo }
   | { readonly type: 'explored'; readonly bounds: Bounds; readonly runs: readonly (Explored | null)[] }

@@ -8,6 +8,7 @@ import { isLinearizability } from '../../properties/history/linearizability/line
 import { isBuiltIn } from '../../properties/history/linearizability/models-by-name.ts';
 import type { Handlers } from '../../properties/property.ts';
 import { onHeartbeat } from '../../sim/heartbeat.ts';
+import { isAtEnd } from '../author/at-end.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Bounds } from '../explore/bounds.ts';
@@ -253,6 +254,10 @@ export class WorkerService {
       seedEpoch,
       difference: null,
       ...(notPrinted !== undefined && { notPrinted }),
+      uncalled: scenario.properties
+        .filter(isAtEnd)
+        .map(({ id }) => id)
+        .filter((id) => result.switchedOff.includes(id)),
       ...made,
       ...(record !== undefined && { exports: Object.fromEntries(exported) }),
       ...(recorder !== null && {

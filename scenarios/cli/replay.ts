@@ -6,6 +6,7 @@ import { replayAnswer, formatReplay } from '../../reports/terminal/replay-answer
 import { whyIdle } from '../../reports/result/tally.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
+import { formatUncalled } from '../../reports/words/uncalled-checks.ts';
 import { loadConfig } from '../project/config.ts';
 import { acquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
@@ -134,8 +135,11 @@ function printSeed(replayed: Replayed, ref: ScenarioRef, repro: string | null, o
   }
   // This is not a verdict: other seeds of the scenario may have answers, and `run` judges that.
   const idle = whyIdle(result.counts, result.unserved);
+  const uncalled = replayed.uncalled ?? [];
   outlet.say([
-    `${outlet.style.good('Held:')} ${summary}`,
+    uncalled.length === 0
+      ? `${outlet.style.good('Held:')} ${summary}`
+      : `${outlet.style.warn('Not all was checked:')} nothing was violated in ${summary} ${formatUncalled(uncalled)}`,
     ...(idle === null ? [] : [`This run does not test the answers of the system: ${idle}.`]),
   ]);
   return exitCodes.held;

@@ -1,6 +1,7 @@
 /**
  * Calls the `atEnd` functions of a run one after another on the first client. That begins when all faults are
- * healed, clients start nothing more, and all their operations have ended. Then the run is over.
+ * healed, clients start nothing more, and all their operations have ended. Then the run is over. A
+ * function that could not run, such as over a connection that a fault had broken, is tried again.
  */
 import type { AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../core/observe.ts';
@@ -17,7 +18,15 @@ const TIMER = 62;
 const LOOK_US = 50_000;
 /** Time for hosts that were down to boot after all is healed. */
 const SETTLE_US = 1_000_000;
+/** Pauses before the further tries of a function that could not run. */
+const PAUSES_US = [1_000_000, 2_000_000, 4_000_000];
 const LINES_MAX = 20;
+
+/** A call of the function at position `i`. `tries` counts its calls, from 1. */
+interface Try {
+  readonly i: number;
+  readonly tries: number;
+}
 
 export class FinalCalls {
   readonly #names: readonly string[];
@@ -26,6 +35,7 @@ export class FinalCalls {
   readonly #healedAtUs: number;
   /** Latest time to wait for calls that hang. */
   readonly #latestUs: number;
+  readonly #endUs: number;
 
   constructor(names: readonly string[], plan: ScenarioPlan, loads: readonly Load[], world: () => World) {
     const { weatherUs, quorumUs, allUs } = plan.world.phases;
@@ -34,14 +44,20 @@ export class FinalCalls {
     this.#world = world;
     this.#healedAtUs = weatherUs + quorumUs;
     this.#latestUs = this.#healedAtUs + Math.floor(allUs / 2);
+    this.#endUs = this.#healedAtUs + allUs;
   }
 
   /** Wraps the process of the client so that it also makes these calls. */
   drivenBy(ports: Ports, client: ClientProcess, process: Process): Process {
+    let next: Try = { i: 0, tries: 1 };
+    const later = (then: Try, inUs: number): void => {
+      next = then;
+      ports.timers.set(TIMER, ports.clock.monotonicUs() + inUs);
+    };
     const look = (): void => {
       const waitUs = this.#waitUs();
-      if (waitUs > 0) ports.timers.set(TIMER, ports.clock.monotonicUs() + waitUs);
-      else this.#call(ports, client, 0);
+      if (waitUs > 0) later(next, waitUs);
+      else this.#call(ports, client, next, later);
     };
     return {
       ...process,
@@ -62,17 +78,35 @@ export class FinalCalls {
     return this.#loads.some((load) => load.isBusy) && nowUs < this.#latestUs ? LOOK_US : 0;
   }
 
-  #call(ports: Ports, client: ClientProcess, i: number): void {
+  /** @param again schedules another try */
+  #call(
+    ports: Ports,
+    client: ClientProcess,
+    { i, tries }: Try,
+    again: (next: Try, inUs: number) => void,
+  ): void {
     const name = this.#names[i];
     if (name === undefined) {
       this.#world().stop();
       return;
     }
+    const beganUs = this.#world().nowUs;
     ports.emit({ kind: 'judging', name });
-    client.judge!(name, (error, advice = []) => {
-      ports.emit({ kind: 'judged', name, problem: error === null ? null : problemOf(error, advice) });
-      this.#call(ports, client, i + 1);
+    client.judge!(name, (error, advice = [], obstacle) => {
+      const pauseUs = obstacle === undefined ? null : this.#pauseUs(tries, beganUs);
+      if (pauseUs !== null) return again({ i, tries: tries + 1 }, pauseUs);
+      const couldNotRun = obstacle === undefined ? {} : { couldNotRun: { tries, obstacle } };
+      const problem = error === null ? null : { ...problemOf(error, advice), ...couldNotRun };
+      ports.emit({ kind: 'judged', name, problem });
+      this.#call(ports, client, { i: i + 1, tries: 1 }, again);
     });
+  }
+
+  /** The pause before the next try. Null: there is none, or one as long as the last would outlast the run. */
+  #pauseUs(tries: number, beganUs: number): number | null {
+    const { nowUs } = this.#world();
+    const pauseUs = PAUSES_US[tries - 1] ?? Infinity;
+    return nowUs + pauseUs + (nowUs - beganUs) < this.#endUs ? pauseUs : null;
   }
 }
 

@@ -23,6 +23,7 @@ import {
   workOn,
 } from '../../sim/guest/index.ts';
 import type { ClientProcess, Done } from '../author/scenario.ts';
+import { CheckTraffic } from './check-traffic.ts';
 
 /** How long a check's own requests may last after it has ended. */
 const LOOK_US = 10_000;
@@ -33,6 +34,12 @@ type Exported = (fields: object) => unknown;
 export function clientOf(ports: Ports, done: Done, program: Program): ClientProcess {
   const kernel = new Kernel(ports, program);
   const client = kernel.service;
+  const traffic = new CheckTraffic(ports.clock.monotonicUs, (host) => nameOf(host, program));
+  kernel.endpoints.watcher = traffic;
+  const warn = (called: string, error: unknown): void => {
+    const { name, message } = formatError(error);
+    client.print('warn', `${called}: ${name}: ${message}`);
+  };
   const functionNamed = async (name: string): Promise<Exported> => {
     const { main } = client;
     await main?.ready;
@@ -54,14 +61,14 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
             }
             blameSimulatorFor(client, error);
             const hasSent = kernel.endpoints.sentData > sentData || kernel.endpoints.hasUnsent;
-            const { name, message } = formatError(error);
-            client.print('warn', `${called}: ${name}: ${message}`);
+            warn(called, error);
             done(id, outcomeOf(error, hasSent), null);
           },
         );
       });
     },
-    judge(name: string, ended: (error: unknown, advice?: readonly string[]) => void) {
+    judge(name: string, ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void) {
+      traffic.begin();
       const earlier = new Set(kernel.endpoints.connections.filter((one) => one.awaitsReply));
       const leftOpen = (): boolean =>
         client.hasWork || kernel.endpoints.connections.some((one) => one.awaitsReply && !earlier.has(one));
@@ -77,12 +84,20 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
           (error: unknown) => {
             blameSimulatorFor(client, error);
             const advice = adviceForCauses(error, [...program.names.keys()]);
-            ended(error ?? new Error('rejected without a reason'), advice);
+            const obstacle = traffic.obstacleOf(error) ?? undefined;
+            if (obstacle !== undefined) warn(`${name}() could not run`, error);
+            ended(error ?? new Error('rejected without a reason'), advice, obstacle);
           },
         );
       });
     },
   });
+}
+
+/** The replicas of a service share its name, and have a longer one each. */
+function nameOf(host: number, { names }: Program): string {
+  const own = [...names].find(([, hosts]) => hosts.length === 1 && hosts[0] === host);
+  return own?.[0] ?? `host ${host}`;
 }
 
 function outcomeOf(error: unknown, hasSent: boolean): Outcome {

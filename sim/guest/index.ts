@@ -34,11 +34,11 @@ export { transform } from './load/transform.ts';
 export type { Path } from './load/transform.ts';
 
 /* Explain an error of a program, and decide who is to blame. */
-export { adviceForCauses, isAssertion } from './blame/advice.ts';
+export { adviceForCauses, isAssertion, withCauses } from './blame/advice.ts';
 export { blameSimulatorFor } from './blame/causes.ts';
 export { formatError, valuesOf } from './blame/failure.ts';
 export { internalError, noteSimulatorError, takeSimulatorError } from './errors/simulator-errors.ts';
-export { realStack } from './errors/stack.ts';
+export { framesIn, realStack } from './errors/stack.ts';
 
 /* Follow requests in a recorded run. */
 export { currentRequest, makeTracer, workOn } from './trace/tracing.ts';

@@ -22,6 +22,12 @@ export interface StreamHost<D extends Data> {
   later(us: number, callback: () => void): Alarm;
 }
 
+/** Sees the segments of a host, and changes nothing. */
+export interface SegmentWatcher<D extends Data = Uint8Array> {
+  sent(to: number, segment: Segment<D>): void;
+  received(from: number, segment: Segment<D>): void;
+}
+
 /** Accepts a new connection, and returns its handlers. */
 export type Accept<D extends Data = Uint8Array> = (connection: Connection<D>) => ConnectionEvents<D>;
 
@@ -34,6 +40,7 @@ export class Endpoints<D extends Data = Uint8Array> {
   readonly #refused = new Set<number>();
   /** How often data has been sent so far. */
   sentData = 0;
+  watcher: SegmentWatcher<D> | null = null;
   #toFlush: Connection<D>[] = [];
   #lastPort: number;
   #lastId: number;
@@ -92,6 +99,7 @@ export class Endpoints<D extends Data = Uint8Array> {
   }
 
   receive(from: number, segment: Segment<D>): void {
+    this.watcher?.received(from, segment);
     const known = this.#connections.get(keyOf(from, segment.from, segment.to));
     if (known?.address.id === segment.connection) known.receive(segment);
     else if (segment.type === 'connect' && this.#listeners.has(segment.to)) {
@@ -122,6 +130,7 @@ export class Endpoints<D extends Data = Uint8Array> {
   readonly #wire = {
     send: (to: number, segment: Segment<D>): void => {
       if (segment.data !== null) this.sentData += 1;
+      this.watcher?.sent(to, segment);
       this.#host.send(to, segment);
     },
     later: (us: number, callback: () => void): Alarm => this.#host.later(us, callback),
