@@ -183,10 +183,11 @@ export interface Ports {
   readonly random: Random;
   /**
    * Further streams of a simulated host, so that their draws do not shift those of `random`. `timing` decides
-   * how long things take on the host; `stub` decides how a stub treats its requests.
+   * how long things take on the host; `stub` decides how a stub treats its requests, and `replica` which
+   * address of a name comes first.
    * @internal
    */
-  readonly randomFor?: ((purpose: 'timing' | 'stub') => Random) | undefined;
+  readonly randomFor?: ((purpose: 'timing' | 'stub' | 'replica') => Random) | undefined;
   /** What the machine has kept of the last process: see `Process.killed`. Absent after a power cut. */
   readonly left?: Process | undefined;
   /**

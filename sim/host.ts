@@ -75,7 +75,7 @@ export class Host {
   hasEmitted = false;
   readonly #streams: Streams;
   /** The streams of `randomFor`. Only programs use them, so they are made on demand. */
-  #further: { timing?: Stream; stub?: Stream } = {};
+  #further: { timing?: Stream; stub?: Stream; replica?: Stream } = {};
   /** The name of `random`, and the prefix of the other names. */
   #name: string;
 
@@ -90,10 +90,10 @@ export class Host {
   }
 
   /** See `Ports.randomFor`. */
-  randomFor(purpose: 'timing' | 'stub'): Stream {
+  randomFor(purpose: 'timing' | 'stub' | 'replica'): Stream {
     return purpose === 'timing'
       ? (this.#further.timing ??= this.#streams.ofDelays(`${this.#name}/timing`))
-      : (this.#further.stub ??= this.#streams.of(`${this.#name}/stub`));
+      : (this.#further[purpose] ??= this.#streams.of(`${this.#name}/${purpose}`));
   }
 
   /** The random numbers of the next boot depend on its number alone, not on what was drawn before. */

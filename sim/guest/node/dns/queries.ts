@@ -8,7 +8,6 @@ import { framesIn, withStackOf } from '../../errors/stack.ts';
 import { addressOf, isLocal } from '../../network/addresses.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Surroundings } from '../handles/handle.ts';
-import { timingOf } from '../../program/timing.ts';
 import type { Found, Patience, Server, Wanted } from './name-server.ts';
 import { askServers } from './name-server.ts';
 
@@ -174,7 +173,9 @@ function nameOfAddress(address: string): string {
 function addressesOf(guest: Guest, name: string): string[] {
   if (isLocal(name)) return ['127.0.0.1'];
   const hosts = guest.hostsOf(name);
-  const first = hosts.length > 1 ? timingOf(guest.ports).below(hosts.length) : 0;
+  // Not a part of the timing: under other delays, a fault must still hit the replica that has the request.
+  const random = guest.ports.randomFor?.('replica') ?? guest.ports.random;
+  const first = hosts.length > 1 ? random.below(hosts.length) : 0;
   return [...hosts.slice(first), ...hosts.slice(0, first)].map(addressOf);
 }
 
