@@ -315,6 +315,68 @@ export type ClientObservation =
       number: number;
     };
 
+/** Why a program did something, and where. */
+export type Origin = {
+  /** What it worked on, as in `requestTaken`. */
+  cause: string;
+  /** The line in its own files: `shop.ts:14`; empty: unknown. */
+  place: string;
+  /** The line in a package: `ioredis/built/Redis.js:332`; empty: none. */
+  within: string;
+};
+
+/** One end of a connection. `connection` names it within the run. */
+export type OfConnection = { connection: string; isClient: boolean };
+
+/** Notes about connections and errors of programs. Only runs that are recorded for people have them. */
+export type DetailObservation =
+  /**
+   * The program `connects`, `ends` its sending, `closes` or `resets` the connection, or it `exits` while the
+   * connection is open. The other changes are what it learns. `error`: the one with which it destroyed the
+   * socket. `timerMs`: it acted in a timer of this length.
+   */
+  | (OfConnection &
+      Origin & {
+        kind: 'connectionChanged';
+        change:
+          | ('connects' | 'ends' | 'closes' | 'resets' | 'exits')
+          | ('connected' | 'peer-ended' | 'refused' | 'reset' | 'timed-out');
+        peer: number;
+        port: number;
+        error?: string;
+        timerMs?: number;
+      })
+  /**
+   * The program wrote a part of its stream, which ends at byte `to`: the `head` of an HTTP message or a piece
+   * of its `body` (`isLast`: it completes the message), a `message` or a `ping` of a WebSocket, a `push` of a
+   * database, or other `bytes`.
+   */
+  | (OfConnection &
+      Origin & {
+        kind: 'dataSent';
+        form: 'head' | 'body' | 'message' | 'ping' | 'push' | 'bytes';
+        to: number;
+        text: string;
+        headers?: string;
+        isLast?: boolean;
+      })
+  /** The program has read its stream up to byte `to`. `text`: of the chunk, if the protocol is unknown. */
+  | (OfConnection & { kind: 'dataRead'; to: number; text?: string })
+  /** Who really asked for a request to a database. A later note knows better than an earlier one. */
+  | (Origin & { kind: 'requestTraced'; request: string })
+  /** An SQL statement waits for locks of these connections. */
+  | { kind: 'statementWaited'; request: string; holders: readonly string[] }
+  /**
+   * An error reached a `catch` or a handler of a promise, an `await`, a listener of 'error', or `nobody`.
+   * `error` counts the errors of the run. `thrown` is complete when the run has ended.
+   */
+  | (Origin & {
+      kind: 'errorSeen';
+      error: number;
+      by: 'catch' | 'await' | 'listener' | 'nobody';
+      thrown: { text: string; place: string; within: string; isLoading: boolean };
+    });
+
 /** Observations of programs that run as they would on Node. */
 export type ProgramObservation =
   /** A line of its log. */
@@ -322,8 +384,20 @@ export type ProgramObservation =
   | { kind: 'exited'; code: number; message: string }
   /** A fault killed one child process. `command`: such as `node worker.js`. */
   | { kind: 'childKilled'; pid: number; command: string }
-  /** A timer of the program ran; it was set at `place` in its files. Only in recorded runs. */
-  | { kind: 'timerRan'; place: string; repeats: boolean }
+  /**
+   * A timer ran that the program had set at `place` in its files, or a package `within` its own. Then `place`
+   * is the line that called the package, or empty. `cause`: what the program worked on when it set the timer.
+   * `work`: `timer 3.1.4`, if the callback is work of its own. Only in recorded runs.
+   */
+  | {
+      kind: 'timerRan';
+      place: string;
+      repeats: boolean;
+      within?: string;
+      ms?: number;
+      cause?: string;
+      work?: string;
+    }
   /**
    * A server took a request of the host `from`. `cause`: what that host was working on: another request,
    * `call 12` (a client's operation), `check NAME`, `timer 3.1.4` (a timer of its own), or `boot 3.1` (its
@@ -342,11 +416,16 @@ export type ProgramObservation =
       values: readonly string[];
       /** Names its stream of HTTP/2 within the run. */
       stream?: string;
+      /** As in `dataSent`. `at`: of a request to a database, its first byte in the asker's stream. */
+      connection?: string;
+      at?: number;
+      /** It only prepares an SQL statement, which another request will run. */
+      isPreparation?: boolean;
     }
   /** The host has cancelled a request of HTTP/2, as gRPC does at a deadline. The server may take it later. */
   | { kind: 'requestCancelled'; stream: string }
-  /** `text` is missing if the message says it. */
-  | { kind: 'requestAnswered'; request: string; text?: string }
+  /** `text` is missing if the message says it. `to`: the byte of the server's stream at which it ends. */
+  | { kind: 'requestAnswered'; request: string; text?: string; to?: number }
   /**
    * The request read a key or a file, and changed it if `after` is another value. Null: it does not exist.
    * `how`: the program only got the value (`read`), or replaced it whatever it was (`replaced`). Missing:
@@ -445,7 +524,12 @@ export interface CustomObservation {
 
 /** The kinds that this package knows. */
 export type KnownObservation =
-  ReplicaObservation | MachineObservation | ClientObservation | ProgramObservation | WorldObservation;
+  | ReplicaObservation
+  | MachineObservation
+  | ClientObservation
+  | ProgramObservation
+  | DetailObservation
+  | WorldObservation;
 /** What `emit` accepts: a known kind, or your own. */
 export type Observation = KnownObservation | CustomObservation;
 /** The observation type of a kind. Your own kinds are open records. */

@@ -3,8 +3,12 @@
  * was, and which data was read and changed. Together they are trees: a client's call is the root, and all
  * that its services did for it hangs below.
  */
-import type { ObservationOf } from '../../core/observe.ts';
-import { countWhile, type RunRecord } from './run-record.ts';
+import type { KnownObservation, ObservationOf, Origin } from '../../core/observe.ts';
+import { isChatter } from './chatter.ts';
+import type { Connection, Noted } from './connections.ts';
+import { connectionsOf, firstAt, textOfMessage } from './connections.ts';
+import { Exchange } from './exchange.ts';
+import type { RunRecord } from './run-record.ts';
 
 /** A key that a request read, or changed if `before` and `after` differ. Null: it did not exist. */
 export interface DataUse {
@@ -70,91 +74,161 @@ export interface Request {
 
 type Found = { -readonly [K in keyof Request]: Request[K] } & { used: DataUse[] };
 
+const known = new WeakMap<RunRecord, readonly Request[]>();
+
 /** All requests, in the order in which servers took them. */
 export function requestsOf(record: RunRecord): readonly Request[] {
-  const { steps, messages } = record;
-  const exchange = new Exchange(record);
-  const found = new Map<string, Found>();
-  const cancels = cancelsOf(record);
-  for (const [observed, { step, observation }] of record.observations.entries()) {
-    if (observation.kind === 'requestTaken') {
-      const {
-        request: id,
-        cause,
-        from,
-        place,
-        protocol,
-        text,
-        values,
-        stream = '',
-      } = observation as ObservationOf<'requestTaken'>;
-      const server = steps.host[step]!;
-      const message = exchange.lastRequest(from, server, step);
-      const sent = messages.step[message] ?? -1;
-      found.set(id, {
-        id,
-        cause,
-        asker: from,
-        server,
-        place,
-        protocol,
-        text,
-        values,
-        order: found.size,
-        observed,
-        sent,
-        taken: step,
-        answered: -1,
-        heard: -1,
-        ...(cancels.has(stream) && { cancelled: cancels.get(stream)! }),
-        answer: null,
-        used: [],
-        rows: [],
-      });
-    }
-    if (observation.kind === 'requestAnswered') {
-      const { request: id, text } = observation as ObservationOf<'requestAnswered'>;
-      const request = found.get(id);
-      if (request === undefined) continue;
-      const message = exchange.sentIn(step, request.asker);
-      request.answered = step;
-      request.answerObserved = observed;
-      request.heard = exchange.receivedIn(message);
-      request.answer = text ?? record.texts.get(request.heard) ?? record.lostTexts.get(message) ?? '';
-    }
-    if (observation.kind === 'dataUsed') {
-      const { request, how, ...use } = observation as ObservationOf<'dataUsed'>;
-      const { key, before, after, fields, isTemporary } = use;
-      const used = {
-        key,
-        before,
-        after,
-        ...(fields !== undefined && { fields }),
-        ...(isTemporary === true && { isTemporary }),
-      };
-      const asked = found.get(request);
-      if (asked?.protocol === 'redis') asked.used.push(used);
-      else {
-        const file = useOfFile(used, how, request, steps.host[step]!, step, found.size);
-        found.set(file.id, { ...file, observed, answerObserved: observed });
-      }
-    }
-    if (observation.kind === 'statementRan') {
-      const { request: id, rows } = observation as ObservationOf<'statementRan'>;
-      const request = found.get(id);
-      if (request !== undefined) request.rows = rows;
-    }
-  }
-  return withRightCauses([...found.values()]);
+  if (!known.has(record)) known.set(record, findRequests(record));
+  return known.get(record)!;
 }
 
-/** The steps in which requests were cancelled, by their streams. */
-function cancelsOf({ observations }: RunRecord): ReadonlyMap<string, number> {
-  const cancels = new Map<string, number>();
-  for (const { step, observation } of observations)
-    if (observation.kind === 'requestCancelled')
-      cancels.set((observation as ObservationOf<'requestCancelled'>).stream, step);
-  return cancels;
+function findRequests(record: RunRecord): readonly Request[] {
+  const reader = new Reader(record);
+  record.observations.forEach(({ step, observation }, observed) =>
+    reader.read({ ...(observation as KnownObservation), step, observed }),
+  );
+  return withRoutine(withRightCauses(reader.requests()));
+}
+
+/** Puts requests together from the observations about them. */
+class Reader {
+  readonly #record: RunRecord;
+  readonly #exchange: Exchange;
+  readonly #connections: ReadonlyMap<string, Connection>;
+  readonly #found = new Map<string, Found>();
+  /** By the ids of requests. */
+  readonly #carriers = new Map<string, Connection>();
+  readonly #preparations = new Set<string>();
+  /** By the names of streams of HTTP/2: their requests, and the steps that cancelled them. */
+  readonly #streams = new Map<string, Found>();
+  readonly #cancels = new Map<string, number>();
+  /** The number of HTTP requests that were taken from a connection. */
+  readonly #taken = new Map<Connection, number>();
+  readonly #inTransaction = new Set<Connection | undefined>();
+
+  constructor(record: RunRecord) {
+    this.#record = record;
+    this.#exchange = new Exchange(record);
+    this.#connections = connectionsOf(record);
+  }
+
+  /** A statement that was only prepared has done nothing. It matters if that failed. */
+  requests(): readonly Request[] {
+    for (const [stream, step] of this.#cancels) {
+      const request = this.#streams.get(stream);
+      if (request !== undefined) request.cancelled = step;
+    }
+    return [...this.#found.values()].filter(({ id, answer }) => !this.#preparations.has(id) || answer !== '');
+  }
+
+  read(o: Noted<KnownObservation>): void {
+    if (o.kind === 'requestTaken') return this.#take(o);
+    if (o.kind === 'requestCancelled') this.#cancels.set(o.stream, o.step);
+    if (o.kind === 'dataUsed') return this.#use(o);
+    const request = 'request' in o ? this.#found.get(o.request) : undefined;
+    if (request === undefined) return;
+    if (o.kind === 'requestAnswered') this.#answer(request, o);
+    if (o.kind === 'requestTraced') setOrigin(request, o);
+    if (o.kind === 'statementRan') this.#ran(request, o);
+    if (o.kind === 'statementWaited')
+      request.waitedFor = o.holders.flatMap((name) => {
+        const holder = this.#connections.get(name);
+        return holder?.number === undefined ? [] : { asker: holder.client, connection: holder.number };
+      });
+  }
+
+  #take(o: Noted<ObservationOf<'requestTaken'>>): void {
+    const { request: id, cause, from, place, protocol, text, values, step, observed } = o;
+    const { steps, messages } = this.#record;
+    const server = steps.host[step]!;
+    const request: Found = {
+      ...{ id, cause, asker: from, server, place, protocol, text, values, order: this.#found.size, observed },
+      sent: messages.step[this.#exchange.lastRequest(from, server, step)] ?? -1,
+      ...{ taken: step, answered: -1, heard: -1, answer: null, used: [], rows: [] },
+    };
+    this.#found.set(id, request);
+    if (o.isPreparation === true) this.#preparations.add(id);
+    const connection = this.#connections.get(o.connection ?? '');
+    if (connection?.number !== undefined) request.connection = connection.number;
+    if (o.stream !== undefined) this.#streams.set(o.stream, request);
+    if (connection === undefined || o.stream !== undefined) return;
+    if (protocol === 'http') return this.#completeHttp(request, connection);
+    this.#carriers.set(id, connection);
+    request.sent = firstAt(connection.ofClient.sent, o.at! + 1)?.step ?? request.sent;
+    if (protocol === 'postgres') request.inTransaction = this.#inTransaction.has(connection);
+  }
+
+  /** What both ends wrote says more than the server knew when it took the request. */
+  #completeHttp(request: Found, connection: Connection): void {
+    const index = this.#taken.get(connection) ?? 0;
+    this.#taken.set(connection, index + 1);
+    const asked = connection.ofClient.messages[index];
+    if (asked === undefined) return;
+    this.#carriers.set(request.id, connection);
+    setOrigin(request, asked.head);
+    request.text = textOfMessage(asked);
+    request.sent = asked.head.step;
+    if (asked.head.headers !== undefined) request.headers = asked.head.headers;
+    const answer = connection.ofServer.messages[index];
+    if (answer === undefined) return;
+    request.answer = textOfMessage(answer);
+    request.answered = answer.head.step;
+    request.answerObserved = answer.head.observed;
+    request.heard = firstAt(connection.ofServer.read, answer.head.to)?.step ?? -1;
+    if (answer.head.headers !== undefined) request.answerHeaders = answer.head.headers;
+  }
+
+  #answer(request: Found, { text, to, step, observed }: Noted<ObservationOf<'requestAnswered'>>): void {
+    const connection = this.#carriers.get(request.id);
+    if (connection !== undefined && to === undefined) return;
+    const message = this.#exchange.sentIn(step, request.asker);
+    request.answered = step;
+    request.answerObserved = observed;
+    request.heard =
+      connection === undefined
+        ? this.#exchange.receivedIn(message)
+        : (firstAt(connection.ofServer.read, to!)?.step ?? -1);
+    const { texts, lostTexts } = this.#record;
+    // The text of a step begins with the link and the number of its message.
+    request.answer =
+      text ?? texts.get(request.heard)?.replace(/^\d+>\d+ #\d+ /, '') ?? lostTexts.get(message) ?? '';
+  }
+
+  #ran(request: Found, { rows, inTransaction }: ObservationOf<'statementRan'>): void {
+    request.rows = rows;
+    const connection = this.#carriers.get(request.id);
+    if (connection === undefined) return;
+    request.inTransaction = inTransaction || this.#inTransaction.has(connection);
+    if (inTransaction) this.#inTransaction.add(connection);
+    else this.#inTransaction.delete(connection);
+  }
+
+  #use(o: Noted<ObservationOf<'dataUsed'>>): void {
+    const { request, how, key, before, after, fields, isTemporary, step, observed } = o;
+    const used = {
+      key,
+      before,
+      after,
+      ...(fields !== undefined && { fields }),
+      ...(isTemporary === true && { isTemporary }),
+    };
+    const asked = this.#found.get(request);
+    if (asked?.protocol === 'redis') asked.used.push(used);
+    else {
+      const file = useOfFile(used, how, request, this.#record.steps.host[step]!, step, this.#found.size);
+      this.#found.set(file.id, { ...file, observed, answerObserved: observed });
+    }
+  }
+}
+
+function setOrigin(request: Found, { cause, place, within }: Origin): void {
+  request.cause = cause;
+  request.place = place;
+  if (within !== '') request.within ??= within;
+}
+
+function withRoutine(requests: readonly Request[]): readonly Request[] {
+  return requests.map((one) => (isChatter(one) ? { ...one, isRoutine: true } : one));
 }
 
 /** A program uses a file: a request to its own host, which is answered at once. */
@@ -203,7 +277,13 @@ function withRightCauses(requests: readonly Request[]): readonly Request[] {
   }
   return requests.map((one) => {
     const active = one.heard < 0 ? undefined : inProgress.get(`${one.asker} ${one.heard}`);
-    if (active === undefined || active.has(one.cause) || !/^(boot|timer) /.test(one.cause)) return one;
+    if (
+      active === undefined ||
+      active.has(one.cause) ||
+      one.place !== '' ||
+      !/^(boot|timer) /.test(one.cause)
+    )
+      return one;
     const own = valuesIn(one);
     let cause: string | undefined;
     let most = 0;
@@ -232,46 +312,4 @@ export function wholeText({ text, values }: Pick<Request, 'text' | 'values'>): s
     if (value === undefined) return parameter;
     return /^(-?\d+(\.\d+)?|null|true|false)$/.test(value) ? value : `'${value}'`;
   });
-}
-
-/** Finds the messages that carried requests and answers. */
-class Exchange {
-  /** The first step that received a message, or a repetition of it. */
-  readonly #received = new Map<number, number>();
-  readonly #answers = new Map<string, number>();
-  /** Received requests, by sender and receiver, in the order in which they arrived. */
-  readonly #requests = new Map<string, number[]>();
-
-  constructor(record: RunRecord) {
-    const { steps, messages } = record;
-    steps.message.forEach((copy, step) => {
-      const message = record.firstCopies.get(copy) ?? copy;
-      if (message < 0 || this.#received.has(message)) return;
-      this.#received.set(message, step);
-      if (messages.label[message] !== 'request') return;
-      const link = `${steps.host[messages.step[message]!]!} ${steps.host[step]!}`;
-      const known = this.#requests.get(link);
-      if (known === undefined) this.#requests.set(link, [message]);
-      else known.push(message);
-    });
-    messages.label.forEach((label, message) => {
-      if (label === 'answer')
-        this.#answers.set(`${messages.step[message]!} ${messages.to[message]!}`, message);
-    });
-  }
-
-  /** The last request on a link that had arrived in this step. */
-  lastRequest(from: number, to: number, step: number): number {
-    const all = this.#requests.get(`${from} ${to}`) ?? [];
-    const arrived = countWhile(all.length, (i) => this.#received.get(all[i]!)! <= step);
-    return all[arrived - 1] ?? -1;
-  }
-
-  sentIn(step: number, to: number): number {
-    return this.#answers.get(`${step} ${to}`) ?? -1;
-  }
-
-  receivedIn(message: number): number {
-    return this.#received.get(message) ?? -1;
-  }
 }

@@ -20,7 +20,7 @@ export function timersBetween(sources: Omit<StorySources, 'causes' | 'subject'>)
   const last = conflict.at(-1)!.step;
   const runs = new Map<string, { repeats: boolean; times: number; candidate: Candidate | null }>();
   for (const { step, observation } of record.observations) {
-    if (observation.kind !== 'timerRan' || step > last) continue;
+    if (observation.kind !== 'timerRan' || step > last || 'within' in observation) continue;
     const text = formatObservation(observation, record);
     const known = runs.get(text);
     const isBetween = step > first && past[step] === 1;

@@ -132,12 +132,31 @@ const stubFailures = {
   'late-answer': 'delayed its answer to',
 };
 
+const connectionChanges = {
+  connects: 'began to connect to',
+  connected: 'was connected with',
+  ends: 'ended its connection with',
+  closes: 'closed its connection with',
+  resets: 'reset its connection with',
+  exits: 'left its connection with',
+  'peer-ended': 'saw the end of its connection with',
+  refused: 'was refused by',
+  reset: 'saw a reset of its connection with',
+  'timed-out': 'saw a timeout of its connection with',
+} as const;
+
 const programs = {
   printed: (o) => `${printedAs[o.level]}: ${oneLine(o.text).trim()}`,
   exited: (o) =>
     o.code === 0 ? 'ended' : `ended with code ${o.code}${o.message === '' ? '' : `: ${oneLine(o.message)}`}`,
   childKilled: (o) => `lost its child process ${o.pid} (${oneLine(o.command)}): it was killed`,
-  timerRan: (o) => `ran the timer that it had set in ${oneLine(o.place)}`,
+  timerRan: (o) => `ran the timer that it had set in ${oneLine(o.within ?? o.place)}`,
+  connectionChanged: (o, name) => `${connectionChanges[o.change]} ${name(o.peer)}`,
+  dataSent: (o) => `sent ${shortValue(o.text)}`,
+  dataRead: (o) => `read a connection up to byte ${exact(o.to)}`,
+  requestTraced: (o) => `traced request ${o.request} to ${o.cause}`,
+  statementWaited: (o) => `let the statement of request ${o.request} wait for a lock`,
+  errorSeen: (o) => `met the error ${shortValue(o.thrown.text)}`,
   requestTaken: (o, name) => `got from ${name(o.from)}: ${shortValue(o.text)}`,
   requestCancelled: () => 'cancelled a request',
   requestAnswered: (o) => `answered request ${o.request}`,

@@ -41,5 +41,7 @@ export { internalError, noteSimulatorError, takeSimulatorError } from './errors/
 export { framesIn, realStack } from './errors/stack.ts';
 
 /* Follow requests in a recorded run. */
-export { currentRequest, makeTracer, workOn } from './trace/tracing.ts';
-export type { DataUse, Tracer } from './trace/tracing.ts';
+export type { Tracer } from './trace/tracer.ts';
+export { makeTracer } from './trace/tracer.ts';
+export { currentRequest, workOn } from './trace/tracing.ts';
+export type { DataUse } from './trace/tracing.ts';

@@ -23,3 +23,24 @@ export function formatBytes(data: Uint8Array, asks: boolean, max = TEXT_MAX): st
   const clean = words.replace(/[^\x20-\x7e\u00a0-\uffff]+/g, ' ').trim();
   return clean.length > max ? `${clean.slice(0, max - 1)}…` : clean;
 }
+
+const HEX_BYTES = 16;
+
+/** Any data: text as it is, otherwise its length and its first bytes. */
+export function formatPayload(data: Uint8Array, length = data.length): string {
+  const start = data.subarray(0, BYTES_MAX);
+  // A character may be cut at either end.
+  const text = decoder.decode(start);
+  if (!/[\x00-\x08\x0e-\x1f]|[^\ufffd]\ufffd+[^\ufffd]|^\ufffd+$/.test(text))
+    return length > start.length ? `${text}… (${length} bytes)` : text;
+  const hex = [...data.subarray(0, HEX_BYTES)].map((byte) => byte.toString(16).padStart(2, '0'));
+  const words = text.match(/[\x20-\x7e]{4,}/g)?.join(' ');
+  const size = `${length} ${length === 1 ? 'byte' : 'bytes'}`;
+  const more = length > HEX_BYTES ? ' …' : '';
+  return `${size}: ${hex.join(' ')}${more}${words === undefined ? '' : `, with the text ${words}`}`;
+}
+
+/** A chunk of an unknown protocol. Its line breaks are escaped, because they often end its messages. */
+export function formatChunk(data: Uint8Array): string {
+  return formatPayload(data).replaceAll('\r', '\\r').replaceAll('\n', '\\n');
+}

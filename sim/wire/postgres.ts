@@ -110,6 +110,19 @@ export function formatAnswer(data: Uint8Array): string {
   return (messagesIn(data) ?? []).flatMap(answered).join(' ');
 }
 
+/** A message of the type `NotificationResponse`: its channel and its payload. */
+export function formatNotification(message: Uint8Array): string {
+  const channel = textAt(message, 9);
+  return `NOTIFY ${channel.text} ${textAt(message, channel.end).text}`.trim();
+}
+
+/** Whether a client begins with these bytes: a length, then the version or a request for encryption. */
+export function isStartOfPostgres(data: Uint8Array): boolean {
+  if (data.length < 8) return false;
+  const view = new DataView(data.buffer, data.byteOffset, data.byteLength);
+  return view.getInt32(0) === data.length && [3, 1234].includes(view.getInt16(4));
+}
+
 function asked({ type, body }: Message): string[] {
   if (type === 'Q') return [textAt(body, 0).text];
   if (type === 'P') return [textAt(body, textAt(body, 0).end).text];

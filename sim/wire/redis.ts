@@ -5,6 +5,9 @@ const TOKEN_MAX = 24;
 const TOKEN_SHOWN = 4;
 /** The number of values that are shown of a list. */
 const VALUES_MAX = 12;
+/** … and of a command. Scripts have many keys before their arguments. */
+const WORDS_MAX = 40;
+const SCRIPT_MAX = 60;
 
 const anAnswer = /^([+:-][^\r]*|[$*%~>=!]-?\d+|_|#[tf]|[,(][-+.\dainfe]+)\r\n/;
 
@@ -25,6 +28,15 @@ export function formatRedis(text: string, asks: boolean): string | null {
     at = value.end;
   }
   return values.join('; ');
+}
+
+/** A command by its words. A long script is left out, so that its keys and arguments show. */
+export function formatCommand(words: readonly string[]): string {
+  const scriptAt = /^eval(_ro)?$/i.test(words[0] ?? '') ? 1 : /^script$/i.test(words[0] ?? '') ? 2 : -1;
+  const shown = words
+    .slice(0, WORDS_MAX)
+    .map((word, i) => (i === scriptAt && word.length > SCRIPT_MAX ? '(script)' : shortToken(word)));
+  return command(shown.join(' ')) + (words.length > WORDS_MAX ? ' …' : '');
 }
 
 function command(words: string): string {

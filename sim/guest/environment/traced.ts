@@ -1,9 +1,10 @@
 /** In recorded runs, `http` notes which request leads to which, and timers note when they run. */
 import type { IncomingMessage, Server } from 'node:http';
 import { privateIds } from '../engine/private-modules.ts';
-import { callerInProgram, inOwnFolder } from '../errors/stack.ts';
 import type { Guest } from '../program/guest.ts';
-import { isTraced, sends, serve, workAlone } from '../trace/tracing.ts';
+import { serve } from '../trace/requests.ts';
+import { tracedTimer } from '../trace/timers.ts';
+import { isTraced, sends } from '../trace/tracing.ts';
 
 type Class = new (...args: unknown[]) => object;
 type Callback = (...args: unknown[]) => void;
@@ -46,24 +47,11 @@ function traceRequests(guest: Guest, server: Server): void {
   Object.defineProperty(server, 'emit', { value, writable: true, configurable: true });
 }
 
-/**
- * A timer's callback does work of its own. If people will read the run, a note says where the program had set
- * it.
- */
 function noteTimers(guest: Guest, exports: { Timeout: Timer }): void {
-  const { note, isTold } = guest.ports;
-  const noted = (callback: Callback, repeats: boolean): Callback => {
-    // Finding the place costs more than the timer.
-    const place = isTold === true ? callerInProgram() : null;
-    return function (this: unknown, ...args) {
-      if (place !== null) note!({ kind: 'timerRan', place: inOwnFolder(guest, place), repeats });
-      workAlone(guest, () => Reflect.apply(callback, this, args));
-    };
-  };
   const { Timeout: Plain } = exports;
   exports.Timeout = class Timeout extends Plain {
     constructor(callback: Callback, ms: unknown, args: unknown, repeats: boolean, hasRef: boolean) {
-      super(noted(callback, repeats), ms, args, repeats, hasRef);
+      super(tracedTimer(guest, callback, ms, repeats), ms, args, repeats, hasRef);
     }
   };
 }

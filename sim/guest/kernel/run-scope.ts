@@ -6,7 +6,7 @@ import { GuestError } from '../errors/errors.ts';
 import { beginRun, endRun, markPatchesUnchecked } from '../monkey-patches/monkey-patches.ts';
 import { currentGuest, leaveGuest } from '../program/current.ts';
 import { closeAllLeaks } from '../program/leaks.ts';
-import { endTracing } from '../trace/tracing.ts';
+import { endTracing } from '../trace/scope.ts';
 
 /**
  * Every world with a `Kernel` runs inside this call.

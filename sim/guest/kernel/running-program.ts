@@ -37,6 +37,7 @@ import type { Machine } from '../program/machine.ts';
 import type { ProgramFailure } from '../program/program-failure.ts';
 import type { Program } from '../program/program.ts';
 import { seenBy } from '../program/seen-node.ts';
+import { beginTracing } from '../trace/scope.ts';
 import { isTraced } from '../trace/tracing.ts';
 import { LifeCycle } from './life-cycle.ts';
 import { PendingWork } from './pending-work.ts';
@@ -296,6 +297,7 @@ export class RunningProgram implements ChildGuest {
     const failed = (error: unknown): void => handleUncaught(this, error, 'uncaughtException');
     const { prepare, entry, entryModule } = this.program;
     prepare?.(this);
+    beginTracing(this);
     if (entryModule !== undefined) this.#modules.runFirst(entryModule, this.globals, ran, failed);
     else this.#modules.run(this.machine.project.mounts.shown(entry), this.globals, ran, failed);
   }

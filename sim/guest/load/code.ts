@@ -8,6 +8,10 @@ import { Script } from 'node:vm';
 import { heartbeat } from '../../heartbeat.ts';
 import { readSource } from '../../platform/line-ends.ts';
 import { packageOf } from '../checkout/packages.ts';
+import { currentGuest } from '../program/current.ts';
+import { caught } from '../trace/errors.ts';
+import { hasLines } from '../trace/tracing.ts';
+import { CAUGHT, withReportedCatches } from './catches.ts';
 import { globalNames } from './global-parameters.ts';
 import { transformed } from './transform-cache.ts';
 import type { Import } from './transform.ts';
@@ -142,12 +146,32 @@ export function keepVariables(of: (file: string) => boolean): void {
   isInspected = of;
 }
 
-/** Two nested functions, because a module may declare variables with the names of globals. */
+/** In told runs, a file of the program's own has a second function, which reports its catch clauses. */
 function functionOf(file: string, text: string, kind: Kind, awaits: boolean): Code['make'] {
+  const plain = scriptOf(file, text, kind, awaits);
+  if (file.includes('/node_modules/') || isInspected(file)) return plain;
+  const reporting = (): Code['make'] => {
+    const changed = withReportedCatches(text);
+    try {
+      return changed === text ? plain : scriptOf(file, changed, kind, awaits);
+    } catch {
+      // The change knows only the common syntax.
+      return plain;
+    }
+  };
+  let told: Code['make'] | undefined;
+  return (...globals) => {
+    const guest = currentGuest();
+    return guest !== null && hasLines(guest) ? (told ??= reporting())(...globals, caught) : plain(...globals);
+  };
+}
+
+/** Two nested functions, because a module may declare variables with the names of globals. */
+function scriptOf(file: string, text: string, kind: Kind, awaits: boolean): Code['make'] {
   // Much TypeScript is written as modules and compiled to CommonJS.
   const parameters = kind === 'module' && !/ts/.test(extname(file)) ? syntax : all;
   const own = `${awaits ? 'async ' : ''}function (${parameters.join(', ')})`;
-  const before = `(function (${globalNames.join(', ')}) { return ${own} {`;
+  const before = `(function (${globalNames.join(', ')}, ${CAUGHT}) { return ${own} {`;
   try {
     // A call of `eval` might use every variable, so the engine keeps them.
     const after = isInspected(file) ? 'if (false) eval("");' : '';

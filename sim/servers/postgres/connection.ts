@@ -48,7 +48,7 @@ export class Connection {
   #isGone = false;
   #state = 'I';
   #listens = false;
-  readonly #trace = Trace.here();
+  readonly #trace: Trace | null;
   readonly #isolation: HigherIsolation;
 
   /** @param release called when its backend is free again */
@@ -56,6 +56,7 @@ export class Connection {
     this.#server = state;
     this.#socket = socket;
     this.#backend = backend;
+    this.#trace = Trace.here(socket);
     this.#isolation = new HigherIsolation(state.server.trial, (bytes) => void this.#run(bytes));
     state.connections.add(this);
     socket.setNoDelay(true);
@@ -71,7 +72,10 @@ export class Connection {
   readonly #release: () => void;
 
   #onData(data: Buffer): void {
-    for (const one of this.#reader.read(data)) {
+    const messages = this.#reader.read(data);
+    let after = messages.reduce((sum, { bytes }) => sum + bytes.length, this.#reader.left);
+    for (const one of messages) {
+      after -= one.bytes.length;
       if (one.type === 'X') {
         this.#socket.end();
         return;
@@ -83,7 +87,7 @@ export class Connection {
       }
       this.#batch.push(one);
       if (one.type !== '' && !LAST.includes(one.type)) continue;
-      this.#trace?.heard(this.#socket, this.#batch);
+      this.#trace?.heard(this.#batch, after);
       this.#batches.push(this.#batch);
       this.#batch = [];
     }
@@ -156,7 +160,7 @@ export class Connection {
         if (isGuarded && this.#state === 'E') this.#failTransaction();
         if (answer.waitedMs > 0) await sleep(answer.waitedMs);
         if (answer.isDurable) await this.#server.commit();
-        if (this.#state === 'I') this.#notifyOthers(true);
+        if (this.#state === 'I') this.#notifyOthers(true, this.#trace?.statementOf(batch)?.id);
         else if (this.#state === 'E') this.#notifyOthersLater();
         return answer.bytes;
       }
@@ -215,6 +219,10 @@ export class Connection {
     const pids = (holders ?? '').split(' ').filter((pid) => pid !== '');
     const backends = new Set(pids.map((pid) => Number(pid) - FIRST_PID));
     if (backends.size === 0) return Promise.resolve('free');
+    this.#trace?.waits(
+      batch,
+      [...this.#server.connections].flatMap((one) => (backends.has(one.#backend) ? one.#trace! : [])),
+    );
     const leftMs = Number(statementMs) > 0 ? Math.max(1, startedAtMs + Number(statementMs) - Date.now()) : 0;
     const limits = { lockMs: Number(lockMs), statementMs: leftMs };
     return this.#server.locks.wait(this.#backend, backends, limits, waitIn(context));
@@ -230,10 +238,11 @@ export class Connection {
   /**
    * After a transaction: its locks are free, and others may have notifications. A transaction can notify
    * without writing anything.
+   * @param by in a recorded run, the request that has ended it
    */
-  #notifyOthers(mayHaveNotified: boolean): void {
+  #notifyOthers(mayHaveNotified: boolean, by: string | null = null): void {
     this.#server.locks.released(this.#backend);
-    if (mayHaveNotified) for (const other of this.#server.connections) if (other !== this) other.#notice();
+    if (mayHaveNotified) for (const other of this.#server.connections) if (other !== this) other.#notice(by);
   }
 
   /** An error frees the locks although the client has not rolled back yet. It gets its answer first. */
@@ -241,10 +250,13 @@ export class Connection {
     setImmediate(() => this.#notifyOthers(false));
   }
 
-  #notice(): void {
+  #notice(by: string | null): void {
     if (!this.#listens || this.#isAnswering || this.#state !== 'I') return;
     const notifications = this.#run(protocol.sync).messages.filter(({ type }) => type === 'A');
-    if (notifications.length > 0) this.#socket.write(Buffer.concat(notifications.map(({ bytes }) => bytes)));
+    if (notifications.length === 0) return;
+    const data = Buffer.concat(notifications.map(({ bytes }) => bytes));
+    this.#trace?.notifies(data, by);
+    this.#socket.write(data);
   }
 
   /** Ends the session, so that nothing of the connection is left. */

@@ -11,6 +11,11 @@ export class MessageReader {
   #rest: Buffer = Buffer.alloc(0);
   hasStarted = false;
 
+  /** The number of bytes of a message that is not complete. */
+  get left(): number {
+    return this.#rest.length;
+  }
+
   read(data: Buffer): Message[] {
     this.#rest = this.#rest.length === 0 ? data : Buffer.concat([this.#rest, data]);
     const messages: Message[] = [];

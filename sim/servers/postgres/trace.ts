@@ -1,8 +1,9 @@
 /** In a recorded run: tells which statements a client sends, and what they return. */
 import type { Tracer } from '../../guest/index.ts';
-import { formatAnswer, resultIn, statementIn } from '../../wire/postgres.ts';
+import { formatAnswer, formatNotification, resultIn, statementIn } from '../../wire/postgres.ts';
 import { simulator } from '../simulator.ts';
 import type { Message } from './protocol.ts';
+import { messagesOf } from './protocol.ts';
 
 export interface TracedStatement {
   /** The id of the request. */
@@ -14,6 +15,7 @@ export interface TracedStatement {
 
 export class Trace {
   readonly #tracer: Tracer;
+  readonly #socket: object;
   /** Texts of prepared statements, by name. */
   readonly #prepared = new Map<string, string>();
   /** The names of their results' columns. */
@@ -24,17 +26,20 @@ export class Trace {
   readonly #requests = new WeakMap<readonly Message[], TracedStatement>();
 
   /** Null if the run is not recorded. */
-  static here(): Trace | null {
+  static here(socket: object): Trace | null {
     const tracer = simulator()?.tracer;
-    return tracer ? new Trace(tracer) : null;
+    return tracer ? new Trace(tracer, socket) : null;
   }
 
-  constructor(tracer: Tracer) {
+  constructor(tracer: Tracer, socket: object) {
     this.#tracer = tracer;
+    this.#socket = socket;
   }
 
-  heard(socket: object, batch: readonly Message[]): void {
-    const statement = statementIn(Buffer.concat(batch.map(({ bytes }) => bytes)));
+  /** @param after the number of bytes that have arrived after the messages */
+  heard(batch: readonly Message[], after: number): void {
+    const bytes = Buffer.concat(batch.map((one) => one.bytes));
+    const statement = statementIn(bytes);
     if (statement === null) return;
     const { name, text, values } = statement;
     if (text !== null) {
@@ -42,7 +47,9 @@ export class Trace {
       this.#columns.delete(name);
     }
     const whole = text ?? this.#prepared.get(name) ?? '';
-    const id = this.#tracer.take(socket, 'postgres', whole, values, 1);
+    const isPreparation = !batch.some(({ type }) => type === 'Q' || type === 'B');
+    const asked = { text: whole, values, ...(isPreparation && { isPreparation }) };
+    const id = this.#tracer.take(this.#socket, { protocol: 'postgres', ...asked }, bytes.length + after);
     this.#requests.set(batch, { id, name, text: whole });
   }
 
@@ -65,8 +72,30 @@ export class Trace {
     this.#tracer.ran(id, this.#session, result, state !== 'I');
   }
 
+  /** The statement has met locks of other connections. */
+  waits(batch: readonly Message[], holders: readonly Trace[]): void {
+    const request = this.#requests.get(batch);
+    const sockets = holders.map((one) => one.#socket);
+    if (request !== undefined) this.#tracer.waits(request.id, sockets);
+  }
+
+  /** Call it before the answer is written. */
   answered(batch: readonly Message[], answer: Uint8Array): void {
     const request = this.#requests.get(batch);
-    if (request !== undefined) this.#tracer.answer(request.id, formatAnswer(answer));
+    this.notifies(answer, null);
+    if (request !== undefined)
+      this.#tracer.answer(this.#socket, request.id, formatAnswer(answer), answer.length);
+  }
+
+  /**
+   * Call it before data is written that may contain notifications.
+   * @param by the request that has committed them; null: unknown
+   */
+  notifies(data: Uint8Array, by: string | null): void {
+    let ahead = 0;
+    for (const { type, bytes } of messagesOf(data)) {
+      ahead += bytes.length;
+      if (type === 'A') this.#tracer.push(this.#socket, by, formatNotification(bytes), ahead);
+    }
   }
 }

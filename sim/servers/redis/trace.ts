@@ -1,13 +1,12 @@
 /** In a recorded run: tells which keys a command read and changed. */
 import type { Tracer } from '../../guest/index.ts';
-import { formatRedis } from '../../wire/redis.ts';
+import { formatCommand, formatRedis } from '../../wire/redis.ts';
 import { simulator } from '../simulator.ts';
 import type { Client } from './client.ts';
 import { Hash } from './data/hash.ts';
 import type { Keyspace, KeyTrace, Value } from './keyspace.ts';
 import type { Reply } from './reply.ts';
 import { encode, Push } from './reply.ts';
-import { requestOf } from './requests.ts';
 import type { Use } from './use-of-keys.ts';
 import { inOneStep, together, useBy } from './use-of-keys.ts';
 import { textOf } from './value-text.ts';
@@ -29,6 +28,7 @@ export class Trace implements KeyTrace {
   #used: Map<string, Used> | null = null;
   #client: Client | null = null;
   #use = inOneStep;
+  readonly #sockets = new WeakMap<Client, object>();
 
   /** Null if the run is not recorded. */
   static here(): Trace | null {
@@ -42,7 +42,12 @@ export class Trace implements KeyTrace {
 
   /** @param left the number of bytes that have arrived since the beginning of the command */
   take(client: Client, socket: object, words: readonly string[], left: number): void {
-    client.request = this.#tracer.take(socket, 'redis', formatRedis(requestOf(words), true)!, [], left);
+    client.request = this.#tracer.take(
+      socket,
+      { protocol: 'redis', text: formatCommand(words), values: [] },
+      left,
+    );
+    this.#sockets.set(client, socket);
   }
 
   /** Call it before a command runs, also within a transaction or a script. */
@@ -94,9 +99,17 @@ export class Trace implements KeyTrace {
     }
   }
 
-  answered({ request, protocol }: Client, reply: Reply): void {
-    if (request !== null && !(reply instanceof Push))
-      this.#tracer.answer(request, formatRedis(encode(reply, protocol), false)!);
+  /** Call it before the reply joins the client's output. */
+  answered(client: Client, reply: Reply): void {
+    const { request, protocol, output } = client;
+    const socket = this.#sockets.get(client);
+    if (request === null || socket === undefined) return;
+    const bytes = encode(reply, protocol);
+    const [text, ahead] = [formatRedis(bytes, false)!, output.length + bytes.length];
+    // Subscriptions are confirmed in the form of a push.
+    if (!(reply instanceof Push) || /^\w*subscribe /.test(text))
+      this.#tracer.answer(socket, request, text, ahead);
+    else this.#tracer.push(socket, this.#used === null ? null : this.#client!.request, text, ahead);
   }
 }
 

@@ -1,7 +1,216 @@
 /** Connections that were opened, refused or ended. */
+import type { Change, Connection } from '../../../../properties/run/connections.ts';
+import { connectionsOf, isComplete } from '../../../../properties/run/connections.ts';
+import { hostName } from '../../../../properties/run/hosts.ts';
+import type { Request } from '../../../../properties/run/requests.ts';
+import { requestsOf } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
+import { exact } from '../../../words/figures.ts';
+import { oneLine } from '../../../words/observation-words.ts';
 import type { Entry } from './entry.ts';
+import type { Moment } from './noted.ts';
+import { inOrder, whenAndWho, whyAndWhere } from './noted.ts';
+import { shortRequest } from './shorten.ts';
 
-export function connectionEntries(_record: RunRecord): readonly Entry[] {
-  return [];
+/** An end that learns later than this of what the other one did gets an entry of its own. */
+const LATE_US = 500_000;
+const REQUEST_MAX = 60;
+const REQUESTS_SHOWN = 2;
+
+/** A program stopped, and all its connections with it. */
+interface Stop extends Moment {
+  readonly host: number;
+  readonly how: 'crashed' | 'lost power' | 'ended';
+}
+
+interface Run {
+  readonly record: RunRecord;
+  readonly requests: ReadonlyMap<string, Request>;
+  readonly stops: readonly Stop[];
+}
+
+export function connectionEntries(record: RunRecord): readonly Entry[] {
+  const run = {
+    record,
+    requests: new Map(requestsOf(record).map((one) => [one.id, one])),
+    stops: stopsOf(record),
+  };
+  return inOrder(
+    [...connectionsOf(record).values()].flatMap((connection) =>
+      connection.number === undefined
+        ? failure(run, connection)
+        : [opening(run, connection), ...ending(run, connection)],
+    ),
+  );
+}
+
+function stopsOf({ observations, steps }: RunRecord): readonly Stop[] {
+  return observations.flatMap(({ step, observation }, observed): Stop[] => {
+    const moment = { step, observed, host: steps.host[step]! };
+    if (observation.kind === 'exited') return [{ ...moment, how: 'ended' }];
+    if (observation.kind !== 'crashed') return [];
+    return [{ ...moment, how: observation.power === true ? 'lost power' : 'crashed' }];
+  });
+}
+
+/** An attempt that did not succeed. */
+function failure({ record, stops }: Run, { changes, client, server, port }: Connection): Entry[] {
+  const [attempt, end] = [changes[0]!, changes.find(({ isClient }, i) => isClient && i > 0)];
+  const stop = stops.find(({ host, observed }) => host === client && observed > attempt.observed);
+  if (end?.change === 'exits' || (end === undefined && stop !== undefined)) return [];
+  const to = `${hostName(server, record)}:${port}`;
+  const text =
+    end === undefined
+      ? `began to connect to ${to}, and never got an answer`
+      : end.change === 'refused' || end.change === 'reset'
+        ? `could not connect to ${to}: the connection was refused`
+        : end.change === 'timed-out'
+          ? `could not connect to ${to}: the attempt timed out`
+          : `gave up connecting to ${to}${reasonOf(end)}`;
+  const about = { ...whenAndWho(record, end ?? attempt), ...whyAndWhere(attempt) };
+  return [{ kind: 'connection', ...about, peer: server, text, isBad: true }];
+}
+
+function opening({ record }: Run, connection: Connection): Entry {
+  const { changes, number, server } = connection;
+  return {
+    kind: 'connection',
+    ...whenAndWho(
+      record,
+      changes.find(({ change }) => change === 'connected')!,
+    ),
+    ...whyAndWhere(changes[0]!),
+    peer: server,
+    text: `opened ${nameOf(record, connection, true)}`,
+    isRoutine: number === 1 || isPlainHttp(connection) || isAtStart(record, connection),
+  };
+}
+
+/** A program may open several connections to one server when it starts. */
+function isAtStart(record: RunRecord, { changes: [attempt], client, server }: Connection): boolean {
+  const hasEnded = ({ change, observed }: Change): boolean =>
+    observed < attempt!.observed && !change.startsWith('connect');
+  return (
+    /^boot \d+\.1$/.test(attempt!.cause) &&
+    ![...connectionsOf(record).values()].some(
+      (other) => other.client === client && other.server === server && other.changes.some(hasEnded),
+    )
+  );
+}
+
+/** The first thing that ended it, and the other end's view if that differs. */
+function ending(run: Run, connection: Connection): Entry[] {
+  const { record } = run;
+  const { changes, client, server } = connection;
+  const since = changes.find(({ change }) => change === 'connected')!.observed;
+  const later = changes.filter(({ observed }) => observed > since);
+  const stop = run.stops.find(
+    ({ host, observed }) => (host === client || host === server) && observed > since,
+  );
+  const isStopped = stop !== undefined && (later[0] === undefined || later[0].step >= stop.step);
+  const first = isStopped ? stop : later[0];
+  if (first === undefined) return [];
+  const isClient = 'how' in first ? first.host === client : first.isClient;
+  const peer = isClient ? server : client;
+  const learnt = later.find((one) => one.isClient !== isClient);
+  const peerStop = run.stops.find(({ host, observed }) => host === peer && observed > since);
+  const isUnaware =
+    learnt === undefined && peerStop === undefined && record.untilUs - record.steps.at[first.step]! > LATE_US;
+  const open = unanswered(run, connection);
+  const name = nameOf(record, connection, isClient);
+  const isClean = !('how' in first) && /^(ends|closes)$/.test(first.change) && first.error === undefined;
+  // Pools close idle connections in a timer, and some open one only to ask for the server's version.
+  const isOfPool =
+    isClean &&
+    isClient &&
+    isForSql(connection) &&
+    (first.timerMs !== undefined ||
+      connection.requests.every(({ request }) => run.requests.get(request)?.isRoutine));
+  const isIdle = isPlainHttp(connection) || isOfPool;
+  const entry: Entry = {
+    kind: 'connection',
+    ...whenAndWho(record, first),
+    ...('how' in first ? {} : whyAndWhere(first)),
+    ...(open[0] !== undefined &&
+      ('how' in first || first.cause.startsWith('boot ')) && { cause: open[0].cause }),
+    peer,
+    text: [
+      'how' in first ? `${first.how}, which ended ${name}` : wordsOf(first, name),
+      ...(open.length > 0 ? [`no answer had come for ${listOf(open)}`] : []),
+      ...(isUnaware ? [`${hostName(peer, record)} never noticed`] : []),
+    ].join('; '),
+    isBad: open.length > 0 || (!isClean && !isIdle),
+    isRoutine: open.length === 0 && isIdle && !isBroken(first),
+  };
+  if (learnt === undefined || record.steps.at[learnt.step]! - entry.at <= LATE_US) return [entry];
+  const lateMs = Math.round((record.steps.at[learnt.step]! - entry.at) / 1_000);
+  const text = `${wordsOf(learnt, nameOf(record, connection, !isClient))}; it had ended at the other end ${exact(lateMs)} ms before`;
+  const { kind, isBad = false, isRoutine = false } = entry;
+  const about = { ...whenAndWho(record, learnt), ...whyAndWhere(learnt), peer: entry.host! };
+  return [entry, { kind, ...about, text, isBad, isRoutine }];
+}
+
+function isBroken(end: Change | Stop): boolean {
+  return !('how' in end) && end.error !== undefined;
+}
+
+function wordsOf(change: Change, name: string): string {
+  switch (change.change) {
+    case 'exits':
+      return `ended, which closed ${name}`;
+    case 'peer-ended':
+      return `saw the end of ${name}`;
+    case 'timed-out':
+      return `lost ${name}: it timed out`;
+    case 'reset':
+      return `lost ${name}: it was reset`;
+    default:
+      return `${change.change === 'resets' ? 'reset' : 'closed'} ${name}${reasonOf(change)}`;
+  }
+}
+
+function reasonOf({ timerMs, error }: Change): string {
+  const timer = timerMs === undefined ? '' : ` in a timer of ${exact(timerMs)} ms`;
+  return error === undefined ? timer : `${timer} with ${oneLine(error)}`;
+}
+
+/** `its connection 2 to redis`, `connection 2 from api`. */
+function nameOf(
+  record: RunRecord,
+  { client, server, number, ofServer }: Connection,
+  isClient: boolean,
+): string {
+  const kind = ofServer.messages.at(-1)?.head.text.startsWith('101 ') === true ? ' (WebSocket)' : '';
+  return isClient
+    ? `its connection ${number} to ${hostName(server, record)}${kind}`
+    : `connection ${number} from ${hostName(client, record)}${kind}`;
+}
+
+function isPlainHttp({ ofClient: { sent, messages }, ofServer }: Connection): boolean {
+  const last = ofServer.messages.at(-1);
+  const isOver = last === undefined || (isComplete(last) && !last.head.text.startsWith('101 '));
+  return messages.length > 0 && isOver && sent.every(({ form }) => form === 'head' || form === 'body');
+}
+
+function isForSql({ requests }: Connection): boolean {
+  return requests[0]?.protocol === 'postgres';
+}
+
+/** The requests whose answers the client never got. */
+function unanswered({ requests }: Run, connection: Connection): { text: string; cause: string }[] {
+  const taken = connection.requests.flatMap(({ request }) => requests.get(request) ?? []);
+  const { ofClient, ofServer } = connection;
+  const untaken = ofClient.messages.slice(Math.max(taken.length, ofServer.messages.length));
+  return [
+    ...taken
+      .filter(({ heard }) => heard < 0)
+      .map((one) => ({ text: shortRequest(one, REQUEST_MAX), cause: one.cause })),
+    ...untaken.map(({ head }) => head),
+  ];
+}
+
+function listOf(open: readonly { readonly text: string }[]): string {
+  const shown = open.slice(0, REQUESTS_SHOWN).map(({ text }) => text);
+  const more = open.length - shown.length;
+  return [...shown, ...(more > 0 ? [`${more} more`] : [])].join(' and ');
 }

@@ -1,7 +1,70 @@
 /** Errors that programs threw, and who caught them last. */
+import type { ObservationOf } from '../../../../core/observe.ts';
+import type { Noted } from '../../../../properties/run/connections.ts';
+import { requestsOf } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
+import { oneLine } from '../../../words/observation-words.ts';
 import type { Entry } from './entry.ts';
+import { inOrder, whenAndWho, whyAndWhere } from './noted.ts';
+import { shortText } from './shorten.ts';
 
-export function errorEntries(_record: RunRecord): readonly Entry[] {
-  return [];
+type Seen = Noted<ObservationOf<'errorSeen'>>;
+
+const TEXT_MAX = 120;
+
+export function errorEntries(record: RunRecord): readonly Entry[] {
+  const errors = new Map<number, Seen[]>();
+  record.observations.forEach(({ step, observation }, observed) => {
+    if (observation.kind !== 'errorSeen') return;
+    const seen = { ...(observation as ObservationOf<'errorSeen'>), step, observed };
+    if (!errors.has(seen.error)) errors.set(seen.error, []);
+    errors.get(seen.error)!.push(seen);
+  });
+  const expected = requestsOf(record).flatMap(({ isRoutine, answer }) =>
+    isRoutine === true && answer?.startsWith('error ') === true ? answer.slice('error '.length) : [],
+  );
+  return inOrder([...errors.values()].flatMap((way) => entryOf(record, way, expected)));
+}
+
+/**
+ * @param way the handlers that the error has reached
+ * @param expected the refusals that drivers get in their handshakes
+ */
+function entryOf(record: RunRecord, way: readonly Seen[], expected: readonly string[]): Entry[] {
+  const first = way[0]!;
+  const { text, place, within, isLoading } = first.thrown;
+  const isOwn = way.some((one) => one.place !== '');
+  const isUncaught = way.some(({ by }) => by === 'nobody');
+  // Node has errors of its own that no program sees.
+  if (!isOwn && !isUncaught && way.every((one) => one.within === '')) return [];
+  const isRoutine = !isOwn && !isUncaught && (isLoading || expected.some((one) => text.includes(one)));
+  const cause = way.findLast((one) => !one.cause.startsWith('boot '))?.cause ?? first.cause;
+  // An error of Node has no line. Then it is where it first met the program.
+  const lines = {
+    place: place || (way.find((one) => one.place !== '' && one.by === 'await')?.place ?? ''),
+    within: within || (place === '' ? (way.find((one) => one.within !== '')?.within ?? '') : ''),
+  };
+  const verb = place !== '' && within === '' ? 'threw' : 'met';
+  return [
+    {
+      kind: 'error',
+      ...whenAndWho(record, first),
+      ...whyAndWhere({ cause, ...lines }),
+      text: `${verb} ${shortText(oneLine(text), TEXT_MAX)}; ${isUncaught ? 'nobody caught it' : fateOf(way)}`,
+      isBad: !isRoutine,
+      isRoutine,
+    },
+  ];
+}
+
+/** A handler of the program says more than one of a package, which often only silences a second promise. */
+function fateOf(way: readonly Seen[]): string {
+  const own = way.findLast(({ place }) => place !== '');
+  if (own?.by === 'listener') return `the 'error' listener at ${own.place} got it last`;
+  if (own?.by === 'catch') return `${own.place} caught it last`;
+  // The program's own catch clauses are all noted. So it has left the program there.
+  const rest = way.slice(own === undefined ? 0 : way.indexOf(own) + 1);
+  const last = rest.at(-1);
+  if (last !== undefined && last.within !== '') return `a package caught it last, at ${last.within}`;
+  return 'the program did not catch it';
 }

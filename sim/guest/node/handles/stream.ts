@@ -4,6 +4,7 @@
  */
 import { Buffer } from 'node:buffer';
 import { nodeError } from '../../errors/errors.ts';
+import type { Trail } from '../../trace/trail.ts';
 import type { Request } from './handle.ts';
 import { Handle } from './handle.ts';
 
@@ -14,6 +15,8 @@ export type Arrival = Uint8Array | number;
 const bytesOf: (text: string, encoding?: BufferEncoding) => Buffer = Buffer.from.bind(Buffer);
 
 export abstract class Stream extends Handle {
+  /** What a recorded run knows of its socket. */
+  trail: Trail | null = null;
   reading = false;
   onread: ((bytes: ArrayBuffer | undefined) => Uint8Array | undefined) | undefined;
   /** Reads what arrives in place of the program. */
@@ -84,7 +87,8 @@ export abstract class Stream extends Handle {
       if (this.#heir !== null) this.#heir(what);
       else if (!isData) this.notifyRead(what);
       else if (this.#reader !== null) this.#reader(what);
-      else this.#give(what);
+      else if (this.trail === null) this.#give(what);
+      else this.trail.reads(what, () => this.#give(what));
     }
   }
   /** A program with a buffer of its own gets no more than fits into it. */
@@ -134,6 +138,7 @@ export abstract class Stream extends Handle {
   #write(request: Request, chunks: readonly Uint8Array[], sent?: object | null): number {
     const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
     this.bytesWritten += length;
+    this.trail?.writes(chunks);
     const error = this.put(request, chunks, sent);
     const { state, fields } = this.around;
     state[fields.kBytesWritten] = length;

@@ -7,8 +7,8 @@ import type { Parcel, Passed } from '../../network/shared-socket.ts';
 import { brokenCodes as broken, SharedConnection, SharedSocket } from '../../network/shared-socket.ts';
 import type { ActiveHandle } from '../../program/active-resources.ts';
 import { processOf } from '../../program/process-table.ts';
-import type { Trail } from '../../trace/tracing.ts';
-import { connected, currentCause, follow, workOn } from '../../trace/tracing.ts';
+import { currentCause, workOn } from '../../trace/tracing.ts';
+import { follow } from '../../trace/trail.ts';
 import type { Request } from '../handles/handle.ts';
 import type { Arrival } from '../handles/stream.ts';
 import { Stream } from '../handles/stream.ts';
@@ -21,8 +21,6 @@ export abstract class Connected extends Stream implements ActiveHandle {
   abstract readonly resource: string;
   /** Node's library sets it for servers. */
   onconnection: ((status: number, client?: Connected) => void) | undefined;
-  /** What a recorded run knows of its socket. */
-  trail: Trail | null = null;
   #connection: Connection | null = null;
   #isAccepted = false;
   #listensOn: number | null = null;
@@ -57,9 +55,13 @@ export abstract class Connected extends Stream implements ActiveHandle {
       ...this.#events,
       connected: () => {
         connection.events = this.#events;
+        this.trail?.learns('connected');
         this.complete(request, 0);
       },
-      closed: (why) => this.complete(request, code(broken[why!])),
+      closed: (why) => {
+        this.trail?.learns(why!);
+        this.complete(request, code(broken[why!]));
+      },
     };
     const connection = guest.sockets.connect(host, port, events, ownPort);
     this.#uses(connection, false);
@@ -75,12 +77,16 @@ export abstract class Connected extends Stream implements ActiveHandle {
   readonly #events: ConnectionEvents = {
     connected() {},
     data: (bytes) => this.#soonArrives(bytes),
-    ended: () => this.#soonArrives(this.around.code('EOF')),
+    ended: () => {
+      this.trail?.learns('peer-ended');
+      this.#soonArrives(this.around.code('EOF'));
+    },
     drained: () => {
       if (this.#written !== null && this.#connection?.hasRoom === true) this.soon(() => this.#wrote(0));
     },
     closed: (why) => {
       if (why === null) return;
+      this.trail?.learns(why);
       const error = this.around.code(broken[why]);
       // As in libuv, a program that reads learns of it there.
       this.#soonArrives(error);
@@ -92,7 +98,6 @@ export abstract class Connected extends Stream implements ActiveHandle {
     this.soon(() => this.#coming.length > 0 && this.receive(this.#coming.shift()!));
   }
   protected receive(what: Arrival): void {
-    if (this.trail !== null && typeof what !== 'number') this.trail.data = what;
     this.arrives(what);
   }
   #wrote(status: number): void {
@@ -126,6 +131,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
     return null;
   }
   override shutdown(request: Request): number {
+    this.trail?.does('ends');
     if (this.#transfer === null) this.#connection?.end();
     else this.#transfer.socket.shutdown();
     this.soon(() => request.oncomplete(0, this));
@@ -143,11 +149,13 @@ export abstract class Connected extends Stream implements ActiveHandle {
   protected override closes(): void {
     this.around.guest.activeResources.handles.delete(this);
     if (this.#listensOn !== null) this.around.guest.sockets.unlisten(this.#listensOn);
+    if (this.#transfer === null) this.trail?.does('closes');
     if (this.#transfer === null) this.#connection?.close();
     else this.#transfer.close();
     if (this.#written !== null) this.soon(() => this.#wrote(this.around.code('ECANCELED')));
   }
   reset(callback?: () => void): number {
+    this.trail?.does('resets');
     this.#connection?.reset();
     this.close(callback);
     return 0;
@@ -237,7 +245,6 @@ export abstract class Connected extends Stream implements ActiveHandle {
   }
   /** In a recorded run, requests on this connection belong to its trail. */
   trace(): void {
-    if (this.trail !== null && this.#connection !== null)
-      connected(this.trail, this.#connection, this.#isAccepted);
+    if (this.#connection !== null) this.trail?.uses(this.#connection.address, !this.#isAccepted);
   }
 }

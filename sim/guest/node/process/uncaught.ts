@@ -5,6 +5,7 @@ import { unhandledRejection } from '../../errors/errors.ts';
 import { Exit } from '../../program/exit.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Uncaught } from '../../program/life.ts';
+import { noteError } from '../../trace/errors.ts';
 import { captureOf } from './process.ts';
 
 /** Node's exit code for a process whose listener of `uncaughtException` throws. */
@@ -17,6 +18,7 @@ export const LISTENER_FAILED = 7;
 export function handleUncaught(guest: Guest, error: unknown, kind: Uncaught, promise?: unknown): void {
   if (error instanceof CannotRun) return guest.cannotRun(error);
   if (guest.hasEnded || error instanceof Exit) return;
+  noteError(guest, error, 'nobody');
   const process = guest.globals['process'] as NodeJS.EventEmitter;
   const handlesRejection = kind === 'unhandledRejection' && process.listenerCount(kind) > 0;
   try {

@@ -8,7 +8,7 @@ import { X509Certificate } from 'node:crypto';
 import type { Binding } from '../../engine/binding.ts';
 import { handleProperty, parseX509 } from '../../engine/private-parts.ts';
 import { unsupported } from '../../errors/errors.ts';
-import { follow } from '../../trace/tracing.ts';
+import { follow } from '../../trace/trail.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
 import { watchOwner } from '../handles/handle.ts';
 import type { Arrival } from '../handles/stream.ts';
@@ -65,7 +65,7 @@ const oldCipher = ['ECDHE-RSA-AES256-GCM-SHA384', 'TLS_ECDHE_RSA_WITH_AES_256_GC
 export function makeTlsWrap(around: Surroundings): Binding {
   const { guest } = around;
   const onpskexchange = handleProperty('onpskexchange');
-  type Parent = Stream & { trail?: unknown; trace?: () => void };
+  type Parent = Stream & { trace?: () => void };
 
   class TLSWrap extends Stream {
     /* Node's library sets these. */
@@ -428,7 +428,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
     /** In a recorded run, requests are followed on this socket, not on the one below. */
     owned(socket: object): void {
       if (this.#parent.trace === undefined) return;
-      this.#parent.trail = follow(guest, socket);
+      this.trail = this.#parent.trail = follow(guest, socket);
       this.#parent.trace();
     }
   }

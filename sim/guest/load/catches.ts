@@ -1,0 +1,42 @@
+/**
+ * In told runs, the program's own files report the errors that they catch. No hook of V8 sees a catch clause,
+ * so a call is added to the text. Lines keep their numbers.
+ */
+
+/** The name under which a file gets `caught` of `trace/errors.ts`. */
+export const CAUGHT = '$stormglassCaught';
+const ERROR = '$stormglassError';
+
+const name = String.raw`[\w$]+`;
+const listens = String.raw`\.(?:on|once|addListener|addEventListener)\(\s*['"]error['"]\s*,\s*(?:async\b\s*)?`;
+/** Comments, strings and regular expressions come last, and only so that nothing in them matches. */
+const places = new RegExp(
+  [
+    String.raw`(?<clause>\}\s*catch)(?<gap>\s*)(?:\(\s*(?<caught>${name})\s*\))?(?<open>\s*\{)`,
+    String.raw`(?<on>${listens}(?:function\b\s*(?:${name})?\s*)?)` +
+      String.raw`(?:\((?<list>[\w$,\s]*)\)(?=\s*(?:=>|\{))|(?<only>${name})(?=\s*=>))`,
+    String.raw`\/\/.*|\/\*[^]*?\*\/|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|\x60(?:[^\x60\\]|\\[^])*\x60`,
+    String.raw`(?<=[=(,:!&|?]\s?)\/(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\/`,
+  ].join('|'),
+  'g',
+);
+
+type Groups = { readonly [name in 'clause' | 'gap' | 'caught' | 'open' | 'on' | 'list' | 'only']?: string };
+
+export function withReportedCatches(text: string): string {
+  return text.replace(places, (whole: string, ...rest: unknown[]) => {
+    const { clause, gap, caught, open, on, list, only } = rest.at(-1) as Groups;
+    if (caught !== undefined) return `${whole}${report(caught, 'catch')};`;
+    if (clause !== undefined) return `${clause}${gap}(${ERROR})${open}${report(ERROR, 'catch')};`;
+    if (on === undefined) return whole;
+    // A computed key in a rest parameter runs before any kind of body.
+    const given = (list ?? only)!.replace(/,(\s*)$/, '$1');
+    const parameters = given.trim() === '' ? `${given}${ERROR}` : given;
+    return `${on}(${parameters}, ...{[${report(parameters.split(',')[0]!.trim(), 'listener')}]: ${ERROR}s})`;
+  });
+}
+
+/** A program may send the text of a function to a thread, where the name is unknown. */
+function report(error: string, by: string): string {
+  return `typeof ${CAUGHT} === 'function' && ${CAUGHT}(${error}, '${by}')`;
+}

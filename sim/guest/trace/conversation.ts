@@ -1,0 +1,66 @@
+/** What both ends of a connection know about it in a recorded run. */
+import { Splitter } from '../../wire/splitter.ts';
+import type { Writer } from './origins.ts';
+
+/** From this byte on, a connection carries data of this request. With HTTP/2, from this stream on. */
+export interface Mark {
+  readonly from: number;
+  readonly request: string;
+  /** Null unless the run is told. */
+  readonly writer: Writer | null;
+}
+
+/** Something that the reader will get when it has read up to byte `to`. */
+export interface Coming {
+  readonly to: number;
+  /** The request that it answers. */
+  readonly answers?: string;
+  /** What the reader works on then. */
+  readonly cause: string;
+}
+
+/** The data that one end sends. */
+export class Flow {
+  readonly marks: Mark[] = [];
+  /** Numbers of bytes. With TLS, of the plain text. */
+  written = 0;
+  read = 0;
+  readonly coming: Coming[] = [];
+
+  markAt(byte: number): Mark | undefined {
+    return this.marks.findLast(({ from }) => from <= byte);
+  }
+}
+
+export class Conversation {
+  readonly name: string;
+  readonly ofClient = new Flow();
+  readonly ofServer = new Flow();
+  readonly splitter = new Splitter();
+  /** The marks of HTTP/2. */
+  readonly streams: Mark[] = [];
+  /** The causes of the requests to a database that have no answer yet. */
+  readonly causes = new Map<string, string>();
+  /** Whether a built-in database takes its requests, and whether such a server is its client. */
+  isWithDatabase = false;
+  isFromBuiltIn = false;
+  /** Whether answers have settled promises of the client. */
+  usesPromises = false;
+  isBegun = false;
+
+  constructor(name: string) {
+    this.name = name;
+  }
+}
+
+const conversations = new Map<string, Conversation>();
+
+export function conversationNamed(name: string): Conversation {
+  let known = conversations.get(name);
+  if (known === undefined) conversations.set(name, (known = new Conversation(name)));
+  return known;
+}
+
+export function forgetConversations(): void {
+  conversations.clear();
+}

@@ -1,0 +1,102 @@
+/** Which line of a program, and which line of a package, do something. */
+import { isAbsolute } from 'node:path';
+import { restIn, slashed } from '../../platform/real-paths.ts';
+import { isOwnCode } from '../checkout/own-code.ts';
+import { currentSites } from '../engine/stack-sites.ts';
+import { runAs } from '../program/current.ts';
+import type { Guest } from '../program/guest.ts';
+
+/** A frame in a file of the program or of a package. */
+export interface Frame {
+  /** `src/shop.ts:14`, `ioredis/built/Redis.js:332`. */
+  readonly line: string;
+  /** The name of its package; empty: the file is the program's own. */
+  readonly owner: string;
+}
+
+export interface Stack {
+  /** The innermost first, up to the first one in the program's own files. */
+  readonly frames: readonly Frame[];
+  /** The function of JavaScript that the first frame has called: `Promise`, `then`. Empty: none. */
+  readonly builtin: string;
+  /** Whether a function of Node is between that frame and here. */
+  readonly isInNode: boolean;
+}
+
+/** Most stacks reach the program or their end within a few frames, and each frame costs time. */
+const FEW = 8;
+const MANY = 60;
+const PACKAGES = '/node_modules/';
+/** The functions that call a program's callbacks. The frames after them are the world's. */
+const entries = new Set([runAs.name, 'runMicrotasks', 'processTicksAndRejections']);
+
+/** @param above this function and those that it has called are left out */
+export function currentStack(guest: Guest, above: (...args: never[]) => unknown = currentStack): Stack {
+  const few = currentSites(FEW, above);
+  const stack = stackFrom(guest, few);
+  return stack.isWhole || few.length < FEW ? stack : stackFrom(guest, currentSites(MANY, above));
+}
+
+export function stackFrom(guest: Guest, sites: readonly NodeJS.CallSite[]): Stack & { isWhole: boolean } {
+  const stack = { frames: [] as Frame[], builtin: '', isInNode: false, isWhole: true };
+  for (const site of sites) {
+    const file = site.getFileName();
+    const known = file == null ? null : fileAt(file);
+    if (known !== null) {
+      stack.frames.push(frameIn(guest, known, site.getLineNumber() ?? 0));
+      if (known.owner === '') return stack;
+      continue;
+    }
+    const name = site.getFunctionName() ?? '';
+    if (entries.has(name)) return stack;
+    if (stack.frames.length > 0) continue;
+    if (file == null) stack.builtin = name;
+    else if (!file.endsWith('promise_hooks')) stack.isInNode = true;
+  }
+  stack.isWhole = false;
+  return stack;
+}
+
+/** Null: the file is Node's or the simulator's. @param file a real path */
+export function frameAt(guest: Guest, file: string, line: number): Frame | null {
+  const known = fileAt(file);
+  return known === null ? null : frameIn(guest, known, line);
+}
+
+/** The line in the program's own files; empty: none. */
+export function placeIn(frames: readonly Frame[]): string {
+  return frames.find(({ owner }) => owner === '')?.line ?? '';
+}
+
+/** The innermost line of the package that the program has called, or else of the outermost one. */
+export function withinIn(frames: readonly Frame[]): string {
+  const own = frames.findIndex(({ owner }) => owner === '');
+  const called = frames[(own < 0 ? frames.length : own) - 1];
+  return frames.find(({ owner }) => owner === called?.owner)?.line ?? '';
+}
+
+interface File {
+  /** Of a package's file, only the part from the package's name on. */
+  readonly path: string;
+  readonly owner: string;
+}
+const files = new Map<string, File | null>();
+
+function fileAt(name: string): File | null {
+  let file = files.get(name);
+  if (file === undefined) files.set(name, (file = classify(slashed(name))));
+  return file;
+}
+
+function classify(real: string): File | null {
+  if (!isAbsolute(real) || isOwnCode(real)) return null;
+  const at = real.lastIndexOf(PACKAGES);
+  if (at < 0) return { path: real, owner: '' };
+  const path = real.slice(at + PACKAGES.length);
+  return { path, owner: /^(@[^/]+\/)?[^/]+/.exec(path)![0] };
+}
+
+function frameIn({ machine: { project } }: Guest, { path, owner }: File, line: number): Frame {
+  const shown = owner === '' ? (restIn(path, project.real)?.slice(1) ?? project.mounts.shown(path)) : path;
+  return { line: `${shown}:${line}`, owner };
+}

@@ -1,0 +1,126 @@
+/**
+ * In told runs, each promise remembers who made it. That finds the asker of a request which waited in a pool
+ * or a queue, and the handler that got an error.
+ */
+import { promiseHooks } from 'node:v8';
+import type { Origin } from '../../../core/observe.ts';
+import { reasonOf } from '../engine/stack-sites.ts';
+import { currentGuest } from '../program/current.ts';
+import type { Guest } from '../program/guest.ts';
+import { perBoot } from '../program/per-boot.ts';
+import { noteError } from './errors.ts';
+import type { Frame } from './lines.ts';
+import { currentStack, placeIn, withinIn } from './lines.ts';
+import { hasLines, toldCause } from './tracing.ts';
+
+export interface Made extends Readonly<Origin> {
+  readonly guest: Guest;
+  /** Counts the promises of the thread. */
+  readonly number: number;
+  /** The frame that made it; null: Node did. */
+  readonly maker: Frame | null;
+  /** `new`: by the constructor. `then`: for a handler. `await`: also for an asynchronous function. */
+  readonly by: 'new' | 'then' | 'await';
+  /** The promise that it waits for, until its handler runs. */
+  parent: Made | undefined;
+  /** Set when it has settled. Before that, a reference would hide that nothing else holds it. */
+  settled: Promise<unknown> | null;
+}
+
+const made = new WeakMap<Promise<unknown>, Made>();
+const ways: { readonly [builtin: string]: Made['by'] } = {
+  Promise: 'new',
+  withResolvers: 'new',
+  then: 'then',
+  catch: 'then',
+  finally: 'then',
+};
+let count = 0;
+/** The promise whose handler runs, and the error that this one got. */
+let running: Made | undefined;
+let reason: unknown;
+let collected: Made[] | null = null;
+let stop: (() => void) | null = null;
+
+/** The promises that packages have given out, and that have neither settled nor been matched with a request. */
+export const openPromises = perBoot(() => new Set<Made>());
+
+export function watchPromises(): void {
+  stop ??= promiseHooks.createHook({ init, settled, before, after }) as () => void;
+}
+
+export function stopWatchingPromises(): void {
+  stop?.();
+  [stop, running, reason, collected] = [null, undefined, undefined, null];
+}
+
+/** A promise with a greater number was made later. */
+export function promisesSoFar(): number {
+  return count;
+}
+
+/** The line of the program that a package goes on working for, after an `await` or a `then`. */
+export function inheritedPlace(guest: Guest): string {
+  return running?.guest === guest ? running.place : '';
+}
+
+/** The promises of packages that they settle during `work`, without a line of the program on the stack. */
+export function settledDuring(work: () => void): readonly Made[] {
+  const [outer, first] = [collected, count];
+  const found: Made[] = (collected = []);
+  try {
+    work();
+  } finally {
+    collected = outer;
+  }
+  return found.filter(({ number }) => number <= first);
+}
+
+function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void {
+  const guest = currentGuest();
+  if (guest === null || !hasLines(guest)) return;
+  const { frames, builtin, isInNode } = currentStack(guest, init);
+  const one: Made = {
+    guest,
+    number: (count += 1),
+    cause: toldCause(guest),
+    place: placeIn(frames) || inheritedPlace(guest),
+    within: withinIn(frames),
+    maker: isInNode ? null : (frames[0] ?? null),
+    by: ways[builtin] ?? 'await',
+    parent: parent && made.get(parent),
+    settled: null,
+  };
+  made.set(promise, one);
+  if (isOfPackage(one)) openPromises(guest).add(one);
+}
+
+function isOfPackage({ by, maker }: Made): boolean {
+  return by === 'new' && maker !== null && maker.owner !== '';
+}
+
+function settled(promise: Promise<unknown>): void {
+  const one = made.get(promise);
+  if (one === undefined) return;
+  one.settled = promise;
+  if (!isOfPackage(one)) return;
+  openPromises(one.guest).delete(one);
+  if (collected !== null && placeIn(currentStack(one.guest, settled).frames) === '') collected.push(one);
+}
+
+function before(promise: Promise<unknown>): void {
+  running = made.get(promise);
+  const parent = running?.parent?.settled;
+  reason = parent == null ? undefined : reasonOf(parent);
+  if (running === undefined) return;
+  running.parent = undefined;
+  // A catch clause, if there is one, comes after this.
+  if (reason !== undefined && running.by === 'await')
+    noteError(running.guest, reason, 'await', running.maker);
+}
+
+function after(promise: Promise<unknown>): void {
+  if (reason !== undefined && running?.by === 'then' && reasonOf(promise) !== reason)
+    noteError(running.guest, reason, 'catch', running.maker, running.cause);
+  running = reason = undefined;
+}

@@ -1,0 +1,75 @@
+/** In a recorded run, notes the requests that servers take. */
+import type { ObservationOf } from '../../../core/observe.ts';
+import { formatBytes } from '../../wire/format.ts';
+import type { Guest } from '../program/guest.ts';
+import type { Mark } from './conversation.ts';
+import { currentWriter, plainOrigin } from './origins.ts';
+import { contexts, currentRequest, isTold, note, numberOf } from './tracing.ts';
+import type { Trail } from './trail.ts';
+import { trailOf } from './trail.ts';
+
+/** The content of a request. */
+export type Asked = Omit<ObservationOf<'requestTaken'>, 'kind' | 'request' | 'cause' | 'from' | 'place'>;
+
+/** Reports compare whole requests, and show them. */
+const REQUEST_MAX = 2_000;
+
+/** @param mark of the write that sent it. @returns its id */
+export function noteRequest(guest: Guest, { peer }: Trail, mark: Mark | undefined, asked: Asked): string {
+  const request = numberOf(guest);
+  const [cause, place] = [mark?.request ?? `boot ${peer}`, mark?.writer?.place ?? ''];
+  note(guest, { kind: 'requestTaken', request, cause, from: peer, place, ...asked });
+  return request;
+}
+
+/** A server has taken an HTTP request from a socket. Runs `work` as a part of it. */
+export function serve<T>(guest: Guest, socket: object, work: () => T): T {
+  const trail = trailOf(socket);
+  if (trail?.conversation == null) return work();
+  const request = noteRequest(guest, trail, trail.peers.markAt(trail.read - 1), {
+    protocol: 'http',
+    text: formatBytes(trail.data, true, REQUEST_MAX),
+    values: [],
+    ...(trail.isTold && { connection: trail.conversation.name }),
+  });
+  trail.answers = trail.exchange = request;
+  return contexts.run({ request }, work);
+}
+
+/** The program sends a request on this stream of HTTP/2. */
+export function sendsOnStream(guest: Guest, socket: object, stream: number): void {
+  const streams = trailOf(socket)?.conversation?.streams;
+  streams?.push({
+    from: stream,
+    request: currentRequest(guest),
+    writer: isTold(guest) ? currentWriter(guest) : null,
+  });
+}
+
+/** The program cancels its request on this stream. */
+export function cancelsOnStream(guest: Guest, socket: object, stream: number): void {
+  const name = trailOf(socket)?.conversation?.name;
+  if (name !== undefined) note(guest, { kind: 'requestCancelled', stream: `${name} ${stream}` });
+}
+
+/** A server has taken a request from a stream of HTTP/2. @returns its id; null: the run is not recorded */
+export function takesFromStream(
+  guest: Guest,
+  socket: object,
+  stream: number,
+  text: () => string,
+): string | null {
+  const trail = trailOf(socket);
+  if (trail?.conversation == null) return null;
+  const { name, streams } = trail.conversation;
+  const mark = streams.findLast(({ from }) => from <= stream);
+  const request = noteRequest(guest, trail, mark, {
+    protocol: 'http',
+    text: text().slice(0, REQUEST_MAX),
+    values: [],
+    stream: `${name} ${stream}`,
+    ...(trail.isTold && { connection: name }),
+  });
+  if (mark?.writer != null) note(guest, { kind: 'requestTraced', request, ...plainOrigin(mark.writer) });
+  return request;
+}

@@ -1,0 +1,19 @@
+/** Begins and ends the tracing of a run. */
+import type { Guest } from '../program/guest.ts';
+import { forgetConversations } from './conversation.ts';
+import { completeErrors } from './errors.ts';
+import { stopWatchingPromises, watchPromises } from './promises.ts';
+import { contexts, hasLines } from './tracing.ts';
+
+/** Call it before the first module of a program runs. */
+export function beginTracing(guest: Guest): void {
+  if (hasLines(guest)) watchPromises();
+}
+
+/** Call it only when no world is running. */
+export function endTracing(): void {
+  stopWatchingPromises();
+  completeErrors();
+  forgetConversations();
+  contexts.disable();
+}

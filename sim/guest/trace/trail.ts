@@ -1,0 +1,257 @@
+/** Follows one socket in a recorded run: for whom it writes, what it reads, and how its connection ends. */
+import type { ObservationOf, Origin } from '../../../core/observe.ts';
+import type { Address } from '../../streams/connection.ts';
+import { formatChunk } from '../../wire/format.ts';
+import type { Part } from '../../wire/part.ts';
+import type { Guest } from '../program/guest.ts';
+import { perBoot } from '../program/per-boot.ts';
+import type { Coming, Conversation, Flow, Mark } from './conversation.ts';
+import { conversationNamed } from './conversation.ts';
+import { errorText } from './errors.ts';
+import type { Writer } from './origins.ts';
+import { currentWriter, guessOrigin, plainOrigin, promisesOfAnswers } from './origins.ts';
+import { openPromises, settledDuring } from './promises.ts';
+import { currentTimerMs } from './timers.ts';
+import {
+  bootOf,
+  contexts,
+  currentRequest,
+  isBuiltIn,
+  isTold,
+  isTraced,
+  note,
+  noteAnswer,
+} from './tracing.ts';
+
+type Change = ObservationOf<'connectionChanged'>['change'];
+
+/** The part of a simulated socket that is followed. */
+interface Followed {
+  readonly bytesRead: number;
+  readonly bytesWritten: number;
+  readonly errored?: unknown;
+}
+
+const trails = new WeakMap<object, Trail>();
+
+/** The trails of a program whose connections are open. */
+const openTrails = perBoot((guest) => {
+  const open = new Set<Trail>();
+  guest.life.atEnd(() => open.forEach((trail) => trail.learns('exits')));
+  return open;
+});
+
+/** Begins to follow a socket. Null if the run is not recorded. */
+export function follow(guest: Guest, socket: object): Trail | null {
+  if (!isTraced(guest)) return null;
+  const trail = new Trail(guest, socket as Followed);
+  trails.set(socket, trail);
+  for (const method of ['write', 'end'] as const) {
+    const value = (...args: unknown[]): unknown => {
+      trail.calls(method);
+      // The program may have replaced it meanwhile, for all sockets.
+      const plain = (Object.getPrototypeOf(socket) as Record<typeof method, () => unknown>)[method];
+      return Reflect.apply(plain, socket, args);
+    };
+    Object.defineProperty(socket, method, { value, writable: true, configurable: true });
+  }
+  return trail;
+}
+
+export function trailOf(socket: object): Trail | undefined {
+  return trails.get(socket);
+}
+
+export class Trail {
+  /** Null until it has a connection. A pipe has none. */
+  conversation: Conversation | null = null;
+  /** The host at the other end. */
+  peer = -1;
+  /** The latest data that arrived. */
+  data: Uint8Array = new Uint8Array();
+  /** The request that the next data answers, for protocols with one request at a time. */
+  answers: string | null = null;
+  /** The cause of the latest HTTP request on it. The rest of that exchange belongs to it. */
+  exchange: string | null = null;
+  readonly #guest: Guest;
+  readonly #socket: Followed;
+  #isClient = false;
+  #port = 0;
+  /** The bytes before this socket: TLS may begin in the middle of a connection. */
+  #writtenBefore = 0;
+  #readBefore = 0;
+  /** Marks from before it had a connection. */
+  readonly #early: Mark[] = [];
+  /** Node connects and ends later than the program asks for it. */
+  readonly #opener: Writer | null;
+  #ender: Writer | null = null;
+  #timerMs: number | undefined;
+  #isOver = false;
+
+  constructor(guest: Guest, socket: Followed) {
+    this.#guest = guest;
+    this.#socket = socket;
+    this.#opener = isTold(guest) ? currentWriter(guest) : null;
+  }
+
+  get own(): Flow {
+    return this.#isClient ? this.conversation!.ofClient : this.conversation!.ofServer;
+  }
+  get peers(): Flow {
+    return this.#isClient ? this.conversation!.ofServer : this.conversation!.ofClient;
+  }
+  /** Positions in the two flows. What the socket still buffers counts as written. */
+  get written(): number {
+    return this.#writtenBefore + (this.#socket.bytesWritten || 0);
+  }
+  get read(): number {
+    return this.#readBefore + this.#socket.bytesRead;
+  }
+  /** Whether notes tell its data. What built-in servers say to each other is their own matter. */
+  get isTold(): boolean {
+    const { conversation } = this;
+    if (conversation === null || !isTold(this.#guest)) return false;
+    return !conversation.isFromBuiltIn;
+  }
+
+  uses({ peer, peerPort, port, id }: Address, isClient: boolean): void {
+    if (this.conversation !== null) return;
+    const conversation = conversationNamed(`${isClient ? port : peerPort} ${id}`);
+    this.conversation = conversation;
+    this.peer = peer;
+    this.#isClient = isClient;
+    this.#port = isClient ? peerPort : port;
+    this.#writtenBefore = this.own.written;
+    this.#readBefore = this.peers.read;
+    this.own.marks.push(...this.#early);
+    if (this.#opener === null) return;
+    openTrails(this.#guest).add(this);
+    if (!isClient || conversation.isBegun) return;
+    conversation.isBegun = true;
+    conversation.isFromBuiltIn = isBuiltIn(this.#guest);
+    const { place, sender } = this.#opener;
+    this.#noteChange('connects', { ...plainOrigin(this.#opener), place: place || sender });
+  }
+
+  /** The program calls a method of the socket. */
+  calls(method: 'write' | 'end'): void {
+    const guest = this.#guest;
+    const writer = isTold(guest) ? currentWriter(guest) : null;
+    if (method === 'end' && this.#ender === null) [this.#ender, this.#timerMs] = [writer, currentTimerMs()];
+    const marks = this.conversation === null ? this.#early : this.own.marks;
+    marks.push({ from: this.written, request: currentRequest(guest), writer });
+    if (method === 'end' || this.answers === null) return;
+    noteAnswer(guest, this.answers);
+    this.answers = null;
+  }
+
+  /** The program does something to its connection. */
+  does(change: 'ends' | 'closes' | 'resets'): void {
+    if (this.#opener === null || this.#isOver) return;
+    const ender = change === 'ends' ? this.#ender : null;
+    const timerMs = ender === null ? currentTimerMs() : this.#timerMs;
+    const { errored } = this.#socket;
+    this.#noteChange(change, plainOrigin(ender ?? currentWriter(this.#guest)), {
+      ...(errored != null && { error: errorText(errored) }),
+      ...(timerMs !== undefined && { timerMs }),
+    });
+  }
+
+  /** Something happens to its connection. */
+  learns(change: Exclude<Change, 'connects' | 'ends' | 'closes' | 'resets'>): void {
+    if (this.#opener !== null)
+      this.#noteChange(change, { cause: bootOf(this.#guest), place: '', within: '' });
+  }
+
+  #noteChange(change: Change, origin: Origin, more: { error?: string; timerMs?: number } = {}): void {
+    if (this.conversation === null || this.#isOver) return;
+    this.#isOver = !['connects', 'connected', 'ends', 'peer-ended'].includes(change);
+    if (this.#isOver) openTrails(this.#guest).delete(this);
+    const about = { change, peer: this.peer, port: this.#port };
+    note(this.#guest, { kind: 'connectionChanged', ...this.#end, ...about, ...origin, ...more });
+  }
+
+  get #end(): { connection: string; isClient: boolean } {
+    return { connection: this.conversation!.name, isClient: this.#isClient };
+  }
+
+  /** Node gives data to the operating system. */
+  writes(chunks: readonly Uint8Array[]): void {
+    const { conversation } = this;
+    if (conversation === null) return;
+    const start = this.own.written;
+    for (const { length } of chunks) this.own.written += length;
+    // A database tells its answers itself.
+    if (!this.isTold || (!this.#isClient && conversation.isWithDatabase)) return;
+    for (const { from, to, ...part } of conversation.splitter.split(this.#isClient, chunks))
+      this.sends(part, start + to, this.#originOf(part, this.own.markAt(start + from)?.writer));
+  }
+
+  #originOf({ form }: Pick<Part, 'form'>, writer: Writer | null | undefined): Origin {
+    if (writer == null) return plainOrigin(currentWriter(this.#guest));
+    const { splitter, isWithDatabase, usesPromises } = this.conversation!;
+    if (!this.#isClient || (form !== 'head' && !isWithDatabase && splitter.protocol !== 'postgres'))
+      return plainOrigin(writer);
+    const isSent = form === 'head' && writer.sender !== '';
+    const { promise, ...origin } = isSent
+      ? { ...plainOrigin(writer), place: writer.sender, promise: undefined }
+      : guessOrigin(writer, usesPromises);
+    if (form !== 'head') return origin;
+    if (promise !== undefined) openPromises(this.#guest).delete(promise);
+    this.exchange = origin.cause;
+    return origin;
+  }
+
+  /** Notes a part of its flow, which ends at byte `to`. */
+  sends(
+    part: Omit<Part, 'from' | 'to' | 'form'> & { form: Part['form'] | 'push' },
+    to: number,
+    origin: Origin,
+  ): void {
+    note(this.#guest, { kind: 'dataSent', ...this.#end, ...part, to, ...origin });
+    const isMessage = part.form === 'bytes' ? !this.conversation!.isWithDatabase : part.form === 'message';
+    if (isMessage || part.form === 'push') this.own.coming.push({ to, cause: origin.cause });
+  }
+
+  /** @param give hands the data to the program */
+  reads(data: Uint8Array, give: () => void): void {
+    const { conversation } = this;
+    if (conversation === null) return give();
+    const { peers } = this;
+    peers.read += data.length;
+    this.data = data;
+    if (!this.isTold) return give();
+    const isRaw = conversation.splitter.protocol === 'other' && !conversation.isWithDatabase;
+    const text = isRaw ? { text: formatChunk(data) } : {};
+    note(this.#guest, { kind: 'dataRead', ...this.#end, to: peers.read, ...text });
+    const waiting = peers.coming.findIndex(({ to }) => to > peers.read);
+    const arrived = peers.coming.splice(0, waiting < 0 ? Infinity : waiting);
+    if (isBuiltIn(this.#guest)) return give();
+    const answers = arrived.flatMap((one) => one.answers ?? []);
+    const work = this.#workFor(arrived.length === 0 && isRaw ? peers.coming.slice(0, 1) : arrived);
+    if (answers.length === 0) return contexts.run(work, give);
+    const settled = settledDuring(() => contexts.run(work, give));
+    promisesOfAnswers(settled, answers.length).forEach(({ cause, place, within }, i) => {
+      conversation.usesPromises = true;
+      note(this.#guest, { kind: 'requestTraced', request: answers[i]!, cause, place, within });
+    });
+  }
+
+  /** The reader goes on with the work of the writer. A chunk with the work of several belongs to none. */
+  #workFor(arrived: readonly Coming[]): Parameters<typeof contexts.run>[0] {
+    const store = contexts.getStore();
+    const request = store?.request;
+    const [first] = arrived;
+    const isHttp = this.conversation!.splitter.protocol === 'http';
+    if (first === undefined && isHttp && this.exchange !== null)
+      return { ...store, request, cause: this.exchange, isShared: this.#isClient };
+    // A handshake belongs to the one who connected.
+    if (first === undefined) return { ...store, request, isShared: true };
+    const isOne = !first.cause.startsWith('boot ') && arrived.every(({ cause }) => cause === first.cause);
+    return {
+      request,
+      cause: isOne ? first.cause : bootOf(this.#guest),
+      isShared: first.answers !== undefined,
+    };
+  }
+}

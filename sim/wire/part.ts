@@ -1,0 +1,13 @@
+/** A part of what one end of a connection writes. */
+export interface Part {
+  /** As in the observation `dataSent`. */
+  readonly form: 'head' | 'body' | 'message' | 'ping' | 'bytes';
+  /** Positions from the beginning of the latest write. `from` is negative if an earlier write began it. */
+  readonly from: number;
+  readonly to: number;
+  readonly text: string;
+  /** Of a head: the headers that tell something about the program. */
+  readonly headers?: string;
+  /** It completes an HTTP message. */
+  readonly isLast?: boolean;
+}

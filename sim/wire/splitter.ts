@@ -1,0 +1,45 @@
+/** Recognises the protocol of a connection, and splits what its ends write into parts. */
+import { joined } from './bytes.ts';
+import { formatBytes, formatChunk } from './format.ts';
+import type { Exchange } from './http-messages.ts';
+import { HttpMessages, isStartOfHttp } from './http-messages.ts';
+import type { Part } from './part.ts';
+import { formatPostgres, isStartOfPostgres } from './postgres.ts';
+import { WebSocketMessages } from './websocket.ts';
+
+const TEXT_MAX = 2_000;
+
+export class Splitter {
+  #first: 'http' | 'postgres' | 'other' | null = null;
+  readonly #exchange: Exchange = { methods: [], upgrade: null };
+  /** The server's, then the client's. */
+  readonly #http = [new HttpMessages(this.#exchange), new HttpMessages(this.#exchange)] as const;
+  readonly #frames = [new WebSocketMessages(), new WebSocketMessages()] as const;
+
+  get protocol(): 'http' | 'websocket' | 'postgres' | 'other' {
+    return this.#exchange.upgrade ?? this.#first ?? 'other';
+  }
+
+  split(isClient: boolean, chunks: readonly Uint8Array[]): readonly Part[] {
+    const data = joined(chunks);
+    if (data.length === 0) return [];
+    this.#first ??= isStartOfHttp(data) ? 'http' : isStartOfPostgres(data) ? 'postgres' : 'other';
+    const side = isClient ? 1 : 0;
+    const parts = this.protocol === 'http' ? this.#http[side].read(data) : [];
+    // Another protocol may begin right after the head that agrees to it.
+    const at = parts.at(-1)?.to ?? 0;
+    if (this.protocol === 'http' || at === data.length) return parts;
+    const rest = data.subarray(at);
+    const more: readonly Part[] =
+      this.protocol === 'websocket'
+        ? this.#frames[side].read(rest)
+        : [{ form: 'bytes', from: 0, to: rest.length, text: this.#textOf(rest, isClient) }];
+    return [...parts, ...more.map((part) => ({ ...part, from: part.from + at, to: part.to + at }))];
+  }
+
+  #textOf(data: Uint8Array, isClient: boolean): string {
+    if (this.protocol === 'postgres') return formatPostgres(data, isClient) ?? '';
+    const isRedis = isClient && data[0] === '*'.charCodeAt(0);
+    return isRedis ? formatBytes(data, true, TEXT_MAX) : formatChunk(data);
+  }
+}
