@@ -196,7 +196,7 @@ export default tseslint.config(
   { rules: { 'no-restricted-syntax': ['error', spreadLiteral] } },
   {
     // Prettier wraps code, but not comments. The hashes of test programs depend on their line numbers.
-    ignores: ['reports/story/programs/**', 'scenarios/{real-bugs/programs,released,services/*}/**'],
+    ignores: ['scenarios/{real-bugs/programs,released,services/*}/**'],
     rules: {
       'max-len': [
         'error',

@@ -75,6 +75,11 @@ export interface RecordedFault {
   readonly fromUs: number;
   /** Infinity: it lasts. */
   readonly toUs: number;
+  /** The event that ended it. */
+  readonly endSeq?: number;
+  /** Its number in the plan, and the amounts that the plan gives it. */
+  readonly episode?: number;
+  readonly args?: { readonly [name: string]: number | readonly number[] };
   /** One-way links, `[from, to]`, that were cut; null: unknown. */
   readonly cut: readonly (readonly [from: number, to: number])[] | null;
 }

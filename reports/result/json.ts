@@ -1,11 +1,11 @@
 /** A campaign as the document of `run --json` and `run --out`, and back. */
-import { resultSchemaVersion } from './schema-versions.ts';
-import type { RunDocument, Unwritten } from './result.ts';
+import type { Finding } from '../../properties/finding.ts';
 import { isConsistent } from './histogram.ts';
 import { measures } from './measures.ts';
+import type { RunDocument, Unwritten } from './result.ts';
+import { resultSchemaVersion } from './schema-versions.ts';
+import type { CampaignTally, ExplainedViolation, ScenarioTally, Trouble, ViolationKind } from './tally.ts';
 import { campaignHash } from './tally.ts';
-import type { Finding } from '../../properties/finding.ts';
-import type { CampaignTally, ScenarioTally, ExplainedViolation, Trouble, ViolationKind } from './tally.ts';
 import { verdictOf } from './verdict.ts';
 
 type ScenarioDocument = RunDocument['scenarios'][number];
@@ -100,7 +100,7 @@ function toKindDocument({ told, smallest }: ViolationKind): Unwritten<ViolationR
 }
 
 function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<ViolationRunDocument, 'smallest'>> {
-  const { seed, servers, hostNames, finding, story, isolation, repro } = violation;
+  const { seed, servers, hostNames, finding, story, explanation, isolation, repro } = violation;
   return {
     seed,
     servers,
@@ -114,6 +114,7 @@ function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<Violation
     // Events may carry more than is told.
     lastEvents: violation.lastEvents.map(({ seq, at, host, kind, text }) => ({ seq, at, host, kind, text })),
     story,
+    explanation,
     isolation,
     repro,
   };

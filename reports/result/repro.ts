@@ -5,6 +5,7 @@
  */
 import { z } from 'zod';
 import { reproSchemaVersion } from './schema-versions.ts';
+import { explanation, story } from './story.ts';
 import { readVersioned } from './versioned-json.ts';
 
 const whole = z.int();
@@ -157,6 +158,8 @@ export const repro = z.looseObject({
    * How often the same faults and operations showed the violation with other seeds, when the repro was made.
    */
   otherSeeds: z.looseObject({ runs: count, violated: count }).optional(),
+  /** What experiments have shown about a run of programs. A replay of the same code prints it again. */
+  explained: z.looseObject({ story, explanation }).optional(),
 });
 
 export type Repro = z.infer<typeof repro>;

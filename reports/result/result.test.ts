@@ -22,6 +22,9 @@ test('so does a story, with advice and all that its steps can have', () => {
     rule: 'message',
     decides: true,
     place: 'shop.ts:14',
+    within: 'ioredis/built/Redis.js:332',
+    strand: 'A',
+    skipped: 2,
     message: { from: 0, label: 'request', seq: 8 },
   };
   const isolation = 'Two transactions overlap.';

@@ -5,10 +5,9 @@
  */
 import { z } from 'zod';
 import { binCount } from './histogram.ts';
-import { resultSchemaVersion } from './schema-versions.ts';
 import { byMeasure } from './measures.ts';
-import { ruleMax } from '../story/rules.ts';
-import { storyStepsMax, type StoryRule } from '../story/step.ts';
+import { resultSchemaVersion } from './schema-versions.ts';
+import { explanation, story } from './story.ts';
 import { maxSlowest, noCounts, type CountData } from './tally.ts';
 import { exitCodes, type Verdict } from './verdict.ts';
 import { readVersioned, type Reading } from './versioned-json.ts';
@@ -67,21 +66,6 @@ const finding = z.looseObject({
 /** Counts of what had begun when the violation was found. */
 const runSize = z.strictObject({ faults: count, operations: count, servers: count });
 
-/** A step of a story: see `step.ts`. */
-const storyStep = z.strictObject({
-  number: z.int().positive(),
-  seq: count,
-  at: us,
-  node: count.nullable(),
-  text: z.string(),
-  rule: z.enum(Object.keys(ruleMax) as [StoryRule, ...StoryRule[]]),
-  decides: z.literal(true).exactOptional(),
-  place: z.string().exactOptional(),
-  message: z.strictObject({ from: count, label: z.string(), seq: count }).exactOptional(),
-});
-
-export const story = z.array(storyStep).max(storyStepsMax);
-
 /** A violation with what led to it. */
 const violationRun = z.strictObject({
   seed,
@@ -98,6 +82,7 @@ const violationRun = z.strictObject({
     z.strictObject({ seq: count, at: us, host: count, kind: z.string(), text: z.string() }),
   ),
   story: story.optional(),
+  explanation: explanation.optional(),
   isolation: z.string().optional(),
   repro: z.string().nullable(),
 });

@@ -3,15 +3,16 @@
  * not matter. For each kind of violation (a property in a scenario), the details are those of the lowest
  * seed.
  */
+import type { Finding } from '../../properties/finding.ts';
+import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
+import type { Explanation } from '../story/explanation.ts';
 import type { StoryCalls } from '../story/programs/calls-of-story.ts';
-import { addHashes, emptyHash } from './campaign-hash.ts';
-import type { ShrunkFrom } from '../words/shrunk-words.ts';
+import type { Story } from '../story/step.ts';
 import type { FailingRun, ScenarioTest } from '../words/commands.ts';
 import { counted } from '../words/figures.ts';
-import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
+import type { ShrunkFrom } from '../words/shrunk-words.ts';
+import { addHashes, emptyHash } from './campaign-hash.ts';
 import { addMeasures, emptyMeasures, type Measures } from './measures.ts';
-import type { Story } from '../story/step.ts';
-import type { Finding } from '../../properties/finding.ts';
 
 /** A fault in force around a violation; `toUs` is Infinity while it lasts. */
 export interface FaultData {
@@ -74,6 +75,8 @@ export interface SeedOutcome extends Readonly<
   readonly lastEvents: readonly EventData[];
   /** The story of the first finding, if its run could be recorded. */
   readonly story?: Story | undefined;
+  /** What experiments have shown, if a repro has kept it. */
+  readonly explanation?: Explanation | undefined;
   /** What to do about it, if transactions that overlap are its cause. */
   readonly isolation?: string | undefined;
   /**
@@ -94,6 +97,8 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly calls?: StoryCalls | undefined;
   /** What to do about it, if transactions that overlap are the cause. */
   readonly isolation?: string | undefined;
+  /** Of programs: what runs with one change each have shown. */
+  readonly explanation?: Explanation | undefined;
   /** Set if this run was shrunk: the run in which the violation was found. */
   readonly shrunkFrom?: ShrunkFrom;
 }

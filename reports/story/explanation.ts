@@ -43,3 +43,9 @@ export interface Explanation {
   /** False if the budget or an interruption ended them. */
   readonly isComplete: boolean;
 }
+
+/** A story whose deciding step comes from these experiments. */
+export interface Explained {
+  readonly story: Story;
+  readonly explanation: Explanation;
+}

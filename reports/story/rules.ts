@@ -33,8 +33,6 @@ export interface Weighed {
 export interface Candidate extends Weighed {
   readonly step: number;
   readonly text: string;
-  readonly decides?: true;
-  readonly place?: string;
 }
 
 type Weigh = {

@@ -4,10 +4,12 @@ import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 /** The number of steps of a story. It has fewer if the causal past has fewer. */
 export const storyStepsMin = 5;
 export const storyStepsMax = 12;
+/** The same for a small run of programs, which is shown whole. */
+export const programStepsMax = 25;
 /** A sentence with its host's name is cut at this length, so that it fits on a line. */
 export const sentenceMax = 90;
 /** The same for programs, whose requests are longer. */
-export const programSentenceMax = 240;
+export const programSentenceMax = 480;
 /** The reason why the story contains a step: see `rules.ts`. */
 export type StoryRule =
   'conflict' | 'operation' | 'entry' | 'election' | 'host' | 'fault' | 'object' | 'message' | 'near';
@@ -25,18 +27,35 @@ export interface StoryStep {
   /** The host's action, as the rest of a sentence that begins with its name. */
   readonly text: string;
   readonly rule: StoryRule;
-  /** From this step on, the violation could hardly be avoided. At most one step has it. */
+  /** Experiments have shown that the violation goes if this step is moved or removed. At most one has it. */
   readonly decides?: true;
   /** The line of a program that led to it: `shop.ts:14`. */
   readonly place?: string;
+  /** The line within a package that did it: `ioredis/built/Redis.js:332`. */
+  readonly within?: string;
+  /** A letter for the call or request that it belongs to, if the story has several. */
+  readonly strand?: string;
+  /** The number of steps right before this one that the story leaves out. */
+  readonly skipped?: number;
   /** The message that it received in this step: its sender, its label, and the event that sent it. */
   readonly message?: { readonly from: number; readonly label: string; readonly seq: number };
 }
 
-/** At most twelve steps from the causal past of the observations that conflict. */
+/** At most twelve steps that led to a violation; of a small run of programs, at most 25. */
 export type Story = readonly StoryStep[];
 
 /** A step as a sentence: `n2 voted for n1 in term 3`. */
-export function storySentence({ node, text }: StoryStep, run: RunHosts): string {
-  return node === null ? text : `${hostName(node, run)} ${text}`;
+export function storySentence({ node, text, strand }: StoryStep, run: RunHosts): string {
+  const sentence = node === null ? text : `${hostName(node, run)} ${text}`;
+  return strand === undefined ? sentence : `[${strand}] ${sentence}`;
+}
+
+/** A place without its folder, which the reader knows: `shop.ts:14`. */
+export function fileAndLine(place: string): string {
+  return place.slice(place.lastIndexOf('/') + 1);
+}
+
+/** The lines of code of a step: the program's own, then that of a package. */
+export function placesOf({ place, within }: StoryStep): readonly string[] {
+  return [...(place === undefined ? [] : [fileAndLine(place)]), ...(within === undefined ? [] : [within])];
 }

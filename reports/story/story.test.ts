@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Observation } from '../../core/observe.ts';
 import { RecordBuilder } from '../../properties/run/run-record.test-support.ts';
 import { buildStory } from './story.ts';
-import { story as schema } from '../result/result.ts';
+import { story as schema } from '../result/story.ts';
 import { sentenceMax, storySentence } from './step.ts';
 import type { Finding } from '../../properties/finding.ts';
 

@@ -10,12 +10,8 @@ import type { Observation } from '../../core/observe.ts';
 import { causalPast, causesOf } from '../../properties/run/causality.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import { oneLine, formatObservation } from '../words/observation-words.ts';
-import type { HappeningKind } from './programs/happenings.ts';
-import { lostUpdate } from './programs/lost-update.ts';
-import { whyOf } from './programs/why.ts';
-import { ledTo } from './programs/program-story.ts';
-import { topicOf } from './programs/topic.ts';
-import { instant } from '../words/figures.ts';
+import { logOf } from './programs/log/log.ts';
+import { programStory } from './programs/program-story.ts';
 import { observationText, stepText } from '../words/step-words.ts';
 import { countWhile, observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
 import { deciders } from './deciders.ts';
@@ -26,7 +22,6 @@ import { since } from './since.ts';
 import { refusedCandidacy } from './standstill/refused-candidacy.ts';
 import { standstill } from './standstill/standstill.ts';
 import {
-  programSentenceMax,
   sentenceMax,
   storyStepsMax,
   storyStepsMin,
@@ -47,7 +42,7 @@ const faultLingersUs = 2_000_000;
 export function buildStory(record: RunRecord, finding: Finding): Story {
   const conflict = conflictOf(record, finding);
   if (conflict.length === 0) return [];
-  if (record.ofPrograms === true) return buildProgramStory(record, conflict, finding);
+  if (record.ofPrograms === true) return programStory(record, logOf(record, finding), finding).story;
   const causes = causesOf(record);
   const past = causalPast(causes, [
     ...conflict.map((one) => one.step),
@@ -74,62 +69,6 @@ export function buildStory(record: RunRecord, finding: Finding): Story {
   const filled = [...chosen, ...near(sources, chosen)];
   return inOrder(record, filled, faults);
 }
-
-function buildProgramStory(record: RunRecord, conflict: readonly ConflictStep[], finding: Finding): Story {
-  const conflicts = conflictCandidates(record, conflict);
-  const past = causalPast(
-    causesOf(record),
-    conflict.map((one) => one.step),
-  );
-  const timers = timersBetween({ record, past, conflict }).filter(
-    ({ step }) => !conflict.some((one) => one.step === step),
-  );
-  const reported = [...timers, ...conflicts];
-  const taken = new Set(reported.map((one) => one.step));
-  const why = whyOf(record, finding, conflict.at(-1)!.step, storyStepsMax - taken.size);
-  if (why.length > 0) {
-    const causes = why.map((one) => ({ ...one, rule: 'object' as const }));
-    const shown = [...causes, ...conflicts];
-    return inOrder(record, shown, networkFaults(record, why).slice(0, storyStepsMax - shown.length));
-  }
-  const lost = lostUpdate(record, conflict);
-  if (lost.length > 0) return inOrder(record, lost, []);
-  const led = ledTo(record, topicOf(finding), conflict.at(-1)!.step, taken);
-  const found = led.map(({ step, kind, text }) => ({ step, text, rule: ruleOf[kind], weight: 0 }));
-  return inOrder(record, [...found, ...reported], []);
-}
-
-/**
- * Faults of the network between hosts of the cause, up to the step that decides. If that is a request, up to
- * its answer.
- */
-function networkFaults(
-  { steps, faults, ...run }: RunRecord,
-  why: readonly { readonly step: number; readonly decides?: true; readonly waitedUntil?: number }[],
-): StoryFault[] {
-  const hosts = new Set(why.map((one) => steps.host[one.step]!));
-  const fromUs = steps.at[why[0]!.step]!;
-  const { step, waitedUntil = step } = why.find(({ decides }) => decides === true) ?? why.at(-1)!;
-  const untilUs = steps.at[Math.max(step, waitedUntil)]!;
-  return faults
-    .filter((one) => one.cut !== null && one.cut.some(([from, to]) => hosts.has(from) && hosts.has(to)))
-    .filter((one) => one.fromUs <= untilUs && one.toUs >= fromUs)
-    .map(({ fault, hosts: cut, seq, fromUs: at, toUs }) => {
-      const names = cut.map((host) => hostName(host, run)).join(', ');
-      const end = toUs === Infinity ? 'from here on' : `until ${instant(toUs)}`;
-      return { seq, at, text: `The network failed (${fault}: ${names}) ${end}` };
-    });
-}
-
-const ruleOf: { readonly [K in HappeningKind]: StoryRule } = {
-  host: 'host',
-  log: 'object',
-  call: 'operation',
-  end: 'operation',
-  write: 'message',
-  request: 'message',
-  read: 'message',
-};
 
 /**
  * The last steps of the servers of the conflict, if the run ended with the violation. Their state at that
@@ -384,8 +323,7 @@ interface StoryFault {
 
 function inOrder(record: RunRecord, chosen: readonly Candidate[], faults: readonly StoryFault[]): Story {
   const { steps, messages } = record;
-  const max = record.ofPrograms === true ? programSentenceMax : sentenceMax;
-  const reported = chosen.map(({ step, text, rule, decides, place }) => {
+  const reported = chosen.map(({ step, text, rule }) => {
     const node = steps.host[step]!;
     const message = steps.message[step]!;
     const sent = messages.step[message];
@@ -393,10 +331,8 @@ function inOrder(record: RunRecord, chosen: readonly Candidate[], faults: readon
       seq: steps.seq[step]!,
       at: steps.at[step]!,
       node,
-      text: cut(text, max - hostName(node, record).length - 1),
+      text: cut(text, sentenceMax - hostName(node, record).length - 1),
       rule,
-      ...(decides === true && { decides }),
-      ...(place !== undefined && place !== '' && { place }),
       ...(sent !== undefined && {
         message: { from: steps.host[sent]!, label: messages.label[message]!, seq: steps.seq[sent]! },
       }),

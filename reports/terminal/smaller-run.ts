@@ -22,7 +22,10 @@ export function formatSearch({ smallest, told }: ViolationKind, search: Search, 
   const isOver = search.ended === 'complete' || repro === null;
   const why = `${endOf(search)}.${isOver ? '' : ` Longer: npx stormglass shrink ${shellWord(repro)}`}`;
   // With as many faults and operations, a run may still be shorter.
-  if (smallest !== undefined && (isSmaller(smallest) || smallest.finding.seq < told.finding.seq)) {
+  if (
+    smallest !== undefined &&
+    (isSmaller(smallest) || smallest.finding.seq < told.finding.seq || smallest.explanation !== undefined)
+  ) {
     const lines = formatViolation(smallest, style);
     return search.ended === 'complete' ? lines : [...lines, ...hanging(label('search'), why)];
   }

@@ -2,17 +2,18 @@
  * A violation told: the sentence, the observations that conflict, the faults in force, the story of what led
  * to it, and the command that runs it again.
  */
-import { counted, exact, hanging, instant, label, wrap, columns } from '../words/figures.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
-import { shrunkSentence } from '../words/shrunk-words.ts';
-import { sidesOf } from '../words/about-words.ts';
-import { eventText } from '../words/event-text.ts';
-import { replayCommands } from '../words/commands.ts';
-import { storySentence, type StoryStep } from '../story/step.ts';
-import type { Style } from '../words/style.ts';
+import type { EventData, ExplainedViolation, FaultData, ViolationKind } from '../result/tally.ts';
 import { shownRun } from '../result/tally.ts';
-import type { EventData, FaultData, ExplainedViolation, ViolationKind } from '../result/tally.ts';
+import { placesOf, storySentence } from '../story/step.ts';
+import { sidesOf } from '../words/about-words.ts';
+import { replayCommands, shellWord } from '../words/commands.ts';
+import { eventText } from '../words/event-text.ts';
 import { faultOnHosts } from '../words/fault-words.ts';
+import { columns, counted, exact, hanging, instant, label, wrap } from '../words/figures.ts';
+import { shrunkSentence } from '../words/shrunk-words.ts';
+import type { Style } from '../words/style.ts';
+import { formatExplanation } from './explanation.ts';
 
 /** More of the last events than this would push the sentence off the screen. */
 const maxLastEvents = 12;
@@ -50,7 +51,7 @@ function format(
   more: readonly string[],
   next: NextSteps,
 ): string[] {
-  const { finding, shrunkFrom: from } = violation;
+  const { finding, explanation, shrunkFrom: from } = violation;
   const sections = [
     from === undefined ? [] : wrap(shrunkSentence(from), columns - 2).map((line) => `  ${line}`),
     wrap(finding.message, columns - 2).map((line) => `  ${line}`),
@@ -59,7 +60,9 @@ function format(
       ? finding.evidence.flatMap((e) => hanging(`    ${moment(e.at, e.node, violation)}  `, e.text))
       : finding.details.map((line) => `    ${line}`),
     sidesOf(finding).flatMap(([name, text]) => hanging(label(name), text)),
-    [...faults(violation), ...whatLed(violation), ...advice(violation), ...more],
+    ...(explanation === undefined
+      ? [[...faults(violation), ...whatLed(violation), ...advice(violation), ...more]]
+      : [whatLed(violation), ...formatExplanation(explanation, violation), [...advice(violation), ...more]]),
     next(violation),
   ];
   const head = `${style.bad('✗')} ${style.strong(finding.property)} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${instant(finding.at)} (event ${exact(finding.seq)})`;
@@ -73,16 +76,25 @@ function replayHere(violation: ExplainedViolation): string[] {
     ...(violation.shrunkFrom !== undefined && violation.repro === null
       ? []
       : [`${label('Debug:')}… ${debugOptions(violation)}`]),
+    ...goOn(violation),
   ];
 }
 
+/** Runs are deterministic, so a greater budget repeats the experiments so far, and goes on. */
+function goOn({ explanation, repro }: ExplainedViolation): string[] {
+  if (explanation === undefined || explanation.isComplete || repro === null) return [];
+  const runs = Math.max(200, 4 * explanation.runs);
+  return [`${label('Go on:')}npx stormglass shrink ${shellWord(repro)} --experiments ${runs}`];
+}
+
 /**
- * Options for the replay to stop at the event, with the hosts involved. If a step of the story decides, these
- * are its event and its hosts.
+ * Options for the replay to stop at the event, with the hosts involved. After experiments, that is where the
+ * failing run parts from the one that holds.
  */
 function debugOptions(violation: ExplainedViolation): string {
-  const { finding, lastEvents, story = [] } = violation;
-  const deciding = story.find(({ decides }) => decides === true);
+  const { finding, lastEvents, story = [], explanation } = violation;
+  const parting = explanation?.beside?.failing.find(({ node }) => node !== null);
+  const deciding = parting ?? story.find(({ decides }) => decides === true);
   if (deciding?.node != null) {
     const { node, seq, message } = deciding;
     const names = [...new Set([message?.from ?? node, node])].map((host) => hostName(host, violation));
@@ -141,8 +153,15 @@ function whatLed(violation: ExplainedViolation): string[] {
   const digits = String(story.length).length;
   const widest = Math.max(...story.map((step) => instant(step.at).length));
   return story.flatMap((step, i) => {
-    const head = `${label(i === 0 ? 'story' : step.decides === true ? 'decides' : '')}${String(step.number).padStart(digits)}  ${instant(step.at).padStart(widest)}  `;
-    return hanging(head, `${storySentence(step, violation)} (${placeOf(step)}event ${exact(step.seq)})`);
+    const { number, at, seq, decides, skipped } = step;
+    const gap =
+      skipped === undefined
+        ? []
+        : [`${label(i === 0 ? 'story' : '')}${'⋮'.padStart(digits)}  ${counted(skipped, 'step')} not shown`];
+    const word = decides === true ? 'decides' : i === 0 && gap.length === 0 ? 'story' : '';
+    const head = `${label(word)}${String(number).padStart(digits)}  ${instant(at).padStart(widest)}  `;
+    const where = [...placesOf(step), `event ${exact(seq)}`].join(', ');
+    return [...gap, ...hanging(head, `${storySentence(step, violation)} (${where})`)];
   });
 }
 
@@ -160,9 +179,4 @@ function before(events: readonly EventData[], run: RunHosts): string[] {
         eventText(event, run),
       ),
     );
-}
-
-/** The file and the line of a program; its folder is known. */
-function placeOf({ place }: StoryStep): string {
-  return place === undefined ? '' : `${place.slice(place.lastIndexOf('/') + 1)}, `;
 }

@@ -4,18 +4,18 @@
  */
 import type { Finding } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
-import type { ReplayFacts } from '../../reports/terminal/replay-answer.ts';
 import type { Repro } from '../../reports/result/repro.ts';
+import type { ReplayFacts } from '../../reports/terminal/replay-answer.ts';
 import type { WorldPlan } from '../../sim/plan.ts';
-import { buildIdentity } from '../project/build-identity.ts';
-import { lifelessResult, orLost, resultUpTo, unexpected } from './campaign.ts';
-import { WorkerLost, type RunWorker, type AcquireWorker } from './worker-thread.ts';
-import { digestsOf, pinnedOf } from '../replay/repro-file.ts';
-import type { SeedResult, TracedEvent } from '../run/run-contract.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
-import type { Reply, Request } from './worker-messages.ts';
-import type { Pinned } from '../replay/repro-fit.ts';
+import { buildIdentity } from '../project/build-identity.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
+import { digestsOf, pinnedOf } from '../replay/repro-file.ts';
+import type { Pinned } from '../replay/repro-fit.ts';
+import type { SeedResult, TracedEvent } from '../run/run-contract.ts';
+import { lifelessResult, orLost, resultUpTo, unexpected } from './campaign.ts';
+import type { Reply, Request } from './worker-messages.ts';
+import { WorkerLost, type AcquireWorker, type RunWorker } from './worker-thread.ts';
 
 /** Factor for the time limit of a run that ended when each of its events was reported. */
 const patience = 10;
@@ -109,7 +109,24 @@ function requestOf(options: ReplayOptions, pinned: Pinned | null, plan: Scenario
   const { ref, seed, until, dump, history, exports, page, print, onEvents } = options;
   const asked = { until, dump: dump?.(plan.world), history, exports, page, print };
   const locate = endlessEvent(options) !== null;
-  return { type: 'replay', ref, seed, pinned, trace: onEvents !== undefined, locate, ...asked };
+  return {
+    type: 'replay',
+    ref,
+    seed,
+    pinned,
+    trace: onEvents !== undefined,
+    locate,
+    ...asked,
+    explained: explainedIn(options),
+  };
+}
+
+/** Its lines of code are only right while the code is the same. */
+function explainedIn({ repro, ref, isOtherSeed }: ReplayOptions): ReplayRequest['explained'] {
+  if (repro?.explained === undefined || isOtherSeed === true) return undefined;
+  return repro.parts?.own === digestsOf(ref).parts?.own
+    ? { ...repro.explained, hash: repro.hash }
+    : undefined;
 }
 
 /** The event that never ended when the repro was made; null: its run ended, or had another seed. */

@@ -2,10 +2,11 @@
  * Shrinks the violations that a campaign tells: for each kind, the one of the lowest seed. They share a limit
  * of processor time. A violation for which no smaller run is found in its share is told as it was found.
  */
+import type { Repro } from '../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
+import type { Explained } from '../../reports/story/explanation.ts';
 import type { Search } from '../../reports/terminal/smaller-run.ts';
 import { isWhole } from '../../reports/words/shrunk-words.ts';
-import type { Repro } from '../../reports/result/repro.ts';
 import { InputError } from '../input/input-error.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { shrunkRepro, shrunkViolation } from '../replay/shrunk-repro.ts';
@@ -26,6 +27,10 @@ export interface ShrinkKindsOptions {
   readonly cpuMs: number;
   /** Called with each smaller run of a violation. */
   readonly onSmaller: (kind: ViolationKind, smaller: SmallerRun) => void;
+  /** The most runs of the experiments on each. Undefined: a number that suits the size of its run. */
+  readonly experiments?: number | undefined;
+  /** Called before each of these runs. */
+  readonly onKnown?: (kind: ViolationKind, known: Explained) => void;
   /**
    * Writes the repro of a shrunk run; `seed` is the one in which the violation was found. Returns its path.
    */
@@ -80,7 +85,7 @@ export async function shrinkKinds(
 
 async function shrinkKind(
   { scenario, kind }: Task,
-  { refs, watchdogMs, cpuMs, onSmaller, keep }: ShrinkKindsOptions,
+  { refs, watchdogMs, cpuMs, onSmaller, experiments, onKnown, keep }: ShrinkKindsOptions,
   acquire: AcquireWorker,
   signal: AbortSignal,
 ): Promise<Search> {
@@ -105,6 +110,8 @@ async function shrinkKind(
       calls: told.calls,
       watchdogMs,
       onSmaller: (smaller) => onSmaller(kind, smaller),
+      experiments,
+      onKnown: (known) => onKnown?.(kind, known),
     },
     acquire,
     signal,
@@ -114,7 +121,7 @@ async function shrinkKind(
   const { stopped, limit, runs } = outcome;
   const search: Search = stopped === undefined ? { ended: limit ?? 'complete', runs } : { ended: stopped };
   // A limit was reached before a smaller run was found.
-  if (isWhole(outcome.smallest) && !outcome.isSmallest) {
+  if (isWhole(outcome.smallest) && !outcome.isSmallest && outcome.explained === undefined) {
     kind.told = { ...told, isolation: outcome.result.isolation };
     return search;
   }

@@ -5,6 +5,7 @@
 import type { Finding } from '../../properties/finding.ts';
 import type { RecordedOperation } from '../../properties/history/history.ts';
 import type { RunPage } from '../../reports/page/run-page.ts';
+import type { Explained } from '../../reports/story/explanation.ts';
 import type { StoryCalls } from '../../reports/story/programs/calls-of-story.ts';
 import type { Deviation } from '../../sim/explore/schedule.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
@@ -20,10 +21,10 @@ import type { PrintPoint } from '../replay/print/print-point.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { WhatIfOutcome, WhatIfQuestion, WhatIfRun, WhatIfSubject } from '../replay/what-if.ts';
 import type { SeedResult, TracedEvent } from '../run/run-contract.ts';
+import type { FoundViolation } from '../run/same-violation.ts';
 import type { LedTo } from '../run/what-led-to.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
 import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
-import type { FoundViolation } from '../shrink/try-run.ts';
 
 /** The operations of clients in a run. */
 export interface RecordedHistory {
@@ -86,6 +87,8 @@ export type Request =
       readonly page?: PageRequest | undefined;
       /** With `trace`: also report the values of these expressions, as events of the kind `value`. */
       readonly print?: readonly PrintPoint[] | undefined;
+      /** What experiments have shown about the run with this hash. */
+      readonly explained?: (Explained & { readonly hash: string | null }) | undefined;
       /** As in `run`. */
       readonly locate?: boolean;
     }
@@ -100,6 +103,8 @@ export type Request =
       /** The operations of clients that its story is about, if it has been told. */
       readonly calls?: StoryCalls | undefined;
     })
+  /** Explains the violation by runs with one change each. A `known` message comes before each run. */
+  | (FoundRun & { readonly type: 'experiment'; readonly runsMax: number | undefined })
   /** Runs the same faults and operations with other seeds. A `seed-begins` message comes before each run. */
   | (FoundRun & { readonly type: 'other-seeds'; readonly runsMax: number; readonly eventsMax: number })
   /**
@@ -152,6 +157,7 @@ export type Reply =
   | { readonly type: 'told'; readonly violation: Violating; readonly seedEpoch: number }
   | { readonly type: 'answered'; readonly outcome: WhatIfOutcome }
   | { readonly type: 'shrunk'; readonly outcome: ShrinkAnswer }
+  | { readonly type: 'experimented'; readonly explained: Explained | null }
   | { readonly type: 'tried-seeds'; readonly tried: OtherSeeds }
   /** `test`: null if no test shows the violation. `rule`: what must hold, as a sentence. */
   | { readonly type: 'test-written'; readonly test: ExactTest | null; readonly rule: string }
@@ -162,12 +168,13 @@ export type Reply =
   | { readonly type: 'failed'; readonly message: string; readonly trace: string };
 
 /**
- * Messages of a worker before its reply: a part of a trace; the smallest run so far; the counts so far, and
+ * Messages of a worker before its reply: a part of a trace; the smallest run so far; what experiments have shown; the counts so far, and
  * the seed that runs next.
  */
 export type Part =
   | { readonly type: 'traced'; readonly events: readonly TracedEvent[] }
   | (SmallerRun & { readonly type: 'smaller' })
+  | { readonly type: 'known'; readonly known: Explained }
   | { readonly type: 'seed-begins'; readonly tried: OtherSeeds; readonly seed: number };
 
 /** `busy`: a process left work in this thread; comes before the reply. `rested`: that work has ended. */

@@ -7,6 +7,7 @@ import { HistoryRecorder } from '../../properties/history/history.ts';
 import { isLinearizability } from '../../properties/history/linearizability/linearizable.ts';
 import { isBuiltIn } from '../../properties/history/linearizability/models-by-name.ts';
 import type { Handlers } from '../../properties/property.ts';
+import type { Explained } from '../../reports/story/explanation.ts';
 import { onHeartbeat } from '../../sim/heartbeat.ts';
 import { isAtEnd } from '../author/at-end.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
@@ -123,6 +124,13 @@ export class WorkerService {
         const options = { eventsMax, isNew, calls, isLate, onProgress: () => onProgress(), onSmaller };
         return () => ({ type: 'shrunk', outcome: shrinkRepro(scenario, pinned, found, options) });
       }
+      case 'experiment': {
+        const { explainRun } = await import('../explain/explain-run.ts');
+        const { pinned, found, runsMax } = request;
+        const onKnown = (known: Explained): void => this.#sendPart({ type: 'known', known });
+        const options = { runsMax, onProgress: () => onProgress(), onKnown };
+        return () => ({ type: 'experimented', explained: explainRun(scenario, pinned, found, options) });
+      }
       case 'other-seeds': {
         const { tryOtherSeeds } = await import('../shrink/other-seeds.ts');
         const { pinned, found, runsMax, eventsMax } = request;
@@ -235,7 +243,9 @@ export class WorkerService {
     const notPrinted = printing?.end();
     const [finding] = ran.findings;
     const needsStory = printing !== null && finding !== undefined;
-    const result = needsStory ? { ...ran, ...explainSeed(scenario, request.seed, finding, options) } : ran;
+    const told = needsStory ? { ...ran, ...explainSeed(scenario, request.seed, finding, options) } : ran;
+    const result =
+      told.hash === request.explained?.hash ? { ...told, ...request.explained, hash: told.hash } : told;
     // All events have ended; making the reports may take longer.
     Atomics.store(this.#life, heartbeats.reporting, 1);
     flush();

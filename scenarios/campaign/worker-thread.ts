@@ -217,7 +217,7 @@ class WorkerThread implements RunWorker {
 }
 
 function isPart(message: Reply | Part | ThreadState): message is Part {
-  return message.type === 'traced' || message.type === 'smaller' || message.type === 'seed-begins';
+  return ['traced', 'smaller', 'known', 'seed-begins'].includes(message.type);
 }
 
 function entry(): string {

@@ -111,3 +111,11 @@ export function wallTime(text: string | undefined, option: string, code: string)
     `try: … ${option} 60s`,
   ]);
 }
+
+/** Undefined: the standard budget. @throws InputError BAD_EXPERIMENTS */
+export function experimentRuns(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  return text === '0'
+    ? 0
+    : wholeNumber(text, '--experiments', 'BAD_EXPERIMENTS', 10_000, '… --experiments 200');
+}

@@ -38,6 +38,7 @@ const scenario = text('file that defines the scenario');
 const workers = text('number of worker threads (one for each core)');
 const eventLimit = text('stop a run if one event takes more processor time than this (10s)');
 const reporter = text('report formats, separated by commas: terminal, junit, markdown, html, github');
+const experiments = text('most runs that look for the cause in a smallest run of services; 0: none (72)');
 const whatIf = usual(
   'show on report pages what happens without each fault; needs some hundred extra runs a page (--no-what-if: off)',
 );
@@ -82,6 +83,7 @@ export const commands = {
       'what-if': whatIf,
       shrink: usual('look for the smallest run of each kind of violation (--no-shrink: off)'),
       'shrink-time': text('limit of processor time for that search: 60s, 5m (30s)'),
+      experiments,
       out: folder('folder for repro files, the result and reports (stormglass-out)'),
       scenario: text('run the scenarios of this file: .js, .mjs, .ts'),
       json,
@@ -133,6 +135,7 @@ export const commands = {
     options: {
       repro: needed('repro.json, or report.html'),
       'shrink-time': text('limit of processor time for the search: 60s, 5m (90s)'),
+      experiments,
       'time-limit': text('stop after this wall time instead, with the smallest run so far'),
       out: folder('folder for the smaller repro (stormglass-out); the given one is not changed'),
       emit: text('vitest, or vitest=FILE: also write a test that fails until the cause is fixed'),

@@ -3,8 +3,10 @@
  * or over the catalogue.
  */
 import { availableParallelism } from 'node:os';
-import { tuneEngine } from '../campaign/engine.ts';
-import type * as Shrinking from '../campaign/shrink-kinds.ts';
+import type { Repro } from '../../reports/result/repro.ts';
+import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
+import type { Explained } from '../../reports/story/explanation.ts';
+import { formatSearch } from '../../reports/terminal/smaller-run.ts';
 import {
   formatEnd,
   formatHeader,
@@ -12,30 +14,36 @@ import {
   formatViolations,
 } from '../../reports/terminal/terminal.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
-import { formatSearch } from '../../reports/terminal/smaller-run.ts';
-import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
-import type { Repro } from '../../reports/result/repro.ts';
 import { duration } from '../../reports/words/figures.ts';
 import { shareOf } from '../../reports/words/shrunk-words.ts';
-import type { SmallerRun } from '../shrink/shrink-repro.ts';
-import { writeShrunkRepro } from '../replay/shrunk-repro.ts';
-import { emptyCampaign, runCampaign, shardSeeds } from '../campaign/campaign.ts';
 import type { CampaignOptions } from '../campaign/campaign.ts';
-import { loadConfig } from '../project/config.ts';
+import { emptyCampaign, maxWorkers, runCampaign, shardSeeds } from '../campaign/campaign.ts';
+import { tuneEngine } from '../campaign/engine.ts';
+import type * as Shrinking from '../campaign/shrink-kinds.ts';
 import { acquireWorker } from '../campaign/worker-thread.ts';
+import { stopOnSignal } from '../input/stop-on-signal.ts';
+import { checkWritable } from '../input/whole-file.ts';
+import { standardOut, type Outlet } from '../output/outlet.ts';
+import { asksForFiles, report, reportersOf, wordsOutlet, type ReportPlan } from '../output/reporters.ts';
 import type { PagedViolation } from '../page/page-names.ts';
 import type { RunPages } from '../page/run-pages.ts';
+import { loadConfig } from '../project/config.ts';
 import { writeRepro } from '../replay/repro-file.ts';
-import { checkWritable } from '../input/whole-file.ts';
+import { writeShrunkRepro } from '../replay/shrunk-repro.ts';
+import type { SmallerRun } from '../shrink/shrink-repro.ts';
+import {
+  experimentRuns,
+  seedRange,
+  shardOf,
+  standardSeeds,
+  verifyEvery,
+  wallTime,
+  workerCount,
+} from './arguments.ts';
 import type { ArgumentsOf } from './commands.ts';
-import { seedRange, shardOf, standardSeeds, verifyEvery, wallTime, workerCount } from './arguments.ts';
-import { maxWorkers } from '../campaign/campaign.ts';
-import { standardOut, type Outlet } from '../output/outlet.ts';
 import { eventLimitOf, withEventLimit } from './event-limit.ts';
 import { Progress } from './progress.ts';
-import { asksForFiles, report, reportersOf, wordsOutlet, type ReportPlan } from '../output/reporters.ts';
 import { selectScenarios } from './select.ts';
-import { stopOnSignal } from '../input/stop-on-signal.ts';
 
 /** Seeds for each scenario if no command is given, so that it takes less than a minute. */
 const mainJobSeeds = 10;
@@ -49,6 +57,7 @@ export async function run(
 ): Promise<number> {
   tuneEngine();
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME') ?? standardShrinkMs;
+  const limits = { cpuMs: shrinkMs, experiments: experimentRuns(args.experiments) };
   const { options, plan } = await prepare(args);
   const outlet = wordsOutlet(plan);
   outlet.say([...introduce(options), formatHeader(emptyCampaign(options)), '']);
@@ -61,7 +70,7 @@ export async function run(
   const { tally, first } = await perform(options, plan.out, outlet, stop, onViolation);
   outlet.say(['', ...formatViolations(tally, outlet.style, first)]);
   if (shrinking !== undefined && !tally.interrupted)
-    await shrinkViolations(await shrinking, tally, options, plan.out, shrinkMs, outlet, stop);
+    await shrinkViolations(await shrinking, tally, options, plan.out, limits, outlet, stop);
   outlet.say(formatEnd(tally, outlet.style, args.debug));
   return report(tally, plan, () => makePages(tally, options, plan, args['what-if'], stop));
 }
@@ -74,7 +83,7 @@ async function shrinkViolations(
   tally: CampaignTally,
   { scenarios, workers, watchdogMs }: CampaignOptions,
   out: string,
-  cpuMs: number,
+  { cpuMs, experiments }: Pick<Shrinking.ShrinkKindsOptions, 'cpuMs' | 'experiments'>,
   outlet: Outlet,
   stop: AbortSignal,
 ): Promise<void> {
@@ -84,10 +93,12 @@ async function shrinkViolations(
   outlet.say([`Looking for the smallest failing run (up to ${limit}; --no-shrink: off)`, '']);
   const onSmaller = ({ told }: ViolationKind, smaller: SmallerRun): void =>
     outlet.redraw(`  ▸ ${told.scenario}, seed ${told.seed}: ${shareOf(smaller)}`);
+  const onKnown = ({ told }: ViolationKind, { explanation }: Explained): void =>
+    outlet.redraw(`  ▸ ${told.scenario}, seed ${told.seed}: experiment ${explanation.runs + 1}`);
   const keep = (repro: Repro, seed: number): string =>
     writeShrunkRepro(out, withEventLimit(repro, watchdogMs), seed);
   try {
-    const options = { refs, workers, watchdogMs, cpuMs, onSmaller, keep };
+    const options = { refs, workers, watchdogMs, cpuMs, onSmaller, experiments, onKnown, keep };
     const searches = await shrinkKinds(tally, options, acquireWorker, stop);
     for (const [kind, search] of searches) outlet.say([...formatSearch(kind, search, outlet.style), '']);
   } finally {

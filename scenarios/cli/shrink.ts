@@ -1,29 +1,30 @@
 /** `stormglass shrink`: makes a failing run as small as its violation allows. */
 import { basename, join } from 'node:path';
-import { columns, duration, wrap } from '../../reports/words/figures.ts';
-import { plainJson } from '../../reports/words/visible-text.ts';
-import { shareOf } from '../../reports/words/shrunk-words.ts';
-import { formatViolation } from '../../reports/terminal/why.ts';
-import { exitCodes } from '../../reports/result/verdict.ts';
+import { isDeepStrictEqual } from 'node:util';
 import type { Repro } from '../../reports/result/repro.ts';
+import { exitCodes } from '../../reports/result/verdict.ts';
+import { formatViolation } from '../../reports/terminal/why.ts';
+import { columns, duration, wrap } from '../../reports/words/figures.ts';
+import { shareOf } from '../../reports/words/shrunk-words.ts';
+import { plainJson } from '../../reports/words/visible-text.ts';
 import { shrinkViolation, type ShrinkOutcome } from '../campaign/shrink-violation.ts';
 import { acquireWorker, type WorkerLost } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
+import { stopOnSignal } from '../input/stop-on-signal.ts';
 import { checkWritable, writeWhole } from '../input/whole-file.ts';
 import { Outlet, sayProblem, standardOut } from '../output/outlet.ts';
 import { loadConfig } from '../project/config.ts';
+import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { openRepro } from '../replay/open-repro.ts';
 import { pinnedOf, reproName } from '../replay/repro-file.ts';
 import { shrunkRepro, shrunkViolation, type ShrunkRun } from '../replay/shrunk-repro.ts';
-import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { thoroughEventsMax } from '../shrink/limits.ts';
-import { wallTime } from './arguments.ts';
-import type { ArgumentsOf } from './commands.ts';
+import { experimentRuns, wallTime } from './arguments.ts';
 import { checkedRef } from './checked-ref.ts';
-import { eventLimitOf, withEventLimit } from './event-limit.ts';
+import type { ArgumentsOf } from './commands.ts';
 import { emitTest, testTarget } from './emit-test.ts';
-import { stopOnSignal } from '../input/stop-on-signal.ts';
+import { eventLimitOf, withEventLimit } from './event-limit.ts';
 
 /** Processor time of the search, unless the user gives a limit. */
 const standardCpuMs = 90_000;
@@ -35,6 +36,7 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
   const timeMs = wallTime(args['time-limit'], '--time-limit', 'BAD_TIME_LIMIT');
   const givenCpuMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME');
   const cpuMs = givenCpuMs ?? (timeMs === undefined ? standardCpuMs : undefined);
+  const experiments = experimentRuns(args.experiments);
   const out = args.out ?? config.out ?? standardOut;
   const repro = openRepro(what);
   const watchdogMs = eventLimitOf(undefined, config.eventLimitMs, repro);
@@ -53,6 +55,8 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
       watchdogMs,
       eventsMax: thoroughEventsMax,
       onSmaller: (smaller) => outlet.redraw(`  ▸ ${shareOf(smaller)}`),
+      experiments,
+      onKnown: ({ explanation }) => outlet.redraw(`  ▸ experiment ${explanation.runs + 1}`),
     },
     acquireWorker,
     stop,
@@ -93,8 +97,10 @@ function printShrunk(
   );
 }
 
-/** Whether a repro that was shrunk before cannot be made smaller. */
-function isSameRun({ smallest }: ShrunkRun, repro: Repro): boolean {
+/** Whether a repro that was shrunk before cannot be made smaller, and has the same explanation. */
+function isSameRun({ smallest, explained }: ShrunkRun, repro: Repro): boolean {
+  if (explained !== undefined && !isDeepStrictEqual(JSON.parse(JSON.stringify(explained)), repro.explained))
+    return false;
   return repro.shrunkFrom !== undefined && JSON.stringify(smallest.run) === JSON.stringify(pinnedOf(repro));
 }
 

@@ -87,6 +87,7 @@ export class RunRecorder {
   readonly #faults: { -readonly [K in keyof RecordedFault]: RecordedFault[K] }[] = [];
   readonly #running = new Map<number, number>();
   readonly #linksCut: (episode: number, targets: readonly number[]) => RecordedFault['cut'];
+  readonly #argsOf: (episode: number) => RecordedFault['args'];
   readonly #texts = new Map<number, string>();
   readonly #lostTexts = new Map<number, string>();
   readonly #log = new LogRecorder();
@@ -99,17 +100,20 @@ export class RunRecorder {
    * @param hosts number of servers and clients
    * @param words a codec, or only its `describe`: it describes a message in words that begin with its type
    * @param linksCut the one-way links that an episode with these targets cuts; null: not known
+   * @param argsOf the amounts of an episode
    */
   constructor(
     hosts: number,
     words: Pick<Codec, 'describe' | 'label' | 'identity'> | ((message: unknown) => string) | undefined,
     linksCut: (episode: number, targets: readonly number[]) => RecordedFault['cut'] = () => null,
     ofPrograms = false,
+    argsOf: (episode: number) => RecordedFault['args'] = () => undefined,
   ) {
     const codec = typeof words === 'function' ? { describe: words } : (words ?? {});
     this.#ofPrograms = ofPrograms;
     this.#hosts = hosts;
     this.#linksCut = linksCut;
+    this.#argsOf = argsOf;
     this.#describe = (message) => codec.describe?.(message) ?? '';
     this.#identityOf = (message) => codec.identity?.(message) ?? null;
     this.#labelOf = (message) => codec.label?.(message) ?? labelOf(message, this.#describe);
@@ -227,11 +231,15 @@ export class RunRecorder {
       const { fault, targets } = observation as { fault: string; targets: readonly number[] };
       this.#running.set(episode, this.#faults.length);
       const cut = this.#linksCut(episode, targets);
-      this.#faults.push({ fault, hosts: [...targets], seq, fromUs: at, toUs: Infinity, cut });
+      const args = this.#argsOf(episode);
+      const planned = args !== undefined && { episode, args };
+      this.#faults.push({ fault, hosts: [...targets], seq, fromUs: at, toUs: Infinity, cut, ...planned });
     }
     if (kind === 'faultEnded') {
       const fault = this.#faults[this.#running.get(episode) ?? -1];
-      if (fault !== undefined) fault.toUs = at;
+      if (fault === undefined) return;
+      fault.toUs = at;
+      if (fault.episode !== undefined) fault.endSeq = seq;
     }
   }
 

@@ -16,6 +16,8 @@ import { isolationOf } from './isolation.ts';
 import { makeWorld } from './make-world.ts';
 import type { RunOptions, TracedEvent } from './run-contract.ts';
 import { RunRecorder } from './run-recorder.ts';
+import { logOf } from '../../reports/story/programs/log/log.ts';
+import { programStory } from '../../reports/story/programs/program-story.ts';
 
 /** Number of last events shown for each host involved. */
 const LAST_EVENTS = 6;
@@ -38,6 +40,7 @@ export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunReco
   const hosts = world.servers + world.clients;
   const episodes = new Map(world.episodes.map((episode) => [episode.id, episode]));
   const faults = new Map(scenario.faults.map((fault) => [fault.id, fault]));
+  const { tracesRequests } = runtimeOf(scenario.system);
   return new RunRecorder(
     hosts,
     codec,
@@ -46,7 +49,8 @@ export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunReco
       const fault = faults.get(episode?.fault ?? '');
       return episode === undefined || fault === undefined ? null : linksCut(fault, targets, episode, hosts);
     },
-    runtimeOf(scenario.system).tracesRequests,
+    tracesRequests,
+    (id) => (tracesRequests ? episodes.get(id)?.args : undefined),
   );
 }
 
@@ -81,7 +85,8 @@ export function whatLedTo(
   };
   while (!reached && world.step()) onStep(world);
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);
-  const story = buildStory(record, finding);
+  const log = record.ofPrograms === true ? logOf(record, finding) : null;
+  const story = log === null ? buildStory(record, finding) : programStory(record, log, finding).story;
   const runAgainUntil = (isOver: () => boolean): void => {
     const again = makeWorld(scenario, plan, options, ignore, recorderOf(scenario, plan), ignore);
     while (!isOver() && again.nowUs <= untilUs && again.step()) onStep(again);
@@ -94,7 +99,7 @@ export function whatLedTo(
   return {
     lastEvents: [...kept.values()].flat().sort((a, b) => a.seq - b.seq),
     story,
-    calls: record.ofPrograms === true ? callsOfStory(record, story) : undefined,
+    calls: log === null ? undefined : callsOfStory(record, log, finding),
     ...(isolation !== null && { isolation }),
   };
 }

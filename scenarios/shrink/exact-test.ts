@@ -9,13 +9,15 @@ import type { Episode } from '../../sim/plan.ts';
 import { selectorOf } from '../../sim/targets.ts';
 import { calmNetwork, constant, exactly, type ExactFault, type ExactRun } from '../author/exactly.ts';
 import { faultsOf, startOf } from '../author/plan-parts.ts';
-import { ScenarioError } from '../input/scenario-error.ts';
 import type { Scenario } from '../author/scenario.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
 import type { ExactTest } from '../replay/exact-test-text.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
+import type { FoundViolation, Sought } from '../run/same-violation.ts';
+import { soughtOf } from '../run/same-violation.ts';
 import { operationsOf } from './smaller-plans.ts';
-import { isShown, soughtOf, tryRun, worldEvents } from './try-run.ts';
-import type { FoundViolation, Shown, Sought } from './try-run.ts';
+import type { Shown } from './try-run.ts';
+import { isShown, tryRun, worldEvents } from './try-run.ts';
 
 /** How many seeds a test runs: the first of these in which enough seeds show the violation. */
 const seedCounts = [20, 50, 100, 200, 500];

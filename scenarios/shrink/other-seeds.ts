@@ -5,7 +5,9 @@
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import { worldWithSeed } from '../replay/with-seed.ts';
-import { isShown, recordedSought, tryRun, type FoundViolation } from './try-run.ts';
+import type { FoundViolation } from '../run/same-violation.ts';
+import { recordedSought } from '../run/same-violation.ts';
+import { isShown, tryRun } from './try-run.ts';
 import { workOf } from './work.ts';
 
 export interface SeedCount {

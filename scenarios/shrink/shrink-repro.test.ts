@@ -3,8 +3,8 @@ import type { Ports, Process } from '../../core/ports.ts';
 import { processAlive } from '../../properties/process-alive.ts';
 import { scenario } from '../author/define.ts';
 import { runSeed } from '../run/run-seed.ts';
+import type { FoundViolation } from '../run/same-violation.ts';
 import { shrinkRepro } from './shrink-repro.ts';
-import type { FoundViolation } from './try-run.ts';
 
 function failing({ timers, clock }: Ports): Process {
   return {

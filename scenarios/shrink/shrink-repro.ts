@@ -5,11 +5,13 @@ import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
+import type { FoundViolation } from '../run/same-violation.ts';
+import { recordedSought, soughtOf } from '../run/same-violation.ts';
 import { verifyRun } from '../run/verify-run.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { runSize } from './run-size.ts';
 import { shrinkRun, type ShrinkLimit, type ShrinkOptions } from './shrink-run.ts';
-import { isShown, recordedSought, soughtOf, tryRun, watching, type FoundViolation } from './try-run.ts';
+import { isShown, tryRun, watching } from './try-run.ts';
 
 /** A smaller run with the same violation. */
 export interface SmallerRun {

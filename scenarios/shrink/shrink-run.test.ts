@@ -1,17 +1,18 @@
 import { describe, expect, test } from 'vitest';
+import type { Scenario } from '../author/scenario.ts';
 import { plant } from '../raft/bugs/bug.ts';
-import { dotReused } from '../raft/bugs/siblings.ts';
-import { truncateOnMatch } from '../raft/bugs/replication.ts';
+import { catalogued } from '../raft/bugs/catch.ts';
 import { voteNotPersisted } from '../raft/bugs/elections.ts';
+import { truncateOnMatch } from '../raft/bugs/replication.ts';
+import { dotReused } from '../raft/bugs/siblings.ts';
 import conflictingWrites from '../raft/catalogue/conflicting-writes.ts';
 import { sizeOf } from '../replay/reduce.ts';
 import { runSeed } from '../run/run-seed.ts';
-import type { Scenario } from '../author/scenario.ts';
+import { soughtOf } from '../run/same-violation.ts';
 import { fewest } from './fewest.ts';
-import { shrinkRun } from './shrink-run.ts';
 import type { Shrunk } from './shrink-run.ts';
-import { isShown, soughtOf, tryRun } from './try-run.ts';
-import { catalogued } from '../raft/bugs/catch.ts';
+import { shrinkRun } from './shrink-run.ts';
+import { isShown, tryRun } from './try-run.ts';
 
 const crashDuringFsync = catalogued('crash-during-fsync');
 const duplicatedAndReordered = catalogued('duplicated-and-reordered');

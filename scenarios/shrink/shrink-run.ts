@@ -13,13 +13,14 @@ import { faultsOf, leastOf, startOf, withWorld } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { withoutHost, withPhases } from '../replay/reduce.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
+import type { Sought } from '../run/same-violation.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { fewest } from './fewest.ts';
 import { frozen } from './frozen-messages.ts';
 import { standardEventsMax } from './limits.ts';
 import { oneName, plainerNames } from './plainer-names.ts';
 import * as smaller from './smaller-plans.ts';
-import { isShown, tryRun, type Held, type Shown, type Sought } from './try-run.ts';
+import { isShown, tryRun, type Held, type Shown } from './try-run.ts';
 import { workOf } from './work.ts';
 
 /**

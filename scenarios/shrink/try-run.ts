@@ -7,41 +7,12 @@ import type { Pinned } from '../replay/repro-fit.ts';
 import { plannedPosition } from '../run/load-driver.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { runSeed } from '../run/run-seed.ts';
+import type { Sought } from '../run/same-violation.ts';
+import { isSameViolation, soughtOf } from '../run/same-violation.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 
 /** Setting up a world costs as much as this many events. */
 export const worldEvents = 500;
-
-/** What makes two violations the same: data of the finding, not its sentence. */
-export interface Sought {
-  readonly property: string;
-  /** Undefined: any. Older repro files name none. */
-  readonly rule: string | undefined;
-  /** The innermost frame of a thrown error: one process may throw in several places. Undefined: any. */
-  readonly frame: string | undefined;
-}
-
-/** A finding of a run, or of a repro file. */
-export interface FoundViolation {
-  readonly property: string;
-  readonly rule?: string | undefined;
-  readonly details?: readonly string[] | undefined;
-}
-
-export function soughtOf({ property, rule, details }: FoundViolation): Sought {
-  return { property, rule, frame: details?.find((line) => line.startsWith('at ')) };
-}
-
-/** For the violation of a repro file: the code may have moved to another folder or another line since. */
-export function recordedSought(found: FoundViolation): Sought {
-  const sought = soughtOf(found);
-  return { ...sought, frame: sought.frame && withoutPlace(sought.frame) };
-}
-
-/** `at step (/home/me/kv.ts:4:9)` becomes `at step (kv.ts)`. */
-function withoutPlace(frame: string): string {
-  return frame.replaceAll(/(?<=\(|at )(?:[A-Z]:)?[\\/].*[\\/]|(?::\d+)+(?=\)?$)/g, '');
-}
 
 /** When an operation began and ended; `toUs` is Infinity if it never ended. */
 export interface Taken {
@@ -126,15 +97,7 @@ function judged(scenario: Scenario, sought: Sought, run: Pinned, onProgress: () 
     onProgress,
     ...(resolutions.length > 0 && { resolutions }),
   });
-  const finding = result.findings.find((one) => isSame(soughtOf(one), sought));
+  const finding = result.findings.find((one) => isSameViolation(soughtOf(one), sought));
   if (finding === undefined) return { events: result.events, hasOther: result.findings.length > 0 };
   return { run, finding, result, taken };
-}
-
-function isSame({ property, rule, frame = '' }: Sought, sought: Sought): boolean {
-  return (
-    property === sought.property &&
-    (sought.rule === undefined || rule === sought.rule) &&
-    (sought.frame === undefined || [frame, withoutPlace(frame)].includes(sought.frame))
-  );
 }

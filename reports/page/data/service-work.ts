@@ -7,7 +7,7 @@ import { hostName } from '../../../properties/run/hosts.ts';
 import type { Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { tasksOf, type Task } from '../../../properties/run/tasks.ts';
-import { answerOf, requestWords } from '../../story/programs/causes/words.ts';
+import { answerOf, requestWords } from '../../story/programs/request-words.ts';
 import { toldRequests } from '../../story/programs/told-requests.ts';
 import type { Story } from '../../story/step.ts';
 import { formatOperation } from '../../words/observation-words.ts';

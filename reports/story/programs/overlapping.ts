@@ -5,7 +5,7 @@ import type { Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { transactionsOf, type Transaction } from '../../../properties/run/transactions.ts';
 import type { Story } from '../step.ts';
-import { requestWords } from './causes/words.ts';
+import { requestWords } from './request-words.ts';
 
 /** Transactions with a statement in the story that run at the same time as another one of them. */
 export function overlappingIn(record: RunRecord, story: Story): readonly Transaction[] {

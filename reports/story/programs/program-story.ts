@@ -1,147 +1,130 @@
 /**
- * The story of a violation in a run of programs. It reads like a log, and covers one topic: the value that the finding names (`order 7`).
- *
- * Most bugs of such programs make an effect happen twice: two charges, or two writes after both had read the old value. So the story goes from the calls
- * that led to the first effect up to the second one. It contains calls, answers and log lines about the topic, and pauses and crashes in between. Without
- * such a pair, it contains the last events about the topic, and the failures of hosts.
+ * The story of a violation in a run of programs. A small run is shown whole: only repeats are folded. Of a
+ * long run, the story shows the failing call or value and the faults that touched it. Neither claims a cause:
+ * only an experiment can mark a step as the one that decides.
  */
+import type { Finding } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { storyStepsMax } from '../step.ts';
-import { happeningsOf, type Happening, type HappeningKind } from './happenings.ts';
-import { mentions, type Topic } from './topic.ts';
+import { programStepsMax,storyStepsMax,type Story } from '../step.ts';
+import { mostTelling,type Interest } from './choose.ts';
+import { callsIn,focusOf,isTouched,type Focus } from './focus.ts';
+import { foldAlike,foldCalls,foldRepeats,joinAnswers,type IsPinned,type Row } from './fold.ts';
+import { timeless,type Line } from './log/line.ts';
+import { lettersFor,stepOf,type Letters } from './steps.ts';
 
-const weights: { readonly [K in HappeningKind]: number } = {
-  host: 95,
-  log: 90,
-  call: 85,
-  write: 80,
-  request: 80,
-  read: 70,
-  end: 50,
-};
+/** A run with more calls or faults than this is long. */
+const callsMax = 12;
+const faultsMax = 4;
+/** Work that a call leaves behind, such as a job in a queue, may meet a fault this much later. */
+const lingersUs = 1_000_000;
 
-/**
- * The events that led to a conflict, in the order of the run.
- * @param until the last step of the conflict
- * @param taken steps that the story has already
- */
-export function ledTo(
+/** What experiments have found, by the ids of lines. */
+export interface Findings {
+  /** The lines that the condition names. */
+  readonly named: readonly string[];
+  readonly decides: string | null;
+  /** The log of the nearest run that holds. */
+  readonly holding: readonly Line[] | null;
+}
+
+export interface ProgramStory {
+  readonly story: Story;
+  readonly letters: Letters;
+  /** The number of each step, by the id of its line. */
+  readonly numbers: ReadonlyMap<string, number>;
+}
+
+export function programStory(
   record: RunRecord,
-  topic: Topic | null,
-  until: number,
-  taken: ReadonlySet<number>,
-): readonly Happening[] {
-  const all = happeningsOf(record).filter(({ step }) => step < until && !taken.has(step));
-  const room = storyStepsMax - taken.size;
-  const about = topic === null ? [] : all.filter(({ words, text }) => mentions(topic, `${words} ${text}`));
-  if (about.length === 0) return lastOf(record, all, taken, room);
-  const twice = sameEffectTwice(about);
-  if (twice === null) {
-    const latest = [...hostsIn(record, all, about, about[0]!.step, until), ...about].reverse();
-    return heaviest(record, latest, room);
+  log: readonly Line[],
+  finding: Finding,
+  findings: Findings | null = null,
+): ProgramStory {
+  const focus = focusOf(record, log, finding);
+  const isPinned: IsPinned = ({ id, isEvidence }) => isEvidence === true || findings?.named.includes(id) === true;
+  const isSmall = callsIn(log).length <= callsMax && record.faults.length <= faultsMax;
+  const count = isSmall || findings !== null ? programStepsMax : storyStepsMax;
+  const telling = log.filter((line) => isPinned(line) || !saysNothing(line));
+  const wanted = withoutPassedPart(isSmall ? telling : inFocus(record, telling, focus, isPinned), focus);
+  const rows = folded(wanted, count, (line) => isPinned(line) || line.kind === 'fault');
+  const chosen = mostTelling(rows, count, { focus, isPinned, differs: differsFrom(findings?.holding ?? null) });
+  const shown = rows.filter((row) => chosen.has(row));
+  const letters = lettersFor(shown);
+  const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !chosen.has(row))];
+  const leftOut = [...telling.filter((line) => !isWanted.has(line)), ...isCut];
+  const story = shown.map((row, i) => {
+    const skipped = leftOut.filter((line) => isBefore(line, row) && (i === 0 || isBefore(shown[i - 1]!, line)));
+    return {
+      ...stepOf(row, i + 1, letters),
+      ...(row.id === findings?.decides && { decides: true as const }),
+      ...(skipped.length > 0 && { skipped: skipped.length }),
+    };
+  });
+  return { story, letters, numbers: new Map(shown.map(({ id }, i) => [id, i + 1])) };
+}
+
+function isBefore(a: Line, b: Line): boolean {
+  return a.seq < b.seq || (a.seq === b.seq && a.order < b.order);
+}
+
+/** Handshakes, and the sleeps of a check that waits. */
+export function saysNothing({ isRoutine, kind, strand }: Line): boolean {
+  return isRoutine === true || (kind === 'timer' && strand?.kind === 'check');
+}
+
+/** Folds only as much as is needed. */
+function folded(lines: readonly Line[], count: number, isPinned: IsPinned): readonly Row[] {
+  const joined = (isAlways: boolean): readonly Row[] => joinAnswers(lines, isPinned, isAlways);
+  const attempts = [
+    () => foldRepeats(joined(false), isPinned, false),
+    () => foldRepeats(joined(true), isPinned, false),
+    () => foldRepeats(joined(true), isPinned, true),
+    () => foldAlike(foldRepeats(joined(true), isPinned, true), isPinned),
+  ];
+  let rows: readonly Row[] = lines;
+  for (const attempt of attempts) {
+    rows = attempt();
+    if (rows.length <= count) return rows;
   }
-  const [first, second] = twice;
-  const from = callBefore(about, first, second);
-  const reads = [readBefore(all, first), readBefore(all, second)].filter((one) => one !== null);
-  const between = about.filter(({ step }) => step >= from && step <= second.step);
-  const hosts = hostsIn(record, all, between, from, second.step);
-  return heaviest(record, [...hosts, ...between], room, [...reads, ...twice]);
+  // Two calls with the same steps are often a race, so they stay side by side.
+  return callsIn(rows).length > 3 ? foldCalls(rows, isPinned) : rows;
 }
 
-/** Without a topic: failures on any host, and the last events on the hosts of the conflict. */
-function lastOf(
-  { steps }: RunRecord,
-  all: readonly Happening[],
-  taken: ReadonlySet<number>,
-  room: number,
-): readonly Happening[] {
-  const hosts = new Set([...taken].map((step) => steps.host[step]!));
-  const wrong = all.filter(({ kind, isBad }) => kind === 'host' || isBad === true).slice(-wrongMax);
-  const last = all.filter((one) => hosts.has(steps.host[one.step]!) && !wrong.includes(one)).slice(-lastMax);
-  return [...wrong, ...last].sort((a, b) => a.step - b.step).slice(-room);
-}
-
-const wrongMax = 4;
-const lastMax = 4;
-
-/** The first two occurrences of an effect that happened more than once. Prefers the rarest effect, then a log line, then the latest one. */
-function sameEffectTwice(about: readonly Happening[]): readonly [Happening, Happening] | null {
-  const byWords = new Map<string, Happening[]>();
-  for (const one of about) {
-    if (one.kind !== 'log' && one.kind !== 'write' && one.kind !== 'request') continue;
-    const same = byWords.get(one.words);
-    if (same === undefined) byWords.set(one.words, [one]);
-    else same.push(one);
-  }
-  const repeated = [...byWords.values()].filter((same) => same.length > 1);
-  const isLogged = ([one]: readonly Happening[]): number => (one!.kind === 'log' ? 1 : 0);
-  repeated.sort((a, b) => a.length - b.length || isLogged(b) - isLogged(a) || b[1]!.step - a[1]!.step);
-  const [rarest] = repeated;
-  return rarest === undefined ? null : [rarest[0]!, rarest[1]!];
-}
-
-/** The last read of a key by the program that then wrote it. */
-function readBefore(all: readonly Happening[], { kind, asker, key, step }: Happening): Happening | null {
-  if (kind !== 'write') return null;
-  return (
-    all.findLast((one) => one.kind === 'read' && one.step < step && one.asker === asker && one.key === key) ??
-    null
+function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned: IsPinned): readonly Line[] {
+  const calls = new Set(focus.calls.map(({ call }) => call));
+  const isOwn = (line: Line): boolean => line.strand === null || line.strand.kind === 'timer';
+  const named = log.filter((line) => isOwn(line) && focus.names(line));
+  const lastUs = log.at(-1)?.at ?? 0;
+  const late = log.filter((line) => isOwn(line) && line.kind !== 'fault' && line.isBad === true && lastUs - line.at < lingersUs);
+  const works = [...focus.calls.map(({ lines }) => lines), named, late, log.filter(isPinned)];
+  const lingering = (lines: readonly Line[]): readonly Line[] =>
+    lines.length === 0 ? [] : [...lines, { ...lines.at(-1)!, at: lines.at(-1)!.at + lingersUs }];
+  const faults = new Set(
+    record.faults.filter((fault) => works.some((lines) => isTouched(lingering(lines), fault))).slice(-faultsMax).map(({ seq }) => seq),
+  );
+  const own = new Set([...named, ...late]);
+  return log.filter(
+    (line) =>
+      isPinned(line) ||
+      own.has(line) ||
+      (line.kind === 'fault' && faults.has(line.seq)) ||
+      line.strand?.kind === 'check' ||
+      calls.has(line.strand?.call ?? -1),
   );
 }
 
-/** The step of the first call about the topic that had no answer yet when the first effect happened; otherwise the step of that effect. */
-function callBefore(about: readonly Happening[], first: Happening, second: Happening): number {
-  const open = new Map<unknown, number>();
-  for (const { step, kind, call } of about) {
-    if (step > first.step) break;
-    if (kind === 'call') open.set(call, step);
-    if (kind === 'end') open.delete(call);
-  }
-  return Math.min(first.step, second.step, ...open.values());
+/** A check may read much that is right before it fails. Only its last request from each line stays. */
+function withoutPassedPart(lines: readonly Line[], focus: Focus): readonly Line[] {
+  const ofCheck = lines.filter(({ strand, kind }) => strand?.kind === 'check' && kind === 'request');
+  const tops = ofCheck.filter(({ request }) => request!.cause.startsWith('check '));
+  const lasts = new Map(tops.map((line) => [`${line.host} ${line.place}`, line]));
+  const kept = new Set([...lasts.values(), ...tops.filter(focus.names).slice(-2)]);
+  const passed = new Set(tops.filter((line) => !kept.has(line)).map(({ request }) => request!.id));
+  for (const { request } of ofCheck) if (passed.has(request!.cause)) passed.add(request!.id);
+  return lines.filter(({ cause, isEvidence }) => isEvidence === true || !passed.has(cause ?? ''));
 }
 
-/** Pauses, crashes and exits of the hosts involved, from a second before the first step to the last step. */
-function hostsIn(
-  record: RunRecord,
-  all: readonly Happening[],
-  about: readonly Happening[],
-  from: number,
-  to: number,
-): Happening[] {
-  const { steps } = record;
-  const hosts = new Set(about.map(({ step }) => steps.host[step]!));
-  const fromUs = (steps.at[from] ?? 0) - beforeUs;
-  return all.filter(
-    ({ kind, step }) =>
-      kind === 'host' && hosts.has(steps.host[step]!) && steps.at[step]! >= fromUs && step <= to,
-  );
-}
-
-const beforeUs = 1_000_000;
-
-/** The most important events. If two are equal, the first one given. A host may repeat a text once: a third time says nothing new. */
-function heaviest(
-  record: RunRecord,
-  found: readonly Happening[],
-  room: number,
-  must: readonly Happening[] = [],
-): readonly Happening[] {
-  const chosen = new Set(must);
-  const steps = new Set(must.map(({ step }) => step));
-  const told = new Map<string, number>();
-  const tellOnce = (one: Happening): boolean => {
-    const sentence = `${record.steps.host[one.step]!} ${one.text}`;
-    const times = told.get(sentence) ?? 0;
-    told.set(sentence, times + 1);
-    return times < 2;
-  };
-  for (const one of must) tellOnce(one);
-  const byWeight = found.toSorted((a, b) => weights[b.kind] - weights[a.kind]);
-  for (const one of byWeight) {
-    if (chosen.size >= room) break;
-    if (steps.has(one.step) || !tellOnce(one)) continue;
-    steps.add(one.step);
-    chosen.add(one);
-  }
-  return [...chosen].sort((a, b) => a.step - b.step);
+function differsFrom(holding: readonly Line[] | null): Interest['differs'] {
+  const known = new Set(holding?.map((line) => `${line.host} ${timeless(line)}`));
+  return (row) => holding !== null && !known.has(`${row.host} ${timeless(row)}`);
 }

@@ -1,9 +1,9 @@
 /** Builds the record of a run of programs from the requests that they sent. */
-import type { Observation, ObservationOf } from '../../../core/observe.ts';
+import type { ObservationOf } from '../../../core/observe.ts';
 import type { Finding } from '../../../properties/finding.ts';
-import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { evidence } from '../../../properties/finding.ts';
 import { RecordBuilder } from '../../../properties/run/run-record.test-support.ts';
-import { whyOf } from './why.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
 
 export interface Asked {
   /** The id of the request, call or check that led to it; default: the program's own loop. */
@@ -114,32 +114,28 @@ export class RecordedServices {
     return this.#run.record().untilUs;
   }
 
-  /** An assertion in the client's call fails, after the answer to its request. @returns the same as `why` */
-  whyAsserted(message: string, request: string): readonly string[] {
-    this.answer('client', this.#names.at(-2)!, request, '200 OK');
-    return this.#why(message, undefined, { kind: 'threw', message, how: 'failed-assertion' });
+  /** The client's call ends well. */
+  returns(cause: string): void {
+    const ended = { process: 0, outcome: 'ok', value: null, place: 0, session: 0, number: 0 };
+    const id = Number(cause.slice('call '.length));
+    this.#run.step(this.#names.length - 1, { observed: [{ kind: 'completed', id, ...ended }] });
   }
 
-  /** The check fails. @returns the cause of the violation, one sentence a step; the deciding one begins with `►` */
-  why(message: string, about?: Finding['about']): readonly string[] {
-    return this.#why(message, about, { kind: 'judged', name: 'check', problem: { message, details: [] } });
-  }
-
-  #why(message: string, about: Finding['about'], observed: Observation): readonly string[] {
-    const until = this.#run.step(this.#names.length - 1, { observed: [observed] });
-    const record = this.record();
-    const finding = {
+  /** The final check fails. */
+  fails(message: string, about?: Finding['about']): Finding {
+    const node = this.#names.length - 1;
+    const judged = { kind: 'judged', name: 'check', problem: { message, details: [] } };
+    const step = this.#run.step(node, { observed: [{ kind: 'judging', name: 'check' }, judged] });
+    const { at, seq } = this.record().steps;
+    const where = { at: at[step]!, seq: seq[step]! };
+    const cited = evidence(judged, { ...where, node });
+    return {
       property: 'check',
       message,
-      at: 0,
-      seq: 0,
-      nodes: [],
-      evidence: [],
+      ...where,
+      nodes: [node],
+      evidence: [cited],
       ...(about && { about }),
     };
-    return whyOf(record, finding, until, 11).map(
-      ({ step, text, decides }) =>
-        `${decides === true ? '► ' : ''}${this.#names[record.steps.host[step]!]!} ${text}`,
-    );
   }
 }

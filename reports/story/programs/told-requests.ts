@@ -3,7 +3,7 @@ import type { Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { Task } from '../../../properties/run/tasks.ts';
 import type { Story } from '../step.ts';
-import { requestWords } from './causes/words.ts';
+import { requestWords } from './request-words.ts';
 
 /** By request: the first step of the story that tells it. One event may take several requests, so the words decide. */
 export function toldRequests(

@@ -1,0 +1,56 @@
+/** The schemas of a story and of its explanation, which result documents and repros store. */
+import { z } from 'zod';
+import { ruleMax } from '../story/rules.ts';
+import { programStepsMax, type StoryRule } from '../story/step.ts';
+
+const count = z.int().nonnegative();
+/** Virtual time in microseconds. */
+const us = z.number().nonnegative();
+
+/** See `story/step.ts`. */
+const step = z.strictObject({
+  number: z.int().positive(),
+  seq: count,
+  at: us,
+  node: count.nullable(),
+  text: z.string(),
+  rule: z.enum(Object.keys(ruleMax) as [StoryRule, ...StoryRule[]]),
+  decides: z.literal(true).exactOptional(),
+  place: z.string().exactOptional(),
+  within: z.string().exactOptional(),
+  strand: z.string().exactOptional(),
+  skipped: count.exactOptional(),
+  message: z.strictObject({ from: count, label: z.string(), seq: count }).exactOptional(),
+});
+
+export const story = z.array(step).max(programStepsMax);
+
+/** Steps that the story does not have are numbered 0. */
+const stepsBeside = z.array(step.extend({ number: count })).readonly();
+
+const wait = z.strictObject({
+  kind: z.enum(['promise', 'timer', 'connection', 'call']),
+  node: count,
+  seq: count,
+  at: us,
+  text: z.string(),
+  dropped: z.strictObject({ seq: count, at: us, text: z.string() }).optional(),
+});
+
+/** See `story/explanation.ts`. */
+export const explanation = z.strictObject({
+  outcome: z.enum(['condition', 'no-race', 'none', 'open']),
+  condition: z.string(),
+  also: z.array(z.string()),
+  beside: z
+    .strictObject({
+      change: z.string(),
+      failing: stepsBeside,
+      holding: stepsBeside,
+      more: z.strictObject({ failing: count, holding: count }),
+    })
+    .optional(),
+  waits: z.array(wait),
+  runs: count,
+  isComplete: z.boolean(),
+});

@@ -1,0 +1,64 @@
+/** A failing run beside one that holds, from where they part. */
+import type { Beside } from '../explanation.ts';
+import type { Story } from '../step.ts';
+import { foldRepeats,joinAnswers,type Row } from './fold.ts';
+import { timeless,type Line } from './log/line.ts';
+import { saysNothing,type ProgramStory } from './program-story.ts';
+import { stepOf } from './steps.ts';
+
+/** Steps of each run. */
+const stepsMax = 5;
+
+/** @param named the ids of the lines that the condition names */
+export function besideOf(
+  change: string,
+  logs: { readonly failing: readonly Line[]; readonly holding: readonly Line[] },
+  named: readonly string[],
+  { letters, numbers }: ProgramStory,
+): Beside {
+  const isNamed = ({ id }: Line): boolean => named.includes(id);
+  const telling = (log: readonly Line[]): readonly Line[] =>
+    foldRepeats(log.filter((line) => isNamed(line) || !saysNothing(line)), isNamed, true);
+  const [allFailing, allHolding] = [telling(logs.failing), telling(logs.holding)];
+  const from = partingOf(allFailing, allHolding);
+  const failing = joinAnswers(allFailing.slice(from), isNamed, true);
+  const holding = joinAnswers(allHolding.slice(from), isNamed, true);
+  const side = (rows: readonly Row[], others: readonly Row[], numberOf: (row: Row) => number): Story =>
+    mostDifferent(rows, others, isNamed).map((row) => stepOf(row, numberOf(row), letters));
+  const sides = {
+    failing: side(failing, holding, ({ id }) => numbers.get(id) ?? 0),
+    holding: side(holding, failing, () => 0),
+  };
+  const more = {
+    failing: failing.length - sides.failing.length,
+    holding: holding.length - sides.holding.length,
+  };
+  return { change, ...sides, more };
+}
+
+function wordsOf(row: Row): string {
+  return `${row.host} ${row.strand?.key} ${timeless(row)}`;
+}
+
+/** The first place at which the runs differ. */
+function partingOf(failing: readonly Row[], holding: readonly Row[]): number {
+  const at = failing.findIndex((row, i) => holding[i] === undefined || wordsOf(row) !== wordsOf(holding[i]));
+  return at < 0 ? Math.max(0, failing.length - 1) : at;
+}
+
+/** What the condition names, the first row and the last, then what the other run lacks. Early rows first. */
+function mostDifferent(
+  rows: readonly Row[],
+  others: readonly Row[],
+  isNamed: (row: Row) => boolean,
+): readonly Row[] {
+  const common = new Set(others.map(wordsOf));
+  const rankOf = (row: Row, i: number): number => {
+    if (isNamed(row) || i === 0 || i === rows.length - 1) return 0;
+    if (common.has(wordsOf(row))) return 4;
+    return row.kind === 'request' || row.kind === 'data' ? (row.strand?.kind === 'check' ? 3 : 1) : 2;
+  };
+  const ranked = rows.map((row, i) => ({ row, rank: rankOf(row, i) })).sort((a, b) => a.rank - b.rank);
+  const chosen = new Set(ranked.slice(0, stepsMax).map(({ row }) => row));
+  return rows.filter((row) => chosen.has(row));
+}

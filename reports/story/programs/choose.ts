@@ -1,0 +1,65 @@
+/** Chooses the rows of a story if there are too many even after folding. */
+import { changesData } from './data.ts';
+import type { Focus } from './focus.ts';
+import type { IsPinned, Row } from './fold.ts';
+import type { EntryKind } from './log/entry.ts';
+
+/** How much a row of each kind usually tells. */
+const worth: { readonly [K in EntryKind]: number } = {
+  fault: 150,
+  host: 100,
+  check: 90,
+  call: 70,
+  expiry: 70,
+  error: 60,
+  printed: 60,
+  request: 60,
+  data: 60,
+  connection: 50,
+  timer: 45,
+  answer: 40,
+  result: 35,
+};
+
+export interface Interest {
+  readonly focus: Focus;
+  readonly isPinned: IsPinned;
+  /** Whether the nearest run that holds lacks this row. */
+  readonly differs: (row: Row) => boolean;
+}
+
+/** The `count` rows that tell most. Of equal ones, the latest. */
+export function mostTelling(rows: readonly Row[], count: number, interest: Interest): ReadonlySet<Row> {
+  const beginUs = rows.find(({ kind }) => kind === 'call' || kind === 'fault')?.at ?? 0;
+  const seen = new Map<string, number>();
+  const scored = rows.toReversed().map((row) => {
+    const alike = seen.get(row.shape) ?? 0;
+    seen.set(row.shape, alike + 1);
+    const isEarly = row.at < beginUs;
+    return { row, score: scoreOf(row, interest) - 6 * alike - (isEarly ? 15 : 0) };
+  });
+  return new Set(
+    scored
+      .sort((a, b) => b.score - a.score)
+      .slice(0, count)
+      .map(({ row }) => row),
+  );
+}
+
+function scoreOf(row: Row, { focus, isPinned, differs }: Interest): number {
+  if (isPinned(row)) return 1_000 + (row.isEvidence === true ? 100 : 0);
+  const { kind, strand, request, place, isBad, folded } = row;
+  const bonuses: readonly (readonly [boolean, number])[] = [
+    [focus.names(row), 20],
+    [focus.touches(row), 12],
+    [differs(row), 15],
+    [isBad === true, 12],
+    [request !== undefined && changesData(request), 10],
+    [place !== undefined, 5],
+    [strand?.call != null && strand.call === focus.failing, 10],
+    [kind === 'call' && folded !== undefined, 30],
+    [strand === null && kind !== 'fault' && folded !== undefined, -15],
+    [strand?.kind === 'check', -12],
+  ];
+  return bonuses.reduce((score, [applies, bonus]) => score + (applies ? bonus : 0), worth[kind]);
+}

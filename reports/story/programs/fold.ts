@@ -1,0 +1,117 @@
+/** Makes a log shorter without losing a fact: joins answers to their requests, and folds what repeats. */
+import { counted,instant } from '../../words/figures.ts';
+import { callsIn } from './focus.ts';
+import { type Line } from './log/line.ts';
+
+/** A line that may stand for several. */
+export interface Row extends Line {
+  /** A sentence about the lines that were folded into it. */
+  readonly folded?: string;
+}
+
+/** Whether a line must stay as it is. */
+export type IsPinned = (line: Line) => boolean;
+
+/** Twice may be the bug. From this many times on, it is a loop. */
+const repeatsMin = 3;
+
+/** @param isAlways also if other lines stand between them. The text then has the time of a late answer */
+export function joinAnswers(rows: readonly Row[], isPinned: IsPinned, isAlways: boolean): readonly Row[] {
+  const joined: Row[] = [];
+  const requestAt = new Map<string, number>();
+  for (const row of rows) {
+    if (row.withAnswer !== undefined) requestAt.set(row.request!.id, joined.length);
+    const at = row.kind === 'answer' ? requestAt.get(row.request!.id) : undefined;
+    if (at === undefined || isPinned(row) || !(isAlways || at === joined.length - 1)) joined.push(row);
+    else joined[at] = { ...joined[at]!, text: joined[at]!.withAnswer!, gist: row.gist! };
+  }
+  return joined;
+}
+
+/**
+ * Folds lines with the same words, such as polling and retries. A fault between them begins a new count,
+ * unless `isAcrossFaults`: that a loop went on after it, or did not, is a fact.
+ */
+export function foldRepeats(rows: readonly Row[], isPinned: IsPinned, isAcrossFaults: boolean): readonly Row[] {
+  let faults = 0;
+  return foldBy(rows, isPinned, (row) => {
+    if (row.kind === 'fault' && !isAcrossFaults) faults += 1;
+    const isOfCall = row.kind === 'call' || row.kind === 'result';
+    return isOfCall ? null : [faults, row.strand?.key, row.host, row.place, row.gist ?? row.text].join('|');
+  }, (others) => `Again ${counted(others.length, 'time')}, until ${instant(others.at(-1)!.at)}`);
+}
+
+/** Folds lines of one strand or loop that differ only in their values. The first and the last one stay. */
+export function foldAlike(rows: readonly Row[], isPinned: IsPinned): readonly Row[] {
+  const keyOf = ({ kind, strand, host, shape }: Row): string | null =>
+    kind === 'fault' || kind === 'call' ? null : `${strand?.key}|${host}|${shape}`;
+  const lasts = new Set(new Map(rows.map((row) => [keyOf(row), row])).values());
+  return foldBy(
+    rows,
+    (row) => isPinned(row) || lasts.has(row),
+    keyOf,
+    (others) => `${counted(others.length, 'more step')} like this, until ${instant(others.at(-1)!.at)}`,
+  );
+}
+
+function foldBy(
+  rows: readonly Row[],
+  isPinned: IsPinned,
+  keyOf: (row: Row) => string | null,
+  sentence: (others: readonly Row[]) => string,
+): readonly Row[] {
+  const groups = new Map<string, Row[]>();
+  for (const row of rows) {
+    const key = keyOf(row);
+    if (key === null) continue;
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)!.push(row);
+  }
+  const changed = new Map<Row, Row | null>();
+  for (const [first, ...rest] of groups.values()) {
+    const others = rest.filter((row) => !isPinned(row));
+    if (rest.length + 1 < repeatsMin || others.length === 0) continue;
+    changed.set(first!, withNote(first!, sentence(others)));
+    for (const row of others) changed.set(row, null);
+  }
+  return replaced(rows, changed);
+}
+
+/** Folds whole calls that take the same steps as an earlier one. */
+export function foldCalls(rows: readonly Row[], isPinned: IsPinned): readonly Row[] {
+  const firsts = new Map<string, { readonly lines: readonly Row[]; readonly others: (readonly Row[])[] }>();
+  for (const { lines } of callsIn(rows)) {
+    const shape = lines.flatMap((line) => (line.kind === 'connection' ? [] : [line.shape])).join('\n');
+    const first = firsts.get(shape);
+    if (first === undefined) firsts.set(shape, { lines, others: [] });
+    else if (!lines.some(isPinned)) first.others.push(lines);
+  }
+  const changed = new Map<Row, Row | null>();
+  for (const { lines, others } of firsts.values()) {
+    if (others.length === 0) continue;
+    for (const row of others.flat()) changed.set(row, null);
+    const calls = others.slice(0, callsNamed).map(callInShort).join('; ');
+    const more = others.length > callsNamed ? '; …' : '';
+    const note = `${counted(others.length, 'more call')} took the same steps: ${calls}${more}`;
+    changed.set(lines[0]!, withNote(lines[0]!, note));
+  }
+  return replaced(rows, changed);
+}
+
+const callsNamed = 5;
+
+/** `(order: 7) at 1.204 s on connection 3` */
+function callInShort(lines: readonly Row[]): string {
+  const { text, at } = lines[0]!;
+  const connection = lines.find(({ request }) => request?.protocol === 'postgres')?.request?.connection;
+  const on = connection === undefined ? '' : ` on connection ${connection}`;
+  return `${text.replace(/^[^(]*/, '')} at ${instant(at)}${on}`;
+}
+
+function withNote(row: Row, note: string): Row {
+  return { ...row, folded: row.folded === undefined ? note : `${row.folded}. ${note}` };
+}
+
+function replaced(rows: readonly Row[], changed: ReadonlyMap<Row, Row | null>): readonly Row[] {
+  return rows.flatMap((row) => (changed.has(row) ? (changed.get(row) ?? []) : [row]));
+}

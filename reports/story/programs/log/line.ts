@@ -1,0 +1,51 @@
+/** The log of a run: its entries, each with the work that it belongs to, and a name that other runs share. */
+import type { Request } from '../../../../properties/run/requests.ts';
+import type { Entry } from './entry.ts';
+
+/**
+ * Work that goes on in the order of its code: a client's call with all that it led to, a final check, or one
+ * run of a timer. A call that sends several requests at once has a strand for each.
+ */
+export interface Strand {
+  /** The same in all runs of an experiment. */
+  readonly key: string;
+  readonly kind: 'call' | 'check' | 'timer';
+  /** The client's call, by the `id` in `invoked`. */
+  readonly call: number | null;
+}
+
+/** An entry with what the log's own sources know about it. */
+export interface Draft extends Entry {
+  readonly request?: Request;
+  /** The event in which the request was sent. */
+  readonly sentIn?: number;
+  /** What happened in this event, without when, and without what became of it. Default: the text. */
+  readonly gist?: string;
+  /** Of an HTTP request: the text that has its answer, too. */
+  readonly withAnswer?: string;
+  /** Of the beginning of a fault: its episode, and a clause that names it: `worker crashed`. */
+  readonly fault?: { readonly episode: number; readonly clause: string; readonly kills: boolean };
+  /** The finding cites it. */
+  readonly isEvidence?: boolean;
+}
+
+export interface Line extends Draft {
+  /** Null: a program did it by itself, or it is a fault. */
+  readonly strand: Strand | null;
+  /** What lines have in common that differ only in their numbers. */
+  readonly shape: string;
+  /** The same in all runs of an experiment in which this happens. */
+  readonly id: string;
+}
+
+export function inOrderOfRun(a: Pick<Entry, 'seq' | 'order'>, b: Pick<Entry, 'seq' | 'order'>): number {
+  return a.seq - b.seq || a.order - b.order;
+}
+
+/** The gist of a line without what other timing changes: durations, timestamps and random ids. */
+export function timeless({ text, gist = text }: Draft): string {
+  return gist.replaceAll(
+    /\b[\d.,]+ m?s\b|\d{10,}|\b[\da-f]{8}-[\da-f-]{27}\b|\b[\da-f]{16,}\b|T[\d:.]{8,12}Z/g,
+    '#',
+  );
+}

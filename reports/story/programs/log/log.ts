@@ -1,0 +1,117 @@
+/** Puts the log of a recorded run together from its sources. */
+import type { Finding } from '../../../../properties/finding.ts';
+import { hostName } from '../../../../properties/run/hosts.ts';
+import type { Request } from '../../../../properties/run/requests.ts';
+import { requestsOf } from '../../../../properties/run/requests.ts';
+import type { RunRecord } from '../../../../properties/run/run-record.ts';
+import { conflictOf } from '../../conflict.ts';
+import { connectionEntries } from './connections.ts';
+import { errorEntries } from './errors.ts';
+import { faultEntries } from './faults.ts';
+import { inOrderOfRun,timeless,type Draft,type Line,type Strand } from './line.ts';
+import { notesOf } from './notes.ts';
+import { programEntries } from './programs.ts';
+import { requestEntries } from './requests.ts';
+import { strandsOf } from './strands.ts';
+import { trafficEntries } from './traffic.ts';
+
+/**
+ * All lines, in the order of the run.
+ * @param finding the log ends with it; null if the run held
+ */
+export function logOf(record: RunRecord, finding: Finding | null): readonly Line[] {
+  const requests = requestsOf(record);
+  const strandOf = strandsOf(record, requests);
+  const notes = notesOf(requests, ({ cause }) => strandOf(cause)?.key ?? cause);
+  const entries: readonly Draft[] = [
+    ...faultEntries(record),
+    ...programEntries(record),
+    ...requestEntries(record, requests, notes),
+    ...connectionEntries(record),
+    ...trafficEntries(record),
+    ...errorEntries(record),
+  ];
+  const counts = new Map<string, number>();
+  return (finding === null ? entries : withEvidence(record, entries, finding))
+    .toSorted(inOrderOfRun)
+    .map((entry) => {
+      const strand = entry.cause === undefined ? null : strandOf(entry.cause);
+      const name = nameOf(record, entry, strand);
+      counts.set(name, (counts.get(name) ?? 0) + 1);
+      return { ...entry, strand, shape: shapeOf(record, entry), id: `${name}|${counts.get(name)}` };
+    });
+}
+
+/** Replicas count as one, because other delays may send a request to another one. */
+function serviceOf(record: RunRecord, host: number | null): string {
+  return host === null ? '' : hostName(host, record).replace(/-\d+$/, '');
+}
+
+function withoutNumbers(text: string): string {
+  return text.replaceAll(/\d+/g, '#');
+}
+
+function shapeOf(record: RunRecord, { kind, host, place, text, request, isBad }: Draft): string {
+  const what =
+    request === undefined
+      ? withoutNumbers(kind === 'call' || kind === 'result' ? text.replace(/\(.*/s, '') : text)
+      : skeletonOf(request);
+  const status = request?.protocol === 'http' ? request.answer?.match(/\b[1-5]\d\d\b/)?.[0] : '';
+  return [kind, serviceOf(record, host), place, what, status, isBad === true].join('|');
+}
+
+/**
+ * In a strand, a request is the same whatever its values. In a loop, the answer tells one round from the
+ * others, whose number depends on the timing.
+ */
+function nameOf(record: RunRecord, entry: Draft, strand: Strand | null): string {
+  const { kind, host, place, request, fault } = entry;
+  if (fault !== undefined) return `fault ${fault.episode}`;
+  if (strand === null) return [kind, host, place, timeless(entry)].join('|');
+  const what = request === undefined ? withoutNumbers(timeless(entry)) : skeletonOf(request);
+  const isEnd = kind === 'result' || kind === 'check';
+  return [strand.key, kind, serviceOf(record, host), place, isEnd ? '' : what].join('|');
+}
+
+/** A request without its values, which a race may change: even its key. */
+function skeletonOf({ protocol, text }: Request): string {
+  const words = protocol === 'postgres' ? [text.replaceAll(/'[^']*'/g, '')] : text.split(' ', protocol === 'redis' ? 1 : 2);
+  return withoutNumbers(words.join(' '));
+}
+
+/** Marks the entries that the finding cites, adds those that the log lacks, and drops what comes after them. */
+function withEvidence(record: RunRecord, entries: readonly Draft[], finding: Finding): readonly Draft[] {
+  const { steps, observations } = record;
+  const conflict = conflictOf(record, finding);
+  const cited = new Set<Draft>();
+  const added: Draft[] = [];
+  for (const { step, evidence, observation } of conflict) {
+    const [seq, host] = [steps.seq[step]!, steps.host[step]!];
+    const order = observations.findLastIndex((one) => one.observation === observation);
+    const id = (observation as { request?: unknown } | null)?.request;
+    const own = entries.find((one) => one.order === order || (id !== undefined && isUseBy(one, id, seq)));
+    if (own !== undefined && order >= 0) cited.add(own);
+    else {
+      const text = evidence?.text ?? `was found wrong: ${finding.message}`;
+      const at = evidence?.at ?? finding.at;
+      added.push({ kind: 'check', seq, at, order: Number.MAX_SAFE_INTEGER, host, text, isEvidence: true });
+    }
+  }
+  const last = conflict.at(-1);
+  const lastSeq = last?.evidence == null ? finding.seq : steps.seq[last.step]!;
+  // A program that ends with an error says the same as the finding.
+  const isRepeated = ({ kind, seq, host }: Draft): boolean =>
+    kind === 'host' && added.some((one) => one.seq === seq && one.host === host);
+  return [
+    ...entries
+      .filter((one) => cited.has(one) || (one.seq <= lastSeq && !isRepeated(one)))
+      .map((one) => (cited.has(one) ? { ...one, isEvidence: true } : one)),
+    ...added,
+  ];
+}
+
+/** A use of a file names the request for which the program worked. */
+function isUseBy({ request, seq }: Draft, id: unknown, inEvent: number): boolean {
+  if (request?.protocol === 'file') return request.cause === id && seq === inEvent;
+  return request?.protocol !== 'http' && request?.id === id;
+}

@@ -1,0 +1,60 @@
+/** Facts about a request that its text does not show. They blame nothing: only experiments find a cause. */
+import { wholeText, type DataUse, type Request } from '../../../../properties/run/requests.ts';
+import { shortValue } from '../../../words/observation-words.ts';
+import { changesData } from '../data.ts';
+
+const changesMax = 3;
+
+/**
+ * @param workOf names the work that sent a request
+ * @returns a sentence without its full stop, by request
+ */
+export function notesOf(
+  requests: readonly Request[],
+  workOf: (request: Request) => string,
+): ReadonlyMap<string, string> {
+  const notes = new Map<string, string>();
+  const effects = new Map<string, number>();
+  const lastRead = new Map<string, string | null>();
+  for (const request of requests) {
+    const effect = `${request.server} ${wholeText(request)}`;
+    const times = adds(request) ? (effects.get(effect) ?? 0) + 1 : 0;
+    if (times > 0) effects.set(effect, times);
+    const readOf = ({ key }: DataUse): string => `${workOf(request)} ${request.server} ${key}`;
+    const note =
+      staleWrite(request, (use) => lastRead.get(readOf(use))) ??
+      changesOfScript(request) ??
+      (/^S?PUBLISH /i.test(request.text) && request.answer === '0' ? 'Nobody was subscribed' : null) ??
+      (times === 2 ? 'This was the second time' : null);
+    if (note !== null) notes.set(request.id, note);
+    for (const use of request.used) if (use.fields === undefined) lastRead.set(readOf(use), use.after);
+  }
+  return notes;
+}
+
+/** Whether it has another effect each time. Requests of clients are the load, and repeat by chance. */
+function adds(request: Request): boolean {
+  if (request.cause.startsWith('call ') || !changesData(request) || request.answer?.startsWith('503 ') === true)
+    return false;
+  return /^(POST \S+ \S|INSERT |XADD |[LR]PUSH |PUBLISH )/i.test(request.text);
+}
+
+/** A write replaces a value that has changed since the same work read it. */
+function staleWrite({ text, used }: Request, readBefore: (use: DataUse) => string | null | undefined): string | null {
+  const [use] = used;
+  if (use === undefined || !/^(SET|SETEX|PSETEX|DEL|UNLINK|write) /i.test(text) || / NX\b/i.test(text)) return null;
+  const read = readBefore(use);
+  if (read === undefined || read === use.before || use.before === null) return null;
+  return `It replaced ${shortValue(use.before)}, though the sender had last seen ${shortValue(read ?? 'nothing')}`;
+}
+
+/** The text of a script does not say what it did. */
+function changesOfScript({ text, used }: Request): string | null {
+  const changed = used.filter(({ before, after }) => before !== after);
+  if (!/^(EVAL|FCALL)/i.test(text) || changed.length === 0) return null;
+  const words = changed
+    .slice(0, changesMax)
+    .map(({ key, after }) => (after === null ? `removed ${key}` : `set ${key} to ${shortValue(after)}`));
+  const more = changed.length - words.length;
+  return `It ${words.join(', ')}${more === 0 ? '' : `, and changed ${more} more`}`;
+}

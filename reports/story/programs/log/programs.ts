@@ -1,0 +1,96 @@
+/** What programs did besides their requests: calls of clients, printed lines, timers, ends and restarts. */
+import type { Observation, ObservationOf } from '../../../../core/observe.ts';
+import { countWhile, type RunRecord } from '../../../../properties/run/run-record.ts';
+import { formatObservation, oneLine, shortValue } from '../../../words/observation-words.ts';
+import { cut } from '../request-words.ts';
+import type { Draft } from './line.ts';
+
+const valueMax = 120;
+
+type Said = Omit<Draft, 'seq' | 'at' | 'order' | 'host'> & Partial<Pick<Draft, 'seq' | 'at' | 'order'>>;
+
+export function programEntries(record: RunRecord): readonly Draft[] {
+  const { steps, observations } = record;
+  const faultEvents = new Set(record.faults.map(({ seq }) => seq));
+  const functions = new Map<number, string>();
+  let work: { readonly step: number; readonly request: string } | null = null;
+  const found: Draft[] = [];
+  for (const [order, { step, observation }] of observations.entries()) {
+    const where = { seq: steps.seq[step]!, at: steps.at[step]!, order, host: steps.host[step]! };
+    if (observation.kind === 'workedOn')
+      work = { step, request: (observation as ObservationOf<'workedOn'>).request };
+    // The entry of the fault says it.
+    if (faultEvents.has(where.seq)) continue;
+    const said =
+      ofCall(observation, functions, observations[order - 1]?.observation) ??
+      ofProgram(record, observation, where.at);
+    if (said === null) continue;
+    if (said.kind === 'result' && said.isBad === true && found.at(-1)?.order === order - 1) found.pop();
+    const cause = said.kind === 'printed' && work?.step === step ? { cause: work.request } : {};
+    found.push({ ...where, ...cause, ...said });
+  }
+  return found;
+}
+
+/** @param before a client prints the error with which a call ends just before */
+function ofCall(observation: Observation, functions: Map<number, string>, before?: Observation): Said | null {
+  if (observation.kind === 'invoked') {
+    const { id, op } = observation as ObservationOf<'invoked'>;
+    const { f, function: name = f, ...fields } = (op ?? {}) as { readonly [name: string]: unknown };
+    const values = Object.entries(fields).map(([field, value]) => `${field}: ${shortValue(value)}`);
+    functions.set(id, String(name));
+    return { kind: 'call', cause: `call ${id}`, text: `called ${String(name)}(${values.join(', ')})` };
+  }
+  if (observation.kind !== 'completed') return null;
+  const { id, outcome, value } = observation as ObservationOf<'completed'>;
+  const [name, cause] = [functions.get(id) ?? 'its call', `call ${id}`];
+  if (outcome === 'ok') {
+    const result = value === null ? '' : `: ${cut(JSON.stringify(value) ?? String(value), valueMax)}`;
+    return { kind: 'result', cause, text: `returned from ${name}()${result}` };
+  }
+  const printed = before?.kind === 'printed' ? (before as ObservationOf<'printed'>).text : '';
+  const error = printed.startsWith(`${name}: `) ? oneLine(printed.slice(name.length)) : '';
+  return { kind: 'result', cause, text: `failed in ${name}()${error}`, isBad: true };
+}
+
+function ofProgram(record: RunRecord, observation: Observation, atUs: number): Said | null {
+  const text = (): string => formatObservation(observation, record);
+  switch (observation.kind) {
+    case 'printed': {
+      const { level, text: line } = observation as ObservationOf<'printed'>;
+      // A stack would take a step for each frame.
+      const isRoutine = (atUs < bootUs && level === 'log') || /^\s*(at .*|[[\]{}],?)?$/.test(line);
+      return { kind: 'printed', text: text(), isBad: level !== 'log', isRoutine };
+    }
+    case 'exited':
+    case 'crashed':
+      return { kind: 'host', text: text(), isBad: true };
+    case 'timerRan':
+      return ofTimer(observation as ObservationOf<'timerRan'>);
+    case 'dataExpired':
+      return ofExpiry(record, observation as ObservationOf<'dataExpired'>, atUs);
+    case 'judged': {
+      const { name, problem } = observation as ObservationOf<'judged'>;
+      return { kind: 'check', cause: `check ${name}`, text: text(), isBad: problem !== null };
+    }
+    default:
+      return null;
+  }
+}
+
+/** What servers print this early is their greeting. */
+const bootUs = 1_000;
+
+function ofTimer({ place, repeats }: ObservationOf<'timerRan'>): Said {
+  return { kind: 'timer', text: `ran ${repeats ? 'an interval' : 'a timer'}`, place };
+}
+
+/** Redis removes a key when it next looks at it. The entry stands where the key's time ended. */
+function ofExpiry({ steps }: RunRecord, expired: ObservationOf<'dataExpired'>, atUs: number): Said {
+  const { key, value, agoUs } = expired;
+  const text = `let ${cut(oneLine(key), valueMax)} expire, which held ${shortValue(value)}`;
+  if (agoUs <= 0) return { kind: 'expiry', text };
+  const at = atUs - agoUs;
+  const before = countWhile(steps.at.length, (step) => steps.at[step]! <= at) - 1;
+  return { kind: 'expiry', text, at, seq: steps.seq[before] ?? 0, order: Number.MAX_SAFE_INTEGER };
+}

@@ -1,0 +1,152 @@
+/** Requests as entries: who asked whom, what the answer was, and what became of it. */
+import type { ObservationOf } from '../../../../core/observe.ts';
+import { hostName } from '../../../../properties/run/hosts.ts';
+import type { Request } from '../../../../properties/run/requests.ts';
+import type { RunRecord } from '../../../../properties/run/run-record.ts';
+import { instant,preciseDuration } from '../../../words/figures.ts';
+import { oneLine } from '../../../words/observation-words.ts';
+import { answerOf,cut,requestWords } from '../request-words.ts';
+import type { Draft } from './line.ts';
+
+const answerMax = 140;
+/** A wait that is longer than this is worth a word. */
+const slowUs = 20_000;
+
+const stubDid = {
+  error: 'The stub failed it on purpose, and did not execute it',
+  'lost-answer': 'The stub executed it, and lost the answer on purpose',
+  'late-answer': 'The stub executed it, and answered late on purpose',
+} as const;
+
+/** @param notes by request: sentences that follow its text */
+export function requestEntries(
+  record: RunRecord,
+  requests: readonly Request[],
+  notes: ReadonlyMap<string, string>,
+): readonly Draft[] {
+  const failed = new Map<string, string>();
+  for (const { observation } of record.observations) {
+    if (observation.kind !== 'stubFailed') continue;
+    const { request, how } = observation as ObservationOf<'stubFailed'>;
+    failed.set(request, stubDid[how]);
+  }
+  return withoutQueued(requests).flatMap((request) => {
+    const sentences = [notes.get(request.id), failed.get(request.id)].filter((one) => one !== undefined);
+    const entries = entriesOf(record, request, sentences.map((one) => `. ${one}`).join(''));
+    return failed.has(request.id) ? entries.map((one) => ({ ...one, isBad: true })) : entries;
+  });
+}
+
+/** Redis runs a transaction in one step, so its commands become a part of its `EXEC`. */
+function withoutQueued(requests: readonly Request[]): readonly Request[] {
+  const open = new Map<string, Request[]>();
+  const left = new Map(requests.map((one) => [one.id, one]));
+  for (const one of requests) {
+    if (one.protocol !== 'redis') continue;
+    const connection = `${one.asker} ${one.server} ${one.connection}`;
+    const queued = open.get(connection);
+    if (/^MULTI$/i.test(one.text)) open.set(connection, [one]);
+    else if (one.answer === 'QUEUED') queued?.push(one);
+    else if (queued !== undefined && /^EXEC$/i.test(one.text)) {
+      for (const { id } of queued) left.delete(id);
+      left.set(one.id, { ...one, text: [...queued, one].map((part) => requestWords(part)).join('; ') });
+      open.delete(connection);
+    }
+  }
+  return [...left.values()];
+}
+
+function entriesOf(record: RunRecord, request: Request, note: string): readonly Draft[] {
+  const { protocol, taken, answered, observed, answerObserved = observed } = request;
+  const { at } = record.steps;
+  const answer = answerWords(record, request);
+  const [asker, words] = [askerWords(record, request), requestWithHeaders(request)];
+  const entry = (kind: Draft['kind'], isAnswer: boolean, text: string): Draft => ({
+    ...aboutRequest(record, request, isAnswer ? answered : taken, answer),
+    kind,
+    order: isAnswer ? answerObserved : observed,
+    text,
+    gist: protocol === 'http' && kind === 'request' ? words : `${words} → ${answer}`,
+  });
+  if (protocol === 'file') return [entry('request', false, `${fileWords(request)}${note}`)];
+  const got = `got from ${asker}: ${words}`;
+  if (answer === null) return [entry('request', false, `${got}, and did not answer${note}`)];
+  const waitedUs = at[answered]! - at[taken]!;
+  const isSlow = waitedUs > slowUs;
+  const fate = fateOf(record, request);
+  if (protocol !== 'http') {
+    const after = isSlow ? `, after ${preciseDuration(waitedUs)}${lockWords(record, request)}` : '';
+    return [entry('request', isSlow, `answered ${asker}${after}: ${words} → ${answer}${fate}${note}`)];
+  }
+  const when = isSlow ? `, answered at ${instant(at[answered]!)}` : '';
+  const short = words.split(' ', 2).join(' ');
+  return [
+    { ...entry('request', false, got + note), withAnswer: `${got} → ${answer}${when}${fate}${note}` },
+    entry('answer', true, `answered ${hostName(request.asker, record)}: ${short} → ${answer}${fate}`),
+  ];
+}
+
+function aboutRequest(
+  { steps }: RunRecord,
+  request: Request,
+  step: number,
+  answer: string | null,
+): Omit<Draft, 'kind' | 'order' | 'text'> {
+  const { id, asker, server, place, within, protocol, cause, isRoutine = false } = request;
+  return {
+    seq: steps.seq[step]!,
+    at: steps.at[step]!,
+    host: server,
+    peer: asker,
+    cause: protocol === 'file' ? cause : id,
+    request,
+    isRoutine,
+    ...(step === request.taken && request.sent >= 0 && { sentIn: steps.seq[request.sent]! }),
+    isBad: protocol !== 'file' && (answer === null || /^(error |[45]\d\d )/.test(answer)),
+    ...(place !== '' && { place }),
+    ...(within !== undefined && { within }),
+  };
+}
+
+/** `api, sent at 1.204 s`, or `api (connection 2, in a transaction)`. */
+function askerWords(record: RunRecord, request: Request): string {
+  const { asker, sent, taken, protocol, connection, inTransaction } = request;
+  const { at } = record.steps;
+  const transaction = inTransaction === true ? 'in a transaction' : 'no transaction';
+  const on = protocol === 'postgres' && connection !== undefined ? ` (connection ${connection}, ${transaction})` : '';
+  const when = sent >= 0 && at[taken]! - at[sent]! > slowUs ? `, sent at ${instant(at[sent]!)}` : '';
+  return `${hostName(asker, record)}${on}${when}`;
+}
+
+function requestWithHeaders(request: Request): string {
+  const words = /^MULTI; /i.test(request.text) ? cut(request.text, 2 * answerMax) : requestWords(request);
+  return request.headers === undefined ? words : `${words} [${request.headers}]`;
+}
+
+function answerWords(record: RunRecord, request: Request): string | null {
+  const answer = answerOf(record, request);
+  if (answer === null) return null;
+  const { answerHeaders } = request;
+  return `${cut(answer, answerMax)}${answerHeaders === undefined ? '' : ` [${answerHeaders}]`}`;
+}
+
+function lockWords(record: RunRecord, { waitedFor = [] }: Request): string {
+  const owners = waitedFor.map(({ asker, connection }) => `${hostName(asker, record)}'s connection ${connection}`);
+  return owners.length === 0 ? '' : ` behind a lock of ${owners.join(' and ')}`;
+}
+
+/** What became of an answer, if it did not simply arrive. */
+function fateOf(record: RunRecord, { asker, answered, heard, cancelled }: Request): string {
+  const { at } = record.steps;
+  const name = hostName(asker, record);
+  if (cancelled !== undefined) return `; ${name} gave up at ${instant(at[cancelled]!)}`;
+  // At the very end of a run, it may still be on its way.
+  if (heard < 0) return record.untilUs - at[answered]! > slowUs ? `; ${name} never got this answer` : '';
+  return at[heard]! - at[answered]! > slowUs ? `; ${name} got it at ${instant(at[heard]!)}` : '';
+}
+
+/** `read /stock.json: {"soap":3}` */
+function fileWords({ text, answer }: Request): string {
+  const what = text.replace(/^write/, 'wrote').replace(/^(change|remove)/, '$1d');
+  return answer === null ? what : `${what}: ${cut(oneLine(answer), answerMax)}`;
+}

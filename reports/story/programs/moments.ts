@@ -1,0 +1,73 @@
+/**
+ * The instants at which something happened on a host. A request has several: it is sent, taken, and its answer
+ * arrives. Experiments move a fault or a call past them, and conditions name them.
+ */
+import { hostName } from '../../../properties/run/hosts.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { fileAndLine } from '../step.ts';
+import { inOrderOfRun,timeless,type Line } from './log/line.ts';
+import { saysNothing } from './program-story.ts';
+import { cut,requestWords } from './request-words.ts';
+import type { Letters } from './steps.ts';
+
+export interface Moment {
+  /** The same in all runs of an experiment. */
+  readonly id: string;
+  readonly line: Line;
+  readonly phase: 'sent' | 'done' | 'heard';
+  readonly seq: number;
+  readonly at: number;
+  readonly order: number;
+  readonly host: number | null;
+  /** `worker sent XACK jobs 7` */
+  readonly clause: string;
+}
+
+const wordsMax = 70;
+/** From this many times on, the same words are a loop, whose rounds say nothing about a window. */
+const loopMin = 4;
+
+/** In the order of the run. Those of final checks and of polling are left out. */
+export function momentsOf(record: RunRecord, log: readonly Line[]): readonly Moment[] {
+  const wordsOf = (line: Line): string => `${line.strand?.key} ${line.host} ${timeless(line)}`;
+  const counts = new Map<string, number>();
+  for (const line of log) counts.set(wordsOf(line), (counts.get(wordsOf(line)) ?? 0) + 1);
+  return log
+    .filter((line) => !saysNothing(line) && line.kind !== 'check' && line.strand?.kind !== 'check')
+    .filter((line) => counts.get(wordsOf(line))! < loopMin)
+    .flatMap((line) => momentsIn(record, line))
+    .sort(inOrderOfRun);
+}
+
+function momentsIn(record: RunRecord, line: Line): readonly Moment[] {
+  const { id, seq, at, order, host, request, kind, fault } = line;
+  const name = host === null ? '' : `${hostName(host, record)} `;
+  const done = (clause: string): Moment => ({ id, line, phase: 'done', seq, at, order, host, clause });
+  if (request === undefined || request.protocol === 'file')
+    return [done(fault?.clause ?? name + cut(line.text.replace(/\. [A-Z].*/, ''), wordsMax))];
+  const words = requestWords(request, wordsMax);
+  if (kind === 'answer') return [done(`${name}answered ${words}`)];
+  const asker = hostName(request.asker, record);
+  const ofAsker = (phase: 'sent' | 'heard', clause: string): readonly Moment[] => {
+    const step = request[phase];
+    if (step < 0) return [];
+    const when = {
+      seq: record.steps.seq[step]!,
+      at: record.steps.at[step]!,
+      order: phase === 'sent' ? -2 : -3,
+    };
+    return [{ id: `${id} ${phase}`, line, phase, ...when, host: request.asker, clause }];
+  };
+  return [
+    ...ofAsker('sent', `${asker} sent ${words}`),
+    done(`${name}${request.protocol === 'http' ? 'got' : 'ran'} ${words}`),
+    ...ofAsker('heard', `${asker} got the answer to ${words}`),
+  ];
+}
+
+/** `redis ran GET stock:7 for B (shop.ts:13)` */
+export function formatMoment({ clause, line: { strand, place, within } }: Moment, letters: Letters): string {
+  const letter = letters.get(strand?.key ?? '');
+  const where = place === undefined ? within : fileAndLine(place);
+  return `${clause}${letter === undefined ? '' : ` for ${letter}`}${where === undefined ? '' : ` (${where})`}`;
+}

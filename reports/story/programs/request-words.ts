@@ -1,0 +1,22 @@
+/** Requests of programs and their answers in words. */
+import type { Request } from '../../../properties/run/requests.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { oneLine } from '../../words/observation-words.ts';
+import { deliveryOf } from '../../words/event-text.ts';
+import { shortRequest } from './log/shorten.ts';
+
+const requestMax = 130;
+
+/** @param max longer texts are cut */
+export function requestWords(request: Request, max = requestMax): string {
+  return shortRequest(request, max);
+}
+
+/** Null if the server gave none. */
+export function answerOf(_record: RunRecord, { answer }: Request): string | null {
+  return answer === null ? null : oneLine(deliveryOf(answer)?.words ?? answer).trim();
+}
+
+export function cut(text: string, max: number): string {
+  return text.length <= max ? text : `${text.slice(0, max - 1)}…`;
+}

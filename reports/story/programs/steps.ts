@@ -1,0 +1,50 @@
+/** Turns rows of a log into the steps of a story. */
+import { oneLine } from '../../words/observation-words.ts';
+import { programSentenceMax, type StoryRule, type StoryStep } from '../step.ts';
+import type { Row } from './fold.ts';
+import type { EntryKind } from './log/entry.ts';
+import type { Line } from './log/line.ts';
+import { cut } from './request-words.ts';
+
+/** Letters for strands, by their keys. Empty if there is nothing to tell apart. */
+export type Letters = ReadonlyMap<string, string>;
+
+const ruleOf: { readonly [K in EntryKind]: StoryRule } = {
+  fault: 'fault',
+  host: 'host',
+  call: 'operation',
+  result: 'operation',
+  request: 'object',
+  answer: 'object',
+  data: 'message',
+  connection: 'message',
+  error: 'host',
+  printed: 'object',
+  timer: 'host',
+  expiry: 'object',
+  check: 'object',
+};
+
+export function lettersFor(lines: readonly Line[]): Letters {
+  const keys = new Set(lines.flatMap(({ strand }) => (strand === null || strand.kind === 'check' ? [] : [strand.key])));
+  return new Map(keys.size < 2 ? [] : [...keys].slice(0, 26).map((key, i) => [key, String.fromCharCode(65 + i)]));
+}
+
+export function stepOf(row: Row, number: number, letters: Letters): StoryStep {
+  const { seq, at, host, kind, place, within, folded, strand, peer, isEvidence } = row;
+  const text = cut(oneLine(row.text).replaceAll(/\s+/g, ' ').trim(), programSentenceMax);
+  const letter = letters.get(strand?.key ?? '');
+  const isMessage = peer !== undefined && peer !== host && row.sentIn !== undefined;
+  return {
+    number,
+    seq,
+    at,
+    node: host,
+    text: folded === undefined ? text : `${text.replace(/\.$/, '')}. ${folded}`,
+    rule: isEvidence === true ? 'conflict' : ruleOf[kind],
+    ...(letter !== undefined && { strand: letter }),
+    ...(place !== undefined && place !== '' && { place }),
+    ...(within !== undefined && { within }),
+    ...(isMessage && { message: { from: peer, label: 'request', seq: row.sentIn } }),
+  };
+}

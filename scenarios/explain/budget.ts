@@ -1,0 +1,12 @@
+/** The budget of experiments. It counts runs, so that their result is the same on every machine. */
+
+/** Enough for both edges of a window, and for eight runs on each side of it. */
+const standardRunsMax = 72;
+const runsMin = 16;
+/** Events of all runs together, as the runtime counts work: the same on every machine. */
+const workMax = 36_000_000;
+
+/** A run that could not be made small gets fewer. @param work of one run */
+export function standardRuns(work: number): number {
+  return Math.max(runsMin, Math.min(standardRunsMax, Math.floor(workMax / work)));
+}

@@ -1,0 +1,74 @@
+/** Finds the two moments whose order tells failing runs from those that hold. */
+import { conflicts } from '../../reports/story/programs/data.ts';
+import type { Moment } from '../../reports/story/programs/moments.ts';
+import { comesBefore } from './evidence.ts';
+import type { Trial } from './lab.ts';
+
+/** Runs fail if `first` comes before `second`. */
+export interface Order {
+  readonly first: Moment;
+  readonly second: Moment;
+}
+
+/** Moments of each run that are compared, around the place where the runs part. */
+const momentsMax = 120;
+
+/**
+ * Of the pairs that swap places between two close runs, the one that fits all runs best. Of equal ones, the
+ * pair with the most in common.
+ */
+export function decidingOrder(failing: Trial, holding: Trial, all: readonly Trial[]): Order | null {
+  const trials = all.filter(({ verdict }) => verdict !== 'void');
+  let best: { readonly order: Order; readonly score: readonly number[] } | null = null;
+  for (const order of swapped(failing, holding)) {
+    const { first, second } = order;
+    const fits = trials.filter(
+      (trial) => comesBefore(trial, first.id, second.id) === (trial.verdict === 'failed'),
+    );
+    const happened = failing.moments.get(second.id);
+    const distanceUs = Math.abs((happened ?? second).at - first.at);
+    const score = [fits.length + kinshipOf(order) / 6 - (happened === undefined ? 0.5 : 0), -distanceUs];
+    if (best === null || isGreater(score, best.score)) best = { order, score };
+  }
+  return best?.order ?? null;
+}
+
+function swapped(failing: Trial, holding: Trial): readonly Order[] {
+  const [inFailing, inHolding] = [[...failing.moments.values()], [...holding.moments.values()]];
+  const from = Math.max(
+    0,
+    inFailing.findIndex(({ id }, i) => id !== inHolding[i]?.id),
+  );
+  const seconds = inHolding.slice(from, from + momentsMax).filter(({ line }) => line.kind !== 'fault');
+  return inFailing
+    .slice(from, from + momentsMax)
+    .filter(({ id, line }) => holding.moments.has(id) && line.kind !== 'fault')
+    .flatMap((first) =>
+      seconds
+        .filter(({ id, line }) => line.id !== first.line.id && comesBefore(failing, first.id, id) === true)
+        .filter(({ id }) => comesBefore(holding, id, first.id) === true)
+        .map((second) => ({ first, second: failing.moments.get(second.id) ?? second })),
+    );
+}
+
+/** Order matters where two things meet: in the same data, or at least on the same host. */
+function kinshipOf({ first, second }: Order): number {
+  const both = [first, second];
+  const [a, b] = both.map(({ line, phase }) =>
+    phase === 'done' && line.kind === 'request' ? line.request : undefined,
+  );
+  const isOnData = a !== undefined && b !== undefined && a.protocol !== 'http' && conflicts(a, b);
+  const points = (applies: (moment: Moment) => boolean): number => both.filter(applies).length / 2;
+  return (
+    (isOnData ? 5 : 0) +
+    (first.host === second.host ? 6 : 0) +
+    points(({ line }) => line.request !== undefined || line.kind === 'data' || line.kind === 'expiry') +
+    points(({ phase }) => phase !== 'heard') +
+    points(({ line }) => line.place !== undefined)
+  );
+}
+
+function isGreater(a: readonly number[], b: readonly number[]): boolean {
+  const at = a.findIndex((value, i) => value !== b[i]);
+  return at >= 0 && a[at]! > b[at]!;
+}

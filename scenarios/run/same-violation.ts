@@ -1,0 +1,40 @@
+/** Decides whether two runs show the same violation. */
+
+/** What makes two violations the same: data of the finding, not its sentence. */
+export interface Sought {
+  readonly property: string;
+  /** Undefined: any. Older repro files name none. */
+  readonly rule: string | undefined;
+  /** The innermost frame of a thrown error: one process may throw in several places. Undefined: any. */
+  readonly frame: string | undefined;
+}
+
+/** A finding of a run, or of a repro file. */
+export interface FoundViolation {
+  readonly property: string;
+  readonly rule?: string | undefined;
+  readonly details?: readonly string[] | undefined;
+}
+
+export function soughtOf({ property, rule, details }: FoundViolation): Sought {
+  return { property, rule, frame: details?.find((line) => line.startsWith('at ')) };
+}
+
+/** For the violation of a repro file: the code may have moved to another folder or another line since. */
+export function recordedSought(found: FoundViolation): Sought {
+  const sought = soughtOf(found);
+  return { ...sought, frame: sought.frame && withoutPlace(sought.frame) };
+}
+
+/** `at step (/home/me/kv.ts:4:9)` becomes `at step (kv.ts)`. */
+function withoutPlace(frame: string): string {
+  return frame.replaceAll(/(?<=\(|at )(?:[A-Z]:)?[\\/].*[\\/]|(?::\d+)+(?=\)?$)/g, '');
+}
+
+export function isSameViolation({ property, rule, frame = '' }: Sought, sought: Sought): boolean {
+  return (
+    property === sought.property &&
+    (sought.rule === undefined || rule === sought.rule) &&
+    (sought.frame === undefined || [frame, withoutPlace(frame)].includes(sought.frame))
+  );
+}
