@@ -1,8 +1,8 @@
 /** What experiments have shown: both runs side by side, what still waits, and the condition. */
-import { hostName,type RunHosts } from '../../properties/run/hosts.ts';
-import type { Beside,Explanation,Wait } from '../story/explanation.ts';
-import { placesOf,storySentence,type Story } from '../story/step.ts';
-import { columns,counted,exact,hanging,instant,label,wrap } from '../words/figures.ts';
+import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
+import type { Beside, Explanation, Wait } from '../story/explanation.ts';
+import { placesOf, storySentence, type Story } from '../story/step.ts';
+import { columns, counted, exact, hanging, instant, label, wrap } from '../words/figures.ts';
 
 /** The story has the failing steps in full, so their column is the narrower one. */
 const failingWidth = 33;
@@ -51,8 +51,12 @@ function cellsOf(steps: Story, more: number, width: number, linesMax: number, ru
       '$& ',
     );
     const lines = wrap(words, width - 2);
-    const cut = lines.length <= linesMax ? lines : [...lines.slice(0, linesMax - 1), `${lines[linesMax - 1]!.slice(0, width - 3)}…`];
-    const kept = place === undefined ? cut : [...cut.slice(0, -1), ...wrap(`${cut.at(-1)!} (${place})`, width - 2)];
+    const cut =
+      lines.length <= linesMax
+        ? lines
+        : [...lines.slice(0, linesMax - 1), `${lines[linesMax - 1]!.slice(0, width - 3)}…`];
+    const kept =
+      place === undefined ? cut : [...cut.slice(0, -1), ...wrap(`${cut.at(-1)!} (${place})`, width - 2)];
     return kept.map((line, i) => (i === 0 ? line : `  ${line}`));
   });
   return more === 0 ? cells : [...cells, [`(${counted(more, 'other step')} not shown)`]];

@@ -1,14 +1,14 @@
 /** The experiment with a fault: when it must begin, and how long it must last. */
 import type { RecordedFault } from '../../properties/run/run-record.ts';
 import type { Line } from '../../reports/story/programs/log/line.ts';
-import { formatMoment,type Moment } from '../../reports/story/programs/moments.ts';
+import { formatMoment, type Moment } from '../../reports/story/programs/moments.ts';
 import type { Letters } from '../../reports/story/programs/steps.ts';
 import { preciseDuration } from '../../reports/words/figures.ts';
-import { halfway,narrowed,nearestEdge,type Edge } from './bisect.ts';
-import type { Evidence,Result } from './evidence.ts';
-import { comesBefore,countOf,formatEvidence,isProved,isRefuted,variants } from './evidence.ts';
-import type { Lab,Trial } from './lab.ts';
-import { withFaultAt,withOtherDelays,withoutFaults,type Setup } from './setup.ts';
+import { halfway, narrowed, nearestEdge, type Edge } from './bisect.ts';
+import type { Evidence, Result } from './evidence.ts';
+import { comesBefore, countOf, formatEvidence, isProved, isRefuted, variants } from './evidence.ts';
+import type { Lab, Trial } from './lab.ts';
+import { withFaultAt, withOtherDelays, withoutFaults, type Setup } from './setup.ts';
 
 /** Moments on each side of the fault that the search looks at. */
 const momentsMax = 40;

@@ -1,9 +1,9 @@
 /** A failing run beside one that holds, from where they part. */
 import type { Beside } from '../explanation.ts';
 import type { Story } from '../step.ts';
-import { foldRepeats,joinAnswers,type Row } from './fold.ts';
-import { timeless,type Line } from './log/line.ts';
-import { saysNothing,type ProgramStory } from './program-story.ts';
+import { foldRepeats, joinAnswers, type Row } from './fold.ts';
+import { timeless, type Line } from './log/line.ts';
+import { saysNothing, type ProgramStory } from './program-story.ts';
 import { stepOf } from './steps.ts';
 
 /** Steps of each run. */
@@ -18,7 +18,11 @@ export function besideOf(
 ): Beside {
   const isNamed = ({ id }: Line): boolean => named.includes(id);
   const telling = (log: readonly Line[]): readonly Line[] =>
-    foldRepeats(log.filter((line) => isNamed(line) || !saysNothing(line)), isNamed, true);
+    foldRepeats(
+      log.filter((line) => isNamed(line) || !saysNothing(line)),
+      isNamed,
+      true,
+    );
   const [allFailing, allHolding] = [telling(logs.failing), telling(logs.holding)];
   const from = partingOf(allFailing, allHolding);
   const failing = joinAnswers(allFailing.slice(from), isNamed, true);

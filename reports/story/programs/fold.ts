@@ -1,5 +1,5 @@
 /** Makes a log shorter without losing a fact: joins answers to their requests, and folds what repeats. */
-import { counted,instant } from '../../words/figures.ts';
+import { counted, instant } from '../../words/figures.ts';
 import { callsIn } from './focus.ts';
 import { type Line } from './log/line.ts';
 
@@ -32,13 +32,22 @@ export function joinAnswers(rows: readonly Row[], isPinned: IsPinned, isAlways: 
  * Folds lines with the same words, such as polling and retries. A fault between them begins a new count,
  * unless `isAcrossFaults`: that a loop went on after it, or did not, is a fact.
  */
-export function foldRepeats(rows: readonly Row[], isPinned: IsPinned, isAcrossFaults: boolean): readonly Row[] {
+export function foldRepeats(
+  rows: readonly Row[],
+  isPinned: IsPinned,
+  isAcrossFaults: boolean,
+): readonly Row[] {
   let faults = 0;
-  return foldBy(rows, isPinned, (row) => {
-    if (row.kind === 'fault' && !isAcrossFaults) faults += 1;
-    const isOfCall = row.kind === 'call' || row.kind === 'result';
-    return isOfCall ? null : [faults, row.strand?.key, row.host, row.place, row.gist ?? row.text].join('|');
-  }, (others) => `Again ${counted(others.length, 'time')}, until ${instant(others.at(-1)!.at)}`);
+  return foldBy(
+    rows,
+    isPinned,
+    (row) => {
+      if (row.kind === 'fault' && !isAcrossFaults) faults += 1;
+      const isOfCall = row.kind === 'call' || row.kind === 'result';
+      return isOfCall ? null : [faults, row.strand?.key, row.host, row.place, row.gist ?? row.text].join('|');
+    },
+    (others) => `Again ${counted(others.length, 'time')}, until ${instant(others.at(-1)!.at)}`,
+  );
 }
 
 /** Folds lines of one strand or loop that differ only in their values. The first and the last one stay. */

@@ -5,9 +5,9 @@
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { fileAndLine } from '../step.ts';
-import { inOrderOfRun,timeless,type Line } from './log/line.ts';
+import { inOrderOfRun, timeless, type Line } from './log/line.ts';
 import { saysNothing } from './program-story.ts';
-import { cut,requestWords } from './request-words.ts';
+import { cut, requestWords } from './request-words.ts';
 import type { Letters } from './steps.ts';
 
 export interface Moment {

@@ -5,12 +5,12 @@
  */
 import type { Finding } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { programStepsMax,storyStepsMax,type Story } from '../step.ts';
-import { mostTelling,type Interest } from './choose.ts';
-import { callsIn,focusOf,isTouched,type Focus } from './focus.ts';
-import { foldAlike,foldCalls,foldRepeats,joinAnswers,type IsPinned,type Row } from './fold.ts';
-import { timeless,type Line } from './log/line.ts';
-import { lettersFor,stepOf,type Letters } from './steps.ts';
+import { programStepsMax, storyStepsMax, type Story } from '../step.ts';
+import { mostTelling, type Interest } from './choose.ts';
+import { callsIn, focusOf, isTouched, type Focus } from './focus.ts';
+import { foldAlike, foldCalls, foldRepeats, joinAnswers, type IsPinned, type Row } from './fold.ts';
+import { timeless, type Line } from './log/line.ts';
+import { lettersFor, stepOf, type Letters } from './steps.ts';
 
 /** A run with more calls or faults than this is long. */
 const callsMax = 12;
@@ -41,19 +41,26 @@ export function programStory(
   findings: Findings | null = null,
 ): ProgramStory {
   const focus = focusOf(record, log, finding);
-  const isPinned: IsPinned = ({ id, isEvidence }) => isEvidence === true || findings?.named.includes(id) === true;
+  const isPinned: IsPinned = ({ id, isEvidence }) =>
+    isEvidence === true || findings?.named.includes(id) === true;
   const isSmall = callsIn(log).length <= callsMax && record.faults.length <= faultsMax;
   const count = isSmall || findings !== null ? programStepsMax : storyStepsMax;
   const telling = log.filter((line) => isPinned(line) || !saysNothing(line));
   const wanted = withoutPassedPart(isSmall ? telling : inFocus(record, telling, focus, isPinned), focus);
   const rows = folded(wanted, count, (line) => isPinned(line) || line.kind === 'fault');
-  const chosen = mostTelling(rows, count, { focus, isPinned, differs: differsFrom(findings?.holding ?? null) });
+  const chosen = mostTelling(rows, count, {
+    focus,
+    isPinned,
+    differs: differsFrom(findings?.holding ?? null),
+  });
   const shown = rows.filter((row) => chosen.has(row));
   const letters = lettersFor(shown);
   const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !chosen.has(row))];
   const leftOut = [...telling.filter((line) => !isWanted.has(line)), ...isCut];
   const story = shown.map((row, i) => {
-    const skipped = leftOut.filter((line) => isBefore(line, row) && (i === 0 || isBefore(shown[i - 1]!, line)));
+    const skipped = leftOut.filter(
+      (line) => isBefore(line, row) && (i === 0 || isBefore(shown[i - 1]!, line)),
+    );
     return {
       ...stepOf(row, i + 1, letters),
       ...(row.id === findings?.decides && { decides: true as const }),
@@ -95,12 +102,17 @@ function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned
   const isOwn = (line: Line): boolean => line.strand === null || line.strand.kind === 'timer';
   const named = log.filter((line) => isOwn(line) && focus.names(line));
   const lastUs = log.at(-1)?.at ?? 0;
-  const late = log.filter((line) => isOwn(line) && line.kind !== 'fault' && line.isBad === true && lastUs - line.at < lingersUs);
+  const late = log.filter(
+    (line) => isOwn(line) && line.kind !== 'fault' && line.isBad === true && lastUs - line.at < lingersUs,
+  );
   const works = [...focus.calls.map(({ lines }) => lines), named, late, log.filter(isPinned)];
   const lingering = (lines: readonly Line[]): readonly Line[] =>
     lines.length === 0 ? [] : [...lines, { ...lines.at(-1)!, at: lines.at(-1)!.at + lingersUs }];
   const faults = new Set(
-    record.faults.filter((fault) => works.some((lines) => isTouched(lingering(lines), fault))).slice(-faultsMax).map(({ seq }) => seq),
+    record.faults
+      .filter((fault) => works.some((lines) => isTouched(lingering(lines), fault)))
+      .slice(-faultsMax)
+      .map(({ seq }) => seq),
   );
   const own = new Set([...named, ...late]);
   return log.filter(

@@ -8,7 +8,7 @@ import { conflictOf } from '../../conflict.ts';
 import { connectionEntries } from './connections.ts';
 import { errorEntries } from './errors.ts';
 import { faultEntries } from './faults.ts';
-import { inOrderOfRun,timeless,type Draft,type Line,type Strand } from './line.ts';
+import { inOrderOfRun, timeless, type Draft, type Line, type Strand } from './line.ts';
 import { notesOf } from './notes.ts';
 import { programEntries } from './programs.ts';
 import { requestEntries } from './requests.ts';
@@ -75,7 +75,10 @@ function nameOf(record: RunRecord, entry: Draft, strand: Strand | null): string 
 
 /** A request without its values, which a race may change: even its key. */
 function skeletonOf({ protocol, text }: Request): string {
-  const words = protocol === 'postgres' ? [text.replaceAll(/'[^']*'/g, '')] : text.split(' ', protocol === 'redis' ? 1 : 2);
+  const words =
+    protocol === 'postgres'
+      ? [text.replaceAll(/'[^']*'/g, '')]
+      : text.split(' ', protocol === 'redis' ? 1 : 2);
   return withoutNumbers(words.join(' '));
 }
 

@@ -3,9 +3,9 @@ import type { ObservationOf } from '../../../../core/observe.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
 import type { Request } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
-import { instant,preciseDuration } from '../../../words/figures.ts';
+import { instant, preciseDuration } from '../../../words/figures.ts';
 import { oneLine } from '../../../words/observation-words.ts';
-import { answerOf,cut,requestWords } from '../request-words.ts';
+import { answerOf, cut, requestWords } from '../request-words.ts';
 import type { Draft } from './line.ts';
 
 const answerMax = 140;
@@ -113,7 +113,8 @@ function askerWords(record: RunRecord, request: Request): string {
   const { asker, sent, taken, protocol, connection, inTransaction } = request;
   const { at } = record.steps;
   const transaction = inTransaction === true ? 'in a transaction' : 'no transaction';
-  const on = protocol === 'postgres' && connection !== undefined ? ` (connection ${connection}, ${transaction})` : '';
+  const on =
+    protocol === 'postgres' && connection !== undefined ? ` (connection ${connection}, ${transaction})` : '';
   const when = sent >= 0 && at[taken]! - at[sent]! > slowUs ? `, sent at ${instant(at[sent]!)}` : '';
   return `${hostName(asker, record)}${on}${when}`;
 }
@@ -131,7 +132,9 @@ function answerWords(record: RunRecord, request: Request): string | null {
 }
 
 function lockWords(record: RunRecord, { waitedFor = [] }: Request): string {
-  const owners = waitedFor.map(({ asker, connection }) => `${hostName(asker, record)}'s connection ${connection}`);
+  const owners = waitedFor.map(
+    ({ asker, connection }) => `${hostName(asker, record)}'s connection ${connection}`,
+  );
   return owners.length === 0 ? '' : ` behind a lock of ${owners.join(' and ')}`;
 }
 
