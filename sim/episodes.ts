@@ -148,6 +148,11 @@ export class Episodes {
     if (triggers !== undefined) this.count(triggers, host, nowUs);
   }
 
+  /** The hosts of an episode by its index, once it has started. */
+  hostsOf(place: number): readonly number[] {
+    return (this.all[place] as Running).hosts;
+  }
+
   /** The id of an episode by its index, for traces. */
   nameOf(place: number): string {
     const running = this.all[place] as Running;

@@ -77,6 +77,8 @@ export interface RecordedEvent {
   readonly text: string;
   /** The trace hash after the event, 12 hex digits. */
   readonly hash: string;
+  /** For faults and healing, whose `host` is 0: the hosts that they act on. @internal */
+  readonly hits?: readonly number[];
 }
 
 /** The message of a `deliver` event: `number` is its position on the link from `from`, from 1. */
@@ -420,6 +422,11 @@ export class World {
   /** The state of a host's process as its `describe` gives it; `undefined` if it is down or has none. */
   describe(host: number): unknown {
     return this.hosts[host]?.process?.describe?.();
+  }
+
+  /** See `Process.listData`; null also if the host is down. @internal */
+  listData(host: number, isWanted: (name: string) => boolean): readonly string[] | null {
+    return this.hosts[host]?.process?.listData?.(isWanted) ?? null;
   }
 
   /** A host as it is now, as plain data. @throws RangeError for an unknown host */
@@ -857,7 +864,15 @@ export class World {
       hash: this.trace.hex(),
     };
     const { kind, a, b } = entry;
-    onEvent(event, kind === DELIVER ? { from: a, number: b } : null);
+    const hits = this.hitsOf(entry);
+    onEvent(hits === null ? event : { ...event, hits }, kind === DELIVER ? { from: a, number: b } : null);
+  }
+
+  private hitsOf({ kind, a }: Entry): readonly number[] | null {
+    if (kind === HEAL_QUORUM || kind === HEAL_ALL) return this.hosts.map(({ id }) => id);
+    const isFault =
+      kind === FAULT_START || kind === FAULT_PINNED || kind === FAULT_END || kind === FAULT_TICK;
+    return isFault ? this.episodes.hostsOf(a) : null;
   }
 
   private textOfEvent({ kind, host, a, b, body }: Entry): string {

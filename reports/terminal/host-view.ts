@@ -45,6 +45,32 @@ export function formatHostView(view: HostViewData, run: RunHosts, style: Style):
   ];
 }
 
+/** The keys, rows or requests of a host that match a pattern. */
+export interface HostData {
+  readonly host: number;
+  readonly pattern: string;
+  /** Null if no built-in server runs on the host. */
+  readonly rows: readonly string[] | null;
+  /** Some names that do not match. */
+  readonly others: readonly string[];
+}
+
+export function formatData({ host, pattern, rows, others }: HostData, run: RunHosts, style: Style): string[] {
+  const name = hostName(host, run);
+  const head = `${style.strong(name)}  ${pattern}`;
+  if (rows === null)
+    return [
+      head,
+      ...hanging(
+        '  ',
+        `No Redis, PostgreSQL or stub runs here at this event. --dump ${name} shows the host.`,
+      ),
+    ];
+  if (rows.length > 0) return [head, ...rows.map((row) => `  ${row}`)];
+  const instead = others.length === 0 ? 'It has no data.' : `It has, for example: ${others.join(', ')}`;
+  return [head, ...hanging('  ', `Nothing matches. ${instead}`)];
+}
+
 /** Plain data of any process as lines: scalars of an object together, lists a row each. */
 export function formatPlain(value: unknown, indent: number): string[] {
   const pad = ' '.repeat(indent);

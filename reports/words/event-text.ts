@@ -17,7 +17,7 @@ export function eventText(
   { kind, text }: { readonly kind: string; readonly text: string },
   run: RunHosts,
 ): string {
-  if (run.hostNames === undefined || kind !== 'deliver') return text;
+  if (run.hostNames === undefined || !['deliver', 'sent', 'lost'].includes(kind)) return text;
   const named = (host: string): string => hostName(Number(host), run);
   return text.replace(
     delivered,

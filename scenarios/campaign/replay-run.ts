@@ -12,7 +12,8 @@ import { buildIdentity } from '../project/build-identity.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { digestsOf, pinnedOf } from '../replay/repro-file.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
-import type { SeedResult, TracedEvent } from '../run/run-contract.ts';
+import type { TraceLine } from '../replay/trace-lines.ts';
+import type { SeedResult } from '../run/run-contract.ts';
 import { lifelessResult, orLost, resultUpTo, unexpected } from './campaign.ts';
 import type { Reply, Request } from './worker-messages.ts';
 import { WorkerLost, type AcquireWorker, type RunWorker } from './worker-thread.ts';
@@ -31,9 +32,9 @@ export interface ReplayOptions extends Pick<
   /** The run of the repro has just reached an event that never ends. It is not run into that event again. */
   readonly isEndless?: boolean;
   readonly watchdogMs: number;
-  readonly dump?: (world: WorldPlan) => readonly number[];
+  readonly dump?: (world: WorldPlan) => Pick<ReplayRequest, 'dump' | 'dumpData'>;
   /** Called with the events in order, if a trace is needed; `run` has the names of the hosts. */
-  readonly onEvents?: (events: readonly TracedEvent[], run: RunHosts) => void;
+  readonly onEvents?: (events: readonly TraceLine[], run: RunHosts) => void;
 }
 
 /**
@@ -107,7 +108,7 @@ async function askPatiently(
 
 function requestOf(options: ReplayOptions, pinned: Pinned | null, plan: ScenarioPlan): ReplayRequest {
   const { ref, seed, until, dump, history, exports, page, print, onEvents } = options;
-  const asked = { until, dump: dump?.(plan.world), history, exports, page, print };
+  const asked = { until, ...dump?.(plan.world), history, exports, page, print };
   const locate = endlessEvent(options) !== null;
   return {
     type: 'replay',

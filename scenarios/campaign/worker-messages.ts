@@ -19,8 +19,10 @@ import type { ExportFormat } from '../replay/export-run.ts';
 import type { PageRequest } from '../replay/page-of-run.ts';
 import type { PrintPoint } from '../replay/print/print-point.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
+import type { TraceLine } from '../replay/trace-lines.ts';
 import type { WhatIfOutcome, WhatIfQuestion, WhatIfRun, WhatIfSubject } from '../replay/what-if.ts';
-import type { SeedResult, TracedEvent } from '../run/run-contract.ts';
+import type { DataPattern } from '../run/dump-data.ts';
+import type { SeedResult } from '../run/run-contract.ts';
 import type { FoundViolation } from '../run/same-violation.ts';
 import type { LedTo } from '../run/what-led-to.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
@@ -79,6 +81,7 @@ export type Request =
       /** Stop after this event, and return the state of the `dump` hosts. */
       readonly until?: number | undefined;
       readonly dump?: readonly number[] | undefined;
+      readonly dumpData?: readonly DataPattern[] | undefined;
       /** Record the operations of clients. */
       readonly history?: boolean | undefined;
       /** Record the whole run and convert it to these formats. */
@@ -172,7 +175,7 @@ export type Reply =
  * the seed that runs next.
  */
 export type Part =
-  | { readonly type: 'traced'; readonly events: readonly TracedEvent[] }
+  | { readonly type: 'traced'; readonly events: readonly TraceLine[] }
   | (SmallerRun & { readonly type: 'smaller' })
   | { readonly type: 'known'; readonly known: Explained }
   | { readonly type: 'seed-begins'; readonly tried: OtherSeeds; readonly seed: number };

@@ -6,8 +6,8 @@ import { recordInto } from '../../properties/history/history-handlers.ts';
 import { HistoryRecorder } from '../../properties/history/history.ts';
 import { isLinearizability } from '../../properties/history/linearizability/linearizable.ts';
 import { isBuiltIn } from '../../properties/history/linearizability/models-by-name.ts';
-import type { Handlers } from '../../properties/property.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
+import { watchingTimers } from '../../sim/guest/index.ts';
 import { onHeartbeat } from '../../sim/heartbeat.ts';
 import { isAtEnd } from '../author/at-end.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
@@ -21,13 +21,15 @@ import { exportRun } from '../replay/export-run.ts';
 import type { pageOfRun } from '../replay/page-of-run.ts';
 import type { Printing } from '../replay/print/printing.ts';
 import { misfit, type Pinned } from '../replay/repro-fit.ts';
+import { TraceLines, type TraceLine } from '../replay/trace-lines.ts';
 import { runWhatIf } from '../replay/what-if.ts';
 import { inMacrotask } from '../run/macrotask.ts';
-import type { RunOptions, TracedEvent } from '../run/run-contract.ts';
+import type { RunOptions, SeedResult } from '../run/run-contract.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
 import { usedMs } from '../run/thread-time.ts';
 import { verifySeed } from '../run/verify-run.ts';
 import { recorderOf } from '../run/what-led-to.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import { heartbeats, type Part, type Reply, type Request } from './worker-messages.ts';
@@ -202,29 +204,25 @@ export class WorkerService {
     makePage: typeof pageOfRun | null,
     Printer: typeof Printing | null,
   ): Reply {
-    let batch: TracedEvent[] = [];
+    let batch: TraceLine[] = [];
     const flush = (): void => {
       if (batch.length > 0) this.#sendPart({ type: 'traced', events: batch });
       batch = [];
     };
     const plan = request.pinned?.plan ?? scenario.plan(request.seed);
     const recorder = request.history === true ? new HistoryRecorder() : null;
-    /** Output of programs during the current event, and values of their variables. */
-    let printed: Pick<TracedEvent, 'kind' | 'text'>[] = [];
-    const printing =
-      Printer && new Printer(request.print ?? [], (text) => void printed.push({ kind: 'value', text }));
-    const listener: Handlers = {
-      ...(recorder !== null && recordInto(recorder, (plan.groups?.length ?? 0) > 1)),
-      ...(request.trace && { printed: ({ text }) => void printed.push({ kind: 'printed', text }) }),
-    };
+    const { system } = scenario;
+    const lines = new TraceLines(runtimeOf(system).tracesRequests ? (system.codec ?? null) : null);
+    const printing = Printer && new Printer(request.print ?? [], (text) => lines.value(text));
     const recordsAll = request.exports !== undefined || request.page !== undefined;
     const runRecorder = recordsAll ? recorderOf(scenario, plan) : undefined;
     const options: RunOptions = {
       ...request.pinned,
       ...(runRecorder !== undefined && { recorder: runRecorder }),
-      listener,
+      ...(recorder !== null && { listener: recordInto(recorder, (plan.groups?.length ?? 0) > 1) }),
       ...(request.until !== undefined && { until: request.until }),
       ...(request.dump !== undefined && { dump: request.dump }),
+      dumpData: request.dumpData,
       ...(this.#onBeforeLast !== undefined && { onBeforeLast: this.#onBeforeLast }),
       onProgress: (us) => {
         this.#beat(us);
@@ -232,14 +230,17 @@ export class WorkerService {
       },
       ...(request.locate === true && this.#locating()),
       ...(request.trace && {
-        onEvent: (event: TracedEvent) => {
-          batch.push({ ...event }, ...printed.map((said) => ({ ...event, ...said })));
-          printed = [];
+        onObservation: (observation, { node }) => lines.observed(observation, node),
+        onSend: (sent) => lines.sent(sent),
+        onEvent: (event, delivered) => {
+          batch.push(...lines.linesOf(event, delivered));
           if (batch.length >= eventsPerBatch) flush();
         },
       }),
     };
-    const ran = runSeed(scenario, request.seed, { ...options, tellStory: printing === null });
+    const run = (): SeedResult =>
+      runSeed(scenario, request.seed, { ...options, tellStory: printing === null });
+    const ran = request.trace ? watchingTimers((timer) => lines.timerRan(timer), run) : run();
     const notPrinted = printing?.end();
     const [finding] = ran.findings;
     const needsStory = printing !== null && finding !== undefined;

@@ -103,14 +103,17 @@ export const commands = {
       'other-seeds': text(
         'if a repro holds now, try its faults and operations with up to this many other seeds (200; 0: none)',
       ),
-      trace: flag('print every event'),
+      trace: flag('print the events, and what programs printed'),
+      grep: text("print only lines of the trace that contain this text: 'order 7'"),
+      from: text('print the trace from the event with this number on'),
+      all: flag("also print acknowledgements and wake-ups of programs' hosts"),
       until: text('stop after the event with this number, and print the last events before it'),
       focus: text('print only events of these hosts: shop-1,redis'),
       dump: text(
-        'print the state of these hosts at the end, or at --until: shop-1,redis; for a database, its keys or newest rows',
+        "print the state of these hosts at the end, or at --until: shop-1,redis; or the keys or tables that match a pattern: 'redis:jobs:*'",
       ),
       print: repeated(
-        "print the value of an expression each time a program runs that line: 'shop.ts:14 id'; may be repeated",
+        "print the value of an expression each time a program runs that line: 'shop.ts:14 id', also in a package; may be repeated",
       ),
       break: flag('with --until: pause in the debugger right before that event'),
       out: folder('folder for the trace and the states of --dump'),

@@ -10,7 +10,7 @@ import { openRepro } from '../replay/open-repro.ts';
 import { replayRun } from '../campaign/replay-run.ts';
 import type { TracedEvent } from '../run/run-contract.ts';
 import { checkedRef } from './checked-ref.ts';
-import { formatEvent } from './inspect.ts';
+import { formatEvent } from './trace-view.ts';
 import type { Outlet } from '../output/outlet.ts';
 import { readTrace, type RecordedTrace } from './open-trace.ts';
 

@@ -4,10 +4,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import * as inspector from 'node:inspector';
 import { join } from 'node:path';
-import { eventText } from '../../reports/words/event-text.ts';
 import { exact, instant } from '../../reports/words/figures.ts';
-import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
-import { formatHostView } from '../../reports/terminal/host-view.ts';
+import { hostName } from '../../properties/run/hosts.ts';
+import { formatData, formatHostView } from '../../reports/terminal/host-view.ts';
 import { style } from '../../reports/words/style.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { visible } from '../../reports/words/visible-text.ts';
@@ -16,24 +15,39 @@ import type { WorldPlan } from '../../sim/plan.ts';
 import { acquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
 import { replayRun, type ReplayOptions, type Replayed } from '../campaign/replay-run.ts';
+import type { TraceLine } from '../replay/trace-lines.ts';
+import type { DataPattern } from '../run/dump-data.ts';
 import type { TracedEvent } from '../run/run-contract.ts';
 import type { Outlet } from '../output/outlet.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { traceFile } from './trace-file.ts';
+import { chooseLines, formatHidden, isInFocus, type ChosenLine, type TraceFilter } from './trace-view.ts';
 
 /** Events shown before the stop without `--trace`. */
 const eventsShown = 20;
 
-export function looksInside({
+export function looksInside(args: ArgumentsOf<'replay'>): boolean {
+  const { until, focus, dump, print, out } = args;
+  return (
+    showsTrace(args) || args.break || [until, focus, dump, print, out].some((given) => given !== undefined)
+  );
+}
+
+/** Options that choose lines ask for a trace, unless there are other lines that they can apply to. */
+function showsTrace({
   trace,
-  until,
+  grep,
+  from,
+  all,
   focus,
-  dump,
+  until,
   print,
-  break: stops,
+  dump,
   out,
 }: ArgumentsOf<'replay'>): boolean {
-  return trace || stops || [until, focus, dump, print, out].some((given) => given !== undefined);
+  if (trace || print !== undefined) return trace;
+  if (grep !== undefined || from !== undefined) return true;
+  return (all || focus !== undefined) && [until, dump, out].every((given) => given === undefined);
 }
 
 /**
@@ -49,7 +63,7 @@ export async function inspectRun(
   conclude: (replayed: Replayed) => number,
   keep: (replayed: Replayed, code: number) => Promise<number>,
 ): Promise<number> {
-  const until = args.until === undefined ? undefined : eventNumber(args.until);
+  const until = args.until === undefined ? undefined : eventNumber(args.until, '--until');
   if (args.break && until === undefined) {
     throw new InputError('BAD_OPTION', '--break needs --until with the number of an event.', [
       `try: npx stormglass replay ${args.what} --until 1000 --break`,
@@ -64,27 +78,31 @@ export async function inspectRun(
     args.print === undefined
       ? undefined
       : args.print.map((await import('../replay/print/print-point.ts')).printPointOf);
-  let focus: readonly number[] | null = null;
-  let last: TracedEvent[] = [];
-  const all: TracedEvent[] = [];
+  let filter = filterOf(args, until);
+  const isTrace = showsTrace(args);
+  const showsLast = !isTrace && print === undefined && until !== undefined;
+  let last: ChosenLine[] = [];
+  let [shown, hidden] = [0, 0];
+  const say = (lines: readonly ChosenLine[]): void => {
+    const texts = lines.filter(({ isHidden }) => !isHidden).map(({ text }) => text);
+    shown += texts.length;
+    hidden += lines.length - texts.length;
+    outlet.say(texts);
+  };
+  const events: TracedEvent[] = [];
   const replayed = await replayRun(
     {
       ...what,
       until,
       print,
       dump: (world) => {
-        if (args.focus !== undefined) focus = hostsNamed(args.focus, '--focus', world);
-        return args.dump === undefined ? [] : hostsNamed(args.dump, '--dump', world);
+        if (args.focus !== undefined) filter = { ...filter, focus: hostsNamed(args.focus, '--focus', world) };
+        return args.dump === undefined ? { dump: [] } : dumpOf(args.dump, world);
       },
-      onEvents: (events, run) => {
-        const wanted = focus === null ? events : events.filter((event) => focus?.includes(event.host));
-        // `diff` compares traces event by event, so they leave out printed lines.
-        if (args.out !== undefined)
-          all.push(...wanted.filter(({ kind }) => kind !== 'printed' && kind !== 'value'));
-        const said = args.trace ? wanted : wanted.filter(({ kind }) => kind === 'value');
-        outlet.say(said.map((event) => formatEvent(event, run)));
-        if (!args.trace && print === undefined && until !== undefined)
-          last = [...last, ...wanted].slice(-eventsShown);
+      onEvents: (lines, run) => {
+        if (args.out !== undefined) events.push(...eventsIn(lines, filter.focus));
+        if (showsLast) last = lastShown([...last, ...chooseLines(lines, filter, run)]);
+        else say(chooseLines(isTrace ? lines : lines.filter(({ kind }) => kind === 'value'), filter, run));
       },
     },
     args.break
@@ -93,18 +111,24 @@ export async function inspectRun(
   );
   const { result, notPrinted = [] } = replayed;
   outlet.say(notPrinted);
-  if (until !== undefined && result.events < until) throw beyond(until, result.events, args.what);
-  outlet.say(last.map((event) => formatEvent(event, replayed)));
-  const views = result.views ?? [];
+  if (until !== undefined && result.events < until) throw beyond('--until', until, result.events, args.what);
+  if (args.from !== undefined && result.events < filter.from)
+    throw beyond('--from', filter.from, result.events, args.what);
+  say(last);
+  if (shown === 0 && args.grep !== undefined) outlet.say([`No line contains "${args.grep}".`]);
+  if (hidden > 0) outlet.say([formatHidden(hidden)]);
+  const { views = [], data = [] } = result;
   for (const view of views) outlet.say(['', ...formatHostView(view, replayed, outlet.style)]);
-  if (args.out !== undefined) writeFiles(args.out, all, replayed, outlet);
+  for (const found of data) outlet.say(['', ...formatData(found, replayed, outlet.style)]);
+  if (args.out !== undefined) writeFiles(args.out, events, replayed, outlet);
   if (until === undefined) {
-    if (print !== undefined || views.length > 0) outlet.say(['']);
+    if (print !== undefined || views.length + data.length + hidden > 0) outlet.say(['']);
     return keep(replayed, conclude(replayed));
   }
   const [finding] = result.findings;
   outlet.say(['', `Stopped after event ${exact(until)}, at ${instant(result.virtualUs)}.`]);
-  if (finding !== undefined) outlet.say([`Here ${finding.property} is violated: ${finding.message}`]);
+  if (finding?.rule === 'could-not-run') outlet.say([`Here ${finding.message}`]);
+  else if (finding !== undefined) outlet.say([`Here ${finding.property} is violated: ${finding.message}`]);
   return keep(replayed, finding === undefined ? exitCodes.held : exitCodes.violated);
 }
 
@@ -122,18 +146,60 @@ function stopHere(outlet: Outlet): void {
   debugger;
 }
 
-function eventNumber(text: string): number {
-  const number = Number(text);
+function filterOf({ from, grep, all }: ArgumentsOf<'replay'>, until = Infinity): TraceFilter {
+  if (grep === '') throw new InputError('BAD_OPTION', '--grep needs a text.', ["try: … --grep 'order 7'"]);
+  const first = from === undefined ? 1 : eventNumber(from, '--from');
+  if (first > until) {
+    throw new InputError('BAD_EVENT', `--from ${first} is after --until ${until}.`, [
+      `try: … --from ${until} --until ${first}`,
+    ]);
+  }
+  return { focus: null, from: first, grep: grep ?? '', all };
+}
+
+/** `diff` compares traces event by event, so their files have the events alone, as the world reports them. */
+function eventsIn(lines: readonly TraceLine[], focus: TraceFilter['focus']): TracedEvent[] {
+  return lines
+    .filter((line) => line.isDetail !== true && isInFocus(line, focus))
+    .map(({ seq, at, host, kind, text, hash }) => ({ seq, at, host, kind, text, hash }));
+}
+
+/** The last lines that are shown, with the hidden ones among them. */
+function lastShown(lines: ChosenLine[]): ChosenLine[] {
+  const shownAt = lines.flatMap(({ isHidden }, i) => (isHidden ? [] : [i]));
+  return lines.slice(shownAt.at(-eventsShown) ?? 0);
+}
+
+function eventNumber(text: string, option: string): number {
+  // Traces print 3,905.
+  const number = Number(text.replaceAll(/,(?=\d{3}\b)/g, ''));
   if (Number.isSafeInteger(number) && number >= 1) return number;
-  throw new InputError('BAD_EVENT', `--until takes the number of an event, from 1; got "${text}".`, [
+  throw new InputError('BAD_EVENT', `${option} takes the number of an event, from 1; got "${text}".`, [
     'try: … --trace, to see the numbers',
   ]);
 }
 
-function beyond(until: number, events: number, what: string): InputError {
-  return new InputError('BAD_EVENT', `there is no event ${exact(until)}: the run has ${exact(events)}.`, [
-    `try: npx stormglass replay ${what} --until ${events}`,
+function beyond(option: string, event: number, events: number, what: string): InputError {
+  return new InputError('BAD_EVENT', `there is no event ${exact(event)}: the run has ${exact(events)}.`, [
+    `try: npx stormglass replay ${what} ${option} ${events}`,
   ]);
+}
+
+/** Parses `shop,redis:jobs:*`. */
+function dumpOf(text: string, world: WorldPlan): { dump: number[]; dumpData: DataPattern[] } {
+  const parts = text.split(',').map((part) => {
+    const [name = '', ...rest] = part.split(':');
+    const pattern = rest.length === 0 ? null : rest.join(':').trim();
+    if (pattern === '')
+      throw new InputError('BAD_OPTION', `--dump takes a pattern after the colon; got "${part}".`, [
+        `try: … --dump '${part.trim()}*'`,
+      ]);
+    return { host: hostsNamed(name, '--dump', world)[0]!, pattern };
+  });
+  return {
+    dump: parts.flatMap(({ host, pattern }) => (pattern === null ? [host] : [])),
+    dumpData: parts.flatMap(({ host, pattern }) => (pattern === null ? [] : [{ host, pattern }])),
+  };
 }
 
 /** Parses `n1,c0` to host numbers. */
@@ -163,20 +229,19 @@ function writeFiles(
   try {
     mkdirSync(folder, { recursive: true });
     writeFileSync(written[0]!, traceFile(result, replayed, events));
-    for (const view of result.views ?? []) {
-      const path = slashed(join(folder, `${name}-${hostName(view.host, replayed)}-${result.events}.txt`));
-      writeFileSync(path, `${visible(formatHostView(view, replayed, style(false)).join('\n'))}\n`);
+    const { views = [], data = [] } = result;
+    const dumps = [
+      ...views.map((view) => ({ host: view.host, lines: formatHostView(view, replayed, style(false)) })),
+      ...data.map((found) => ({ host: found.host, lines: formatData(found, replayed, style(false)) })),
+    ];
+    for (const host of new Set(dumps.map((dump) => dump.host))) {
+      const path = slashed(join(folder, `${name}-${hostName(host, replayed)}-${result.events}.txt`));
+      const lines = dumps.filter((dump) => dump.host === host).flatMap((dump) => dump.lines);
+      writeFileSync(path, `${visible(lines.join('\n'))}\n`);
       written.push(path);
     }
   } catch (error) {
     throw new InputError('OUT_NOT_WRITABLE', `${folder}: ${(error as Error).message}.`, ['try: … --out DIR']);
   }
   outlet.say(['', `Written: ${written.join(', ')}`]);
-}
-
-/** `   3,905    4.179 s  n2  deliver  …` */
-export function formatEvent(event: TracedEvent, run: RunHosts): string {
-  const host = event.host < 0 ? '' : hostName(event.host, run);
-  const width = Math.max(3, ...(run.hostNames ?? []).map((name) => name.length));
-  return `${exact(event.seq).padStart(8)} ${instant(event.at).padStart(10)}  ${host.padEnd(width)} ${event.kind.padEnd(8)} ${eventText(event, run)}`;
 }

@@ -46,14 +46,17 @@ export function makeWorld(
     ? system.selectors?.(groups)
     : undefined;
   const listener = recorder ?? options.scout;
+  const { onObservation } = options;
   const watch: Observe =
-    listener === undefined
+    listener === undefined && onObservation === undefined
       ? observe
       : (observation, envelope, kind) => {
-          listener.observe(observation, envelope);
+          listener?.observe(observation, envelope);
+          onObservation?.(observation, envelope);
           observe(observation, envelope, kind);
         };
   const { observer } = runtimeOf(system);
+  const onSend = options.onSend && observer(options.onSend);
   const hearsNotes = scenario.properties.some((property) => property.hearsNotes === true);
   const world = new World({
     plan: plan.world,
@@ -77,13 +80,16 @@ export function makeWorld(
     ...(options.resolutions === undefined ? {} : { resolutions: options.resolutions }),
     ...(options.reseedAt === undefined ? {} : { reseedAt: options.reseedAt }),
     ...(recorder === undefined
-      ? { onEvent, onSend: options.onSend && observer(options.onSend) }
+      ? { onEvent, onSend }
       : {
           onEvent: (event, delivered) => {
             recorder.event(event, delivered);
-            onEvent?.(event);
+            onEvent?.(event, delivered);
           },
-          onSend: (sent) => recorder.sent(sent),
+          onSend: (sent) => {
+            recorder.sent(sent);
+            onSend?.(sent);
+          },
         }),
     isTold: recorder !== undefined,
     ...((recorder !== undefined || hearsNotes) && {

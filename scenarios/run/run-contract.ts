@@ -1,11 +1,13 @@
 /** Options and result of running one seed. Campaigns, replays, the test runner and benchmarks share them. */
+import type { Envelope, Observation } from '../../core/observe.ts';
 import type { Handlers } from '../../properties/property.ts';
 import type { CountData, EventData, SeedOutcome } from '../../reports/result/tally.ts';
 import type { Scout } from '../../sim/explore/steered-order.ts';
 import type { HeldBack } from '../../sim/held-back.ts';
 import type { HostView } from '../../sim/inspect.ts';
 import type { Decision, Resolution } from '../../sim/plan.ts';
-import type { ReseedAt, SentMessage } from '../../sim/world.ts';
+import type { DeliveredMessage, ReseedAt, SentMessage } from '../../sim/world.ts';
+import type { DataPattern, FoundData } from './dump-data.ts';
 import type { RunRecorder } from './run-recorder.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 
@@ -33,8 +35,10 @@ export interface RunOptions {
   readonly findIsolation?: boolean;
   /** Called with every message that is sent. */
   readonly onSend?: (sent: SentMessage) => void;
+  /** Called with every observation at once, while `listener` may wait for the end of the event. @internal */
+  readonly onObservation?: (observation: Observation, envelope: Envelope) => void;
   /** Called with the text of every event (replay --trace). */
-  readonly onEvent?: (event: TracedEvent) => void;
+  readonly onEvent?: (event: TracedEvent, delivered: DeliveredMessage | null) => void;
   /**
    * Called once a virtual second, several times a second while the history is judged, and every few thousand
    * events while a violation is replayed for its story. A worker uses it to show that it is alive.
@@ -57,6 +61,8 @@ export interface RunOptions {
   readonly until?: number;
   /** With `until`: hosts whose state is returned. */
   readonly dump?: readonly number[];
+  /** Data of built-in servers that is returned. @internal */
+  readonly dumpData?: readonly DataPattern[] | undefined;
   /** With `until`: called right before that event is handled. */
   readonly onBeforeLast?: () => void;
   /** Judge the history after the run (linearizability); default true. */
@@ -83,6 +89,8 @@ export interface SeedResult extends SeedOutcome {
   readonly lastEvents: readonly TracedEvent[];
   /** State of the hosts in `dump` after the last event. */
   readonly views?: readonly HostView[];
+  /** For each pattern of `dumpData`. @internal */
+  readonly data?: readonly FoundData[];
 }
 
 /** Counts of one run. */

@@ -12,6 +12,7 @@ import { streamOf } from '../../sim/random.ts';
 import type { World, WorldStats } from '../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { findData } from './dump-data.ts';
 import { makeWorld } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
@@ -155,6 +156,7 @@ function runAndJudge(scenario: Scenario, seed: number, options: RunOptions): See
     ...(led !== null && { story: led.story, calls: led.calls }),
     ...(led?.isolation !== undefined && { isolation: led.isolation }),
     ...(options.dump !== undefined && { views: options.dump.map((host) => world.inspect(host)) }),
+    ...(options.dumpData !== undefined && { data: options.dumpData.map((one) => findData(one, world)) }),
   };
 }
 

@@ -9,8 +9,11 @@ export interface Simulator {
   readonly tracer: Tracer | null;
   readonly postgres: Host;
   readonly stub: StubHost;
-  /** Lets people see the server's keys, rows or requests, when they look into a run. */
-  showData(list: () => readonly string[]): void;
+  /**
+   * Lets people see the server's keys, rows or requests, when they look into a run. They may ask for some
+   * keys, tables or paths by name.
+   */
+  showData(list: (isWanted?: (name: string) => boolean) => readonly string[]): void;
   /**
    * The server has refused something that a real one does. A violation after that may be no mistake of its
    * clients.

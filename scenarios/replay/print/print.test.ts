@@ -1,5 +1,5 @@
 /** `replay --print`: values of variables, from a run that stays the same. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -47,7 +47,10 @@ async function replayWith(prints: readonly string[]): Promise<{ reply: Reply; me
   const here = mkdtempSync(join(folder, 'run-'));
   writeFileSync(join(here, 'wallet.ts'), wallet);
   writeFileSync(join(here, 'rate.ts'), 'export const rate = 2;\n');
-  writeFileSync(join(here, 'old.cjs'), old);
+  writeFileSync(join(here, 'old.cjs'), `${old}require('tax');`);
+  mkdirSync(join(here, 'node_modules/tax'), { recursive: true });
+  writeFileSync(join(here, 'node_modules/tax/index.js'), "const rate = 19;\nrequire('./old.cjs');");
+  writeFileSync(join(here, 'node_modules/tax/old.cjs'), `${old.replace('console.log', 'void ')}`);
   const run = scenario({
     name: 'wallets',
     durationMs: 100,
@@ -166,3 +169,11 @@ describe('refuses, with what to write instead,', () => {
     expect(() => printPointOf(print)).toThrow(message);
   });
 });
+
+test.each(['index.js', 'tax/index.js', 'node_modules/tax/index.js'])(
+  '%s is found in a package',
+  async (file) => {
+    const { messages } = await replayWith([`${file}:2 rate`]);
+    expect(messages).toContain('2 value tax/index.js:2 rate = 19');
+  },
+);

@@ -30,6 +30,7 @@ const filesNamed = 5;
 
 interface Placed {
   readonly point: PrintPoint;
+  readonly path: string;
   /** The expression in the words of the compiled file. */
   readonly compiled: string;
 }
@@ -44,6 +45,8 @@ export class Printing {
   readonly #placed = new Map<string, readonly Placed[]>();
   /** Why a point has no place. Another file of that name may have one. */
   readonly #problems = new Map<PrintPoint, InputError>();
+  /** The points that match a file outside of packages. */
+  readonly #inOwnFiles = new Set<PrintPoint>();
   readonly #ran = new Set<PrintPoint>();
   /** How often an expression had no value, by the sentence that says why. */
   readonly #failed = new Map<string, number>();
@@ -54,7 +57,9 @@ export class Printing {
     this.#print = print;
     keepVariables((file) => {
       this.#loaded.add(file);
-      return points.some((point) => isIn(point, file));
+      const matching = points.filter((point) => isIn(point, file));
+      if (inPackage(file) === null) for (const point of matching) this.#inOwnFiles.add(point);
+      return matching.length > 0;
     });
     this.#debugger = new ThreadDebugger(
       (path, scriptId) => {
@@ -75,7 +80,8 @@ export class Printing {
   end(): readonly string[] {
     this.#debugger.end();
     keepVariables(() => false);
-    const placed = new Set([...this.#placed.values()].flat().map(({ point }) => point));
+    const meant = [...this.#placed.values()].flat().filter(({ point, path }) => this.#isMeant(point, path));
+    const placed = new Set(meant.map(({ point }) => point));
     const missing = this.#points.find((point) => !placed.has(point));
     if (missing !== undefined) throw this.#problems.get(missing) ?? notLoaded(missing, [...this.#loaded]);
     const idle = this.#points.filter((point) => !this.#ran.has(point));
@@ -86,20 +92,23 @@ export class Printing {
   }
 
   #place(path: string, scriptId: string): void {
+    const points = this.#points.filter((one) => isIn(one, path));
+    if (points.length === 0) return;
     const source = readSource(path);
     const ids = new Map<string, string>();
-    for (const point of this.#points.filter((one) => isIn(one, path))) {
+    for (const point of points) {
       const { compiled, known } = readIn(path, source, point);
       const statement = this.#statementFor(scriptId, point, known);
       if (statement === undefined || known.later !== undefined) {
         const [next] = this.#debugger.statements(scriptId, point.line, source.split('\n').length);
-        this.#problems.set(point, notThere(point, known, next && next.lineNumber + 1));
+        if (this.#isMeant(point, path))
+          this.#problems.set(point, notThere(point, known, next && next.lineNumber + 1));
         continue;
       }
       const place = `${statement.lineNumber}:${statement.columnNumber}`;
       const id = ids.get(place) ?? this.#debugger.stopAt(statement);
       ids.set(place, id);
-      this.#placed.set(id, [...(this.#placed.get(id) ?? []), { point, compiled }]);
+      this.#placed.set(id, [...(this.#placed.get(id) ?? []), { point, path, compiled }]);
     }
   }
 
@@ -113,14 +122,20 @@ export class Printing {
     return undefined;
   }
 
-  #emit({ point, compiled }: Placed, frameId: string): void {
+  /** Many packages have an `index.js`. If the project has such a file, too, the point means that one. */
+  #isMeant(point: PrintPoint, path: string): boolean {
+    return inPackage(path) === null || !this.#inOwnFiles.has(point);
+  }
+
+  #emit({ point, path, compiled }: Placed, frameId: string): void {
+    if (!this.#isMeant(point, path)) return;
     this.#ran.add(point);
     const { file, line, expression } = point;
     const asWritten = this.#debugger.evaluate(frameId, listOf(expression));
     // Imported names, and TypeScript, have other words in the compiled file.
     const isForeign = 'error' in asWritten && /^(Reference|Syntax)Error/.test(asWritten.error);
     const result = isForeign ? this.#debugger.evaluate(frameId, compiled) : asWritten;
-    const place = `${file}:${line} ${expression}`;
+    const place = `${inPackage(path) ?? file}:${line} ${expression}`;
     if ('values' in result) {
       const values = result.values.map((value) => inspect(value, shown)).join(', ');
       this.#print(`${place} = ${oneLine(values, textMax)}`);
@@ -132,8 +147,12 @@ export class Printing {
 }
 
 function isIn({ file }: PrintPoint, path: string): boolean {
-  if (path.includes('/node_modules/') && !file.includes('node_modules')) return false;
-  return path === file || path.endsWith(`/${file}`);
+  return (path === file || path.endsWith(`/${file}`)) && !isOwnCode(path);
+}
+
+/** `ioredis/built/Command.js`; null for a file of the project. */
+function inPackage(path: string): string | null {
+  return /.*\/node_modules\/(.*)/.exec(path)?.[1] ?? null;
 }
 
 /**
@@ -181,7 +200,11 @@ function notThere(
 
 function notLoaded({ file, line, expression }: PrintPoint, loaded: readonly string[]): InputError {
   const own = loaded.filter((path) => !isOwnCode(path) && !path.includes('/node_modules/')).map(shownPath);
-  const near = nearest(file, [...own, ...own.map((name) => basename(name))], 1)[0] ?? own[0];
+  const ofPackages = loaded.flatMap((path) => (isOwnCode(path) ? [] : (inPackage(path) ?? [])));
+  const near =
+    nearest(file, [...own, ...own.map((name) => basename(name)), ...ofPackages], 1)[0] ??
+    ofPackages.find((path) => basename(path) === basename(file) && path.startsWith(file.split('/')[0]!)) ??
+    own[0];
   const known = `${own.slice(0, filesNamed).join(', ')}${own.length > filesNamed ? ', …' : ''}`;
   const message =
     own.length === 0

@@ -19,6 +19,7 @@ import type { Guest, Library } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import { isClusterWorker } from '../program/process-table.ts';
 import { seenBy } from '../program/seen-node.ts';
+import { watchTimers } from '../trace/timer-places.ts';
 import { bindingsOf } from './bindings.ts';
 import { putRewritten } from './rewritten.ts';
 import { traceModule } from './traced.ts';
@@ -41,6 +42,7 @@ export const libraryOf = perBoot((guest): Library => {
       putRewritten(guest, id, exports);
       admitLoaded(id, exports, seenBy(guest));
       traceModule(guest, id, exports);
+      if (id === privateIds.timers) watchTimers(guest, exports);
     },
   });
   return library;

@@ -118,6 +118,22 @@ export function lineInProgram(): string | null {
 }
 
 /**
+ * The line that called, short: `shop.ts:3`, or `pg/lib/client.js:80` with the line of the program that led
+ * there. Null: only Node and this package are on the stack.
+ */
+export function placesOfCaller(guest: Guest): { place: string; ownPlace: string | null } | null {
+  const frames = withStackOf(FRAMES, currentFrames);
+  const [caller] = frames;
+  if (caller === undefined) return null;
+  const short = ({ file, line }: Frame): string =>
+    `${inOwnFolder(guest, file)
+      .split(/(?:^|\/)node_modules\//)
+      .at(-1)!}:${line}`;
+  const own = frames.find(isInOwnFile);
+  return { place: short(caller), ownPlace: own === undefined || own === caller ? null : short(own) };
+}
+
+/**
  * The line that called, with the path that programs see: one of the program's own files, or else of a
  * package. Null: no program did.
  */

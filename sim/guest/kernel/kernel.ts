@@ -171,6 +171,10 @@ export class Kernel implements Process, ProgramHost {
     };
   }
 
+  listData(isWanted: (name: string) => boolean): readonly string[] | null {
+    return this.machine.listData?.(isWanted) ?? null;
+  }
+
   /** Runs a function of the service's program, as an event does. */
   call(work: () => void): void {
     this.service.run(work);

@@ -16,7 +16,7 @@ export interface Machine {
   /** Where programs listen, and the addresses that their clients have chosen, by port. */
   readonly addresses: Map<number, string>;
   /** Lists the keys, rows or requests of a built-in server, for people who look into a run. */
-  listData: (() => readonly string[]) | null;
+  listData: ((isWanted?: (name: string) => boolean) => readonly string[]) | null;
   /** Sets a deadline of the machine. Its callback runs as no program. */
   later(us: number, callback: () => void): Alarm;
 }

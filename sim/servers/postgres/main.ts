@@ -37,7 +37,9 @@ async function start(): Promise<ServerState> {
     server.run(backend, query('DISCARD ALL'));
   }
   free.push(...Array.from({ length: server.backends }, (_, backend) => backend));
-  simulator()?.showData(() => rowsIn((text) => server.run(free[0] ?? 0, query(text)).bytes));
+  simulator()?.showData((isWanted) =>
+    rowsIn((text) => server.run(free[0] ?? 0, query(text)).bytes, isWanted),
+  );
   await mkdir(FOLDER, { recursive: true });
   const log = await open(`${FOLDER}/wal`, 'a');
   return {

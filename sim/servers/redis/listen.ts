@@ -24,7 +24,7 @@ export function listen(words: readonly string[], ready: () => void): NetServer {
   if (settings.get('appendonly') === 'yes') server.journal = new AppendOnlyFile(settings, replay);
   else snapshots.restore(replay);
   server.snapshots = snapshots;
-  simulator()?.showData(() => keysIn(server));
+  simulator()?.showData((isWanted) => keysIn(server, isWanted));
 
   const net = connections.accept(server, () => {
     server.replication.start();

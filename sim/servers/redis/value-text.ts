@@ -40,13 +40,19 @@ function latest<T>(list: Pick<Sequence<T>, 'length' | 'slice'>): readonly T[] {
 }
 
 /** All keys with their values, and when they end, seen from the last command. */
-export function keysIn({ databases, nowMs }: Server): readonly string[] {
+export function keysIn(
+  { databases, nowMs }: Server,
+  isWanted = (_: string): boolean => true,
+): readonly string[] {
   return databases.flatMap((db) =>
-    db.stored().map(([key, value, endsAtMs]) => {
-      const name = db.index === 0 ? key : `${db.index}:${key}`;
-      const ends =
-        endsAtMs === null ? '' : endsAtMs <= nowMs ? ' (ended)' : ` (ends in ${endsAtMs - nowMs} ms)`;
-      return `${name} = ${textOf(value)}${ends}`;
-    }),
+    db
+      .stored()
+      .filter(([key]) => isWanted(key))
+      .map(([key, value, endsAtMs]) => {
+        const name = db.index === 0 ? key : `${db.index}:${key}`;
+        const ends =
+          endsAtMs === null ? '' : endsAtMs <= nowMs ? ' (ended)' : ` (ends in ${endsAtMs - nowMs} ms)`;
+        return `${name} = ${textOf(value)}${ends}`;
+      }),
   );
 }

@@ -38,8 +38,10 @@ const settings = JSON.parse(process.env['STUB']!) as Settings;
 const { random, fails } = simulator()?.stub ?? { random: Math.random, fails: () => true };
 const requests: StubRequest[] = [];
 const starting = start();
-simulator()?.showData(() =>
-  requests.map(({ method, path, body }) => `${method} ${path} ${JSON.stringify(body)}`),
+simulator()?.showData((isWanted = () => true) =>
+  requests
+    .filter(({ path }) => isWanted(path))
+    .map(({ method, path, body }) => `${method} ${path} ${JSON.stringify(body)}`),
 );
 
 createServer((request, response) => {

@@ -1,0 +1,138 @@
+/** The lines of `replay --trace`: each event, and what programs did during it. */
+import { inspect } from 'node:util';
+import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
+import type { Codec } from '../../core/ports.ts';
+import { duration } from '../../reports/words/figures.ts';
+import { formatOperation } from '../../reports/words/observation-words.ts';
+import { oneLine } from '../../reports/words/visible-text.ts';
+import type { TimerRun } from '../../sim/guest/index.ts';
+import { isSegment } from '../../sim/streams/segment.ts';
+import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../sim/world.ts';
+
+export interface TraceLine extends RecordedEvent {
+  /** It tells what happened during its event. Files of traces only have the events themselves. */
+  readonly isDetail?: true;
+  /** An acknowledgement, or a wake-up of a program's machine. */
+  readonly isMinor?: true;
+  /** Follows the text of a message: `[conn 3]`. */
+  readonly remark?: string;
+  /** For the kind `sent`: the receiver, whose own line shows the message again. */
+  readonly to?: number;
+}
+
+type Detail = Pick<TraceLine, 'kind' | 'text' | 'remark' | 'to'> & { readonly host?: number };
+
+interface Message {
+  readonly isAck: boolean;
+  /** The same for its retransmissions. */
+  readonly identity: string | null;
+  /** Connections are numbered from 1, in the order in which they begin. Null for a datagram. */
+  readonly connection: number | null;
+}
+
+const VALUE_MAX = 160;
+/** No code of the program runs to show a value. */
+const shown = { breakLength: Infinity, customInspect: false };
+
+export class TraceLines {
+  readonly #codec: Codec | null;
+  #details: Detail[] = [];
+  /** By `from>to #number`, as the texts of deliveries begin. */
+  readonly #messages = new Map<string, Message>();
+  readonly #calls = new Map<number, string>();
+  readonly #connections = new Map<string, number>();
+  /** The identities of the messages that have arrived. */
+  readonly #arrived = new Set<string>();
+
+  /** @param codec of a system of programs; null for others, whose traces are only their events */
+  constructor(codec: Codec | null) {
+    this.#codec = codec;
+  }
+
+  observed(observation: Observation, host: number): void {
+    if (this.#codec === null && observation.kind !== 'printed') return;
+    const detail = this.#detailOf(observation as KnownObservation);
+    if (detail !== null) this.#details.push({ ...detail, host });
+  }
+
+  /** `--print` has found a value during the current event. */
+  value(text: string): void {
+    this.#details.push({ kind: 'value', text });
+  }
+
+  timerRan({ place, ownPlace, ms, repeats }: TimerRun): void {
+    const when = `${repeats ? 'every' : 'after'} ${duration(Math.round(ms * 1_000))}`;
+    const text = `${when}, set in ${place}${ownPlace === null ? '' : ` for ${ownPlace}`}`;
+    this.#details.push({ kind: 'timer', text });
+  }
+
+  sent({ from, to, number, copies, message }: SentMessage): void {
+    const codec = this.#codec;
+    if (codec === null) return;
+    const name = `${from}>${to} #${number}`;
+    // A probe asks for an acknowledgement.
+    const isAck = ['ack', 'probe'].includes(codec.label?.(message) ?? '');
+    const identity = codec.identity?.(message) ?? null;
+    const connection = this.#connectionOf(from, to, message);
+    this.#messages.set(name, { isAck, identity: identity && `${from}>${to} ${identity}`, connection });
+    if (isAck) return;
+    const fate = copies === 0 ? { kind: 'lost' } : { kind: 'sent', to };
+    const text = `${name} ${codec.describe?.(message) ?? ''}`;
+    this.#details.push({ ...fate, host: from, text, ...remarkOn(connection, false) });
+  }
+
+  /** The event is over. */
+  linesOf(event: RecordedEvent, delivered: DeliveredMessage | null): readonly TraceLine[] {
+    const { seq, at, host, hash } = event;
+    const details = this.#details.map((one): TraceLine => ({ seq, at, host, hash, ...one, isDetail: true }));
+    this.#details = [];
+    return [{ ...event, ...this.#marksOf(event, delivered) }, ...details];
+  }
+
+  #detailOf(o: KnownObservation): Detail | null {
+    switch (o.kind) {
+      case 'printed':
+        return { kind: 'printed', text: o.text };
+      case 'invoked':
+        this.#calls.set(o.id, formatOperation(o.op));
+        return { kind: 'call', text: this.#calls.get(o.id)! };
+      case 'completed':
+        return { kind: 'call-end', text: `${this.#calls.get(o.id)} ${formatOutcome(o)}` };
+      case 'judging':
+        return { kind: 'check', text: `${o.name}()` };
+      case 'exited':
+        return { kind: 'exited', text: `with code ${o.code}` };
+      case 'crashed':
+        return { kind: 'down', text: o.power ? 'lost power' : 'its program was killed' };
+      default:
+        return null;
+    }
+  }
+
+  #marksOf({ kind, host }: RecordedEvent, delivered: DeliveredMessage | null): Partial<TraceLine> {
+    if (this.#codec === null) return {};
+    if (delivered === null) return kind === 'timer' ? { isMinor: true } : {};
+    const { isAck, identity, connection } = this.#messages.get(
+      `${delivered.from}>${host} #${delivered.number}`,
+    )!;
+    const isRepeat = identity !== null && this.#arrived.has(identity);
+    if (identity !== null) this.#arrived.add(identity);
+    return { ...(isAck && { isMinor: true }), ...remarkOn(connection, isRepeat) };
+  }
+
+  #connectionOf(from: number, to: number, message: unknown): number | null {
+    if (!isSegment(message)) return null;
+    const key = `${message.isFromClient ? from : to} ${message.connection}`;
+    if (!this.#connections.has(key)) this.#connections.set(key, this.#connections.size + 1);
+    return this.#connections.get(key)!;
+  }
+}
+
+function formatOutcome({ outcome, value }: ObservationOf<'completed'>): string {
+  if (outcome === 'ok') return `returned ${oneLine(inspect(value, shown), VALUE_MAX)}`;
+  return outcome === 'fail' ? 'failed' : 'has an unknown outcome';
+}
+
+function remarkOn(connection: number | null, isRepeat: boolean): Pick<TraceLine, 'remark'> {
+  return connection === null ? {} : { remark: `[conn ${connection}]${isRepeat ? ' (duplicate)' : ''}` };
+}
