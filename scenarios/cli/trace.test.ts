@@ -19,7 +19,7 @@ const files = {
     export default exactly(scenario({ name: 'shop', durationMs: 1000, process, workload, properties: [atEnd('check')] }), {
       servers: 2,
       untilMs: 1000,
-      operations: [{ atMs: 10, op: { f: 'ask' } }],
+      operations: [{ atMs: 10, client: 'client-1', op: { f: 'ask' } }],
       faults: [{ fault: 'crash', hosts: ['shop'], atMs: 500 }],
     });`,
 };
