@@ -94,7 +94,7 @@ const layers = {
     ['engine'],
     ['errors'],
     ['names', 'trace'],
-    ['load'],
+    ['load', 'waits'],
     ['node'],
     ['environment'],
     ['blame'],

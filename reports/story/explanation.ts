@@ -3,7 +3,7 @@ import type { Story } from './step.ts';
 
 /** Something that had not ended when the violation was found. */
 export interface Wait {
-  readonly kind: 'promise' | 'timer' | 'connection' | 'call';
+  readonly kind: 'promise' | 'timer' | 'connection' | 'listener' | 'call';
   readonly node: number;
   /** The event in which it began, and its virtual time in microseconds. */
   readonly seq: number;

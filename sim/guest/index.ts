@@ -47,3 +47,16 @@ export { currentRequest, workOn } from './trace/tracing.ts';
 export type { DataUse } from './trace/tracing.ts';
 export { watchingTimers } from './trace/timer-places.ts';
 export type { TimerRun } from './trace/timer-places.ts';
+
+/* Find what programs leave open, and where they drop a promise. */
+export type { WatchedConnection } from './waits/connections.ts';
+export type { CodeLine } from './waits/frames.ts';
+export type { Moment, Origin, WatchedProcess } from './waits/origin.ts';
+export { PromiseProbe } from './waits/promise-probe.ts';
+export { isDirect } from './waits/promises.ts';
+export type { OpenPromise } from './waits/promises.ts';
+export { canStep, Stepper } from './waits/stepper.ts';
+export type { Statement } from './waits/stepper.ts';
+export type { WatchedTimer } from './waits/timers.ts';
+export { WaitWatch } from './waits/wait-watch.ts';
+export type { Begun } from './waits/wait-watch.ts';

@@ -9,6 +9,7 @@ import type { ActiveHandle } from '../../program/active-resources.ts';
 import { processOf } from '../../program/process-table.ts';
 import { currentCause, workOn } from '../../trace/tracing.ts';
 import { follow } from '../../trace/trail.ts';
+import { watching } from '../../waits/connections.ts';
 import type { Request } from '../handles/handle.ts';
 import type { Arrival } from '../handles/stream.ts';
 import { Stream } from '../handles/stream.ts';
@@ -66,6 +67,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
     const connection = guest.sockets.connect(host, port, events, ownPort);
     this.#uses(connection, false);
     this.#isConnecting = true;
+    watching.connections?.connects(this, host);
     return connection;
   }
   /** Completes the request to connect. */
@@ -98,6 +100,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
     this.soon(() => this.#coming.length > 0 && this.receive(this.#coming.shift()!));
   }
   protected receive(what: Arrival): void {
+    if (typeof what !== 'number') watching.connections?.reads(this);
     this.arrives(what);
   }
   #wrote(status: number): void {
@@ -124,6 +127,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
       });
     }
     if (connection === null || this.isClosed) return code('EBADF');
+    watching.connections?.writes(guest, this);
     for (const chunk of chunks) connection.write(chunk);
     if (!connection.isOpen) return code('EPIPE');
     if (connection.hasRoom) return 0;
@@ -147,6 +151,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
     return this.#listensOn !== null;
   }
   protected override closes(): void {
+    watching.connections?.closes(this);
     this.around.guest.activeResources.handles.delete(this);
     if (this.#listensOn !== null) this.around.guest.sockets.unlisten(this.#listensOn);
     if (this.#transfer === null) this.trail?.does('closes');
@@ -240,6 +245,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
   }
   /** Node's library has made a socket for it. */
   owned(socket: object): void {
+    watching.connections?.made(this.around.guest, this);
     if (this.onconnection === undefined) this.trail = follow(this.around.guest, socket);
     this.trace();
   }
