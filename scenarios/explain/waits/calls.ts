@@ -6,18 +6,15 @@ import { counted, instant } from '../../../reports/words/figures.ts';
 import { formatOperation } from '../../../reports/words/observation-words.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
 import { type Candidate, folded, isBackground, isOld } from './candidate.ts';
-import { crashAfter, type HostMoment, type Look, momentOf } from './look.ts';
+import { crashAfter, type HostMoment, type Look, momentOf, observed } from './look.ts';
 
 const TEXT_MAX = 60;
 
 export function openCalls(look: Look): Candidate[] {
-  const open = new Map<number, HostMoment & { readonly op: unknown }>();
-  for (const { step, observation } of look.record.observations) {
-    const moment = momentOf(look.record, step);
-    if (observation.kind === 'invoked') open.set(observation.id, { ...moment, op: observation.op });
-    if (observation.kind === 'completed') open.delete(observation.id);
-  }
-  const old = [...open.values()].filter((call) => isStillOpen(look, call));
+  const ended = new Set(observed(look.record, 'completed').map(({ observation }) => observation.id));
+  const old = observed(look.record, 'invoked')
+    .filter(({ moment, observation }) => !ended.has(observation.id) && isStillOpen(look, moment))
+    .map(({ moment, observation }) => ({ ...moment, op: observation.op }));
   return folded(old, ({ op }) => [(op as { f?: unknown } | null)?.f]).map(([{ op, ...began }, ...more]) => ({
     kind: 'call',
     ...began,
@@ -50,15 +47,10 @@ function isHeldOnPurpose(request: Request): boolean {
 }
 
 function isStillOpen(look: Look, began: HostMoment): boolean {
-  const { record } = look;
-  const hasExited = record.observations.some(
-    ({ step, observation }) =>
-      observation.kind === 'exited' &&
-      record.steps.host[step] === began.node &&
-      record.steps.seq[step]! >= began.seq &&
-      record.steps.seq[step]! < look.now.seq,
+  if (!isOld(look, began) || crashAfter(look, began.node, began.seq) !== undefined) return false;
+  return !observed(look.record, 'exited').some(
+    ({ moment: { node, seq } }) => node === began.node && seq >= began.seq && seq < look.now.seq,
   );
-  return isOld(look, began) && !hasExited && crashAfter(look, began.node, began.seq) === undefined;
 }
 
 function likeIt(count: number, noun: string): string {

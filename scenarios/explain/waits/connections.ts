@@ -4,7 +4,7 @@ import { counted, instant } from '../../../reports/words/figures.ts';
 import type { WatchedConnection } from '../../../sim/guest/index.ts';
 import type { Candidate } from './candidate.ts';
 import { atLine, beganAt, bestLine, folded, isAlive, isOld, OLD_US } from './candidate.ts';
-import type { Look } from './look.ts';
+import { type Look, observed } from './look.ts';
 
 /** Pools of healthy programs often have fewer. */
 const MANY = 5;
@@ -47,9 +47,8 @@ function isStream({ origin, wrote = origin, read = origin }: WatchedConnection):
 
 /** @returns whether the last statement of a connection has left a transaction open */
 function transactionsOf({ record, requests }: Look): (connection: WatchedConnection) => boolean {
-  const goesOn = new Set<string>();
-  for (const { observation } of record.observations)
-    if (observation.kind === 'statementRan' && observation.inTransaction) goesOn.add(observation.request);
+  const ran = observed(record, 'statementRan').map(({ observation }) => observation);
+  const goesOn = new Set(ran.filter(({ inTransaction }) => inTransaction).map(({ request }) => request));
   const { seq, host } = record.steps;
   return ({ wrote, peer }) => {
     const last = requests.findLast(({ sent, taken }) => seq[sent] === wrote?.seq && host[taken] === peer);

@@ -11,13 +11,20 @@ import type { HostMoment, Look, Repeat } from './look.ts';
 
 /** Collections in one run. Each takes about as long as a short run. */
 const PROBES = 12;
-/** The debugger takes about a millisecond for each. */
-const STATEMENTS_MAX = 10_000;
+/** The debugger takes about ten milliseconds for each, and a collection as long as several. */
+const STATEMENTS_MAX = 600;
+const STRIDE = 10;
 /** A connection that closed this long before is worth a mention. */
 const JUST_BEFORE_US = 20_000;
 
 /** Repeats the failing run. @returns false if the budget has ended */
 export type TryRepeat = (...options: Parameters<Repeat>) => boolean;
+
+interface Search {
+  readonly promise: OpenPromise;
+  readonly repeat: TryRepeat;
+  readonly onProgress: () => void;
+}
 
 /** The promise exists at the point `held`, and is gone at `lost`. */
 interface Range {
@@ -25,12 +32,12 @@ interface Range {
   readonly lost: number;
 }
 
-export function findDrop(look: Look, promise: OpenPromise, repeat: TryRepeat, beat: () => void): Wait['dropped'] {
-  const event = findEvent(look, promise, repeat);
+export function findDrop(look: Look, search: Search): Wait['dropped'] {
+  const event = findEvent(look, search);
   if (event === null) return undefined;
-  const statement = canStep() ? findStatement(event, promise, repeat, beat) : null;
-  const when = `at ${instant(event.at)}${closedBefore(look, event)}`;
-  const text = `Nothing can settle it any more: it was dropped ${statement === null ? '' : `${statement} `}${when}.`;
+  const statement = canStep() ? findStatement(search, event) : null;
+  const since = `Nothing can settle it since ${instant(event.at)}${closedBefore(look, event)}.`;
+  const text = statement === null ? since : `${since} It was dropped ${statement}.`;
   return { seq: event.seq, at: event.at, text };
 }
 
@@ -44,9 +51,8 @@ function pointsIn({ held, lost }: Range): ReadonlySet<number> {
 
 /** Runs until after that event. @param onEntering gets 0 when the run is over */
 function probe(
-  { origin, id }: OpenPromise,
+  { promise: { origin, id }, repeat }: Search,
   until: number,
-  repeat: TryRepeat,
   onEntering: (seq: number, isLost: () => boolean) => void,
 ): boolean {
   const promise = new PromiseProbe();
@@ -64,14 +70,14 @@ function probe(
   }
 }
 
-function findEvent(look: Look, promise: OpenPromise, repeat: TryRepeat): HostMoment | null {
-  const { seq: first, process } = promise.origin;
+function findEvent(look: Look, search: Search): HostMoment | null {
+  const { seq: first, process } = search.promise.origin;
   const events = look.events.filter(({ node, seq }) => node === process.node && seq >= first && seq < look.now.seq);
   // The point of an index is before that event.
   let range: Range = { held: 0, lost: events.length };
   while (range.lost - range.held > 1) {
     const points = new Map([...pointsIn(range)].map((point) => [events[point]!.seq, point]));
-    const isDone = probe(promise, Math.max(...points.keys()), repeat, (seq, isLost) => {
+    const isDone = probe(search, Math.max(...points.keys()), (seq, isLost) => {
       const point = points.get(seq) ?? Infinity;
       if (point < range.lost) range = isLost() ? { ...range, lost: point } : { ...range, held: point };
     });
@@ -80,46 +86,54 @@ function findEvent(look: Look, promise: OpenPromise, repeat: TryRepeat): HostMom
   return events[range.held] ?? null;
 }
 
-/** @returns words for it; null if no statement of the program came before the drop, or the budget has ended */
-function findStatement(event: HostMoment, promise: OpenPromise, repeat: TryRepeat, beat: () => void): string | null {
-  // The point of an index is before that statement. The first run does not know how many there are.
-  let range: Range = { held: -1, lost: Infinity };
-  for (;;) {
-    const points = range.lost === Infinity ? null : pointsIn(range);
-    const statements: Statement[] = [];
-    const stepper = new Stepper();
-    const onStatement = (statement: Statement, isLost: () => boolean): boolean => {
-      const point = statements.push(statement) - 1;
-      beat();
-      if (points?.has(point) ?? point >= 2 * range.held + 1)
-        range = isLost() ? { ...range, lost: point } : { ...range, held: point };
-      return point < Math.min(range.lost, STATEMENTS_MAX);
-    };
-    try {
-      const isDone = probe(promise, event.seq, repeat, (seq, isLost) => {
-        if (seq === event.seq) stepper.start((statement) => onStatement(statement, isLost));
-        if (seq !== 0) return;
-        stepper.stop();
-        if (range.lost === Infinity && statements.length <= STATEMENTS_MAX && isLost())
-          range = { ...range, lost: statements.length };
-      });
-      if (!isDone || range.lost === Infinity) return null;
-    } finally {
-      stepper.stop();
+/** The statements of an event from the last one that had the promise; empty: it was gone before the first. */
+type Suspects = readonly [] | readonly [before: Statement, next?: Statement];
+
+/** @returns words for the place; null: it is not known */
+function findStatement(search: Search, event: HostMoment): string | null {
+  const rough = stepThrough(search, event, STRIDE, undefined);
+  if (rough === null) return null;
+  const exact = stepThrough(search, event, 1, rough[0]);
+  if (exact === null) return null;
+  if (exact.length !== 0) return dropWords(...exact);
+  return rough.length === 0 ? "by Node's own code" : null;
+}
+
+/** Steps until the promise is gone, and collects garbage before every `stride`th statement. */
+function stepThrough(search: Search, event: HostMoment, stride: number, from: Statement | undefined): Suspects | null {
+  const stepper = new Stepper();
+  let held: Statement | undefined;
+  let suspects = null as Suspects | null;
+  let count = 0;
+  const onStatement = (statement: Statement, isLost: () => boolean): boolean => {
+    search.onProgress();
+    if (count % stride === 0) {
+      if (isLost()) suspects = held === undefined ? [] : [held, statement];
+      held = statement;
     }
-    if (range.lost - range.held > 1) continue;
-    const before = statements[range.held];
-    return before === undefined ? null : dropWords(before, statements[range.lost]);
+    count += 1;
+    return suspects === null && count < STATEMENTS_MAX;
+  };
+  try {
+    probe(search, event.seq, (seq, isLost) => {
+      if (seq === event.seq) stepper.start((statement) => onStatement(statement, isLost), from);
+      if (seq !== 0) return;
+      stepper.stop();
+      if (suspects === null && count < STATEMENTS_MAX && isLost()) suspects = held === undefined ? [] : [held];
+    });
+  } finally {
+    stepper.stop();
   }
+  return suspects;
 }
 
 /**
  * The promise existed before one statement, and was gone before the next. Node's own code may have run between
  * them, unless the next one belongs to the same call of the same function.
  */
-function dropWords({ lines, functions, isReturn }: Statement, next: Statement | undefined): string {
+function dropWords({ lines, functions, isReturn }: Statement, next?: Statement): string {
   const [line, caller] = lines as [Statement['lines'][0], Statement['lines'][0]?];
-  const called = caller === undefined ? '' : `, called ${inFunction(caller)},`;
+  const called = caller === undefined ? '' : `, called ${inFunction(caller)}`;
   const goesOn = !isReturn && next?.functions.slice(-functions.length).join() === functions.join();
   return `${goesOn ? inFunction(line) : `after the code ${inFunction(line)}`}${called}`;
 }

@@ -50,7 +50,7 @@ export function findWaits(
   if (look === null) return { waits: [], runs, isComplete };
   const waits = mostTelling(candidatesOf(look)).map(({ kind, node, seq, at, text, lost }, index): Wait => {
     if (lost === undefined) return { kind, node, seq, at, text };
-    const dropped = index < DROPS_MAX ? findDrop(look, lost, tryRepeat, onProgress) : undefined;
+    const dropped = index < DROPS_MAX ? findDrop(look, { promise: lost, repeat: tryRepeat, onProgress }) : undefined;
     if (dropped !== undefined) return { kind, node, seq, at, text, dropped };
     return { kind, node, seq, at, text: `${text}; nothing can settle it any more` };
   });

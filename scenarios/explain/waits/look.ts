@@ -1,4 +1,5 @@
 /** Repeats a failing run, and looks at its programs just before the event that shows the violation. */
+import type { KnownObservation, ObservationOf } from '../../../core/observe.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { type Request, requestsOf } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
@@ -50,15 +51,22 @@ export function lookAt(scenario: Scenario, { plan }: Pinned, finding: Finding, r
   );
   if (begun === null) return null;
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);
-  const crashes = record.observations
-    .filter(({ observation }) => observation.kind === 'crashed')
-    .map(({ step }) => momentOf(record, step));
+  const crashes = observed(record, 'crashed').map(({ moment }) => moment);
   const now = { seq: finding.seq, at: finding.at };
   return { ...begun, now, record, requests: requestsOf(record), events, crashes };
 }
 
 export function momentOf({ steps }: RunRecord, step: number): HostMoment {
   return { seq: steps.seq[step]!, at: steps.at[step]!, node: steps.host[step]! };
+}
+
+export function observed<Kind extends KnownObservation['kind']>(
+  record: RunRecord,
+  kind: Kind,
+): { readonly moment: HostMoment; readonly observation: ObservationOf<Kind> }[] {
+  return record.observations
+    .filter(({ observation }) => observation.kind === kind)
+    .map(({ step, observation }) => ({ moment: momentOf(record, step), observation: observation as ObservationOf<Kind> }));
 }
 
 /** The first crash of the host after that event. */

@@ -32,7 +32,9 @@ function rankOf(promise: OpenPromise): Candidate['rank'] {
   const { origin, isLost, outrunAt } = promise;
   const isOfProgram = waitingLine(promise) !== undefined || ownLine(origin) !== undefined;
   if (isLost && (isOfProgram || outrunAt === undefined)) return 'lost';
-  return isBackground(origin) || !isOfProgram ? 'usual' : 'hangs';
+  if (isBackground(origin) || !isOfProgram) return 'usual';
+  // A promise of Node, as that of `fetch`, mostly waits for another host.
+  return isDirect(origin.stack) ? 'hangs' : 'unanswered';
 }
 
 /** A consumer has asked a server for work, and the server holds that request until there is some. */

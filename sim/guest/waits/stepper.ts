@@ -14,7 +14,18 @@ export interface Statement {
   readonly functions: readonly string[];
   /** Its function is about to return. */
   readonly isReturn: boolean;
+  /** Finds it again in another run: its position, and how often that had been passed in the event. */
+  readonly position: Position;
+  readonly passed: number;
 }
+
+interface Position {
+  readonly url: string;
+  readonly lineNumber: number;
+  readonly columnNumber: number;
+}
+
+const OWN_SCRIPT = 'stormglass-stepper';
 
 /** A person's debugger would stop at each step, too. */
 export function canStep(): boolean {
@@ -23,34 +34,40 @@ export function canStep(): boolean {
 
 export class Stepper {
   readonly #session = new Session();
-  /** The real paths of programs' files, by the ids of their scripts. */
-  readonly #files = new Map<string, string>();
+  /** The URLs of programs' files, by the ids of their scripts. */
+  readonly #urls = new Map<string, string>();
+  readonly #passed = new Map<string, number>();
   /** The debugger skips the code of the simulator, so the first stop needs a script of its own. */
-  readonly #pause = runInThisContext('() => { debugger; }', 'stormglass-stepper') as () => void;
+  readonly #pause = runInThisContext('() => { debugger; }', OWN_SCRIPT) as () => void;
   #stopHook: (() => void) | null = null;
 
-  /** @param onStatement returns whether to go on */
-  start(onStatement: (statement: Statement) => boolean): void {
+  /**
+   * Call it before an event.
+   * @param onStatement returns whether to go on
+   * @param from a statement of that event in an earlier run; undefined: its first one
+   */
+  start(onStatement: (statement: Statement) => boolean, from: Statement | undefined): void {
     const session = this.#session;
     const skipped: string[] = [];
-    let goesOn = true;
+    let [hasBegun, goesOn] = [from === undefined, true];
     session.connect();
     session.on('Debugger.scriptParsed', ({ params: { url, scriptId } }) => {
-      const file = url.startsWith('file:') ? fileURLToPath(url) : url;
-      if (isProgramFile(file)) this.#files.set(scriptId, file);
-      else if (url !== 'stormglass-stepper') skipped.push(scriptId);
+      if (isProgramFile(pathOf(url))) this.#urls.set(scriptId, url);
+      else if (url !== OWN_SCRIPT) skipped.push(scriptId);
     });
     session.on('Debugger.paused', ({ params: { callFrames } }) => {
       const statement = this.#statementOf(callFrames);
-      if (statement !== null) outside(() => void (goesOn &&= onStatement(statement)))();
-      session.post(goesOn ? 'Debugger.stepInto' : 'Debugger.resume');
+      hasBegun ||= statement?.passed === from?.passed;
+      if (statement !== null && hasBegun) outside(() => void (goesOn &&= onStatement(statement)))();
+      session.post(hasBegun && goesOn ? 'Debugger.stepInto' : 'Debugger.resume');
     });
     session.post('Debugger.enable');
     const positions = [{ lineNumber: 0, columnNumber: 0 }];
     for (const scriptId of skipped) session.post('Debugger.setBlackboxedRanges', { scriptId, positions });
     // At an `await`, V8 stops stepping until that function goes on.
-    this.#stopHook = promiseHooks.onBefore(() => goesOn && this.#pause()) as () => void;
-    this.#pause();
+    this.#stopHook = promiseHooks.onBefore(() => hasBegun && goesOn && this.#pause()) as () => void;
+    if (from === undefined) this.#pause();
+    else session.post('Debugger.setBreakpointByUrl', from.position);
   }
 
   stop(): void {
@@ -62,15 +79,32 @@ export class Stepper {
 
   #statementOf(frames: readonly Debugger.CallFrame[]): Statement | null {
     const guest = currentGuest();
-    if (guest === null || !this.#files.has(frames[0]!.location.scriptId)) return null;
+    const { scriptId, lineNumber, columnNumber = 0 } = frames[0]!.location;
+    const url = this.#urls.get(scriptId);
+    if (guest === null || url === undefined) return null;
+    const key = `${url} ${lineNumber} ${columnNumber}`;
+    const passed = this.#passed.get(key) ?? 0;
+    this.#passed.set(key, passed + 1);
     const entered = frames.findIndex(({ functionName }) => functionName === runAs.name);
-    const own = frames.slice(0, entered).filter(({ location }) => this.#files.has(location.scriptId));
+    const own = frames.slice(0, entered).filter(({ location }) => this.#urls.has(location.scriptId));
     return {
-      lines: own.map(({ location: { scriptId, lineNumber }, functionName }) =>
-        codeLine(guest, this.#files.get(scriptId)!, lineNumber + 1, functionName),
-      ),
+      lines: own.map((frame) => {
+        const file = pathOf(this.#urls.get(frame.location.scriptId)!);
+        return codeLine(guest, file, frame.location.lineNumber + 1, nameOf(frame));
+      }),
       functions: own.map(({ functionLocation }) => JSON.stringify(functionLocation)),
       isReturn: frames[0]!.returnValue !== undefined,
+      position: { url, lineNumber, columnNumber },
+      passed,
     };
   }
+}
+
+function pathOf(url: string): string {
+  return url.startsWith('file:') ? fileURLToPath(url) : url;
+}
+
+/** A function without a name goes by that of the function around it. */
+function nameOf({ functionName, scopeChain }: Debugger.CallFrame): string {
+  return functionName || (scopeChain.find(({ type, name }) => type === 'closure' && name)?.name ?? '');
 }
