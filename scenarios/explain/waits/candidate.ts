@@ -38,9 +38,13 @@ export function bestLine(origin: Origin): CodeLine | undefined {
   return ownLine(origin) ?? origin.stack.lines[0];
 }
 
-/** `in closeHandler (ioredis/built/Redis.js:12)`, or `at rpc.ts:26` for a function without a name. */
-export function inFunction({ place, name }: CodeLine): string {
-  return name === '' ? `at ${place}` : `in ${name} (${place})`;
+/** `connect (pg-pool/index.js:196)`, or `rpc.ts:26` for a function without a name. */
+export function functionAt({ place, name }: CodeLine): string {
+  return name === '' ? place : `${name} (${place})`;
+}
+
+export function inFunction(line: CodeLine): string {
+  return `${line.name === '' ? 'at' : 'in'} ${functionAt(line)}`;
 }
 
 /** Readers know their own files, so those need no name of a function. */

@@ -16,7 +16,7 @@ export function openConnections(look: Look, hanging: ReadonlySet<number>): Candi
   return folded(open, ({ origin, peer }) => [origin.process.node, peer]).flatMap((all): Candidate | [] => {
     const idle = all.filter((one) => isOld(look, lastUse(one)));
     const stuck = idle.filter(inTransaction);
-    const silent = idle.filter(({ wrote, read }) => wrote !== undefined && wrote.seq > (read?.seq ?? 0));
+    const silent = idle.filter(isSilent);
     const hangs = hanging.has(all[0].origin.process.node);
     const streams = folded(all.filter(isStream), (one) => [one.origin.stack.lines[0]?.place]);
     const words = (some: readonly WatchedConnection[], state: string, rank: Candidate['rank']): Candidate => ({
@@ -38,6 +38,11 @@ export function openConnections(look: Look, hanging: ReadonlySet<number>): Candi
 
 function lastUse({ origin, wrote = origin, read = origin }: WatchedConnection): { readonly at: number } {
   return wrote.at > read.at ? wrote : read;
+}
+
+/** One that Node has made, as for `fetch`, would only repeat its request. */
+function isSilent({ origin, wrote, read }: WatchedConnection): boolean {
+  return origin.stack.lines.length > 0 && wrote !== undefined && wrote.seq > (read?.seq ?? 0);
 }
 
 /** Data still arrives long after the program last asked. */

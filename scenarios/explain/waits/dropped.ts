@@ -6,13 +6,12 @@ import { hostName } from '../../../properties/run/hosts.ts';
 import type { Wait } from '../../../reports/story/explanation.ts';
 import { instant } from '../../../reports/words/figures.ts';
 import { canStep, type OpenPromise, PromiseProbe, type Statement, Stepper } from '../../../sim/guest/index.ts';
-import { inFunction } from './candidate.ts';
+import { functionAt, inFunction } from './candidate.ts';
 import type { HostMoment, Look, Repeat } from './look.ts';
 
 /** Collections in one run. Each takes about as long as a short run. */
 const PROBES = 12;
-/** The debugger takes about ten milliseconds for each, and a collection as long as several. */
-const STATEMENTS_MAX = 600;
+/** Statements between two collections, in the first pass through an event. */
 const STRIDE = 10;
 /** A connection that closed this long before is worth a mention. */
 const JUST_BEFORE_US = 20_000;
@@ -35,10 +34,14 @@ interface Range {
 export function findDrop(look: Look, search: Search): Wait['dropped'] {
   const event = findEvent(look, search);
   if (event === null) return undefined;
+  const { seq, at } = event;
+  // The debugger would itself hold a function that begins to await.
+  if (seq === search.promise.origin.seq)
+    return { seq, at, text: 'Nothing can settle it: it was dropped in the same event that made it.' };
   const statement = canStep() ? findStatement(search, event) : null;
   const since = `Nothing can settle it since ${instant(event.at)}${closedBefore(look, event)}.`;
   const text = statement === null ? since : `${since} It was dropped ${statement}.`;
-  return { seq: event.seq, at: event.at, text };
+  return { seq, at, text };
 }
 
 /** Points within the range, evenly apart. */
@@ -93,10 +96,9 @@ type Suspects = readonly [] | readonly [before: Statement, next?: Statement];
 function findStatement(search: Search, event: HostMoment): string | null {
   const rough = stepThrough(search, event, STRIDE, undefined);
   if (rough === null) return null;
+  if (rough.length === 0) return "by Node's own code";
   const exact = stepThrough(search, event, 1, rough[0]);
-  if (exact === null) return null;
-  if (exact.length !== 0) return dropWords(...exact);
-  return rough.length === 0 ? "by Node's own code" : null;
+  return exact === null || exact.length === 0 ? null : dropWords(...exact);
 }
 
 /** Steps until the promise is gone, and collects garbage before every `stride`th statement. */
@@ -112,14 +114,14 @@ function stepThrough(search: Search, event: HostMoment, stride: number, from: St
       held = statement;
     }
     count += 1;
-    return suspects === null && count < STATEMENTS_MAX;
+    return suspects === null;
   };
   try {
     probe(search, event.seq, (seq, isLost) => {
       if (seq === event.seq) stepper.start((statement) => onStatement(statement, isLost), from);
       if (seq !== 0) return;
       stepper.stop();
-      if (suspects === null && count < STATEMENTS_MAX && isLost()) suspects = held === undefined ? [] : [held];
+      if (suspects === null && !stepper.hasGivenUp && isLost()) suspects = held === undefined ? [] : [held];
     });
   } finally {
     stepper.stop();
@@ -133,7 +135,7 @@ function stepThrough(search: Search, event: HostMoment, stride: number, from: St
  */
 function dropWords({ lines, functions, isReturn }: Statement, next?: Statement): string {
   const [line, caller] = lines as [Statement['lines'][0], Statement['lines'][0]?];
-  const called = caller === undefined ? '' : `, called ${inFunction(caller)}`;
+  const called = caller === undefined ? '' : `, called from ${functionAt(caller)}`;
   const goesOn = !isReturn && next?.functions.slice(-functions.length).join() === functions.join();
   return `${goesOn ? inFunction(line) : `after the code ${inFunction(line)}`}${called}`;
 }

@@ -2,7 +2,7 @@
 import { counted, instant } from '../../../reports/words/figures.ts';
 import { type CodeLine, isDirect, type OpenPromise, type Origin } from '../../../sim/guest/index.ts';
 import type { Candidate } from './candidate.ts';
-import { atLine, beganAt, folded, isAlive, isBackground, isOld, OLD_US, ownLine } from './candidate.ts';
+import { atLine, beganAt, folded, functionAt, isAlive, isBackground, isOld, OLD_US, ownLine } from './candidate.ts';
 import { type Look, momentOf } from './look.ts';
 
 /** A request follows the promise for its answer within this time. */
@@ -65,7 +65,7 @@ export function promiseWords(promise: OpenPromise, count: number): string {
     count === 1 ? 'a promise' : counted(count, 'promise'),
     isDirect(stack) ? ` made ${atLine(made)}` : ` that Node returned ${atLine(made)}`,
     // In a package, a helper often makes the promises of many functions.
-    made.isOwn || caller === undefined || caller.isOwn ? '' : `, called ${atLine(caller)}`,
+    made.isOwn || caller === undefined || caller.isOwn ? '' : ` for ${functionAt(caller)}`,
     waiting === undefined || (made.isOwn && !isDirect(stack)) ? '' : `, awaited at ${waiting.place}`,
   ].join('');
 }

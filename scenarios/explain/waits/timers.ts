@@ -16,9 +16,10 @@ export function openTimers(look: Look): Candidate[] {
     const since = instant(first.origin.at);
     // Timers of one event are the parts of one thing, such as the workers of a pool.
     const events = new Set(timers.map(({ origin }) => origin.seq)).size;
-    if (events >= (first.repeats ? 2 : MANY) && isOld(look, first.origin)) {
+    const isLoop = first.repeats || timers.some(({ isChained }) => isChained);
+    if (events >= (isLoop ? 2 : MANY) && (isLoop || isOld(look, first.origin))) {
       const text = `has ${timerWords(first, timers.length)}, the oldest from ${since}`;
-      return { ...wait, text, rank: first.repeats && ownLine(first.origin) ? 'leak' : 'usual' };
+      return { ...wait, text, rank: isLoop && ownLine(first.origin) ? 'leak' : 'usual' };
     }
     const endsAt = first.origin.at + first.ms * 1_000;
     if (first.promise === undefined || !isOld(look, first.origin) || endsAt - look.now.at < OLD_US) return [];

@@ -45,7 +45,7 @@ export function stackBelow(top: (...args: never[]) => unknown, guest: Guest): St
     if (isProgramFile(file)) {
       isCalled ||= !site.isAsync();
       if (lines.push(codeLine(guest, file, site.getLineNumber() ?? 0, name)) === LINES_MAX) break;
-    } else if (name === runAs.name && isOwnCode(file)) isInWorld = true;
+    } else if (name === runAs.name) isInWorld = true;
     else if (lines.length === 0 && !HOOKS.test(file)) (file === '' ? builtins : ofNode).push(name);
   }
   return { lines, builtins, ofNode, isCalled };

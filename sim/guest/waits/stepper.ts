@@ -1,6 +1,5 @@
 /** Steps through the statements of programs and their packages with V8's debugger, in the same thread. */
 import { type Debugger, Session, url as inspectorUrl } from 'node:inspector';
-import { fileURLToPath } from 'node:url';
 import { promiseHooks } from 'node:v8';
 import { runInThisContext } from 'node:vm';
 import { currentGuest, outside, runAs } from '../program/current.ts';
@@ -26,6 +25,8 @@ interface Position {
 }
 
 const OWN_SCRIPT = 'stormglass-stepper';
+/** A stop takes about ten milliseconds. V8 also stops in the modules of Node that it cannot skip. */
+const STOPS_MAX = 1_000;
 
 /** A person's debugger would stop at each step, too. */
 export function canStep(): boolean {
@@ -34,11 +35,12 @@ export function canStep(): boolean {
 
 export class Stepper {
   readonly #session = new Session();
-  /** The URLs of programs' files, by the ids of their scripts. */
-  readonly #urls = new Map<string, string>();
+  /** The files of programs, by the ids of their scripts. */
+  readonly #scripts = new Map<string, { readonly url: string; readonly file: string }>();
   readonly #passed = new Map<string, number>();
   /** The debugger skips the code of the simulator, so the first stop needs a script of its own. */
   readonly #pause = runInThisContext('() => { debugger; }', OWN_SCRIPT) as () => void;
+  #stops = 0;
   #stopHook: (() => void) | null = null;
 
   /**
@@ -51,14 +53,17 @@ export class Stepper {
     const skipped: string[] = [];
     let [hasBegun, goesOn] = [from === undefined, true];
     session.connect();
-    session.on('Debugger.scriptParsed', ({ params: { url, scriptId } }) => {
-      if (isProgramFile(pathOf(url))) this.#urls.set(scriptId, url);
+    session.on('Debugger.scriptParsed', ({ params }) => {
+      const { url, scriptId, embedderName: file = '' } = params as typeof params & { embedderName?: string };
+      if (isProgramFile(file)) this.#scripts.set(scriptId, { url, file });
       else if (url !== OWN_SCRIPT) skipped.push(scriptId);
     });
     session.on('Debugger.paused', ({ params: { callFrames } }) => {
       const statement = this.#statementOf(callFrames);
       hasBegun ||= statement?.passed === from?.passed;
       if (statement !== null && hasBegun) outside(() => void (goesOn &&= onStatement(statement)))();
+      this.#stops += 1;
+      goesOn &&= !this.hasGivenUp;
       session.post(hasBegun && goesOn ? 'Debugger.stepInto' : 'Debugger.resume');
     });
     session.post('Debugger.enable');
@@ -68,6 +73,11 @@ export class Stepper {
     this.#stopHook = promiseHooks.onBefore(() => hasBegun && goesOn && this.#pause()) as () => void;
     if (from === undefined) this.#pause();
     else session.post('Debugger.setBreakpointByUrl', from.position);
+  }
+
+  /** The event was too long, so it has not seen all statements. */
+  get hasGivenUp(): boolean {
+    return this.#stops >= STOPS_MAX;
   }
 
   stop(): void {
@@ -80,16 +90,16 @@ export class Stepper {
   #statementOf(frames: readonly Debugger.CallFrame[]): Statement | null {
     const guest = currentGuest();
     const { scriptId, lineNumber, columnNumber = 0 } = frames[0]!.location;
-    const url = this.#urls.get(scriptId);
+    const url = this.#scripts.get(scriptId)?.url;
     if (guest === null || url === undefined) return null;
     const key = `${url} ${lineNumber} ${columnNumber}`;
     const passed = this.#passed.get(key) ?? 0;
     this.#passed.set(key, passed + 1);
     const entered = frames.findIndex(({ functionName }) => functionName === runAs.name);
-    const own = frames.slice(0, entered).filter(({ location }) => this.#urls.has(location.scriptId));
+    const own = frames.slice(0, entered).filter(({ location }) => this.#scripts.has(location.scriptId));
     return {
       lines: own.map((frame) => {
-        const file = pathOf(this.#urls.get(frame.location.scriptId)!);
+        const { file } = this.#scripts.get(frame.location.scriptId)!;
         return codeLine(guest, file, frame.location.lineNumber + 1, nameOf(frame));
       }),
       functions: own.map(({ functionLocation }) => JSON.stringify(functionLocation)),
@@ -98,10 +108,6 @@ export class Stepper {
       passed,
     };
   }
-}
-
-function pathOf(url: string): string {
-  return url.startsWith('file:') ? fileURLToPath(url) : url;
 }
 
 /** A function without a name goes by that of the function around it. */

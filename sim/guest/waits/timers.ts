@@ -1,5 +1,5 @@
 /** Notes where programs set timers. It holds no timer, because a timer holds its callback. */
-import { createHook } from 'node:async_hooks';
+import { createHook, executionAsyncResource } from 'node:async_hooks';
 import { keysLeft } from '../engine/heap.ts';
 import { currentGuest } from '../program/current.ts';
 import { stackBelow } from './frames.ts';
@@ -9,6 +9,8 @@ export interface WatchedTimer {
   readonly origin: Origin;
   readonly ms: number;
   readonly repeats: boolean;
+  /** A timer of the same line has set it, as in a loop. */
+  readonly isChained: boolean;
   /** The promise in whose executor it was set. */
   readonly promise: Origin | undefined;
   /** It has neither run nor been cleared. */
@@ -40,7 +42,9 @@ export class TimerWatch {
       const origin = origins.of(guest, stack);
       const latest = latestPromise();
       const promise = latest !== undefined && belongsTo(origin, latest) ? latest : undefined;
-      const noted = { origin, ms: timer._idleTimeout, repeats: timer._repeat !== null, promise };
+      const running = this.#noted.get(executionAsyncResource() as Timeout);
+      const isChained = running?.origin.stack.lines[0]!.place === stack.lines[0]!.place;
+      const noted = { origin, ms: timer._idleTimeout, repeats: timer._repeat !== null, isChained, promise };
       this.#noted.set(timer, noted);
       this.#all.push(noted);
     };
