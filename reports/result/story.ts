@@ -29,7 +29,7 @@ export const story = z.array(step).max(programStepsMax);
 const stepsBeside = z.array(step.extend({ number: count })).readonly();
 
 const wait = z.strictObject({
-  kind: z.enum(['promise', 'timer', 'connection', 'call']),
+  kind: z.enum(['promise', 'timer', 'connection', 'listener', 'call']),
   node: count,
   seq: count,
   at: us,

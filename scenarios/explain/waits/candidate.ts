@@ -57,7 +57,10 @@ export function beganAt({ process: { node }, seq, at }: Origin): Pick<Wait, 'nod
 }
 
 /** Groups of equal things. Each group keeps the order of `all`. */
-export function folded<T>(all: readonly T[], keyOf: (one: T) => readonly unknown[]): (readonly [T, ...T[]])[] {
+export function folded<T>(
+  all: readonly T[],
+  keyOf: (one: T) => readonly unknown[],
+): (readonly [T, ...T[]])[] {
   const groups = new Map<string, [T, ...T[]]>();
   for (const one of all) {
     const key = keyOf(one).join('\n');

@@ -19,7 +19,11 @@ export function openConnections(look: Look, hanging: ReadonlySet<number>): Candi
     const silent = idle.filter(isSilent);
     const hangs = hanging.has(all[0].origin.process.node);
     const streams = folded(all.filter(isStream), (one) => [one.origin.stack.lines[0]?.place]);
-    const words = (some: readonly WatchedConnection[], state: string, rank: Candidate['rank']): Candidate => ({
+    const words = (
+      some: readonly WatchedConnection[],
+      state: string,
+      rank: Candidate['rank'],
+    ): Candidate => ({
       kind: 'connection',
       ...beganAt(all[0].origin),
       text: `has ${openWords(look, all)}; ${stateWords(some, all.length, state)}`,

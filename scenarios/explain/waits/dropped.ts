@@ -1,11 +1,17 @@
 /**
  * Finds where a lost promise was dropped: first the event, then the statement. Each run collects garbage at
- * several points, and the next one looks between the last point that had the promise and the first that had not.
+ * several points, and the next run looks only between the two points where the promise went away.
  */
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Wait } from '../../../reports/story/explanation.ts';
 import { instant } from '../../../reports/words/figures.ts';
-import { canStep, type OpenPromise, PromiseProbe, type Statement, Stepper } from '../../../sim/guest/index.ts';
+import {
+  canStep,
+  type OpenPromise,
+  PromiseProbe,
+  type Statement,
+  Stepper,
+} from '../../../sim/guest/index.ts';
 import { functionAt, inFunction } from './candidate.ts';
 import type { HostMoment, Look, Repeat } from './look.ts';
 
@@ -75,7 +81,9 @@ function probe(
 
 function findEvent(look: Look, search: Search): HostMoment | null {
   const { seq: first, process } = search.promise.origin;
-  const events = look.events.filter(({ node, seq }) => node === process.node && seq >= first && seq < look.now.seq);
+  const events = look.events.filter(
+    ({ node, seq }) => node === process.node && seq >= first && seq < look.now.seq,
+  );
   // The point of an index is before that event.
   let range: Range = { held: 0, lost: events.length };
   while (range.lost - range.held > 1) {
@@ -89,7 +97,7 @@ function findEvent(look: Look, search: Search): HostMoment | null {
   return events[range.held] ?? null;
 }
 
-/** The statements of an event from the last one that had the promise; empty: it was gone before the first. */
+/** The last statement that had the promise, and the next one. Empty: it was gone before the first. */
 type Suspects = readonly [] | readonly [before: Statement, next?: Statement];
 
 /** @returns words for the place; null: it is not known */
@@ -102,7 +110,12 @@ function findStatement(search: Search, event: HostMoment): string | null {
 }
 
 /** Steps until the promise is gone, and collects garbage before every `stride`th statement. */
-function stepThrough(search: Search, event: HostMoment, stride: number, from: Statement | undefined): Suspects | null {
+function stepThrough(
+  search: Search,
+  event: HostMoment,
+  stride: number,
+  from: Statement | undefined,
+): Suspects | null {
   const stepper = new Stepper();
   let held: Statement | undefined;
   let suspects = null as Suspects | null;
@@ -130,8 +143,8 @@ function stepThrough(search: Search, event: HostMoment, stride: number, from: St
 }
 
 /**
- * The promise existed before one statement, and was gone before the next. Node's own code may have run between
- * them, unless the next one belongs to the same call of the same function.
+ * The promise existed before one statement, and was gone before the next. Node's own code may have run
+ * between them, unless the next one belongs to the same call of the same function.
  */
 function dropWords({ lines, functions, isReturn }: Statement, next?: Statement): string {
   const [line, caller] = lines as [Statement['lines'][0], Statement['lines'][0]?];

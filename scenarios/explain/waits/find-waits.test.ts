@@ -20,8 +20,8 @@ const failsLate = `import assert from 'node:assert';
     assert.fail('wrong');
   }`;
 
-/** A client asks `api` a few times, and then a check fails. The first line of `handler` is line 2 of api.js. */
-function failing(handler, { setUp = '', files = {}, more = {}, faults = [] } = {}) {
+/** A client asks `api` a few times, and then a check fails. `handler` begins at api.js:2. */
+function failing(handler: string, { setUp = '', files = {}, more = {}, faults = [] as ReturnType<typeof crashes>[] } = {}) {
   const from = mkdtempSync(join(root, 'case-'));
   const api = `import { createServer } from 'node:http'; ${setUp}; createServer(async (request, response) => {
     ${handler}
@@ -43,14 +43,14 @@ function failing(handler, { setUp = '', files = {}, more = {}, faults = [] } = {
 }
 
 /** Times depend on the seed. */
-const plain = (text) => text.replaceAll(/\d+\.\d{3} s/g, 'T');
+const plain = (text = '') => text.replaceAll(/\d+\.\d{3} s/g, 'T');
 
-function waitsOf(failed, runsMax = 10) {
+function waitsOf(failed: ReturnType<typeof failing>, runsMax = 10) {
   return inMacrotask(() => {
     const plan = failed.plan(1);
     const { findings, resolutions } = runSeed(failed, 1, { plan, tellStory: false });
     const options = { runsMax, onProgress() {} };
-    const found = findWaits(failed, { plan, decisions: [], resolutions }, findings[0], options);
+    const found = findWaits(failed, { plan, decisions: [], resolutions }, findings[0]!, options);
     const texts = found.waits.map(({ node, text }) => plain(`${plan.world.hostNames[node]} ${text}`));
     return { ...found, texts };
   });
@@ -88,10 +88,10 @@ test('names the line of a package that drops a promise, and the call that waits 
     'client-1 has waited since T for a promise that Node returned at client.js:2',
     'client-1 called ask at T, which has not ended',
   ]);
-  expect(plain(waits[0].dropped.text)).toBe(
+  expect(plain(waits[0]!.dropped!.text)).toBe(
     'Nothing can settle it since T. It was dropped in reset (queue/index.js:13), called from reconnect (queue/index.js:8).',
   );
-  expect(waits[0].dropped.at - waits[0].at).toBeGreaterThan(99_000);
+  expect(waits[0]!.dropped!.at - waits[0]!.at).toBeGreaterThan(99_000);
   expect({ runs, isComplete }).toEqual({ runs: 4, isComplete: true });
   expect(EventEmitter.prototype.on).toBe(on);
   expect(globalThis.gc).toBeUndefined();
@@ -100,7 +100,7 @@ test('names the line of a package that drops a promise, and the call that waits 
 test('says only that a promise is lost if the budget ends', async () => {
   const { texts, waits, runs, isComplete } = await waitsOf(forgets(), 1);
   expect(texts[0]).toMatch(/awaited at api.js:2; nothing can settle it any more$/);
-  expect([waits[0].dropped, runs, isComplete]).toEqual([undefined, 1, false]);
+  expect([waits[0]!.dropped, runs, isComplete]).toEqual([undefined, 1, false]);
 });
 
 test('folds promises that something still holds, and finds leaks of intervals, listeners and connections', async () => {
@@ -159,7 +159,7 @@ test('says what a process waited for when it crashed', async () => {
 
 test('watching changes no hash', async () => {
   const failed = forgets();
-  const hashes = [];
+  const hashes: string[] = [];
   const run = () => hashes.push(runSeed(failed, 1, { tellStory: false }).hash);
   await inMacrotask(() => [run(), new WaitWatch().during(run)]);
   expect(hashes[1]).toBe(hashes[0]);

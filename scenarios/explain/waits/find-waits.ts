@@ -29,7 +29,7 @@ export interface WaitsFound {
 
 /**
  * It takes one run, and a few more for each promise that nothing can settle. Like `runSeed`, it must not be
- * called inside a promise. The garbage collector decides a part of the result, so no verdict may depend on it.
+ * called inside a promise. The garbage collector decides a part of the result, so it is no verdict.
  */
 export function findWaits(
   scenario: Scenario,
@@ -50,7 +50,8 @@ export function findWaits(
   if (look === null) return { waits: [], runs, isComplete };
   const waits = mostTelling(candidatesOf(look)).map(({ kind, node, seq, at, text, lost }, index): Wait => {
     if (lost === undefined) return { kind, node, seq, at, text };
-    const dropped = index < DROPS_MAX ? findDrop(look, { promise: lost, repeat: tryRepeat, onProgress }) : undefined;
+    const dropped =
+      index < DROPS_MAX ? findDrop(look, { promise: lost, repeat: tryRepeat, onProgress }) : undefined;
     if (dropped !== undefined) return { kind, node, seq, at, text, dropped };
     return { kind, node, seq, at, text: `${text}; nothing can settle it any more` };
   });

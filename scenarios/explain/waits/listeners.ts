@@ -12,7 +12,8 @@ export function piledListeners(look: Look): Candidate[] {
     const [line] = origin.stack.lines;
     if (line === undefined || !isAlive(look, origin)) return false;
     // A function of Node, such as `pipe`, adds listeners of its own.
-    const isOwn = line.isOwn && origin.stack.ofNode.every((name) => /(^|\.)(on|once|addListener)$/.test(name));
+    const isOwn =
+      line.isOwn && origin.stack.ofNode.every((name) => /(^|\.)(on|once|addListener)$/.test(name));
     return isOwn || (count >= MANY && isOld(look, origin));
   });
   piles.sort((a, b) => b.count - a.count);

@@ -28,7 +28,13 @@ export interface Look extends Begun {
 
 export function repeaterOf(scenario: Scenario, run: Pinned, onProgress: () => void): Repeat {
   const { plan, decisions, resolutions } = run;
-  const same = { plan, decisions, tellStory: false, onProgress, ...(resolutions.length > 0 && { resolutions }) };
+  const same = {
+    plan,
+    decisions,
+    tellStory: false,
+    onProgress,
+    ...(resolutions.length > 0 && { resolutions }),
+  };
   return (options) => void runSeed(scenario, plan.world.seed, { ...same, ...options });
 }
 
@@ -66,7 +72,10 @@ export function observed<Kind extends KnownObservation['kind']>(
 ): { readonly moment: HostMoment; readonly observation: ObservationOf<Kind> }[] {
   return record.observations
     .filter(({ observation }) => observation.kind === kind)
-    .map(({ step, observation }) => ({ moment: momentOf(record, step), observation: observation as ObservationOf<Kind> }));
+    .map(({ step, observation }) => ({
+      moment: momentOf(record, step),
+      observation: observation as ObservationOf<Kind>,
+    }));
 }
 
 /** The first crash of the host after that event. */

@@ -2,7 +2,17 @@
 import { counted, instant } from '../../../reports/words/figures.ts';
 import { type CodeLine, isDirect, type OpenPromise, type Origin } from '../../../sim/guest/index.ts';
 import type { Candidate } from './candidate.ts';
-import { atLine, beganAt, folded, functionAt, isAlive, isBackground, isOld, OLD_US, ownLine } from './candidate.ts';
+import {
+  atLine,
+  beganAt,
+  folded,
+  functionAt,
+  isAlive,
+  isBackground,
+  isOld,
+  OLD_US,
+  ownLine,
+} from './candidate.ts';
 import { type Look, momentOf } from './look.ts';
 
 /** A request follows the promise for its answer within this time. */
@@ -14,7 +24,7 @@ export function hangingPromises(look: Look): Candidate[] {
     const { origin, outrunAt, isLost } = promise;
     const timer = timers.get(origin);
     if (!isAlive(look, origin) || timer?.isOpen === true) return false;
-    // The loser of a race is a timeout or a signal that was not needed, unless the program has given up on it.
+    // The loser of a race is a timeout or a signal that was not needed, unless it took too long.
     if (outrunAt !== undefined && (timer !== undefined || outrunAt - origin.at < OLD_US)) return false;
     return isLost || (isOld(look, origin) && !isIdleRead(look, origin));
   });

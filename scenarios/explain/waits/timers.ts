@@ -8,7 +8,9 @@ import type { Look } from './look.ts';
 const MANY = 5;
 
 export function openTimers(look: Look): Candidate[] {
-  const open = look.timers.filter((timer) => timer.isOpen && isAlive(look, timer.origin) && isAskedFor(timer));
+  const open = look.timers.filter(
+    (timer) => timer.isOpen && isAlive(look, timer.origin) && isAskedFor(timer),
+  );
   const groups = folded(open, (one) => [one.origin.process.node, timerPlace(one), one.repeats]);
   return groups.flatMap((timers): Candidate | [] => {
     const [first] = timers;
@@ -25,7 +27,11 @@ export function openTimers(look: Look): Candidate[] {
     if (first.promise === undefined || !isOld(look, first.origin) || endsAt - look.now.at < OLD_US) return [];
     const isAwaited = look.promises.some(({ origin, outrunAt }) => origin === first.promise && !outrunAt);
     if (!isAwaited) return [];
-    return { ...wait, text: `has waited since ${since} for ${timerWords(first, timers.length)}`, rank: 'usual' };
+    return {
+      ...wait,
+      text: `has waited since ${since} for ${timerWords(first, timers.length)}`,
+      rank: 'usual',
+    };
   });
 }
 

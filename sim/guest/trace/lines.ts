@@ -63,6 +63,11 @@ export function frameAt(guest: Guest, file: string, line: number): Frame | null 
   return known === null ? null : frameIn(guest, known, line);
 }
 
+/** Whether it belongs to a program or to one of its packages. @param file a real path */
+export function isProgramFile(file: string): boolean {
+  return fileAt(file) !== null;
+}
+
 /** The line in the program's own files; empty: none. */
 export function placeIn(frames: readonly Frame[]): string {
   return frames.find(({ owner }) => owner === '')?.line ?? '';

@@ -31,7 +31,13 @@ export class ConnectionWatch {
   made(guest: Guest, handle: object): void {
     if (this.#byHandle.has(handle)) return;
     const origin = this.#origins.of(guest, stackBelow(this.made, guest));
-    this.#byHandle.set(handle, { origin, peer: undefined, wrote: undefined, read: undefined, closed: undefined });
+    this.#byHandle.set(handle, {
+      origin,
+      peer: undefined,
+      wrote: undefined,
+      read: undefined,
+      closed: undefined,
+    });
   }
   connects(handle: object, peer: number): void {
     const connection = this.#byHandle.get(handle);
@@ -39,7 +45,8 @@ export class ConnectionWatch {
   }
   writes(guest: Guest, handle: object): void {
     const connection = this.#byHandle.get(handle);
-    if (connection?.peer !== undefined) connection.wrote = this.#origins.of(guest, stackBelow(this.writes, guest));
+    if (connection?.peer !== undefined)
+      connection.wrote = this.#origins.of(guest, stackBelow(this.writes, guest));
   }
   reads(handle: object): void {
     const connection = this.#byHandle.get(handle);

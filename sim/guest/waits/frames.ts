@@ -1,10 +1,8 @@
 /** The current stack as plain data. V8's call sites would keep the program's objects alive. */
-import { isAbsolute } from 'node:path';
-import { restIn, slashed } from '../../platform/real-paths.ts';
-import { isOwnCode } from '../checkout/own-code.ts';
-import { realSite } from '../engine/call-sites.ts';
+import { currentSites } from '../engine/stack-sites.ts';
 import { runAs } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
+import { frameAt } from '../trace/lines.ts';
 
 /** A line of a program or of one of its packages. */
 export interface CodeLine {
@@ -37,50 +35,22 @@ export function stackBelow(top: (...args: never[]) => unknown, guest: Guest): St
   const builtins: string[] = [];
   const ofNode: string[] = [];
   let [isCalled, isInWorld] = [false, false];
-  for (const wrapped of sitesBelow(top)) {
-    const site = realSite(wrapped);
+  for (const site of currentSites(FRAMES, top)) {
     if (isInWorld && !site.isAsync()) continue;
     const file = site.getFileName() ?? '';
     const name = site.getFunctionName() ?? '';
-    if (isProgramFile(file)) {
+    const line = codeLine(guest, file, site.getLineNumber() ?? 0, name);
+    if (line !== null) {
       isCalled ||= !site.isAsync();
-      if (lines.push(codeLine(guest, file, site.getLineNumber() ?? 0, name)) === LINES_MAX) break;
+      if (lines.push(line) === LINES_MAX) break;
     } else if (name === runAs.name) isInWorld = true;
     else if (lines.length === 0 && !HOOKS.test(file)) (file === '' ? builtins : ofNode).push(name);
   }
   return { lines, builtins, ofNode, isCalled };
 }
 
-function sitesBelow(top: (...args: never[]) => unknown): readonly NodeJS.CallSite[] {
-  const { prepareStackTrace, stackTraceLimit } = Error;
-  Error.prepareStackTrace = (_, sites) => sites;
-  Error.stackTraceLimit = FRAMES;
-  try {
-    const holder: { stack?: unknown } = {};
-    Error.captureStackTrace(holder, top);
-    // While V8 formats another stack, it returns text.
-    return Array.isArray(holder.stack) ? (holder.stack as NodeJS.CallSite[]) : [];
-  } finally {
-    Error.prepareStackTrace = prepareStackTrace!;
-    Error.stackTraceLimit = stackTraceLimit;
-  }
-}
-
-export function isProgramFile(file: string): boolean {
-  return isAbsolute(file) && !isOwnCode(file);
-}
-
-const PACKAGES = '/node_modules/';
-
-/** @param file a real path */
-export function codeLine({ machine: { project } }: Guest, file: string, line: number, name: string): CodeLine {
-  const path = slashed(file);
-  const inProject = restIn(path, project.real);
-  // The project itself may lie in a folder of packages.
-  const at = (inProject ?? path).lastIndexOf(PACKAGES);
-  const shown =
-    at >= 0
-      ? (inProject ?? path).slice(at + PACKAGES.length)
-      : (inProject?.slice(1) ?? project.mounts.shown(path));
-  return { place: `${shown}:${line}`, name, isOwn: at < 0 };
+/** Null: the file is Node's or the simulator's. */
+export function codeLine(guest: Guest, file: string, line: number, name: string): CodeLine | null {
+  const frame = frameAt(guest, file, line);
+  return frame && { place: frame.line, name, isOwn: frame.owner === '' };
 }

@@ -19,7 +19,7 @@ interface Noted {
   readonly code: string;
 }
 
-const { on, listeners } = EventEmitter.prototype;
+const { listeners } = EventEmitter.prototype;
 const { toString } = Function.prototype;
 
 export class ListenerWatch {
@@ -30,7 +30,7 @@ export class ListenerWatch {
     const noted = this.#noted;
     const { prototype } = EventEmitter;
     const before = { on: prototype.on, addListener: prototype.addListener };
-    function addListener(this: EventEmitter, ...args: Parameters<typeof on>): EventEmitter {
+    function addListener(this: EventEmitter, ...args: Parameters<EventEmitter['on']>): EventEmitter {
       const [event, listener] = args;
       const guest = currentGuest();
       const code = guest !== null && typeof event === 'string' ? repeatedCode(this, event, listener) : null;

@@ -2,10 +2,11 @@
 import { promiseHooks } from 'node:v8';
 import { keysLeft } from '../engine/heap.ts';
 import { currentGuest } from '../program/current.ts';
+import { isBuiltIn } from '../trace/tracing.ts';
 import { type CodeLine, type Stack, stackBelow } from './frames.ts';
 import type { Origin, Origins } from './origin.ts';
 
-/** A promise that a callback must settle. Those of `async` functions and of `then` only wait for such ones. */
+/** A promise that a callback must settle. Those of `async` and `then` only wait for such ones. */
 export interface OpenPromise {
   readonly origin: Origin;
   /** Names it in another run of the same plan. */
@@ -53,7 +54,8 @@ export class PromiseWatch {
     const init = (promise: object, parent: object | undefined): void => {
       const guest = currentGuest();
       const awaited = parent && this.#noted.get(parent);
-      if (guest === null || (parent !== undefined && (!awaited || awaited.settledAt !== undefined))) return;
+      if (guest === null || isBuiltIn(guest)) return;
+      if (parent !== undefined && (!awaited || awaited.settledAt !== undefined)) return;
       const stack = stackBelow(init, guest);
       const isOfRace = stack.builtins.some((name) => name === 'race' || name === 'any');
       const race = awaited && isOfRace ? this.#race : undefined;

@@ -1,9 +1,11 @@
 /** Steps through the statements of programs and their packages with V8's debugger, in the same thread. */
 import { type Debugger, Session, url as inspectorUrl } from 'node:inspector';
+import { fileURLToPath } from 'node:url';
 import { promiseHooks } from 'node:v8';
 import { runInThisContext } from 'node:vm';
 import { currentGuest, outside, runAs } from '../program/current.ts';
-import { type CodeLine, codeLine, isProgramFile } from './frames.ts';
+import { isProgramFile } from '../trace/lines.ts';
+import { type CodeLine, codeLine } from './frames.ts';
 
 /** A statement that is about to run. */
 export interface Statement {
@@ -53,9 +55,10 @@ export class Stepper {
     const skipped: string[] = [];
     let [hasBegun, goesOn] = [from === undefined, true];
     session.connect();
-    session.on('Debugger.scriptParsed', ({ params }) => {
-      const { url, scriptId, embedderName: file = '' } = params as typeof params & { embedderName?: string };
-      if (isProgramFile(file)) this.#scripts.set(scriptId, { url, file });
+    session.on('Debugger.scriptParsed', ({ params: { url, scriptId, isModule } }) => {
+      const file = url.startsWith('file:') ? fileURLToPath(url) : url;
+      // The simulator compiles the files of programs as functions.
+      if (isModule !== true && isProgramFile(file)) this.#scripts.set(scriptId, { url, file });
       else if (url !== OWN_SCRIPT) skipped.push(scriptId);
     });
     session.on('Debugger.paused', ({ params: { callFrames } }) => {
@@ -100,7 +103,7 @@ export class Stepper {
     return {
       lines: own.map((frame) => {
         const { file } = this.#scripts.get(frame.location.scriptId)!;
-        return codeLine(guest, file, frame.location.lineNumber + 1, nameOf(frame));
+        return codeLine(guest, file, frame.location.lineNumber + 1, nameOf(frame))!;
       }),
       functions: own.map(({ functionLocation }) => JSON.stringify(functionLocation)),
       isReturn: frames[0]!.returnValue !== undefined,
