@@ -57,6 +57,18 @@ export function stackFrom(guest: Guest, sites: readonly NodeJS.CallSite[]): Stac
   return stack;
 }
 
+/** The innermost function of the program that a package has called: its first line, and that package. */
+export function currentCallback(guest: Guest): { readonly start: string; readonly caller: string } | null {
+  let start = '';
+  for (const site of currentSites(MANY, currentCallback)) {
+    if (entries.has(site.getFunctionName() ?? '')) break;
+    const frame = frameAt(guest, site.getFileName() ?? '', site.getEnclosingLineNumber() ?? 0);
+    if (frame?.owner === '') start = frame.line;
+    else if (frame !== null && start !== '') return { start, caller: frame.owner };
+  }
+  return null;
+}
+
 /** Null: the file is Node's or the simulator's. @param file a real path */
 export function frameAt(guest: Guest, file: string, line: number): Frame | null {
   const known = fileAt(file);

@@ -6,8 +6,9 @@
 import type { Origin } from '../../../core/observe.ts';
 import type { Guest } from '../program/guest.ts';
 import { currentStack, placeIn, withinIn } from './lines.ts';
-import type { Made } from './promises.ts';
-import { inheritedPlace, openPromises, promisesSoFar } from './promises.ts';
+import type { Made } from './made.ts';
+import { driversOf, openPromises } from './made.ts';
+import { inheritedPlace, promisesSoFar } from './promises.ts';
 import { bootOf, contexts, isBuiltIn, toldCause } from './tracing.ts';
 
 /** What is known at a write. */
@@ -24,12 +25,14 @@ export interface Writer extends Readonly<Origin> {
 export function currentWriter(guest: Guest): Writer {
   const frames = isBuiltIn(guest) ? [] : currentStack(guest, currentWriter).frames;
   const work = contexts.getStore();
+  const packages = frames.flatMap(({ owner }) => (owner === '' ? [] : owner));
+  for (const owner of packages) driversOf(guest).add(owner);
   return {
     guest,
     cause: toldCause(guest),
     place: placeIn(frames) || inheritedPlace(guest),
     within: withinIn(frames),
-    packages: frames.flatMap(({ owner }) => (owner === '' ? [] : owner)),
+    packages,
     sender: work?.place ?? '',
     isShared: work?.isShared === true,
     promises: promisesSoFar(),

@@ -3,29 +3,15 @@
  * or a queue, and the handler that got an error.
  */
 import { promiseHooks } from 'node:v8';
-import type { Origin } from '../../../core/observe.ts';
 import { reasonOf } from '../engine/stack-sites.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
-import { perBoot } from '../program/per-boot.ts';
 import { noteError } from './errors.ts';
-import type { Frame } from './lines.ts';
-import { currentStack, placeIn, withinIn } from './lines.ts';
-import { hasLines, toldCause } from './tracing.ts';
-
-export interface Made extends Readonly<Origin> {
-  readonly guest: Guest;
-  /** Counts the promises of the thread. */
-  readonly number: number;
-  /** The frame that made it; null: Node did. */
-  readonly maker: Frame | null;
-  /** `new`: by the constructor. `then`: for a handler. `await`: also for an asynchronous function. */
-  readonly by: 'new' | 'then' | 'await';
-  /** The promise that it waits for, until its handler runs. */
-  parent: Made | undefined;
-  /** Set when it has settled. Before that, a reference would hide that nothing else holds it. */
-  settled: Promise<unknown> | null;
-}
+import { currentStack, placeIn } from './lines.ts';
+import type { Made } from './made.ts';
+import { openPromises } from './made.ts';
+import { enterQueuedTask } from './queued-tasks.ts';
+import { bootOf, hasLines, toldCause } from './tracing.ts';
 
 const made = new WeakMap<Promise<unknown>, Made>();
 const ways: { readonly [builtin: string]: Made['by'] } = {
@@ -41,9 +27,6 @@ let running: Made | undefined;
 let reason: unknown;
 let collected: Made[] | null = null;
 let stop: (() => void) | null = null;
-
-/** The promises that packages have given out, and that have neither settled nor been matched with a request. */
-export const openPromises = perBoot(() => new Set<Made>());
 
 export function watchPromises(): void {
   stop ??= promiseHooks.createHook({ init, settled, before, after }) as () => void;
@@ -80,14 +63,23 @@ function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): 
   const guest = currentGuest();
   if (guest === null || !hasLines(guest)) return;
   const { frames, builtin, isInNode } = currentStack(guest, init);
+  const ownLine = placeIn(frames);
+  if (ownLine !== '' && parent === undefined) enterQueuedTask(guest);
+  const place = ownLine || inheritedPlace(guest);
+  const [maker, by] = [isInNode ? null : (frames[0] ?? null), ways[builtin] ?? 'await'];
+  const cause = toldCause(guest);
+  // Without a line of the program, the package may have gathered the calls of several requests.
+  const isInDoubt =
+    place === '' &&
+    isOfPackage({ by, maker }) &&
+    [...openPromises(guest)].some((other) => other.maker!.owner === maker!.owner && other.cause !== cause);
   const one: Made = {
     guest,
     number: (count += 1),
-    cause: toldCause(guest),
-    place: placeIn(frames) || inheritedPlace(guest),
-    within: withinIn(frames),
-    maker: isInNode ? null : (frames[0] ?? null),
-    by: ways[builtin] ?? 'await',
+    cause: isInDoubt ? bootOf(guest) : cause,
+    place,
+    maker,
+    by,
     parent: parent && made.get(parent),
     settled: null,
   };
@@ -95,7 +87,7 @@ function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): 
   if (isOfPackage(one)) openPromises(guest).add(one);
 }
 
-function isOfPackage({ by, maker }: Made): boolean {
+function isOfPackage({ by, maker }: Pick<Made, 'by' | 'maker'>): boolean {
   return by === 'new' && maker !== null && maker.owner !== '';
 }
 

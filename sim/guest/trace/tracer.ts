@@ -1,8 +1,8 @@
 /** What the program of a built-in server reports of its work in a recorded run. */
 import type { Result } from '../../wire/postgres.ts';
 import type { Guest } from '../program/guest.ts';
+import { openPromises } from './made.ts';
 import { guessOrigin } from './origins.ts';
-import { openPromises } from './promises.ts';
 import type { Asked } from './requests.ts';
 import { noteRequest } from './requests.ts';
 import type { DataUse } from './tracing.ts';

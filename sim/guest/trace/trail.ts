@@ -8,9 +8,10 @@ import { perBoot } from '../program/per-boot.ts';
 import type { Coming, Conversation, Flow, Mark } from './conversation.ts';
 import { conversationNamed } from './conversation.ts';
 import { errorText } from './errors.ts';
+import { openPromises } from './made.ts';
 import type { Writer } from './origins.ts';
 import { currentWriter, guessOrigin, plainOrigin, promisesOfAnswers } from './origins.ts';
-import { openPromises, settledDuring } from './promises.ts';
+import { settledDuring } from './promises.ts';
 import { currentTimerMs } from './timers.ts';
 import {
   bootOf,
@@ -231,9 +232,9 @@ export class Trail {
     const work = this.#workFor(arrived.length === 0 && isRaw ? peers.coming.slice(0, 1) : arrived);
     if (answers.length === 0) return contexts.run(work, give);
     const settled = settledDuring(() => contexts.run(work, give));
-    promisesOfAnswers(settled, answers.length).forEach(({ cause, place, within }, i) => {
+    promisesOfAnswers(settled, answers.length).forEach(({ cause, place }, i) => {
       conversation.usesPromises = true;
-      note(this.#guest, { kind: 'requestTraced', request: answers[i]!, cause, place, within });
+      note(this.#guest, { kind: 'requestTraced', request: answers[i]!, cause, place, within: '' });
     });
   }
 

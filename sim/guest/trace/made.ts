@@ -1,0 +1,25 @@
+/** What a told run knows of a promise. */
+import type { Origin } from '../../../core/observe.ts';
+import type { Guest } from '../program/guest.ts';
+import { perBoot } from '../program/per-boot.ts';
+import type { Frame } from './lines.ts';
+
+export interface Made extends Readonly<Omit<Origin, 'within'>> {
+  readonly guest: Guest;
+  /** Counts the promises of the thread. */
+  readonly number: number;
+  /** The frame that made it; null: Node did. */
+  readonly maker: Frame | null;
+  /** `new`: by the constructor. `then`: for a handler. `await`: also for an asynchronous function. */
+  readonly by: 'new' | 'then' | 'await';
+  /** The promise that it waits for, until its handler runs. */
+  parent: Made | undefined;
+  /** Set when it has settled. Before that, a reference would hide that nothing else holds it. */
+  settled: Promise<unknown> | null;
+}
+
+/** The promises that packages have given out, and that have neither settled nor been matched with a request. */
+export const openPromises = perBoot(() => new Set<Made>());
+
+/** The packages that have written to a socket. */
+export const driversOf = perBoot(() => new Set<string>());
