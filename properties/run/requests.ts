@@ -87,7 +87,7 @@ function findRequests(record: RunRecord): readonly Request[] {
   record.observations.forEach(({ step, observation }, observed) =>
     reader.read({ ...(observation as KnownObservation), step, observed }),
   );
-  return withRoutine(withRightCauses(reader.requests()));
+  return withRoutine(reader.requests());
 }
 
 /** Puts requests together from the observations about them. */
@@ -260,49 +260,6 @@ function useOfFile(
     used: [used],
     rows: [],
   };
-}
-
-/**
- * Some packages send again what a request wanted, by a timer of their own after a new connection. Then the
- * request is the one that the program goes on with after the answer. If it goes on with several at once, the
- * one with the same values is right.
- */
-function withRightCauses(requests: readonly Request[]): readonly Request[] {
-  const byId = new Map(requests.map((one) => [one.id, one]));
-  /** By host and step: what the host worked on. */
-  const inProgress = new Map<string, Set<string>>();
-  for (const { asker, sent, cause, server, answered, id } of requests) {
-    addTo(inProgress, `${asker} ${sent}`, cause);
-    addTo(inProgress, `${server} ${answered}`, id);
-  }
-  return requests.map((one) => {
-    const active = one.heard < 0 ? undefined : inProgress.get(`${one.asker} ${one.heard}`);
-    if (
-      active === undefined ||
-      active.has(one.cause) ||
-      one.place !== '' ||
-      !/^(boot|timer) /.test(one.cause)
-    )
-      return one;
-    const own = valuesIn(one);
-    let cause: string | undefined;
-    let most = 0;
-    for (const other of active) {
-      const same = valuesIn(byId.get(other)).filter((value) => own.includes(value)).length;
-      if (same > most) [cause, most] = [other, same];
-    }
-    return cause === undefined ? one : { ...one, cause };
-  });
-}
-
-function addTo(sets: Map<string, Set<string>>, key: string, value: string): void {
-  const known = sets.get(key);
-  if (known === undefined) sets.set(key, new Set([value]));
-  else known.add(value);
-}
-
-function valuesIn(request: Request | undefined): readonly string[] {
-  return request === undefined ? [] : (wholeText(request).match(/[\w-]*\d[\w-]*/g) ?? []);
 }
 
 /** The text with the values in place of the parameters: the numbers in `$1` and `$2` mean nothing. */

@@ -15,6 +15,9 @@ export const privateIds = {
   get httpClient(): string {
     return sourceOf('_http_client');
   },
+  get httpOutgoing(): string {
+    return sourceOf('_http_outgoing');
+  },
   get httpServer(): string {
     return sourceOf('_http_server');
   },

@@ -1,10 +1,10 @@
 /** In recorded runs, `http` notes which request leads to which, and timers note when they run. */
-import type { IncomingMessage, Server } from 'node:http';
+import type { IncomingMessage, OutgoingMessage, Server } from 'node:http';
 import { privateIds } from '../engine/private-modules.ts';
 import type { Guest } from '../program/guest.ts';
 import { serve } from '../trace/requests.ts';
 import { tracedTimer } from '../trace/timers.ts';
-import { isTraced, sends } from '../trace/tracing.ts';
+import { hasLines, isTraced, sends, sendsMore } from '../trace/tracing.ts';
 
 type Class = new (...args: unknown[]) => object;
 type Callback = (...args: unknown[]) => void;
@@ -22,6 +22,8 @@ export function traceModule(guest: Guest, id: string, exports: object): void {
   if (id === privateIds.timers) noteTimers(guest, exports as { Timeout: Timer });
   if (id === privateIds.httpServer)
     traceRequests(guest, (exports as { Server: { prototype: Server } }).Server.prototype);
+  if (id === privateIds.httpOutgoing && hasLines(guest))
+    traceBodies(guest, (exports as { OutgoingMessage: { prototype: OutgoingMessage } }).OutgoingMessage.prototype);
   if (id === privateIds.httpClient) {
     const module = exports as { ClientRequest: Class };
     const { ClientRequest } = module;
@@ -45,6 +47,14 @@ function traceRequests(guest: Guest, server: Server): void {
     return event === 'request' ? serve(guest, (args[0] as IncomingMessage).socket, go) : go();
   };
   Object.defineProperty(server, 'emit', { value, writable: true, configurable: true });
+}
+
+/** Newer versions of Node give a piece of a body to the socket only in the next tick. */
+function traceBodies(guest: Guest, message: OutgoingMessage): void {
+  const { write } = message;
+  message.write = function (this: OutgoingMessage, ...args: unknown[]) {
+    return sendsMore(guest, () => Reflect.apply(write, this, args) as boolean);
+  };
 }
 
 function noteTimers(guest: Guest, exports: { Timeout: Timer }): void {

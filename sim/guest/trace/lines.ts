@@ -85,10 +85,11 @@ export function placeIn(frames: readonly Frame[]): string {
   return frames.find(({ owner }) => owner === '')?.line ?? '';
 }
 
-/** The innermost line of the package that the program has called, or else of the outermost one. */
+/** The innermost line of the package that the program has called, or else of the one with the most frames. */
 export function withinIn(frames: readonly Frame[]): string {
   const own = frames.findIndex(({ owner }) => owner === '');
-  const called = frames[(own < 0 ? frames.length : own) - 1];
+  const countOf = (one: Frame): number => frames.filter(({ owner }) => owner === one.owner).length;
+  const called = own < 0 ? frames.toSorted((a, b) => countOf(b) - countOf(a))[0] : frames[own - 1];
   return frames.find(({ owner }) => owner === called?.owner)?.line ?? '';
 }
 

@@ -87,6 +87,12 @@ export function sends<T>(guest: Guest, work: () => T): T {
   return contexts.run({ request, cause: toldCause(guest), place }, work);
 }
 
+/** As `sends`, for a piece of an HTTP body. */
+export function sendsMore<T>(guest: Guest, work: () => T): T {
+  const store = contexts.getStore();
+  return contexts.run({ ...store, request: store?.request, place: placeIn(currentStack(guest).frames) }, work);
+}
+
 /** A number for a request, or for something else that a program does. No other one in the run has it. */
 export function numberOf(guest: Guest): string {
   const { node, boot } = guest.ports;

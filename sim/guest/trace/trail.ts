@@ -190,6 +190,7 @@ export class Trail {
 
   #originOf({ form }: Pick<Part, 'form'>, writer: Writer | null | undefined): Origin {
     if (writer == null) return plainOrigin(currentWriter(this.#guest));
+    if (form === 'body') return { ...plainOrigin(writer), place: writer.place || writer.sender };
     const { splitter, isWithDatabase, usesPromises } = this.conversation!;
     if (!this.#isClient || (form !== 'head' && !isWithDatabase && splitter.protocol !== 'postgres'))
       return plainOrigin(writer);
@@ -229,13 +230,21 @@ export class Trail {
     const arrived = peers.coming.splice(0, waiting < 0 ? Infinity : waiting);
     if (isBuiltIn(this.#guest)) return give();
     const answers = arrived.flatMap((one) => one.answers ?? []);
-    const work = this.#workFor(arrived.length === 0 && isRaw ? peers.coming.slice(0, 1) : arrived);
+    const work = this.#workFor(arrived.length > 0 ? arrived : this.#begun(isRaw));
     if (answers.length === 0) return contexts.run(work, give);
     const settled = settledDuring(() => contexts.run(work, give));
     promisesOfAnswers(settled, answers.length).forEach(({ cause, place }, i) => {
       conversation.usesPromises = true;
       note(this.#guest, { kind: 'requestTraced', request: answers[i]!, cause, place, within: '' });
     });
+  }
+
+  /** The message of which the reader has got only a part. */
+  #begun(isRaw: boolean): readonly Coming[] {
+    const { read: to } = this.peers;
+    const cause = this.peers.markAt(to - 1)?.writer?.cause;
+    const hasMessages = isRaw || this.conversation!.splitter.protocol === 'websocket';
+    return hasMessages && cause !== undefined ? [{ to, cause }] : [];
   }
 
   /** The reader goes on with the work of the writer. A chunk with the work of several belongs to none. */
