@@ -8,7 +8,11 @@ import { counted, exact } from '../words/figures.ts';
 export const eventsPerCheckpoint = 1_000;
 
 export interface ReplayFacts {
-  readonly recorded: RunFacts & { readonly property: string; readonly event: number };
+  readonly recorded: RunFacts & {
+    readonly property: string;
+    readonly rule?: string | undefined;
+    readonly event: number;
+  };
   readonly replayed: RunFacts & {
     readonly events: number;
     readonly violation: { readonly property: string; readonly event: number } | null;
@@ -61,7 +65,7 @@ export function formatReplay(facts: ReplayFacts): string {
     case 'same':
       return recorded.hash === null
         ? `Same run: it reached an event that never ends, as recorded. ${recorded.property} violated again.`
-        : `Same run: ${counted(replayed.events, 'event')}, hash ${recorded.hash} as recorded. ${recorded.property} violated again at event ${exact(recorded.event)}.`;
+        : `Same run: ${counted(replayed.events, 'event')}, hash ${recorded.hash} as recorded. ${recorded.property} ${recorded.rule === 'could-not-run' ? 'could not run' : 'violated'} again at event ${exact(recorded.event)}.`;
     case 'still-violates':
       return `${changed(facts)}, and it still violates: ${at} (${differs(facts)}).`;
     case 'violates-another':

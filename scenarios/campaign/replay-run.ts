@@ -216,7 +216,17 @@ export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed):
   const { commit, node, digest, parts, hash, checkpoints, violation, event } = repro;
   const again = result.findings.find((f) => f.property === violation.property) ?? result.findings[0];
   return {
-    recorded: { commit, node, digest, parts, hash, checkpoints, property: violation.property, event },
+    recorded: {
+      commit,
+      node,
+      digest,
+      parts,
+      hash,
+      checkpoints,
+      property: violation.property,
+      rule: violation.rule,
+      event,
+    },
     replayed: {
       ...buildIdentity(),
       ...digestsOf(ref),

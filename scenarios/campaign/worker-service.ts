@@ -238,12 +238,12 @@ export class WorkerService {
         },
       }),
     };
-    const run = (): SeedResult =>
-      runSeed(scenario, request.seed, { ...options, tellStory: printing === null });
+    const run = (): SeedResult => runSeed(scenario, request.seed, { ...options, tellStory: !request.trace });
     const ran = request.trace ? watchingTimers((timer) => lines.timerRan(timer), run) : run();
     const notPrinted = printing?.end();
     const [finding] = ran.findings;
-    const needsStory = printing !== null && finding !== undefined;
+    // The run for the story is not watched.
+    const needsStory = request.trace && finding !== undefined;
     const told = needsStory ? { ...ran, ...explainSeed(scenario, request.seed, finding, options) } : ran;
     const result =
       told.hash === request.explained?.hash ? { ...told, ...request.explained, hash: told.hash } : told;

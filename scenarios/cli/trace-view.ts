@@ -41,11 +41,10 @@ export function isInFocus({ host, hits = [host] }: TraceLine, focus: TraceFilter
 }
 
 function shownAs(line: TraceLine, focus: TraceFilter['focus']): TracedEvent {
-  const { kind, text, hits } = line;
+  const { kind, hits } = line;
   if (kind === 'heal') return { ...line, host: -1 };
   if (hits !== undefined) return { ...line, host: hits.find((one) => focus?.includes(one) ?? true) ?? -1 };
-  if (line.isMinor === true && kind === 'timer') return { ...line, kind: 'wake-up', text: '' };
-  return line.remark === undefined ? line : { ...line, text: `${text}  ${line.remark}` };
+  return { ...line, ...line.shown };
 }
 
 /** `   3,905    4.179 s  n2  deliver  …` */

@@ -6,51 +6,43 @@ import { duration } from '../../reports/words/figures.ts';
 import { formatOperation } from '../../reports/words/observation-words.ts';
 import { oneLine } from '../../reports/words/visible-text.ts';
 import type { TimerRun } from '../../sim/guest/index.ts';
-import { isSegment } from '../../sim/streams/segment.ts';
 import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../sim/world.ts';
+import { TraceMessages, type TracedMessage } from './trace-messages.ts';
 
 export interface TraceLine extends RecordedEvent {
   /** It tells what happened during its event. Files of traces only have the events themselves. */
   readonly isDetail?: true;
   /** An acknowledgement, or a wake-up of a program's machine. */
   readonly isMinor?: true;
-  /** Follows the text of a message: `[conn 3]`. */
-  readonly remark?: string;
+  /** Replaces the kind and the text of an event, for people. */
+  readonly shown?: Pick<RecordedEvent, 'kind' | 'text'>;
   /** For the kind `sent`: the receiver, whose own line shows the message again. */
   readonly to?: number;
 }
 
-type Detail = Pick<TraceLine, 'kind' | 'text' | 'remark' | 'to'> & { readonly host?: number };
-
-interface Message {
-  readonly isAck: boolean;
-  /** The same for its retransmissions. */
-  readonly identity: string | null;
-  /** Connections are numbered from 1, in the order in which they begin. Null for a datagram. */
-  readonly connection: number | null;
-}
+type Detail = Pick<TraceLine, 'kind' | 'text' | 'to'> & { readonly host?: number };
 
 const VALUE_MAX = 160;
 /** No code of the program runs to show a value. */
 const shown = { breakLength: Infinity, customInspect: false };
 
 export class TraceLines {
-  readonly #codec: Codec | null;
+  /** Null unless the system runs programs. */
+  readonly #reader: TraceMessages | null;
   #details: Detail[] = [];
   /** By `from>to #number`, as the texts of deliveries begin. */
-  readonly #messages = new Map<string, Message>();
+  readonly #messages = new Map<string, TracedMessage>();
   readonly #calls = new Map<number, string>();
-  readonly #connections = new Map<string, number>();
   /** The identities of the messages that have arrived. */
   readonly #arrived = new Set<string>();
 
   /** @param codec of a system of programs; null for others, whose traces are only their events */
   constructor(codec: Codec | null) {
-    this.#codec = codec;
+    this.#reader = codec && new TraceMessages(codec);
   }
 
   observed(observation: Observation, host: number): void {
-    if (this.#codec === null && observation.kind !== 'printed') return;
+    if (this.#reader === null && observation.kind !== 'printed') return;
     const detail = this.#detailOf(observation as KnownObservation);
     if (detail !== null) this.#details.push({ ...detail, host });
   }
@@ -66,19 +58,14 @@ export class TraceLines {
     this.#details.push({ kind: 'timer', text });
   }
 
-  sent({ from, to, number, copies, message }: SentMessage): void {
-    const codec = this.#codec;
-    if (codec === null) return;
-    const name = `${from}>${to} #${number}`;
-    // A probe asks for an acknowledgement.
-    const isAck = ['ack', 'probe'].includes(codec.label?.(message) ?? '');
-    const identity = codec.identity?.(message) ?? null;
-    const connection = this.#connectionOf(from, to, message);
-    this.#messages.set(name, { isAck, identity: identity && `${from}>${to} ${identity}`, connection });
-    if (isAck) return;
+  sent(sent: SentMessage): void {
+    const message = this.#reader?.read(sent);
+    if (message === undefined) return;
+    const { from, to, number, copies } = sent;
+    this.#messages.set(`${from}>${to} #${number}`, message);
+    if (message.isAck) return;
     const fate = copies === 0 ? { kind: 'lost' } : { kind: 'sent', to };
-    const text = `${name} ${codec.describe?.(message) ?? ''}`;
-    this.#details.push({ ...fate, host: from, text, ...remarkOn(connection, false) });
+    this.#details.push({ ...fate, host: from, text: message.text });
   }
 
   /** The event is over. */
@@ -110,29 +97,20 @@ export class TraceLines {
   }
 
   #marksOf({ kind, host }: RecordedEvent, delivered: DeliveredMessage | null): Partial<TraceLine> {
-    if (this.#codec === null) return {};
-    if (delivered === null) return kind === 'timer' ? { isMinor: true } : {};
-    const { isAck, identity, connection } = this.#messages.get(
-      `${delivered.from}>${host} #${delivered.number}`,
-    )!;
-    const isRepeat = identity !== null && this.#arrived.has(identity);
+    if (this.#reader === null) return {};
+    if (delivered === null)
+      return kind === 'timer' ? { isMinor: true, shown: { kind: 'wake-up', text: '' } } : {};
+    const { isAck, identity, text } = this.#messages.get(`${delivered.from}>${host} #${delivered.number}`)!;
+    const isDuplicate = identity !== null && this.#arrived.has(identity);
     if (identity !== null) this.#arrived.add(identity);
-    return { ...(isAck && { isMinor: true }), ...remarkOn(connection, isRepeat) };
-  }
-
-  #connectionOf(from: number, to: number, message: unknown): number | null {
-    if (!isSegment(message)) return null;
-    const key = `${message.isFromClient ? from : to} ${message.connection}`;
-    if (!this.#connections.has(key)) this.#connections.set(key, this.#connections.size + 1);
-    return this.#connections.get(key)!;
+    return {
+      ...(isAck && { isMinor: true }),
+      shown: { kind, text: isDuplicate ? `${text} (duplicate)` : text },
+    };
   }
 }
 
 function formatOutcome({ outcome, value }: ObservationOf<'completed'>): string {
   if (outcome === 'ok') return `returned ${oneLine(inspect(value, shown), VALUE_MAX)}`;
   return outcome === 'fail' ? 'failed' : 'has an unknown outcome';
-}
-
-function remarkOn(connection: number | null, isRepeat: boolean): Pick<TraceLine, 'remark'> {
-  return connection === null ? {} : { remark: `[conn ${connection}]${isRepeat ? ' (duplicate)' : ''}` };
 }

@@ -19,7 +19,11 @@ export function formatBytes(data: Uint8Array, asks: boolean, max = TEXT_MAX): st
   const start = data.subarray(0, BYTES_MAX);
   const text = decoder.decode(start);
   const words =
-    formatHttp(text) ?? formatRedis(text, asks) ?? formatPostgres(start, asks) ?? formatHttp2(data) ?? formatPayload(data);
+    formatHttp(text) ??
+    formatRedis(text, asks) ??
+    formatPostgres(start, asks) ??
+    formatHttp2(data) ??
+    formatPayload(data);
   const clean = words.replace(/[^\x20-\x7e\u00a0-\uffff]+/g, ' ').trim();
   return clean.length > max ? `${clean.slice(0, max - 1)}…` : clean;
 }

@@ -27,6 +27,7 @@ import type { Machine } from '../program/machine.ts';
 import { ProcessTable } from '../program/process-table.ts';
 import type { ProgramFailure } from '../program/program-failure.ts';
 import type { Program } from '../program/program.ts';
+import { timingOf } from '../program/timing.ts';
 import { currentCause, workOn } from '../trace/tracing.ts';
 import { runWaiting } from './after-event.ts';
 import { inProject, mainOf } from './placement.ts';
@@ -85,7 +86,7 @@ export class Kernel implements Process, ProgramHost {
 
   constructor(ports: Ports, program: Program) {
     this.ports = ports;
-    this.networkStack = MachineNetwork.of(ports, TIMER);
+    this.networkStack = MachineNetwork.of(ports, TIMER, timingOf(ports));
     this.endpoints = this.networkStack.endpoints;
     this.#main = mainOf(program);
     const own = inProject(program, projectOf(this.#main));
@@ -269,7 +270,7 @@ export class Kernel implements Process, ProgramHost {
     this.networkStack.closeAll();
   }
 
-  /** Promises of a program go on after `process.exit`, and may have started more. A restart must not find it. */
+  /** Promises of a program go on after `process.exit`. A restart must not find what they have started. */
   #cleanUp(): void {
     for (const ended of this.#justEnded.splice(0)) {
       if (ended === this.service) this.#killAll();

@@ -1,8 +1,7 @@
 /** The network stack of a simulated machine: connections (TCP), datagrams (UDP), and messages to itself. */
-import type { Ports } from '../../../core/ports.ts';
+import type { Ports, Random } from '../../../core/ports.ts';
 import { NetworkStack } from '../../streams/network-stack.ts';
 import { isSegment } from '../../streams/segment.ts';
-import { timingOf } from '../program/timing.ts';
 
 const LOOPBACK_US = 20;
 const nothing = new Uint8Array();
@@ -25,11 +24,11 @@ export class MachineNetwork extends NetworkStack {
   readonly #datagrams = new Map<number, ReceiveDatagram>();
 
   /** The stack that the last process of this machine has left, or a new one. */
-  static of(ports: Ports, timer: number): MachineNetwork {
+  static of(ports: Ports, timer: number, random: Random): MachineNetwork {
     const { left } = ports;
     return left instanceof MachineNetwork
       ? left.continueWith(ports)
-      : new MachineNetwork(ports, timer, timingOf(ports));
+      : new MachineNetwork(ports, timer, random);
   }
 
   /** @param receive null: the port is free again */
