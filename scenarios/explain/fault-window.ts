@@ -209,9 +209,13 @@ class FaultWindow {
 
   #when(letters: Letters): string {
     const length = this.#length === null ? '' : ` for ${preciseDuration(this.#durationUs)}`;
+    const say = ({ moment }: Bound): string => {
+      const words = formatMoment(moment, letters);
+      return moment.host === this.#line.host ? words.replace(/^\S+/, 'it') : words;
+    };
     const bounds = [
-      ...(this.#from === null ? [] : [`after ${formatMoment(this.#from.moment, letters)}`]),
-      ...(this.#until === null ? [] : [`before ${formatMoment(this.#until.moment, letters)}`]),
+      ...(this.#from === null ? [] : [`after ${say(this.#from)}`]),
+      ...(this.#until === null ? [] : [`before ${say(this.#until)}`]),
     ];
     const beginning = length === '' ? ' ' : ', beginning ';
     return `${this.#line.fault!.clause}${length}${bounds.length === 0 ? '' : beginning}${bounds.join(' and ')}`;

@@ -4,6 +4,7 @@ import { countWhile, type RunRecord } from '../../../../properties/run/run-recor
 import { formatObservation, oneLine, shortValue } from '../../../words/observation-words.ts';
 import { cut } from '../request-words.ts';
 import type { Draft } from './line.ts';
+import { preciseDuration } from '../../../words/figures.ts';
 
 const valueMax = 120;
 
@@ -81,8 +82,16 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
 /** What servers print this early is their greeting. */
 const bootUs = 1_000;
 
-function ofTimer({ place, repeats }: ObservationOf<'timerRan'>): Said {
-  return { kind: 'timer', text: `ran ${repeats ? 'an interval' : 'a timer'}`, place };
+function ofTimer({ place, within, repeats, ms, cause, work }: ObservationOf<'timerRan'>): Said {
+  const length = ms === undefined ? '' : ` of ${preciseDuration(ms * 1_000)}`;
+  const owner = work ?? cause;
+  return {
+    kind: 'timer',
+    text: `ran ${repeats ? 'an interval' : 'a timer'}${length}`,
+    ...(owner !== undefined && { cause: owner }),
+    ...(place !== '' && { place }),
+    ...(within !== undefined && { within }),
+  };
 }
 
 /** Redis removes a key when it next looks at it. The entry stands where the key's time ended. */
