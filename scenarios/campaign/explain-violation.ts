@@ -1,23 +1,40 @@
 /** Runs the experiments on a violation in a worker. What is known is kept, whatever ends them. */
 import type { Explained } from '../../reports/story/explanation.ts';
+import type { ShrunkRun } from '../replay/shrunk-repro.ts';
 import { orLost, unexpected } from './campaign.ts';
 import type { FoundRun } from './worker-messages.ts';
 import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
 
-export interface ExplainTask extends FoundRun {
+export interface ExplainTask extends Pick<FoundRun, 'ref'> {
   /** Undefined: a number that suits the size of the run. */
   readonly runsMax: number | undefined;
   readonly watchdogMs: number;
   readonly onKnown?: ((known: Explained) => void) | undefined;
 }
 
-/** Null if the system runs no programs, or nothing is known. */
-export async function explainViolation(
-  { ref, pinned, found, runsMax, watchdogMs, onKnown }: ExplainTask,
+/** Returns the run itself if the system runs no programs, or nothing is known. */
+export async function explainShrunk<Run extends ShrunkRun>(
+  shrunk: Run,
+  task: ExplainTask,
+  acquire: AcquireWorker,
+  signal?: AbortSignal,
+): Promise<Run> {
+  const { smallest, result } = shrunk;
+  // Only stories of programs know their calls.
+  if (result.calls === undefined || task.runsMax === 0 || signal?.aborted === true) return shrunk;
+  const explained = await inWorker(
+    { ...task, pinned: smallest.run, found: result.findings[0]! },
+    acquire,
+    signal,
+  );
+  return explained === null ? shrunk : { ...shrunk, explained };
+}
+
+async function inWorker(
+  { ref, pinned, found, runsMax, watchdogMs, onKnown }: ExplainTask & FoundRun,
   acquire: AcquireWorker,
   signal?: AbortSignal,
 ): Promise<Explained | null> {
-  if (runsMax === 0 || signal?.aborted === true) return null;
   const worker = acquire();
   const stop = (): void => void worker.stop();
   let known: Explained | null = null;

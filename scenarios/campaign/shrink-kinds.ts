@@ -1,6 +1,7 @@
 /**
  * Shrinks the violations that a campaign tells: for each kind, the one of the lowest seed. They share a limit
  * of processor time. A violation for which no smaller run is found in its share is told as it was found.
+ * Experiments on runs of programs follow when all are shrunk, with a budget of their own.
  */
 import type { Repro } from '../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
@@ -9,10 +10,12 @@ import type { Search } from '../../reports/terminal/smaller-run.ts';
 import { isWhole } from '../../reports/words/shrunk-words.ts';
 import { InputError } from '../input/input-error.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
+import type { ShrunkRun } from '../replay/shrunk-repro.ts';
 import { shrunkRepro, shrunkViolation } from '../replay/shrunk-repro.ts';
 import { standardEventsMax } from '../shrink/limits.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
 import { loadingFactor, orLost, unexpected } from './campaign.ts';
+import { explainShrunk } from './explain-violation.ts';
 import { shrinkViolation } from './shrink-violation.ts';
 import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
 
@@ -67,28 +70,47 @@ export async function shrinkKinds(
     const { user, system } = process.cpuUsage(began);
     return options.cpuMs - (user + system) / 1_000;
   };
-  let next = 0;
+  const smallest = new Map<Task, ShrunkRun>();
   let ended = 0;
-  const work = async (): Promise<void> => {
-    while (next < tasks.length && !signal.aborted && cpuLeftMs() > 0) {
-      const task = tasks[next]!;
-      next += 1;
-      const cpuMs = cpuLeftMs() / (tasks.length - ended);
-      searches.set(task.kind, await shrinkKind(task, { ...options, cpuMs }, acquire, signal));
-      ended += 1;
-    }
-  };
-  await Promise.all(Array.from({ length: lanes }, work));
+  await inLanes(tasks, lanes, async (task) => {
+    if (signal.aborted || cpuLeftMs() <= 0) return;
+    const cpuMs = cpuLeftMs() / (tasks.length - ended);
+    const { search, shrunk } = await shrinkKind(task, { ...options, cpuMs }, acquire, signal);
+    searches.set(task.kind, search);
+    if (shrunk !== undefined) smallest.set(task, shrunk);
+    ended += 1;
+  });
+  await inLanes([...smallest], lanes, async ([task, shrunk]) => {
+    const { refs, experiments: runsMax, watchdogMs, onKnown } = options;
+    const ref = refs.get(task.scenario.about.name)!;
+    const asked = { ref, runsMax, watchdogMs, onKnown: (known: Explained) => onKnown?.(task.kind, known) };
+    const explained = await explainShrunk(shrunk, asked, acquire, signal);
+    if (explained !== shrunk) addSmallest(task, explained, options);
+  });
   const untried: Search = { ended: signal.aborted ? 'interrupted' : 'time', runs: 0 };
   return new Map(tasks.map(({ kind }) => [kind, searches.get(kind) ?? untried]));
 }
 
+async function inLanes<T>(
+  items: readonly T[],
+  lanes: number,
+  work: (item: T) => Promise<void>,
+): Promise<void> {
+  const queue = [...items];
+  const lane = async (): Promise<void> => {
+    while (queue.length > 0) await work(queue.shift()!);
+  };
+  await Promise.all(Array.from({ length: lanes }, lane));
+}
+
 async function shrinkKind(
-  { scenario, kind }: Task,
-  { refs, watchdogMs, cpuMs, onSmaller, experiments, onKnown, keep }: ShrinkKindsOptions,
+  task: Task,
+  options: ShrinkKindsOptions,
   acquire: AcquireWorker,
   signal: AbortSignal,
-): Promise<Search> {
+): Promise<{ readonly search: Search; readonly shrunk?: ShrunkRun }> {
+  const { scenario, kind } = task;
+  const { refs, watchdogMs, cpuMs, onSmaller } = options;
   const { told } = kind;
   const ref = refs.get(scenario.about.name)!;
   const planner = acquire();
@@ -96,7 +118,7 @@ async function shrinkKind(
     planner.ask({ type: 'plan', ref, seed: told.seed }, watchdogMs * loadingFactor),
   );
   // The violation is still told, as it was found.
-  if (planned instanceof WorkerLost) return { ended: 'lost' };
+  if (planned instanceof WorkerLost) return { search: { ended: 'lost' } };
   planner.release();
   if (planned.type !== 'planned') throw unexpected(planned);
   const outcome = await shrinkViolation(
@@ -110,29 +132,26 @@ async function shrinkKind(
       calls: told.calls,
       watchdogMs,
       onSmaller: (smaller) => onSmaller(kind, smaller),
-      experiments,
-      onKnown: (known) => onKnown?.(kind, known),
     },
     acquire,
     signal,
   );
-  if (outcome.answer === 'none') return { ended: outcome.reason };
-  if (outcome.answer !== 'shrunk') return { ended: 'not-shown' };
+  if (outcome.answer === 'none') return { search: { ended: outcome.reason } };
+  if (outcome.answer !== 'shrunk') return { search: { ended: 'not-shown' } };
   const { stopped, limit, runs } = outcome;
   const search: Search = stopped === undefined ? { ended: limit ?? 'complete', runs } : { ended: stopped };
   // A limit was reached before a smaller run was found.
-  if (isWhole(outcome.smallest) && !outcome.isSmallest && outcome.explained === undefined) {
+  if (isWhole(outcome.smallest) && !outcome.isSmallest)
     kind.told = { ...told, isolation: outcome.result.isolation };
-    return search;
-  }
+  else addSmallest(task, outcome, options);
+  return { search, shrunk: outcome };
+}
+
+function addSmallest({ scenario, kind }: Task, shrunk: ShrunkRun, { refs, keep }: ShrinkKindsOptions): void {
+  const { told } = kind;
   const found = { seed: told.seed, repro: told.repro };
-  kind.smallest = shrunkViolation(
-    told,
-    outcome,
-    found,
-    keptAt(() => keep(shrunkRepro(ref, outcome, found), told.seed)),
-  );
-  return search;
+  const path = keptAt(() => keep(shrunkRepro(refs.get(scenario.about.name)!, shrunk, found), told.seed));
+  kind.smallest = shrunkViolation(told, shrunk, found, path);
 }
 
 /** Null if the file cannot be written: the violation is told all the same. */

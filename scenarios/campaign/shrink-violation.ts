@@ -2,12 +2,10 @@
  * Shrinks a failing run in a worker, with limits of time. The smallest run so far is kept whole, whatever
  * happens to the worker.
  */
-import type { Explained } from '../../reports/story/explanation.ts';
 import type { StoryCalls } from '../../reports/story/programs/calls-of-story.ts';
 import type { SeedCount } from '../shrink/other-seeds.ts';
 import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
 import { loadingFactor, orLost, unexpected } from './campaign.ts';
-import { explainViolation } from './explain-violation.ts';
 import { askOtherSeeds } from './other-seeds.ts';
 import type { FoundRun } from './worker-messages.ts';
 import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
@@ -25,9 +23,6 @@ interface ShrinkTask extends FoundRun {
   readonly calls?: StoryCalls | undefined;
   readonly watchdogMs: number;
   readonly onSmaller?: (smaller: SmallerRun) => void;
-  /** The most runs of the experiments on the smallest run. Undefined: a number that suits its size. */
-  readonly experiments?: number | undefined;
-  readonly onKnown?: ((known: Explained) => void) | undefined;
 }
 
 /** Why a search ended without an answer of its worker. */
@@ -38,32 +33,13 @@ type Stopped = 'time' | 'interrupted' | 'lost';
  * had tried is then not known.
  */
 export type ShrinkOutcome =
-  | (ShrinkAnswer & {
-      readonly otherSeeds?: SeedCount;
-      readonly stopped?: Stopped;
-      readonly explained?: Explained;
-    })
+  | (ShrinkAnswer & { readonly otherSeeds?: SeedCount; readonly stopped?: Stopped })
   | { readonly answer: 'none'; readonly reason: Stopped; readonly lost?: WorkerLost };
 
 /**
- * The smallest run of programs is then explained by experiments.
  * @throws InputError if the scenario cannot run the plan; Error if a run failed outside the simulated world
  */
 export async function shrinkViolation(
-  task: ShrinkTask,
-  acquire: AcquireWorker,
-  signal?: AbortSignal,
-): Promise<ShrinkOutcome> {
-  const outcome = await smallestOf(task, acquire, signal);
-  if (outcome.answer !== 'shrunk' || outcome.result.calls === undefined || outcome.stopped === 'time')
-    return outcome;
-  const { ref, experiments: runsMax, watchdogMs, onKnown } = task;
-  const run = { ref, pinned: outcome.smallest.run, found: outcome.result.findings[0]! };
-  const explained = await explainViolation({ ...run, runsMax, watchdogMs, onKnown }, acquire, signal);
-  return explained === null ? outcome : { ...outcome, explained };
-}
-
-async function smallestOf(
   task: ShrinkTask,
   acquire: AcquireWorker,
   signal?: AbortSignal,

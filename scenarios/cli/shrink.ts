@@ -3,10 +3,12 @@ import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Repro } from '../../reports/result/repro.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
+import type { Explained } from '../../reports/story/explanation.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { columns, duration, wrap } from '../../reports/words/figures.ts';
 import { shareOf } from '../../reports/words/shrunk-words.ts';
 import { plainJson } from '../../reports/words/visible-text.ts';
+import { explainShrunk } from '../campaign/explain-violation.ts';
 import { shrinkViolation, type ShrinkOutcome } from '../campaign/shrink-violation.ts';
 import { acquireWorker, type WorkerLost } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
@@ -45,6 +47,7 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
   checkWritable(out);
   const ref = await checkedRef(repro, { what, scenario }, watchdogMs);
   const stop = stopOnSignal();
+  const beganMs = performance.now();
   const outcome = await shrinkViolation(
     {
       ref,
@@ -55,8 +58,6 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
       watchdogMs,
       eventsMax: thoroughEventsMax,
       onSmaller: (smaller) => outlet.redraw(`  ▸ ${shareOf(smaller)}`),
-      experiments,
-      onKnown: ({ explanation }) => outlet.redraw(`  ▸ experiment ${explanation.runs + 1}`),
     },
     acquireWorker,
     stop,
@@ -66,7 +67,22 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
     const code = printNotShrunk(outcome, repro, what, watchdogMs, outlet);
     return stop.aborted ? exitCodes.interrupted : code;
   }
-  printShrunk(outcome, repro, ref, what, out, watchdogMs, outlet);
+  const onKnown = ({ explanation }: Explained): void =>
+    outlet.redraw(`  ▸ experiment ${explanation.runs + 1}`);
+  // A limit of wall time is meant for the whole command.
+  const leftMs = timeMs === undefined ? null : Math.ceil(timeMs - (performance.now() - beganMs));
+  const end =
+    leftMs === null
+      ? stop
+      : AbortSignal.any([stop, leftMs > 0 ? AbortSignal.timeout(leftMs) : AbortSignal.abort()]);
+  const explained = await explainShrunk(
+    outcome,
+    { ref, runsMax: experiments, watchdogMs, onKnown },
+    acquireWorker,
+    end,
+  );
+  outlet.redraw('');
+  printShrunk(explained, repro, ref, what, out, watchdogMs, outlet);
   if (test !== null && !stop.aborted) {
     const written = await emitTest(test, ref, outcome, watchdogMs);
     outlet.say(['', ...wrap(written, columns)]);
