@@ -55,6 +55,9 @@ export function guessOrigin(writer: Writer, usesPromises: boolean): Origin & { r
   const open = [...openPromises(guest)].filter(
     ({ number, maker }) => number <= writer.promises && packages.includes(maker!.owner),
   );
+  // A driver asks for itself in its handshake.
+  const ofDriver = place === '' ? open.find((one) => one.place === '') : undefined;
+  if (ofDriver !== undefined) return { cause: ofDriver.cause, place, within, promise: ofDriver };
   const own = open.filter((one) => one.cause === cause && (place === '' || one.place === place));
   const likely = own.length > 0 || !usesPromises ? own : open;
   const [first] = likely;

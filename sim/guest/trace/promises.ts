@@ -3,6 +3,7 @@
  * or a queue, and the handler that got an error.
  */
 import { promiseHooks } from 'node:v8';
+import { drainsDone } from '../engine/drain.ts';
 import { reasonOf } from '../engine/stack-sites.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
@@ -11,7 +12,8 @@ import { currentStack, placeIn } from './lines.ts';
 import type { Made } from './made.ts';
 import { openPromises } from './made.ts';
 import { enterQueuedTask } from './queued-tasks.ts';
-import { bootOf, hasLines, toldCause } from './tracing.ts';
+import type { Work } from './tracing.ts';
+import { bootOf, contexts, hasLines, toldCause } from './tracing.ts';
 
 const made = new WeakMap<Promise<unknown>, Made>();
 const ways: { readonly [builtin: string]: Made['by'] } = {
@@ -25,7 +27,6 @@ let count = 0;
 /** The promise whose handler runs, and the error that this one got. */
 let running: Made | undefined;
 let reason: unknown;
-let collected: Made[] | null = null;
 let stop: (() => void) | null = null;
 
 export function watchPromises(): void {
@@ -34,7 +35,7 @@ export function watchPromises(): void {
 
 export function stopWatchingPromises(): void {
   stop?.();
-  [stop, running, reason, collected] = [null, undefined, undefined, null];
+  [stop, running, reason] = [null, undefined, undefined];
 }
 
 /** A promise with a greater number was made later. */
@@ -47,16 +48,19 @@ export function inheritedPlace(guest: Guest): string {
   return running?.guest === guest ? running.place : '';
 }
 
-/** The promises of packages that they settle during `work`, without a line of the program on the stack. */
-export function settledDuring(work: () => void): readonly Made[] {
-  const [outer, first] = [collected, count];
-  const found: Made[] = (collected = []);
-  try {
-    work();
-  } finally {
-    collected = outer;
-  }
-  return found.filter(({ number }) => number <= first);
+/**
+ * For the context in which a chunk is read, also in a later tick of this callback.
+ * @param listener gets the older promises that packages have settled so far, without a line of the program
+ */
+export function collectSettled(listener: (settled: readonly Made[]) => void): NonNullable<Work['onSettled']> {
+  const [drains, last] = [drainsDone(), count];
+  const found: Made[] = [];
+  return (one) => {
+    if (drainsDone() !== drains || one.number > last || running !== undefined) return;
+    if (placeIn(currentStack(one.guest, settled).frames) !== '') return;
+    found.push(one);
+    listener(found);
+  };
 }
 
 function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): void {
@@ -97,7 +101,7 @@ function settled(promise: Promise<unknown>): void {
   one.settled = promise;
   if (!isOfPackage(one)) return;
   openPromises(one.guest).delete(one);
-  if (collected !== null && placeIn(currentStack(one.guest, settled).frames) === '') collected.push(one);
+  contexts.getStore()?.onSettled?.(one);
 }
 
 function before(promise: Promise<unknown>): void {

@@ -8,6 +8,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Observation } from '../../../core/ports.ts';
 import type { Guest } from '../program/guest.ts';
 import { currentStack, placeIn } from './lines.ts';
+import type { Made } from './made.ts';
 
 export interface Work {
   /**
@@ -21,6 +22,8 @@ export interface Work {
   readonly place?: string;
   /** The callback reads an answer. A package may go on there with the work of another request. */
   readonly isShared?: boolean;
+  /** Told of each promise that a package settles for that answer. */
+  readonly onSettled?: (promise: Made) => void;
 }
 export const contexts = new AsyncLocalStorage<Work>();
 
@@ -90,7 +93,10 @@ export function sends<T>(guest: Guest, work: () => T): T {
 /** As `sends`, for a piece of an HTTP body. */
 export function sendsMore<T>(guest: Guest, work: () => T): T {
   const store = contexts.getStore();
-  return contexts.run({ ...store, request: store?.request, place: placeIn(currentStack(guest).frames) }, work);
+  return contexts.run(
+    { ...store, request: store?.request, place: placeIn(currentStack(guest).frames) },
+    work,
+  );
 }
 
 /** A number for a request, or for something else that a program does. No other one in the run has it. */

@@ -8,11 +8,13 @@ import { perBoot } from '../program/per-boot.ts';
 import type { Coming, Conversation, Flow, Mark } from './conversation.ts';
 import { conversationNamed } from './conversation.ts';
 import { errorText } from './errors.ts';
+import type { Made } from './made.ts';
 import { openPromises } from './made.ts';
 import type { Writer } from './origins.ts';
 import { currentWriter, guessOrigin, plainOrigin, promisesOfAnswers } from './origins.ts';
-import { settledDuring } from './promises.ts';
+import { collectSettled } from './promises.ts';
 import { currentTimerMs } from './timers.ts';
+import type { Work } from './tracing.ts';
 import {
   bootOf,
   contexts,
@@ -231,12 +233,21 @@ export class Trail {
     if (isBuiltIn(this.#guest)) return give();
     const answers = arrived.flatMap((one) => one.answers ?? []);
     const work = this.#workFor(arrived.length > 0 ? arrived : this.#begun(isRaw));
-    if (answers.length === 0) return contexts.run(work, give);
-    const settled = settledDuring(() => contexts.run(work, give));
-    promisesOfAnswers(settled, answers.length).forEach(({ cause, place }, i) => {
-      conversation.usesPromises = true;
-      note(this.#guest, { kind: 'requestTraced', request: answers[i]!, cause, place, within: '' });
-    });
+    contexts.run(answers.length === 0 ? work : { ...work, onSettled: this.#tracesAskers(answers) }, give);
+  }
+
+  /** The promise that an answer settles was made for the one who asked. */
+  #tracesAskers(answers: readonly string[]): NonNullable<Work['onSettled']> {
+    const noted: Made[] = [];
+    return collectSettled((settled) =>
+      promisesOfAnswers(settled, answers.length).forEach((promise, i) => {
+        if (noted[i] === promise) return;
+        noted[i] = promise;
+        this.conversation!.usesPromises = true;
+        const { cause, place } = promise;
+        note(this.#guest, { kind: 'requestTraced', request: answers[i]!, cause, place, within: '' });
+      }),
+    );
   }
 
   /** The message of which the reader has got only a part. */
@@ -248,7 +259,7 @@ export class Trail {
   }
 
   /** The reader goes on with the work of the writer. A chunk with the work of several belongs to none. */
-  #workFor(arrived: readonly Coming[]): Parameters<typeof contexts.run>[0] {
+  #workFor(arrived: readonly Coming[]): Work {
     const store = contexts.getStore();
     const request = store?.request;
     const [first] = arrived;

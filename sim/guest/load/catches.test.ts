@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { CAUGHT, withReportedCatches } from './catches.ts';
+
+function reportsOf(text: string) {
+  const reports: unknown[] = [];
+  const emitter = { on: (_: string, listener: (error: string) => void) => listener('heard') };
+  new Function(CAUGHT, 'emitter', withReportedCatches(text))(
+    (error: unknown) => void reports.push(error),
+    emitter,
+  );
+  return reports;
+}
+
+test.each([
+  ['try { throw 1; } catch (e) {}', [1]],
+  ['try { throw 1; }\ncatch\n{}', [1]],
+  ['const quote = /"/; try { throw 1; } catch {} "";', [1]],
+  ["emitter.on('error', () => 0);", ['heard']],
+  ["emitter.on('error', async e => {});", ['heard']],
+  ['emitter.on("error", function named(e, more,) {});', ['heard']],
+])('%s reports its error', (text, reports) => {
+  expect(reportsOf(text)).toEqual(reports);
+  expect(withReportedCatches(text).split('\n')).toHaveLength(text.split('\n').length);
+});
+
+test.each([`'} catch {'`, '`\n} catch (e) {`', '// } catch {', '/* } catch { */', "x.on('error', handler)"])(
+  '%s stays as it is',
+  (text) => expect(withReportedCatches(text)).toBe(text),
+);
