@@ -142,9 +142,23 @@ class Reader {
     const { steps, messages } = this.#record;
     const server = steps.host[step]!;
     const request: Found = {
-      ...{ id, cause, asker: from, server, place, protocol, text, values, order: this.#found.size, observed },
+      id,
+      cause,
+      asker: from,
+      server,
+      place,
+      protocol,
+      text,
+      values,
+      order: this.#found.size,
+      observed,
       sent: messages.step[this.#exchange.lastRequest(from, server, step)] ?? -1,
-      ...{ taken: step, answered: -1, heard: -1, answer: null, used: [], rows: [] },
+      taken: step,
+      answered: -1,
+      heard: -1,
+      answer: null,
+      used: [],
+      rows: [],
     };
     this.#found.set(id, request);
     if (o.isPreparation === true) this.#preparations.add(id);

@@ -55,8 +55,11 @@ test('HTTP is whole, streams are traffic, and connections say why they ended', a
       await fetch('http://api:81/').catch(() => {});`,
   });
   expect(requestsOf(record).find(({ text }) => text.startsWith('PUT'))).toMatchObject({
-    ...{ text: 'PUT /late {"n":1}', headers: 'x-tenant: acme', place: 'user.mjs:2' },
-    ...{ answer: '201 Created made', answerHeaders: 'location: /7' },
+    text: 'PUT /late {"n":1}',
+    headers: 'x-tenant: acme',
+    place: 'user.mjs:2',
+    answer: '201 Created made',
+    answerHeaders: 'location: /7',
   });
   expect(shown(trafficEntries(record))).toEqual([
     'got from api in the answer to GET /feed: two (api.mjs:6)',

@@ -1,6 +1,6 @@
 /** In told runs, notes each handler that an error reaches. */
 import { isNativeError, isProxy } from 'node:util/types';
-import type { ObservationOf } from '../../../core/observe.ts';
+import type { Note } from './notes.ts';
 import { stackOf } from '../engine/stack-sites.ts';
 import { realStack } from '../errors/stack.ts';
 import { currentGuest } from '../program/current.ts';
@@ -10,7 +10,7 @@ import type { Frame } from './lines.ts';
 import { currentStack, frameAt, placeIn, stackFrom, withinIn } from './lines.ts';
 import { hasLines, note, toldCause } from './tracing.ts';
 
-type Seen = ObservationOf<'errorSeen'>;
+type Seen = Note<'errorSeen'>;
 
 const TEXT_MAX = 300;
 

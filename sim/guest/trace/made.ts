@@ -1,5 +1,5 @@
 /** What a told run knows of a promise. */
-import type { Origin } from '../../../core/observe.ts';
+import type { Origin } from './notes.ts';
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import type { Frame } from './lines.ts';
@@ -18,7 +18,7 @@ export interface Made extends Readonly<Omit<Origin, 'within'>> {
   settled: Promise<unknown> | null;
 }
 
-/** The promises that packages have given out, and that have neither settled nor been matched with a request. */
+/** The promises of packages that have neither settled nor been matched with a request. */
 export const openPromises = perBoot(() => new Set<Made>());
 
 /** The packages that have written to a socket. */

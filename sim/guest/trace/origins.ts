@@ -3,7 +3,7 @@
  * another request: a pool writes for the next one in its queue when it gets a connection back. The promises
  * that packages have given out know better.
  */
-import type { Origin } from '../../../core/observe.ts';
+import type { Origin } from './notes.ts';
 import type { Guest } from '../program/guest.ts';
 import { currentStack, placeIn, withinIn } from './lines.ts';
 import type { Made } from './made.ts';

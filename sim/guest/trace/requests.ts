@@ -1,5 +1,5 @@
 /** In a recorded run, notes the requests that servers take. */
-import type { ObservationOf } from '../../../core/observe.ts';
+import type { Note } from './notes.ts';
 import { formatBytes } from '../../wire/format.ts';
 import type { Guest } from '../program/guest.ts';
 import type { Mark } from './conversation.ts';
@@ -9,7 +9,7 @@ import type { Trail } from './trail.ts';
 import { trailOf } from './trail.ts';
 
 /** The content of a request. */
-export type Asked = Omit<ObservationOf<'requestTaken'>, 'kind' | 'request' | 'cause' | 'from' | 'place'>;
+export type Asked = Omit<Note<'requestTaken'>, 'kind' | 'request' | 'cause' | 'from' | 'place'>;
 
 /** Reports compare whole requests, and show them. */
 const REQUEST_MAX = 2_000;

@@ -1,4 +1,4 @@
-/** A timer's callback does work of its own, unless it belongs to a request. Told runs note where it was set. */
+/** A timer's callback does work of its own, unless it belongs to a request. Told runs note its line. */
 import type { Guest } from '../program/guest.ts';
 import { currentStack, placeIn, withinIn } from './lines.ts';
 import { contexts, hasLines, note, numberOf, toldCause } from './tracing.ts';

@@ -1,5 +1,5 @@
 /** Follows one socket in a recorded run: for whom it writes, what it reads, and how its connection ends. */
-import type { ObservationOf, Origin } from '../../../core/observe.ts';
+import type { Note, Origin } from './notes.ts';
 import type { Address } from '../../streams/connection.ts';
 import { formatChunk } from '../../wire/format.ts';
 import type { Part } from '../../wire/part.ts';
@@ -26,7 +26,7 @@ import {
   noteAnswer,
 } from './tracing.ts';
 
-type Change = ObservationOf<'connectionChanged'>['change'];
+type Change = Note<'connectionChanged'>['change'];
 
 /** The part of a simulated socket that is followed. */
 interface Followed {

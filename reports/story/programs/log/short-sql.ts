@@ -6,7 +6,7 @@ const TOKEN = /'(?:[^']|'')*'|--[^\n]*|\/\*.*?\*\/|"[^"]*"|[\w$]+|\s+|./gs;
 /** A list ends at one of these words. */
 const afterList = /^(from|where|returning|union|intersect|except|order|group|limit|for|on|;)$/i;
 const STRING_MAX = 24;
-/** Statements without lists, such as the definition of a table, are cut at this many times the wanted length. */
+/** A statement without a condition, such as CREATE TABLE, is cut at this many times the wanted length. */
 const HARD_LIMIT = 4;
 
 type Tokens = readonly string[];

@@ -1,4 +1,4 @@
-/** Requests and other texts in one short line. What tells them apart stays: tables, conditions, short values. */
+/** Requests and texts in one short line. What tells them apart stays: tables, conditions, short values. */
 import { type Request, wholeText } from '../../../../properties/run/requests.ts';
 import { oneLine } from '../../../words/observation-words.ts';
 import { shortSql } from './short-sql.ts';
