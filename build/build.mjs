@@ -108,14 +108,14 @@ const bundle = (files, options) =>
 
 /**
  * Lets CommonJS load an entry. Node can do that by itself, but Jest replaces `require` by one that loads no
- * ES modules, so there it needs Node's own. Each test file of Jest has its own `expect`, which knows the
- * test.
+ * ES modules, so there it needs Node's own. Each test file of Jest has its own global object, which knows
+ * the test.
  */
 const loadEntry = (name) => `'use strict';
 let load = require;
 if (process.env.JEST_WORKER_ID !== undefined) {
   const node = require('node:vm').runInThisContext('({ global: globalThis, module: process.getBuiltinModule("node:module") })');
-  node.global[Symbol.for('stormglass.expect')] = () => globalThis.expect;
+  node.global[Symbol.for('stormglass.global')] = globalThis;
   load = node.module.createRequire(__filename);
 }
 module.exports = load('./${name}.js');

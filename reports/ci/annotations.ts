@@ -1,11 +1,11 @@
 /**
- * A campaign as workflow commands of GitHub: lines that its runner turns into annotations, at the check that
- * failed, otherwise at the line where the scenario is defined, where that is known
+ * A campaign as workflow commands of GitHub: lines that its runner turns into annotations, at the line of the
+ * deciding step, or else at the check that failed, or else where the scenario is defined
  * (https://docs.github.com/actions/reference/workflow-commands-for-github-actions).
  */
 import { counted, exact } from '../words/figures.ts';
-import { rerunCommand } from '../words/commands.ts';
-import { decidingStep, placeOfCheck, type InRepository } from './for-checkout.ts';
+import { headingOf, isFailedAssertion } from '../words/heading.ts';
+import { commandsForCheckout, decidingStep, placeOfViolation, type InRepository } from './for-checkout.ts';
 import { shrunkSentence } from '../words/shrunk-words.ts';
 import { cellsOf, coverageOf } from '../result/matrix.ts';
 import { shownRun, type CampaignTally, type ScenarioTally, type Trouble } from '../result/tally.ts';
@@ -76,20 +76,24 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
     if (cell.state === 'violated') {
       const { told, seeds } = cell.kind;
       const shown = shownRun(cell.kind);
-      const { shrunkFrom } = shown;
+      const { finding, explanation, shrunkFrom } = shown;
+      const what = isFailedAssertion(finding)
+        ? `${headingOf(finding)} —`
+        : `${name(cell.property)} violated in`;
       const step = decidingStep(shown);
       const seen = `Seen in ${exact(seeds.length)} of ${counted(tally.seeds, 'seed')}.`;
       add(
         'error',
-        `${name(cell.property)} violated in ${own}, seed ${exact(told.seed)}`,
+        `${what} ${own}, seed ${exact(told.seed)}`,
         [
-          cut(shown.finding.message, maxMessage),
+          cut(finding.message, maxMessage),
+          ...(explanation === undefined ? [] : [cut(explanation.condition, maxMessage)]),
           ...(shrunkFrom === undefined ? [] : [shrunkSentence(shrunkFrom)]),
           ...(step === null ? [] : [step]),
           seen,
-          `Run again: ${rerunCommand(shown, eventLimitMs)}`,
+          ...commandsForCheckout(shown, eventLimitMs).map((named) => named.join(': ')),
         ].join('\n'),
-        placeOfCheck(shown.finding) ?? undefined,
+        placeOfViolation(shown) ?? undefined,
       );
     } else if (cell.state === 'undecided' && cell.searches.length > 0) {
       const { seed, message } = cell.searches[0]!;
@@ -116,7 +120,7 @@ function command({ level, place, title, message }: Annotation, inRepository: InR
   const properties = [...where, ['title', oneLine(title, maxTitle * 2)]]
     .map(([key, value]) => `${key}=${escapeProperty(cut(value!, maxMessage))}`)
     .join(',');
-  return `::${level} ${properties}::${escapeData(cut(message, 2 * maxMessage))}`;
+  return `::${level} ${properties}::${escapeData(cut(message, 4 * maxMessage))}`;
 }
 
 /**

@@ -3,7 +3,7 @@
  * the step that decided, and a command that finds the violation again.
  */
 import type { Finding } from '../../properties/finding.ts';
-import { rerunCommand } from '../words/commands.ts';
+import { goOnCommand, rerunCommand } from '../words/commands.ts';
 import { instant, label } from '../words/figures.ts';
 import type { CampaignTally, ExplainedViolation, ViolationKind } from '../result/tally.ts';
 import { storySentence } from '../story/step.ts';
@@ -25,8 +25,15 @@ interface Place {
 /** A frame of a stack: `at read (/home/me/shop.ts:3)`, or `at read (C:/me/shop.ts:3)`. */
 const frame = /^(at (?:.*? \()?)((?:[A-Za-z]:)?\/.+?):(\d+)((?::\d+)?\)?)$/;
 
+/** The line of the deciding step, or else of the failed check; null if neither is known. */
+export function placeOfViolation({ story = [], finding }: ExplainedViolation): Place | null {
+  // A path with a leading slash is outside the project, and only programs know it.
+  const [, file, line] = /^([^/].*):(\d+)$/.exec(whatMatters(story)?.place ?? '') ?? [];
+  return file === undefined ? placeOfCheck(finding) : { file, line: Number(line) };
+}
+
 /** Where the failed check stands in the user's own files; null: no code of theirs threw. */
-export function placeOfCheck({ details = [] }: Finding): Place | null {
+function placeOfCheck({ details = [] }: Finding): Place | null {
   for (const line of details) {
     const [, , file, number] = frame.exec(line) ?? [];
     if (file !== undefined && !file.includes('/node_modules/')) return { file, line: Number(number) };
@@ -40,6 +47,16 @@ export function decidingStep(violation: ExplainedViolation): string | null {
   return step === undefined ? null : `Decided at ${instant(step.at)}: ${storySentence(step, violation)}`;
 }
 
+/** Commands that need no repro file, with their labels. */
+export function commandsForCheckout(
+  violation: ExplainedViolation,
+  eventLimitMs: number | undefined,
+): (readonly [name: string, command: string])[] {
+  const again = ['Run again', rerunCommand(violation, eventLimitMs)] as const;
+  const goOn = goOnCommand({ ...violation, repro: null }, violation.explanation, eventLimitMs);
+  return goOn === null ? [again] : [again, ['Go on', goOn]];
+}
+
 /** The text of the terminal, with the paths and the command of a checkout. */
 export function formatForCheckout(
   kind: ViolationKind,
@@ -47,9 +64,9 @@ export function formatForCheckout(
   { eventLimitMs }: CampaignTally,
   inRepository: InRepository,
 ): string[] {
-  const lines = formatKind(kind, runs, style(false), (violation) => [
-    `${label('Run again:')}${rerunCommand(violation, eventLimitMs)}`,
-  ]);
+  const lines = formatKind(kind, runs, style(false), (violation) =>
+    commandsForCheckout(violation, eventLimitMs).map(([name, command]) => `${label(`${name}:`)}${command}`),
+  );
   return lines.map((line) =>
     line.replace(
       /^( *)(at .*)$/,

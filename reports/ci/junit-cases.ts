@@ -3,6 +3,7 @@
  * reader takes it.
  */
 import { cut } from '../words/visible-text.ts';
+import { withoutMiddle } from './bounded-violation.ts';
 import { element } from './xml.ts';
 
 /** Characters of a message, and of what stands below it: readers keep all of a file in memory. */
@@ -68,7 +69,10 @@ export function testCase(suiteName: string, { name, outcome }: Case): string {
 
 /** The text below a message. */
 export const lines = (all: readonly string[]): string =>
-  `\n${all.map((line) => cut(line, maxMessage)).join('\n')}\n`;
+  `\n${withoutMiddle(
+    all.map((line) => cut(line, maxMessage)),
+    maxBody - 1,
+  ).join('\n')}\n`;
 
 /** The whole file. @param cases of all suites */
 export function junitFile(cases: readonly Case[], wallMs: number, suites: readonly string[]): string {

@@ -76,7 +76,12 @@ function propertyOutcome(
   switch (cell.state) {
     case 'violated': {
       const kind = boundedKind(cell.kind);
-      const { message } = shownRun(kind).finding;
+      const { finding, explanation } = shownRun(kind);
+      // Many readers show only the message.
+      const message =
+        explanation === undefined
+          ? finding.message
+          : `${cut(finding.message, maxMessage / 3).replace(/[^.!?]$/, '$&.')} ${explanation.condition}`;
       const body = lines(formatForCheckout(kind, tally.seeds, campaign, inRepository));
       return { as: 'failure', type: cell.property, message, body };
     }

@@ -3,12 +3,13 @@
  * of violation with its text and its sequence diagram. At most 60 kB: a comment of GitHub takes 65,536
  * characters.
  */
-import { boundedKind } from './bounded-violation.ts';
+import { boundedKind, withoutMiddle } from './bounded-violation.ts';
 import { counted, exact } from '../words/figures.ts';
 import { asItIs, formatForCheckout, type InRepository } from './for-checkout.ts';
 import { codeName, fenced } from './markdown-text.ts';
 import { cellsOf, coverageOf, type Cell } from '../result/matrix.ts';
 import { sequenceDiagram } from './sequence-diagram.ts';
+import { headingOf } from '../words/heading.ts';
 import { style } from '../words/style.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../result/tally.ts';
@@ -23,6 +24,8 @@ const tailBytes = 6_000;
 const maxRows = 50;
 const maxColumns = 10;
 const maxBlock = 6_000;
+/** A story of programs is longer, and has both runs, what waits and the condition after it. */
+const maxBlockOfPrograms = 16_000;
 const maxLine = 400;
 const maxNamed = 10;
 
@@ -69,8 +72,9 @@ export function formatMarkdown(campaign: CampaignTally, inRepository: InReposito
 /** The header holds nothing of unknown origin but the versions of Node. */
 const codeSpan = (text: string): string => `\`${text.replaceAll('`', "'")}\``;
 
-function block(lines: readonly string[]): string {
-  return fenced('text', [cut(lines.map((line) => cut(line, maxLine)).join('\n'), maxBlock)]);
+function block(lines: readonly string[], max = maxBlock): string {
+  const short = lines.map((line) => cut(line, maxLine));
+  return fenced('text', withoutMiddle(short, max));
 }
 
 /** As many violations as fit, lowest seed first, and the names of those that do not. */
@@ -92,11 +96,14 @@ function withinBounds(
 
 function leftOut(left: readonly Section[]): string {
   if (left.length === 0) return '';
-  const names = left
-    .slice(0, maxNamed)
-    .map(({ kind }) => `${codeName(kind.property)} in ${codeName(kind.told.scenario)}`);
+  const names = left.slice(0, maxNamed).map(({ kind }) => nameOf(kind));
   const more = left.length > maxNamed ? `, and ${exact(left.length - maxNamed)} more` : '';
   return `\n\n${counted(left.length, 'further kind')} of violation did not fit into ${exact(maxBytes / 1000)} kB and ${left.length === 1 ? 'is' : 'are'} not shown: ${names.join(', ')}${more}. They are in \`junit.xml\` and \`result.json\`.`;
+}
+
+function nameOf(kind: ViolationKind): string {
+  const { finding } = shownRun(kind);
+  return `${codeName(headingOf({ ...finding, property: kind.property }))} in ${codeName(kind.told.scenario)}`;
 }
 
 function formatViolation(
@@ -106,9 +113,10 @@ function formatViolation(
 ): string {
   const { told } = kind;
   const bounded = boundedKind(kind);
+  const lines = formatForCheckout(bounded, runs, campaign, inRepository).slice(2);
   return [
-    `### ✗ ${codeName(kind.property)} in ${codeName(told.scenario)}, seed ${exact(told.seed)}`,
-    block(formatForCheckout(bounded, runs, campaign, inRepository).slice(2)),
+    `### ✗ ${nameOf(kind)}, seed ${exact(told.seed)}`,
+    block(lines, told.hostNames === undefined ? maxBlock : maxBlockOfPrograms),
     fenced('mermaid', [sequenceDiagram(shownRun(bounded))]),
   ].join('\n\n');
 }

@@ -43,12 +43,18 @@ export function sequenceDiagram(
   reported: Omit<ExplainedViolation, 'story'> & { readonly story?: readonly DiagramStep[] | undefined },
 ): string {
   const { story = [], ...events } = reported;
-  const lines = story.length > 0 ? storyLines(story.slice(-maxMessages), reported) : eventLines(events);
+  const lines = story.length > 0 ? storyLines(lastSteps(story), reported) : eventLines(events);
   for (const length of textLengths) {
     const diagram = draw(lines, reported, length);
     if (diagram.length <= maxCharacters) return diagram;
   }
   throw new Error(`a diagram of ${lines.length} messages is longer than ${maxCharacters} characters`);
+}
+
+/** A long story keeps its deciding step, however early it is. */
+function lastSteps(story: readonly DiagramStep[]): readonly DiagramStep[] {
+  const early = story.slice(0, -maxMessages).filter(({ decides }) => decides === true);
+  return [...early, ...story.slice(early.length - maxMessages)];
 }
 
 function draw(lines: readonly Line[], run: RunHosts, length: number): string {

@@ -11,6 +11,7 @@ import type { BarrierHistory } from '../../properties/run/barrier-history.ts';
 import type { HostSpan } from '../../properties/run/host-states.ts';
 import type { LockHistory } from '../../properties/run/lock-history.ts';
 import type { RoleSpan } from '../../properties/run/roles.ts';
+import type { Explanation } from '../story/explanation.ts';
 import type { Story } from '../story/step.ts';
 
 /** Rises when an older page could not be drawn from newer data, or the other way round. */
@@ -21,9 +22,13 @@ export interface RunPage {
   readonly schema: typeof runPageSchemaVersion;
   readonly about: RunAbout;
   readonly verdict: PageVerdict;
-  /** The two observations that do not fit; null where nothing was violated. */
+  /** The two observations that do not fit; null where nothing was violated, or they say nothing new. */
   readonly pair: ConflictPair | null;
   readonly story: Story;
+  /** Of programs: what runs with one change each have shown. */
+  readonly explanation?: Explanation;
+  /** The command that goes on with these experiments, if their budget ended. */
+  readonly goOn?: string;
   /** What to do about it, if transactions that overlap are the cause. */
   readonly isolation?: string;
   /**
@@ -120,6 +125,8 @@ export interface PageVerdict {
   readonly state: 'violated' | 'undecided' | 'held';
   /** The property that was violated, or is undecided; null where all held. */
   readonly property: string | null;
+  /** Set if a program's assertion failed. The sentence is then its message. */
+  readonly isAssertion?: true;
   /** The rule of that property, in a sentence; null if it is not known. */
   readonly rule: string | null;
   /** The event, in one sentence in the past tense. */
@@ -258,6 +265,8 @@ export interface OperationTable {
  */
 export interface FaultSpan {
   readonly fault: string;
+  /** Of programs: what it did, in plain words with its amount. */
+  readonly label?: string;
   readonly hosts: readonly number[];
   readonly sides: readonly (readonly number[])[] | null;
   /**
@@ -431,4 +440,9 @@ export interface Reseeded {
   /** The step of the story from which on every reseeded run breaks; null where there is none. */
   readonly inevitableStep: number | null;
   readonly inevitableUs: number | null;
+}
+
+/** Whether the run is one of programs. Only they give their hosts names. */
+export function isOfPrograms({ about }: Pick<RunPage, 'about'>): boolean {
+  return about.hostNames !== undefined;
 }

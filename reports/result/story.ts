@@ -19,6 +19,7 @@ const step = z.strictObject({
   place: z.string().exactOptional(),
   within: z.string().exactOptional(),
   strand: z.string().exactOptional(),
+  differs: z.literal(true).exactOptional(),
   skipped: count.exactOptional(),
   message: z.strictObject({ from: count, label: z.string(), seq: count }).exactOptional(),
 });

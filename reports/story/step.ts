@@ -35,6 +35,8 @@ export interface StoryStep {
   readonly within?: string;
   /** A letter for the call or request that it belongs to, if the story has several. */
   readonly strand?: string;
+  /** Beside another run: that run lacks this step, or the condition names it. */
+  readonly differs?: true;
   /** The number of steps right before this one that the story leaves out. */
   readonly skipped?: number;
   /** The message that it received in this step: its sender, its label, and the event that sent it. */

@@ -2,9 +2,10 @@
  * The text of a campaign for the terminal: first the verdict, then the evidence, then the next command. Pure
  * functions from plain data to lines. Times are virtual unless they say "wall".
  */
-import { rollup, sum as sumOf } from 'd3-array';
+import { groups, rollup, sum as sumOf } from 'd3-array';
 import { counted, duration, exact, hanging, label, short, columns, wrap } from '../words/figures.ts';
 import { rerunCommand, seedCommand } from '../words/commands.ts';
+import { isFailedAssertion } from '../words/heading.ts';
 import type { Style } from '../words/style.ts';
 import {
   campaignHash,
@@ -36,25 +37,20 @@ export function formatHeader(campaign: CampaignTally): string {
 const endedOperations = ({ counts }: ScenarioTally): number =>
   counts.operationsOk + counts.operationsFail + counts.operationsInfo;
 
-/** A final check that could not run fails its seed, but does not show that its property is violated. */
 function formatSeedsOf({ property, seeds }: ViolationKind, { violations }: ScenarioTally): string[] {
-  const unchecked = new Set(
-    violations
-      .filter((one) => one.property === property && one.rule === 'could-not-run')
-      .map(({ seed }) => seed),
+  const rules = new Map(
+    violations.filter((one) => one.property === property).map((one) => [one.seed, one.rule]),
   );
-  const line = (did: string, some: readonly number[]): string[] =>
-    some.length === 0 ? [] : [`${property} ${did} in ${counted(some.length, 'seed')}: ${someSeeds(some)}`];
-  return [
-    ...line(
-      'violated',
-      seeds.filter((seed) => !unchecked.has(seed)),
-    ),
-    ...line(
-      'could not run',
-      seeds.filter((seed) => unchecked.has(seed)),
-    ),
-  ];
+  const whatHappened = (seed: number): string => {
+    const rule = rules.get(seed);
+    if (isFailedAssertion({ property, rule })) return 'an assertion failed';
+    // A final check that could not run fails its seed, but does not show that its property is violated.
+    return `${property} ${rule === 'could-not-run' ? 'could not run' : 'violated'}`;
+  };
+  // "violated" comes before "could not run".
+  return groups(seeds, whatHappened)
+    .sort(([a], [b]) => (a < b ? 1 : -1))
+    .map(([what, some]) => `${what} in ${counted(some.length, 'seed')}: ${someSeeds(some)}`);
 }
 
 /** One line a scenario, once it is done: what was run and whether it held. */

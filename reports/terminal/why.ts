@@ -7,10 +7,11 @@ import type { EventData, ExplainedViolation, FaultData, ViolationKind } from '..
 import { shownRun } from '../result/tally.ts';
 import { placesOf, storySentence } from '../story/step.ts';
 import { sidesOf } from '../words/about-words.ts';
-import { replayCommands, shellWord } from '../words/commands.ts';
+import { goOnCommand, replayCommands } from '../words/commands.ts';
 import { eventText } from '../words/event-text.ts';
 import { faultOnHosts } from '../words/fault-words.ts';
 import { columns, counted, exact, hanging, instant, label, wrap } from '../words/figures.ts';
+import { headingOf } from '../words/heading.ts';
 import { shrunkSentence } from '../words/shrunk-words.ts';
 import type { Style } from '../words/style.ts';
 import { formatExplanation } from './explanation.ts';
@@ -59,13 +60,13 @@ function format(
     finding.details === undefined || finding.details.length === 0
       ? finding.evidence.flatMap((e) => hanging(`    ${moment(e.at, e.node, violation)}  `, e.text))
       : finding.details.map((line) => `    ${line}`),
-    sidesOf(finding).flatMap(([name, text]) => hanging(label(name), text)),
+    sidesOf(finding, violation).flatMap(([name, text]) => hanging(label(name), text)),
     ...(explanation === undefined
       ? [[...faults(violation), ...whatLed(violation), ...advice(violation), ...more]]
       : [whatLed(violation), ...formatExplanation(explanation, violation), [...advice(violation), ...more]]),
     next(violation),
   ];
-  const head = `${style.bad('✗')} ${style.strong(finding.property)} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${instant(finding.at)} (event ${exact(finding.seq)})`;
+  const head = `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${instant(finding.at)} (event ${exact(finding.seq)})`;
   return [head, ...sections.filter((lines) => lines.length > 0).flatMap((lines) => ['', ...lines])];
 }
 
@@ -80,11 +81,9 @@ function replayHere(violation: ExplainedViolation): string[] {
   ];
 }
 
-/** Runs are deterministic, so a greater budget repeats the experiments so far, and goes on. */
-function goOn({ explanation, repro }: ExplainedViolation): string[] {
-  if (explanation === undefined || explanation.isComplete || repro === null) return [];
-  const runs = Math.max(200, 4 * explanation.runs);
-  return [`${label('Go on:')}npx stormglass shrink ${shellWord(repro)} --experiments ${runs}`];
+function goOn(violation: ExplainedViolation): string[] {
+  const command = goOnCommand(violation, violation.explanation);
+  return command === null ? [] : [`${label('Go on:')}${command}`];
 }
 
 /**

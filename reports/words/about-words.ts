@@ -1,5 +1,6 @@
 /** Words for the subject of a violation, and for the expected and observed values. */
 import type { About, Finding } from '../../properties/finding.ts';
+import type { RunHosts } from '../../properties/run/hosts.ts';
 import { shortValue } from './observation-words.ts';
 
 /** `term 3, entry 118`; empty where the property does not say it. */
@@ -10,21 +11,26 @@ export function formatAbout(about: About = {}): string {
     .join(', ');
 }
 
+/** Of a program that ended, "expected" and "observed" only repeat the message. */
+export function sidesRepeatMessage(
+  { property }: Finding,
+  { hostNames }: Pick<RunHosts, 'hostNames'>,
+): boolean {
+  return property === 'process-alive' && hostNames !== undefined;
+}
+
 /** Labels with texts: expected, observed, and the subject. Empty if the property does not give them. */
-export function sidesOf({
-  expected,
-  observed,
-  about,
-  wrongAnswer,
-}: Finding): [label: string, text: string][] {
+export function sidesOf(
+  finding: Finding,
+  run: Pick<RunHosts, 'hostNames'> = {},
+): [label: string, text: string][] {
+  const { expected, observed, about, wrongAnswer } = finding;
   // The history in the details shows a wrong answer already.
   if (expected === undefined || observed === undefined || wrongAnswer !== undefined) return [];
   const named = formatAbout(about);
-  return [
-    ['expected', formatSide(expected)],
-    ['observed', formatSide(observed)],
-    ...(named === '' ? [] : [['about', named] as [string, string]]),
-  ];
+  const subject: [string, string][] = named === '' ? [] : [['about', named]];
+  if (sidesRepeatMessage(finding, run)) return subject;
+  return [['expected', formatSide(expected)], ['observed', formatSide(observed)], ...subject];
 }
 
 /** An answer may be the message of an error, which has its own full stop. */

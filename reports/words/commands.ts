@@ -80,6 +80,28 @@ export function rerunCommand(
   return `${seedCommand('run', run.scenario, run.file)} --seed ${seed}${limit}`;
 }
 
+/** Runs the seed of a test again, with more time for shrinking and experiments than the `spentMs` it had. */
+export function longerTestCommand(test: ScenarioTest | null, seed: number, spentMs = 0): string {
+  const seconds = Math.max(300, 4 * Math.ceil(spentMs / 1000));
+  return `STORMGLASS_SHRINK=${seconds}s ${testCommand(test, seed)}`;
+}
+
+/**
+ * Goes on with experiments whose budget ended; null if they are complete, or there were none. Runs are
+ * deterministic, so a greater budget repeats the experiments so far.
+ */
+export function goOnCommand(
+  run: Parameters<typeof rerunCommand>[0],
+  explanation: { readonly isComplete: boolean; readonly runs: number } | undefined,
+  eventLimitMs?: number,
+): string | null {
+  if (explanation === undefined || explanation.isComplete) return null;
+  if (run.test !== undefined) return longerTestCommand(run.test, (run.shrunkFrom ?? run).seed);
+  const command =
+    run.repro === null ? rerunCommand(run, eventLimitMs) : `npx stormglass shrink ${shellWord(run.repro)}`;
+  return `${command} --experiments ${Math.max(200, 4 * explanation.runs)}`;
+}
+
 /** A command on a scenario, still without its seed; of a user's it names the file as well. */
 export function seedCommand(command: 'run' | 'replay', scenario: string, file: string | null): string {
   return `npx stormglass ${command} ${shellWord(scenario)}${file === null ? '' : ` --scenario ${shellWord(file)}`}`;

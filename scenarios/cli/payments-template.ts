@@ -84,9 +84,10 @@ const test = `import { expectHolds } from 'stormglass';
 import { test } from 'vitest';
 import payments from './payments.scenario.js';
 
+// If a seed fails, the rest of these three minutes is there to find out why.
 test('nobody pays twice, whatever the weather', async () => {
   await expectHolds(payments, { seeds: 20 });
-}, 60_000);
+}, 180_000);
 `;
 
 /** @param node the major version of Node that the programs see */

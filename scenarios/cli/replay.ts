@@ -1,6 +1,6 @@
 /** `stormglass replay`: runs one seed again, from a repro file or from a scenario and a seed. */
 import { existsSync } from 'node:fs';
-import { replayCommand } from '../../reports/words/commands.ts';
+import { goOnCommand, replayCommand } from '../../reports/words/commands.ts';
 import { columns, counted, duration, wrap } from '../../reports/words/figures.ts';
 import { replayAnswer, formatReplay } from '../../reports/terminal/replay-answer.ts';
 import { whyIdle } from '../../reports/result/tally.ts';
@@ -47,11 +47,13 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
     };
     const { 'what-if': whatIf } = args;
     const property = what.repro?.violation.property ?? null;
+    const run = { scenario: what.ref.name, seed: what.seed, repro: args.what, file: null };
+    const goOn = goOnCommand(run, what.repro?.explained?.explanation);
     const recorded = {
       ...what,
       history: target !== null,
       ...(targets.length > 0 && { exports: targets.map((one) => one.format) }),
-      ...(page !== null && { page: { property, finding: null, failingSeeds: null, command, whatIf } }),
+      ...(page !== null && { page: { property, finding: null, failingSeeds: null, command, goOn, whatIf } }),
     };
     if (looksInside(args)) return inspectRun(recorded, args, outlet, conclude, keep);
     const replayed = await replayRun(recorded, acquireWorker);

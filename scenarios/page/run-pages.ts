@@ -5,7 +5,7 @@
  * made.
  */
 import { join } from 'node:path';
-import { replayCommand, seedCommand } from '../../reports/words/commands.ts';
+import { goOnCommand, replayCommand, seedCommand } from '../../reports/words/commands.ts';
 import { kindsOf } from '../../reports/page/campaign/campaign-kinds.ts';
 import type { ShownKind } from '../../reports/page/campaign/campaign-page.ts';
 import { embeddedRepro } from '../../reports/page/embedded-repro.ts';
@@ -160,6 +160,7 @@ async function makeAndWrite(
       smallest === null
         ? `${seedCommand('replay', scenario, file)} --seed ${seed}`
         : replayCommand({ scenario, seed, repro: smallest, file }),
+    goOn: goOnCommand({ scenario, seed, repro: smallest, file }, shrunk?.explained?.explanation),
   };
   const isEndless = known?.hash === null;
   const what = { ref, seed: known?.seed ?? seed, repro: known, isEndless, watchdogMs, page };

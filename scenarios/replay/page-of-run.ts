@@ -28,6 +28,8 @@ export interface PageRequest {
    */
   readonly failingSeeds: number | null;
   readonly command: string;
+  /** The command that goes on with the experiments, if their budget ended. */
+  readonly goOn?: string | null;
   /** Also run the seed without each fault, and with other random numbers. */
   readonly whatIf: boolean;
 }
@@ -63,7 +65,8 @@ export function pageOfRun(run: RecordedRun, request: PageRequest): MadePage {
     record,
     finding,
     story,
-    isolation: finding === result.findings[0] ? result.isolation : undefined,
+    ...(finding === result.findings[0] && { isolation: result.isolation, explanation: result.explanation }),
+    goOn: request.goOn,
     rule,
     undecided: finding === null ? (open ?? null) : null,
     judged: { properties: scenario.properties.length, switchedOff: result.switchedOff },

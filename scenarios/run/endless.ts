@@ -7,6 +7,7 @@
 import { url as inspectorUrl } from 'node:inspector';
 import { createContext, Script } from 'node:vm';
 import { abandonEvent } from '../../sim/guest/index.ts';
+import { eachSecondOfAllRuns } from './run-seed.ts';
 import { usedMs } from './thread-time.ts';
 import { whereEndless } from './where-endless.ts';
 
@@ -37,7 +38,7 @@ class Stopped extends Error {
   readonly usedMs: number;
 
   constructor(program: string, used: number, cause: unknown) {
-    super('stopped', { cause });
+    super(`${program} did not give the thread back in time.`, { cause });
     this.program = program;
     this.usedMs = used;
   }
@@ -63,6 +64,19 @@ function stopLate(run: () => void, limitMs: number, clock: () => number): void {
     throw new Stopped(abandonEvent() ?? 'a program', clock() - began, error);
   } finally {
     holder.run = () => {};
+  }
+}
+
+/**
+ * Calls `work`, which makes many runs, such as a search.
+ * @throws Error if a program blocks the thread in one of them
+ */
+export function guardingAllRuns(work: () => void, patienceMs = PATIENCE_MS): void {
+  eachSecondOfAllRuns.guard = (run) => stopLate(run, patienceMs, () => 0);
+  try {
+    work();
+  } finally {
+    eachSecondOfAllRuns.guard = undefined;
   }
 }
 

@@ -23,6 +23,9 @@ import { happenedAtUs, STEPS_PER_SIGN, whatLedTo, type LedTo } from './what-led-
 
 /** Most states that a linearizability search visits: about two seconds. */
 export const STATES_MAX = 8_000_000;
+/** The default of the option `eachSecond`, for runs that report their progress. */
+export const eachSecondOfAllRuns: { guard?: RunOptions['eachSecond'] } = {};
+
 /**
  * Runs one seed of a scenario and judges it.
  * @param seed 1 … 2^53−1; with `options.plan`, the seed of the random streams
@@ -181,7 +184,7 @@ function advance(world: World, lengthUs: number, watchers: Watchers, options: Ru
   if (options.until !== undefined) runUntil(world, options.until, options);
   else if (options.onProgress === undefined && options.eachSecond === undefined) world.run(lengthUs);
   else {
-    const { eachSecond = (run) => run() } = options;
+    const { eachSecond = eachSecondOfAllRuns.guard ?? ((run) => run()) } = options;
     for (let untilUs = 1_000_000; ; untilUs += 1_000_000) {
       eachSecond(() => world.run(Math.min(untilUs, lengthUs)));
       options.onProgress?.(world.nowUs);

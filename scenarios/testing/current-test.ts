@@ -24,7 +24,13 @@ interface Task {
   readonly suite?: Task;
   readonly file?: Task;
   readonly tasks?: readonly Task[];
-  readonly result?: { readonly state?: string };
+  readonly timeout?: number;
+  readonly result?: { readonly state?: string; readonly startTime?: number };
+}
+
+interface JestState {
+  readonly testTimeout?: number;
+  readonly currentlyRunningTest?: { readonly startedAt?: number | null; readonly timeout?: number } | null;
 }
 
 let unreported = 0;
@@ -36,19 +42,15 @@ interface Expect {
 
 /** Returns the calling test. Call it before the first `await`. */
 export function currentTest(): CurrentTest | null {
-  const global = globalThis as unknown as {
-    readonly [key: symbol]: unknown;
-    readonly __vitest_worker__?: { readonly current?: Task };
-  };
+  const global = globalThis as unknown as { readonly [key: symbol]: unknown };
   const vitest = global[Symbol.for('expect-global')] as Expect | undefined;
-  const { testPath, currentTestName } = (vitest ?? expectOfJest())?.getState?.() ?? {};
+  const { testPath, currentTestName } = (vitest ?? globalOfJest().expect)?.getState?.() ?? {};
   if (testPath === undefined || currentTestName === undefined) return null;
   const file = shownPath(testPath);
   if (vitest === undefined) {
     return { test: { file, name: currentTestName, runner: 'jest' }, fullName: currentTestName };
   }
-  const running = runningIn(global.__vitest_worker__?.current?.file);
-  const names = running.map(namesOf);
+  const names = runningTests().map(namesOf);
   if (names.length < 2) {
     // A test that started later may have ended, but the state still names it.
     const all = names[0] ?? currentTestName.split(' > ');
@@ -67,12 +69,33 @@ export function currentTest(): CurrentTest | null {
  * Each test file of Jest has a global object of its own. The CommonJS entries of this package tell which one
  * is in use (`build.mjs`).
  */
-function expectOfJest(): Expect | undefined {
-  const { expect, [Symbol.for('stormglass.expect')]: own } = globalThis as unknown as {
-    readonly expect?: Expect;
-    readonly [key: symbol]: (() => Expect | undefined) | undefined;
-  };
-  return own?.() ?? expect;
+function globalOfJest(): { readonly expect?: Expect; readonly [key: symbol]: unknown } {
+  const global = globalThis as unknown as { readonly [key: symbol]: object | undefined };
+  return (global[Symbol.for('stormglass.global')] ?? global) as ReturnType<typeof globalOfJest>;
+}
+
+/**
+ * When the first of the running tests exceeds its timeout, on the clock of `performance.now()`. Null if the
+ * runner does not tell, or the tests have no timeout.
+ */
+export function testDeadline(): number | null {
+  const ofVitest = runningTests().map(({ result, timeout }) => [result?.startTime, timeout]);
+  const jest = globalOfJest();
+  const key = Object.getOwnPropertySymbols(jest).find(
+    ({ description }) => description === 'JEST_STATE_SYMBOL',
+  );
+  const { currentlyRunningTest: test, testTimeout } = (key === undefined ? {} : jest[key]) as JestState;
+  const ends = [...ofVitest, [test?.startedAt, test?.timeout ?? testTimeout]].flatMap(([start, timeout]) =>
+    start == null || timeout == null || timeout <= 0 ? [] : [start + timeout],
+  );
+  // Tests often replace `Date`.
+  const end = Math.min(...ends) - performance.timeOrigin;
+  return Number.isFinite(end) ? end : null;
+}
+
+function runningTests(): readonly Task[] {
+  const { __vitest_worker__: worker } = globalThis as { __vitest_worker__?: { readonly current?: Task } };
+  return runningIn(worker?.current?.file);
 }
 
 function runningIn(task: Task | undefined): readonly Task[] {

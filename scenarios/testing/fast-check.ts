@@ -118,7 +118,7 @@ export function holds(scenario: Scenario, run: PlannedRun): true {
         `${finding.property}: ${finding.message}`,
         ...finding.evidence.map((e) => `  ${instant(e.at)}  ${hostName(e.node, plan.world)}  ${e.text}`),
         ...(finding.details ?? []).map((line) => `  ${line}`),
-        ...sidesOf(finding).map(([name, text]) => `  ${name}  ${text}`),
+        ...sidesOf(finding, plan.world).map(([name, text]) => `  ${name}  ${text}`),
       ].join('\n'),
     );
   }

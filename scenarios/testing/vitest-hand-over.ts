@@ -8,6 +8,7 @@ import type { ScenarioTest } from '../../reports/words/commands.ts';
 import { toRunDocument } from '../../reports/result/json.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
 import { writeWhole } from '../input/whole-file.ts';
+import type { ShrunkRun } from '../replay/shrunk-repro.ts';
 
 /** Environment variable with the folder. Workers inherit it from the process of the reporter. */
 export const handOverVariable = 'STORMGLASS_HAND_OVER';
@@ -29,7 +30,12 @@ export interface HandOver {
   readonly page: string | null;
   /** Why there is no page, in a sentence. */
   readonly pageProblem: string | null;
+  /** The run of that page, if it is not the seed's own: the smallest one, with its experiments. */
+  readonly shrunk?: ShrunkRun | undefined;
 }
+
+/** What is known of a call only at its end. */
+export type CallEnd = Pick<HandOver, 'failure' | 'hash' | 'page' | 'pageProblem' | 'shrunk'>;
 
 let calls = 0;
 
@@ -53,11 +59,8 @@ export class HandingOver {
   }
 
   /** @throws InputError OUT_NOT_WRITABLE */
-  report(
-    campaign: CampaignTally,
-    rest: Pick<HandOver, 'failure' | 'hash' | 'page' | 'pageProblem'> | null = null,
-  ): void {
-    const { page = null, hash = null, failure = null, pageProblem = null } = rest ?? {};
+  report(campaign: CampaignTally, rest: CallEnd | null = null): void {
+    const { page = null, hash = null, failure = null, pageProblem = null, shrunk } = rest ?? {};
     if (page !== null) writeWhole(this.#folder, `${this.#name}.html`, page);
     const kept = {
       test: this.#test,
@@ -66,6 +69,7 @@ export class HandingOver {
       failure,
       hash,
       pageProblem,
+      shrunk,
       paged: page !== null,
       document: toRunDocument(campaign),
     };

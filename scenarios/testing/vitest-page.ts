@@ -1,6 +1,10 @@
 /** Makes the page of a failed seed in the thread of the test, which has the scenario. */
-import { testCommand, type ScenarioTest } from '../../reports/words/commands.ts';
-import { pageOfRun } from '../replay/page-of-run.ts';
+import type { RunAbout, RunPage } from '../../reports/page/run-page.ts';
+import { shrunkSentence } from '../../reports/words/shrunk-words.ts';
+import { longerTestCommand, testCommand, type ScenarioTest } from '../../reports/words/commands.ts';
+import { pageOfRun, type PageRequest } from '../replay/page-of-run.ts';
+import { shrunkFrom, type ShrunkRun } from '../replay/shrunk-repro.ts';
+import { watching } from '../shrink/try-run.ts';
 import { reportName } from '../page/page-names.ts';
 import { runPageText } from '../page/write-page.ts';
 import { runSeed } from '../run/run-seed.ts';
@@ -11,22 +15,55 @@ import type { Scenario } from '../author/scenario.ts';
  * Runs the seed again with a recorder. The page has no what-if, because some hundred runs would exceed the
  * time limit of a test. It has no repro, because a repro needs a scenario that others can load. If there is
  * one, the reporter makes the page again after the tests (`vitest-replayed.ts`).
+ * @param shrunk the run to show instead of the seed's own
  * @returns the HTML file; null if the seed holds when it runs again
  */
-export function testPage(scenario: Scenario, seed: number, test: ScenarioTest): string | null {
-  const plan = scenario.plan(seed);
+export function testPage(
+  scenario: Scenario,
+  seed: number,
+  test: ScenarioTest,
+  shrunk?: ShrunkRun,
+): string | null {
+  const pinned = shrunk?.smallest.run ?? null;
+  const plan = pinned?.plan ?? scenario.plan(seed);
   const recorder = recorderOf(scenario, plan);
-  const result = runSeed(scenario, seed, { plan, recorder });
+  const judged = shrunk === undefined ? scenario : watching(scenario, shrunk.result.findings[0]!.property);
+  const result = { ...runSeed(judged, plan.world.seed, { ...pinned, plan, recorder }), ...shrunk?.explained };
   const property = result.findings[0]?.property ?? result.undecided[0]?.property;
   if (property === undefined) return null;
-  const record = recorder.record(scenario.name, seed, plan.world);
+  const record = recorder.record(scenario.name, plan.world.seed, plan.world);
   const ref = { from: 'catalogue', name: scenario.name, file: '', exportName: 'default' } as const;
   const { page } = pageOfRun(
-    { scenario, ref, seed, pinned: null, plan, result, record, onProgress: () => {} },
-    { property, whatIf: false, finding: null, failingSeeds: null, command: testCommand(test, seed) },
+    { scenario, ref, seed: plan.world.seed, pinned, plan, result, record, onProgress: () => {} },
+    requestOfTest(test, seed, property, shrunk),
   );
-  const about = { ...page.about, vitestTest: testText(scenario.name, seed, test) };
+  const about = { ...aboutTest(page, seed, shrunk), vitestTest: testText(scenario.name, seed, test) };
   return runPageText({ ...page, about, whatIfLeftOut }, { repro: null, campaign: `../${reportName}` });
+}
+
+/** It asks for no what-if. */
+export function requestOfTest(
+  test: ScenarioTest,
+  seed: number,
+  property: string,
+  shrunk: ShrunkRun | undefined,
+): PageRequest {
+  const goOn = shrunk?.explained?.explanation.isComplete === false ? longerTestCommand(test, seed) : null;
+  return {
+    property,
+    whatIf: false,
+    finding: null,
+    failingSeeds: null,
+    command: testCommand(test, seed),
+    goOn,
+  };
+}
+
+/** A shrunk run may have another seed, which draws another plan. Its page names the seed of the test. */
+export function aboutTest({ about }: RunPage, seed: number, shrunk: ShrunkRun | undefined): RunAbout {
+  if (shrunk === undefined) return about;
+  const sentence = shrunkSentence(shrunkFrom(shrunk, { seed, repro: null }));
+  return { ...about, seed, shrunk: { sentence, command: about.command } };
 }
 
 /** Why the page has no what-if. */

@@ -6,7 +6,6 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
-import { testCommand } from '../../reports/words/commands.ts';
 import { embeddedRepro } from '../../reports/page/embedded-repro.ts';
 import type { Finding } from '../../properties/finding.ts';
 import { importedFiles } from '../project/build-identity.ts';
@@ -17,6 +16,9 @@ import { withWhatIf } from '../campaign/what-if-runs.ts';
 import { runPageText } from '../page/write-page.ts';
 import { replayRun } from '../campaign/replay-run.ts';
 import { makeRepro } from '../replay/repro-file.ts';
+import { shrunkRepro } from '../replay/shrunk-repro.ts';
+import { vitestText } from '../replay/vitest-text.ts';
+import { aboutTest, requestOfTest } from './vitest-page.ts';
 import { pagesMax } from './vitest-campaign.ts';
 import type { HandOver } from './vitest-hand-over.ts';
 import type { ScenarioRef, Source } from '../project/scenario-ref.ts';
@@ -80,20 +82,28 @@ function sourcesOf(testFile: string, name: string): readonly Source[] {
 /** Null if that scenario runs differently: a test may modify what it imports. */
 async function pageFrom(
   ref: ScenarioRef,
-  { test, hash }: HandOver,
-  { seed, finding: was }: { readonly seed: number; readonly finding: Finding },
+  { test, hash, shrunk }: HandOver,
+  { seed, finding: found }: { readonly seed: number; readonly finding: Finding },
   whatIf: boolean,
 ): Promise<string | null> {
   const watchdogMs = defaultWatchdogMs;
-  const { property } = was;
-  const request = { property, whatIf, finding: null, failingSeeds: null, command: testCommand(test, seed) };
-  const replayed = await replayRun({ ref, seed, repro: null, watchdogMs, page: request }, acquireWorker);
-  const { result, drawn, ended, page } = replayed;
+  const was = shrunk?.result.findings[0] ?? found;
+  const known = shrunk === undefined ? null : shrunkRepro(ref, shrunk, { seed, repro: null });
+  const request = { ...requestOfTest(test, seed, was.property, shrunk), whatIf };
+  const run = { ref, seed: known?.seed ?? seed, repro: known, watchdogMs, page: request };
+  const replayed = await replayRun(run, acquireWorker);
+  const { result, drawn, ended, page: made } = replayed;
   const finding = result.findings.find(
-    (one) => one.property === property && one.message === was.message && one.seq === was.seq,
+    (one) => one.property === was.property && one.message === was.message && one.seq === was.seq,
   );
-  if (finding === undefined || drawn === null || page === undefined || result.hash !== hash) return null;
-  const repro = makeRepro(ref, { ...result, findings: [finding] }, drawn.plan, drawn.seedEpoch, ended);
+  const isSame = result.hash === (known?.hash ?? hash);
+  if (finding === undefined || drawn === null || made === undefined || !isSame) return null;
+  const repro =
+    known ?? makeRepro(ref, { ...result, findings: [finding] }, drawn.plan, drawn.seedEpoch, ended);
+  const page = {
+    ...made,
+    about: { ...aboutTest(made, seed, shrunk), vitestTest: vitestText(ref, seed, true) },
+  };
   const workers = Math.min(maxWorkers, availableParallelism());
   const answered = await withWhatIf(page, replayed, { ref, workers, watchdogMs }, acquireWorker);
   const leftOut = `only the first ${whatIfsMax} failing tests get one, unless the reporter's option whatIf is false.`;

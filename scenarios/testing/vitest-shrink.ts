@@ -1,58 +1,90 @@
-/** Shrinks the violation that a test found, in the test's own thread. */
+/** Shrinks the violation that a test found, and explains it by experiments, in the test's own thread. */
 import type { ExplainedViolation } from '../../reports/result/tally.ts';
+import type { Explained } from '../../reports/story/explanation.ts';
 import type { Scenario } from '../author/scenario.ts';
-import { shrunkViolation } from '../replay/shrunk-repro.ts';
+import { explainRun } from '../explain/explain-run.ts';
+import type { ShrunkRun } from '../replay/shrunk-repro.ts';
+import { guardingAllRuns } from '../run/endless.ts';
 import { runSeed } from '../run/run-seed.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { standardEventsMax, thoroughEventsMax } from '../shrink/limits.ts';
 import { shrinkRepro, type SmallerRun } from '../shrink/shrink-repro.ts';
 import { watching } from '../shrink/try-run.ts';
+import type { ShrinkTime } from './shrink-time.ts';
 
-/** Most events of all runs together. */
-const eventsMax = 2_000_000;
-/** Most time beyond that of the campaign. */
-const extraMs = 2_000;
-/**
- * Most time from the start of the call: Vitest's standard limit is 5 s, and a test that exceeds it loses its
- * message.
- */
-const untilMs = 3_000;
+/** Most events of all runs of a protocol together. */
+const protocolEventsMax = 2_000_000;
+/** If the user has set a time, that ends the experiments long before. */
+const askedRunsMax = 10_000;
 
 class TimeIsUp extends Error {}
 
-/** How long a search may take after a campaign of `elapsedMs`; 0: not at all. */
-export function shrinkTimeMs(elapsedMs: number): number {
-  return Math.max(0, Math.min(extraMs, untilMs - elapsedMs));
+export interface ShrunkInTest {
+  /** Null: no smaller run was found in time. */
+  readonly shrunk: ShrunkRun | null;
+  /** The error that ended the search, unless the time did. It must not hide what the test found. */
+  readonly problem: string | null;
 }
 
-/**
- * Returns the smallest run with the violation that was found in time; null if there is none.
- * @param violation the violation as it was found
- */
+/** What the search has found so far. */
+interface Known {
+  smaller?: SmallerRun;
+  shrunk?: ShrunkRun;
+  explained?: Explained;
+}
+
+/** Call it outside of any promise. @param violation as it was found */
 export function shrinkInTest(
   scenario: Scenario,
   violation: ExplainedViolation,
-  timeMs: number,
-): ExplainedViolation | null {
-  const { seed, finding } = violation;
-  const run = { plan: scenario.plan(seed), decisions: [], resolutions: [] };
-  const endsAt = performance.now() + timeMs;
-  let smaller: SmallerRun | null = null;
-  const found = { seed, repro: null };
+  time: ShrinkTime,
+): ShrunkInTest {
+  const known: Known = {};
+  let problem: string | null = null;
+  const work = (): void => search(scenario, violation, time, known);
   try {
-    const answer = shrinkRepro(scenario, run, finding, {
-      eventsMax,
-      isNew: true,
-      calls: violation.calls,
-      onSmaller: (one) => (smaller = one),
-      onProgress: () => {
-        if (performance.now() > endsAt) throw new TimeIsUp();
-      },
-    });
-    return answer.answer === 'shrunk' ? shrunkViolation(violation, answer, found, null) : null;
+    if (runtimeOf(scenario.system).isAsynchronous) guardingAllRuns(work);
+    else work();
   } catch (error) {
-    if (!(error instanceof TimeIsUp)) throw error;
+    if (!(error instanceof TimeIsUp)) problem = error instanceof Error ? error.message : String(error);
   }
-  const smallest = smaller as SmallerRun | null;
-  if (smallest === null) return null;
-  const result = runSeed(watching(scenario, finding.property), smallest.run.plan.world.seed, smallest.run);
-  return shrunkViolation(violation, { smallest, result, isSmallest: false }, found, null);
+  const { smaller, shrunk, explained } = known;
+  if (shrunk !== undefined) return { shrunk: { ...shrunk, explained }, problem };
+  if (smaller === undefined) return { shrunk: null, problem };
+  const { run } = smaller;
+  const result = runSeed(watching(scenario, violation.finding.property), run.plan.world.seed, run);
+  return { shrunk: { smallest: smaller, result, isSmallest: false }, problem };
+}
+
+/** @throws TimeIsUp */
+function search(
+  scenario: Scenario,
+  { seed, finding, calls }: ExplainedViolation,
+  { ms, isAsked }: ShrinkTime,
+  known: Known,
+): void {
+  const began = performance.now();
+  const spentMs = (): number => performance.now() - began;
+  const onProgress = (): void => {
+    if (spentMs() > ms) throw new TimeIsUp();
+  };
+  const { isSlow, tracesRequests } = runtimeOf(scenario.system);
+  const run = { plan: scenario.plan(seed), decisions: [], resolutions: [] };
+  const answer = shrinkRepro(scenario, run, finding, {
+    eventsMax: isAsked ? thoroughEventsMax : isSlow ? standardEventsMax : protocolEventsMax,
+    isNew: true,
+    calls,
+    // The other half is for the experiments.
+    isLate: () => tracesRequests && spentMs() > ms / 2,
+    onSmaller: (smaller) => (known.smaller = smaller),
+    onProgress,
+  });
+  if (answer.answer !== 'shrunk') return;
+  known.shrunk = answer;
+  const explained = explainRun(scenario, answer.smallest.run, answer.result.findings[0]!, {
+    runsMax: isAsked ? askedRunsMax : undefined,
+    onProgress,
+    onKnown: (soFar) => (known.explained = soFar),
+  });
+  if (explained !== null) known.explained = explained;
 }

@@ -1,6 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
 import primaryBackup from '../examples/primary-backup.ts';
-import { shrinkTimeMs } from './vitest-shrink.ts';
 import { expectHolds, seedsToRun } from './vitest.ts';
 
 describe('expectHolds', () => {
@@ -28,8 +27,8 @@ describe('expectHolds', () => {
     vi.unstubAllEnvs();
   });
 
-  test('leaves the test enough time to report', () => {
-    expect([0, 2_000, 9_000].map(shrinkTimeMs)).toEqual([2_000, 1_000, 0]);
+  test('refuses a time that is none', async () => {
+    await expect(expectHolds(primaryBackup, { seeds: 1, shrinkMs: -1 })).rejects.toThrow('shrinkMs takes');
   });
 
   test('runs the one seed that the environment names', () => {

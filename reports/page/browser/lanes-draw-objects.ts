@@ -277,12 +277,22 @@ function drawKey(pen: Pen, scene: Scene, lane: Lane): void {
 }
 
 function drawFaults(pen: Pen, { page, layout, scale }: Scene, lane: Lane): void {
-  const { palette } = pen;
-  for (const [place, row] of layout.faultRows) {
-    const { fault, fromUs, toUs } = page.timeline.faults[place]!;
-    if (row >= faultRowsMax || fromUs > scale.toUs || toUs < scale.fromUs) continue;
-    const from = Math.max(-4, scale.x(fromUs));
-    const to = Math.min(scale.width + 4, scale.x(toUs));
-    pen.dimension(from, to, faultRowY(lane, row), oneLine(fault, 40), { colour: palette.ink2 }, 'begin');
+  const style = { colour: pen.palette.ink2 };
+  const spans = [...layout.faultRows].flatMap(([place, row]) => {
+    const { fault, label, fromUs, toUs } = page.timeline.faults[place]!;
+    if (row >= faultRowsMax || fromUs > scale.toUs || toUs < scale.fromUs) return [];
+    const [from, to] = [Math.max(-4, scale.x(fromUs)), Math.min(scale.width + 4, scale.x(toUs))];
+    return [{ fault, label, row, from, to }];
+  });
+  /** By row: up to where it is drawn. */
+  const drawnTo: number[] = [];
+  for (const [i, { fault, label, row, from, to }] of spans.entries()) {
+    const y = faultRowY(lane, row);
+    if (label === undefined) pen.dimension(from, to, y, oneLine(fault, 40), style, 'begin');
+    else {
+      const next = spans.slice(i + 1).find((one) => one.row === row);
+      const room = { from: drawnTo[row] ?? 0, to: next?.from ?? scale.width };
+      drawnTo[row] = pen.labelledSpan({ from, to }, room, y, label, style);
+    }
   }
 }

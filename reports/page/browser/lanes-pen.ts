@@ -10,6 +10,15 @@ const markTextMax = 40;
 /** Widths that are remembered: a pan writes the same labels in every frame. */
 const widthsMax = 4000;
 
+/** The text of a span is cut to fit, between these lengths. */
+const spanTextMax = 160;
+const spanTextMin = 16;
+
+interface Stretch {
+  readonly from: number;
+  readonly to: number;
+}
+
 export interface TextStyle {
   readonly colour: string;
   /** Px; 11 where it is not given. */
@@ -212,6 +221,24 @@ export class Pen {
     }
     ctx.stroke();
     if (fits) this.text(text, gapFrom + 5, y, style);
+  }
+
+  /**
+   * A dimension line with its text on it, or else beside it within `room`. A text that fits nowhere is cut to
+   * the widest of these places. Returns where the drawing ends.
+   */
+  labelledSpan({ from, to }: Stretch, room: Stretch, y: number, text: string, style: TextStyle): number {
+    const widths = [to - from - 28, room.to - to - 12, from - room.from - 12];
+    const widest = Math.max(...widths);
+    let line = oneLine(text, spanTextMax);
+    while (line.length > spanTextMin && this.width(line, style) > widest)
+      line = oneLine(line, line.length - 4);
+    const place = widths.findIndex((width) => this.width(line, style) <= width);
+    // It draws the text only if that fits on the line.
+    this.dimension(from, to, y, line, style, 'begin');
+    if (place === 1) return to + 6 + this.text(line, to + 6, y, style);
+    if (place === 2) this.text(line, from - 6, y, style, 'right');
+    return to;
   }
 
   diamond(x: number, y: number, half: number, fill: string, edge?: string): void {

@@ -6,6 +6,7 @@ import './base.css';
 import './top.css';
 import './services.css';
 import './story.css';
+import './explanation.css';
 import { decodePage } from '../decode-page.ts';
 import type { RunPage } from '../run-page.ts';
 import { openingMoment } from '../lanes/moment.ts';

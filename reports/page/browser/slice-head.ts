@@ -3,7 +3,7 @@ import { counted, exact } from '../../words/figures.ts';
 import { shownOf } from '../lanes/causal-columns.ts';
 import { html, type Html } from '../html/html.ts';
 import { findsEvent, laneFilter } from '../lanes/lane-filter.ts';
-import type { RunPage } from '../run-page.ts';
+import { isOfPrograms, type RunPage } from '../run-page.ts';
 import { focusLanes } from './keys.ts';
 import './slice-head.css';
 import { hasSlice, type View, type ViewStore } from './view.ts';
@@ -21,7 +21,7 @@ export function sliceNote(page: RunPage, view: Pick<View, 'scale' | 'filter'>, a
     shown.length < slice.length
       ? `${exact(shown.length)} of ${counted(slice.length, 'event')}`
       : counted(slice.length, 'event');
-  return `${count}, equally spaced; heartbeats hidden${searched}`;
+  return `${count}, equally spaced${isOfPrograms(page) ? '' : '; heartbeats hidden'}${searched}`;
 }
 
 function foundOf(
@@ -44,7 +44,7 @@ export function moreLabel(page: RunPage, all: boolean): string {
   return later === 0 ? `show ${exact(earlier)} earlier` : `show ${exact(earlier + later)} more`;
 }
 
-function headHtml(): Html {
+function headHtml(page: RunPage): Html {
   return html`<h2></h2>
     <span class="note" aria-live="polite"></span>
     <button type="button" class="more" hidden></button>
@@ -52,7 +52,7 @@ function headHtml(): Html {
       ><span class="unseen">Find on the lanes</span
       ><input
         type="search"
-        placeholder="node, key or kind"
+        placeholder="${isOfPrograms(page) ? 'host or text' : 'node, key or kind'}"
         spellcheck="false"
         autocomplete="off"
         maxlength="120"
@@ -65,7 +65,7 @@ function headHtml(): Html {
 }
 
 export function mountSliceHead(root: HTMLElement, store: ViewStore): void {
-  root.innerHTML = headHtml().text;
+  root.innerHTML = headHtml(store.page).text;
   const find = <E extends Element>(selector: string) => root.querySelector<E>(selector)!;
   const title = find<HTMLElement>('h2');
   const note = find<HTMLElement>('.note');

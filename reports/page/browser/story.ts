@@ -7,7 +7,7 @@ import type { View, ViewStore } from './view.ts';
 /** Takes over the story that the file already holds. */
 export function mountStory(root: HTMLElement, store: ViewStore): void {
   const { length } = store.page.story;
-  // Rings of the pair lead to steps as well.
+  // Rings of the pair and of the failing run lead to steps as well.
   document.addEventListener('click', (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.button !== 0) return;
     const target = event.target instanceof Element ? event.target.closest('a[href^="#t="]') : null;
@@ -15,6 +15,9 @@ export function mountStory(root: HTMLElement, store: ViewStore): void {
     if (target === null || step < 1) return;
     event.preventDefault();
     store.set({ step });
+    if (target.closest('#beside') === null) return;
+    // The focus scrolls to the step, and lets the keyboard go on from there.
+    root.querySelector<HTMLElement>(`.step[data-step="${step}"] .told`)?.focus();
   });
   for (const button of root.querySelectorAll<HTMLButtonElement>('button[data-move]'))
     button.addEventListener('click', () => moveStep(store, Number(button.dataset['move'])));

@@ -31,7 +31,7 @@ export function kindsHtml({ violations, undecided, kindsLeft }: CampaignPage): H
 }
 
 function kindHtml(kind: ShownKind, id: string, violated: boolean): Html {
-  const { property, count, message, command, href, seed, shrunk } = kind;
+  const { property, count, message, heading, condition, command, href, seed, shrunk } = kind;
   const name = html`<code
     class="property"
     ${property.length > nameMax ? html`title="${oneLine(property, 400)}"` : null}
@@ -47,10 +47,11 @@ function kindHtml(kind: ShownKind, id: string, violated: boolean): Html {
   return html`<li id="${id}" tabindex="-1">
     <div class="kind-head">
       ${box}
-      <h3>${name}</h3>
+      <h3>${heading ?? name}</h3>
       <span class="where">${violated ? '' : 'undecided, '}${whereHtml(kind)}</span>
     </div>
     <p class="said-text">${message}</p>
+    ${condition === undefined ? null : html`<p class="said-text">${condition}</p>`}
     ${shrunk === undefined ? null : html`<p class="note">${shrunk}</p>`} ${page}
     ${commandHtml(command, `${id}-command`)}
   </li>`;

@@ -4,6 +4,7 @@
  */
 import { group, rollup } from 'd3-array';
 import { replayCommand, replayCommands, seedCommand, testCommand } from '../../words/commands.ts';
+import { headingOf, isFailedAssertion } from '../../words/heading.ts';
 import { shrunkSentence } from '../../words/shrunk-words.ts';
 import { smallestOf } from '../../result/tally.ts';
 import type { CampaignTally, ListedViolation, ScenarioTally } from '../../result/tally.ts';
@@ -68,7 +69,7 @@ function shown(seen: readonly Seen[], pages: RunPages, command: (one: Seen) => s
     ({ length }) => length,
     ({ tally }) => tally.about.name,
   );
-  const { seed, property } = first;
+  const { seed, property, rule } = first;
   const scenario = first.tally.about.name;
   const smallest = smallestOf(first.tally, seed, property);
   const message = smallest?.finding.message ?? first.message;
@@ -81,6 +82,10 @@ function shown(seen: readonly Seen[], pages: RunPages, command: (one: Seen) => s
       .map(([name, count]) => ({ scenario: name, count }))
       .sort((a, b) => b.count - a.count),
     message: oneLine(message, sentenceMax),
+    ...(isFailedAssertion(first) && { heading: headingOf({ property, rule, message }) }),
+    ...(smallest?.explanation !== undefined && {
+      condition: oneLine(smallest.explanation.condition, sentenceMax),
+    }),
     command: smallest === undefined ? command(first) : replayCommands(smallest)[0]![1],
     ...(smallest?.shrunkFrom !== undefined && { shrunk: shrunkSentence(smallest.shrunkFrom) }),
     href: relative(pages.get(runKey(scenario, seed, property))),

@@ -101,6 +101,10 @@ export interface ShownKind {
   readonly scenario: string;
   readonly seed: number;
   readonly message: string;
+  /** The message of a failed assertion, which heads it instead of the property. */
+  readonly heading?: string;
+  /** What experiments have shown, in a sentence. */
+  readonly condition?: string;
   readonly command: string;
   /** If the violation was shrunk: how much of the whole run is left, in a sentence. */
   readonly shrunk?: string;

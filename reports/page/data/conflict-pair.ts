@@ -7,7 +7,7 @@ import type { EntryAskers } from '../../../properties/run/entry-askers.ts';
 import type { EntryTimes } from '../../../properties/run/entry-times.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { AskedOperation } from '../../../properties/run/operations.ts';
-import { formatAbout } from '../../words/about-words.ts';
+import { formatAbout, sidesRepeatMessage } from '../../words/about-words.ts';
 import { formatOperation } from '../../words/observation-words.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import { lengthOfTime } from '../html/length-of-time.ts';
@@ -31,6 +31,7 @@ export interface PairSources {
 }
 
 export function conflictPair(known: PairSources, finding: Finding): ConflictPair | null {
+  if (sidesRepeatMessage(finding, known.sources.record)) return null;
   return ofWrongAnswer(known, finding) ?? ofSides(known, finding) ?? ofEvidence(known, finding);
 }
 
@@ -106,6 +107,8 @@ function ofEvidence(known: PairSources, finding: Finding): ConflictPair | null {
   const last = finding.evidence.at(-1);
   if (last === undefined) return null;
   const first = finding.evidence[0]!;
+  // The heading has all that a failed check says.
+  if (first === last && known.sources.record.ofPrograms === true) return null;
   const whole = (evidence: Evidence): string => `${nameOf(known, evidence.node)} ${evidence.text}.`;
   const expected =
     first === last

@@ -7,8 +7,10 @@ import { askedOperations } from '../../../properties/run/operations.ts';
 import { roleSpans } from '../../../properties/run/roles.ts';
 import { observationsOf, type RunRecord } from '../../../properties/run/run-record.ts';
 import { transitionsOf } from '../../../properties/run/transitions.ts';
+import type { Explanation } from '../../story/explanation.ts';
 import type { Story } from '../../story/step.ts';
 import { counted, exact } from '../../words/figures.ts';
+import { assertionOf } from '../../words/heading.ts';
 import type { PageVerdict, PlacedHistory, RunAbout, RunPage, Timeline, WhatIf } from '../run-page.ts';
 import { runPageSchemaVersion } from '../run-page.ts';
 import { barrierLanes } from './barrier-lanes.ts';
@@ -34,6 +36,8 @@ export interface RunPageInput {
   /** How many properties the scenario has, and which of them its plan switched off; absent: not known. */
   readonly judged?: { readonly properties: number; readonly switchedOff: readonly string[] };
   readonly story: Story;
+  readonly explanation?: Explanation | undefined;
+  readonly goOn?: string | null | undefined;
   readonly isolation?: string | undefined;
   readonly about: RunAbout;
   readonly rule: string | null;
@@ -49,7 +53,7 @@ export function runPageOf(input: RunPageInput, max: DrawnMax = drawnMax): RunPag
   const drawn = drawnSteps(sources, [...ends, ...sources.storySteps], max);
   const storyEvents = sources.storySteps.map((step) => (step < 0 ? -1 : drawn.placeOf[step]!));
   const { timeline, known } = timelineOf(sources, drawn, slice, storyEvents);
-  const { finding, about, story, isolation, linearizability, whatIf } = input;
+  const { finding, about, story, explanation, goOn, isolation, linearizability, whatIf } = input;
   const services = serviceWork(input.record, story);
   return {
     kind: 'run',
@@ -58,6 +62,8 @@ export function runPageOf(input: RunPageInput, max: DrawnMax = drawnMax): RunPag
     verdict: verdictOf(input, known),
     pair: finding === null ? null : conflictPair(known, finding),
     story,
+    ...(explanation !== undefined && { explanation }),
+    ...(explanation !== undefined && goOn != null && { goOn }),
     ...(isolation !== undefined && { isolation }),
     storyEvents,
     timeline,
@@ -80,9 +86,11 @@ function verdictOf({ finding, undecided, rule, judged }: RunPageInput, known: Pa
     // Its last evidence may name an instant at which its host did nothing.
     const at = finding.evidence.at(-1)?.at ?? steps.at[step] ?? finding.at;
     const seq = steps.seq[step] ?? finding.seq;
-    const { sentence, rest } = verdictSentence(known, finding);
+    const assertion = assertionOf(finding);
+    const { sentence, rest } = verdictSentence(known, { ...finding, message: assertion ?? finding.message });
     const details = [...rest, ...(finding.details ?? [])];
-    return { state: 'violated', property, rule, sentence, atUs: at, seq, details };
+    const verdict = { state: 'violated', property, rule, sentence, atUs: at, seq, details } as const;
+    return assertion === null ? verdict : { ...verdict, rule: null, isAssertion: true };
   }
   const none = { rule, atUs: 0, seq: 0, details: [] };
   if (undecided != null)

@@ -35,8 +35,11 @@ export function serviceWork(record: RunRecord, story: Story): ServiceWork | null
     if (same === undefined) roots.set(root, [task]);
     else same.push(task);
   }
-  if (roots.size === 0) return null;
-  const calls = [...roots.values()].slice(-callsMax).map((own) => callOf(record, own, reported));
+  const calls = [...roots.values()]
+    .map((own) => callOf(record, own, reported))
+    .filter(({ requests }) => requests.length > 0)
+    .slice(-callsMax);
+  if (calls.length === 0) return null;
   const hosts = new Set(
     tasks.flatMap(({ host, requests }) => [
       host,

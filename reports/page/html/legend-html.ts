@@ -24,7 +24,10 @@ function keyHtml({ keys, does }: (typeof keyMeanings)[number]): Html {
 }
 
 /** Keys, which only scripts answer, and marks of the lanes. */
-export function legendHtml(): Html {
+export function legendHtml(ofPrograms: boolean): Html {
+  const point = html`<span
+    >${mark('point', html`<path d="M14 2l5 5-5 5-5-5z" class="mark-fill" />`)} linearization point</span
+  >`;
   return html`<div class="legend" hidden data-scripts>
     <p>${keyMeanings.slice(0, 6).map(keyHtml)}</p>
     <p>
@@ -43,15 +46,13 @@ export function legendHtml(): Html {
       >
       <span
         >${mark('wall', html`<path d="M1 3v8M27 3v8" class="mark-ink" /><path d="M3 11l4-8M8 11l4-8M13 11l4-8M18 11l4-8M22 11l4-8" class="mark-thick" />`)}
-        wall</span
+        ${ofPrograms ? 'partition' : 'wall'}</span
       >
       <span
         >${mark('lost', html`<path d="M1 7h13" class="mark-ink mark-dashed" /><circle cx="20" cy="7" r="5" class="mark-ink" /><path d="M18 5l4 4M22 5l-4 4" class="mark-ink" />`)}
         lost</span
       >
-      <span
-        >${mark('point', html`<path d="M14 2l5 5-5 5-5-5z" class="mark-fill" />`)} linearization point</span
-      >
+      ${ofPrograms ? null : point}
     </p>
   </div>`;
 }

@@ -3,13 +3,14 @@
  * story and command without them.
  */
 import { oneLine } from '../../words/visible-text.ts';
+import { besideHtml, waitsHtml } from './explanation-html.ts';
 import { frameHtml, type DataBlock, type PageAssets } from './frame.ts';
 import { html, type Html } from './html.ts';
 import { keysDialogHtml, legendHtml } from './legend-html.ts';
 import { openingMoment } from '../lanes/moment.ts';
 import { objectHtml } from './object-html.ts';
 import { placedHtml } from './placed-html.ts';
-import type { RunPage } from '../run-page.ts';
+import { isOfPrograms, type RunPage } from '../run-page.ts';
 import { stateAt, stopBefore } from '../state/state-at.ts';
 import { serviceHtml } from './service-html.ts';
 import { stateHtml } from './state-html.ts';
@@ -31,8 +32,9 @@ export interface RunFile {
 /** The whole file. It opens on the violation. */
 export function runHtml(page: RunPage, { assets, data, repro, campaign }: RunFile): string {
   const { verdict, about } = page;
+  const heading = verdict.isAssertion === true ? verdict.sentence : (verdict.property ?? 'held');
   return frameHtml({
-    title: `${oneLine(verdict.property ?? 'held', 60)} · ${oneLine(about.scenario, 60)} seed ${about.seed} · Stormglass`,
+    title: `${oneLine(heading, 60)} · ${oneLine(about.scenario, 60)} seed ${about.seed} · Stormglass`,
     body: bodyHtml(page, campaign),
     data: [
       ...(repro === null ? [] : [{ id: 'repro', type: 'application/json', text: repro }]),
@@ -49,17 +51,18 @@ function bodyHtml(page: RunPage, campaign: string | null): Html {
   return html`${runBarHtml(page, campaign)}
     <main>
       <section id="top" aria-label="Verdict">${topHtml(page)}</section>
-      <div class="below${story ? '' : ' no-story'}">
+      <div class="below${story ? '' : ' no-story'}${story && isOfPrograms(page) ? ' of-programs' : ''}">
         ${
           story
             ? html`<section id="story" aria-labelledby="story-title">
-                ${storyHtml(page, step)}${legendHtml()}
+                ${storyHtml(page, step)}${legendHtml(isOfPrograms(page))}
               </section>`
             : null
         }
         <div class="work">
           <div id="slice-head"></div>
           <div id="lanes"></div>
+          ${besideHtml(page)}${waitsHtml(page)}
           <div id="services">${serviceHtml(page.services)}</div>
           <div class="state-row">
             <section id="state">${stateHtml(page, state, step)}</section>

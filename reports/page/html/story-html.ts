@@ -2,9 +2,9 @@
  * The story of a violation as a list of numbered sentences, and for narrow pages as one sentence with a
  * stepper.
  */
-import { exact } from '../../words/figures.ts';
+import { counted, exact } from '../../words/figures.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
-import type { StoryStep } from '../../story/step.ts';
+import { placesOf, type StoryStep } from '../../story/step.ts';
 import { html, type Html } from './html.ts';
 import { ring } from './marks-html.ts';
 import { eventOfStep, fragmentOf } from '../lanes/moment.ts';
@@ -47,19 +47,29 @@ function stepHtml(page: RunPage, step: StoryStep, { links, colours, current }: S
   const decides = step.decides === true;
   const classes = `${current ? ' current' : ''}${last ? ' violation' : ''}${decides ? ' decides' : ''}`;
   return html`<li class="step${classes}" data-step="${step.number}">
+    ${step.skipped === undefined ? null : html`<p class="gap">${counted(step.skipped, 'step')} not shown</p>`}
     <a class="told" href="${linkOf(page, step.number)}" ${current ? html`aria-current="step"` : null}>
       ${ring(step.number, last)}
       <time>${(step.at / 1e6).toFixed(3)}</time>
-      <span class="sentence"
-        >${sentence(step, page.about, colours)}${decides ? html` <b class="deciding">decides</b>` : null}</span
-      >
+      <span class="sentence">${stepTextHtml(page, step, colours)}</span>
     </a>
     <p class="trail">
-      <span>event ${exact(step.seq)}</span>${
-        step.place === undefined ? null : html` <code>${step.place}</code>`
-      }${linked(page, 'caused by', links.causes)}${linked(page, 'leads to', links.effects)}
+      <span>event ${exact(step.seq)}</span
+      >${linked(page, 'caused by', links.causes)}${linked(page, 'leads to', links.effects)}
     </p>
   </li>`;
+}
+
+/** The sentence of a step, with its letter and its lines of code. */
+export function stepTextHtml({ about }: RunPage, step: StoryStep, colours: TokenColours): Html {
+  const { strand, decides } = step;
+  const letter =
+    strand === undefined
+      ? null
+      : html`<span class="strand strand-${strand.charCodeAt(0) % 3}">${strand}</span> `;
+  const places = placesOf(step).map((place) => html` <code class="place">${place}</code>`);
+  const mark = decides === true ? html` <b class="deciding">decides</b>` : null;
+  return html`${letter}${sentence(step, about, colours)}${places}${mark}`;
 }
 
 /** `caused by 6, 9`, each number a link to its step. */
@@ -76,7 +86,7 @@ export function sentence({ node, text }: StoryStep, run: RunHosts, colours: Toke
   // A fault of the plan: `A fault began: partition (n0, n1)`.
   if (node === null) return html`<b>${rich(text, colours)}</b>`;
   const words = text.split(' ');
-  const verb = openVerbs.has(words[0]!) ? 2 : 1;
+  const verb = run.hostNames === undefined && openVerbs.has(words[0]!) ? 2 : 1;
   const head = words.slice(0, verb).join(' ');
   const rest = words.slice(verb).join(' ');
   return html`<b>${hostName(node, run)} ${rich(head, colours)}</b

@@ -18,7 +18,7 @@ export function storyLinks({ storyEvents, timeline }: RunPage): StepLinks[] {
     if (event >= 0) stepOf.set(event, i);
   });
   // A bit a step. `near`: the steps from which an event was reached without another between; a story has at
-  // most twelve.
+  // most 25.
   const near = new Uint32Array(events.seq.length);
   const causes = storyEvents.map(() => 0);
   const past = storyEvents.map(() => 0);

@@ -5,6 +5,7 @@
 import { exact, instant } from '../../words/figures.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { cut, oneLine } from '../../words/visible-text.ts';
+import { conditionHtml } from './explanation-html.ts';
 import { html, type Html, type HtmlValue } from './html.ts';
 import { copyMark, heldMark, ring, undecidedMark, violationMark } from './marks-html.ts';
 import { barHtml, pairsHtml } from './parts-html.ts';
@@ -36,10 +37,10 @@ function shortName(name: string): Html {
   return html`<span title="${name.length > nameMax ? cut(name, 1000) : ''}">${oneLine(name, nameMax)}</span>`;
 }
 
-/** Verdict, pair, command, build: in this order, which is theirs where no style is allowed. */
+/** Verdict, condition, pair, command, build: in this order, which is theirs where no style is allowed. */
 export function topHtml(page: RunPage): Html {
   const colours = tokenColours(page);
-  return html`${verdictHtml(page, colours)}${pairHtml(page, colours)}${commandHtml(page)}${buildHtml(page)}`;
+  return html`${verdictHtml(page, colours)}${conditionHtml(page)}${pairHtml(page, colours)}${commandHtml(page)}${buildHtml(page)}`;
 }
 
 function verdictHtml({ verdict, about }: RunPage, colours: TokenColours): Html {
@@ -63,7 +64,8 @@ function shrunkHtml({ shrunk }: RunPage['about']): Html | null {
     <p class="rule">Whole run: <code>${cut(shrunk.command, 2000)}</code></p>`;
 }
 
-function kindHtml({ state, property }: RunPage['verdict']): Html {
+function kindHtml({ state, property, isAssertion }: RunPage['verdict']): Html {
+  if (isAssertion === true) return html`${violationMark(16)} <b>Assertion failed</b>`;
   const name = property === null ? null : html` <code>${oneLine(property, nameMax)}</code>`;
   if (state === 'violated') return html`${violationMark(16)} <b>Violated</b>${name}`;
   if (state === 'undecided') return html`${undecidedMark(14)} <b>Undecided</b>${name}`;

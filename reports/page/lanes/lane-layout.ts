@@ -182,8 +182,10 @@ function packFaults({ timeline: { faults } }: RunPage): ReadonlyMap<number, numb
   const busyUntil: number[] = [];
   const order = [...faults.keys()].sort((a, b) => faults[a]!.fromUs - faults[b]!.fromUs || a - b);
   for (const place of order) {
-    const { fromUs, toUs } = faults[place]!;
-    let row = busyUntil.findIndex((until) => until < fromUs);
+    const { fromUs, toUs, label } = faults[place]!;
+    // A label in words is often longer than its fault, so a few faults get a row each.
+    const isAlone = label !== undefined && faults.length <= faultRowsMax;
+    let row = isAlone ? -1 : busyUntil.findIndex((until) => until < fromUs);
     if (row < 0) row = busyUntil.length;
     if (row < faultRowsMax) busyUntil[row] = toUs;
     rows.set(place, row);

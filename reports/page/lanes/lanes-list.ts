@@ -112,7 +112,9 @@ function formatLane(page: RunPage, layout: LaneLayout, lane: Lane, us: number): 
       return now === undefined ? 'no value yet' : listed([now.text]);
     }
     case 'faults':
-      return listed(timeline.faults.filter(at).map((fault) => `${fault.fault} ${until(fault.toUs)}`));
+      return listed(
+        timeline.faults.filter(at).map(({ fault, label, toUs }) => label ?? `${fault} ${until(toUs)}`),
+      );
     case 'folded': {
       const shown = new Set(layout.lanes.filter(({ kind }) => kind === 'node').map(({ host }) => host));
       const rest = Array.from({ length: page.about.servers }, (_, host) => host).filter(

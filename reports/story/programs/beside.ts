@@ -28,7 +28,10 @@ export function besideOf(
   const failing = joinAnswers(allFailing.slice(from), isNamed, true);
   const holding = joinAnswers(allHolding.slice(from), isNamed, true);
   const side = (rows: readonly Row[], others: readonly Row[], numberOf: (row: Row) => number): Story =>
-    mostDifferent(rows, others, isNamed).map((row) => stepOf(row, numberOf(row), letters));
+    mostDifferent(rows, others, isNamed).map((row) => {
+      const differs = isNamed(row) || !others.some((other) => wordsOf(other) === wordsOf(row));
+      return { ...stepOf(row, numberOf(row), letters), ...(differs && { differs }) };
+    });
   const sides = {
     failing: side(failing, holding, ({ id }) => numbers.get(id) ?? 0),
     holding: side(holding, failing, () => 0),

@@ -1,0 +1,97 @@
+/** What experiments have shown: the condition, both runs side by side, and what still waits. */
+import { hostName } from '../../../properties/run/hosts.ts';
+import type { Explanation, Wait } from '../../story/explanation.ts';
+import type { Story, StoryStep } from '../../story/step.ts';
+import { counted, exact } from '../../words/figures.ts';
+import { cut } from '../../words/visible-text.ts';
+import type { RunPage } from '../run-page.ts';
+import { html, type Html } from './html.ts';
+import { ring } from './marks-html.ts';
+import { linkOf, stepTextHtml } from './story-html.ts';
+
+const textMax = 2_000;
+
+const titles: { readonly [O in Explanation['outcome']]: string } = {
+  condition: 'Condition',
+  'no-race': 'No race needed',
+  none: 'No condition found',
+  open: 'No condition yet',
+};
+
+export function conditionHtml({ explanation, goOn }: RunPage): Html | null {
+  if (explanation === undefined) return null;
+  const { outcome, condition, also, runs } = explanation;
+  const next =
+    goOn === undefined
+      ? null
+      : html`<p class="go-on">The experiments ended early. Go on: <code>${cut(goOn, textMax)}</code></p>`;
+  return html`<div class="condition">
+    <h2>${titles[outcome]} <span class="note">from ${counted(runs, 'more run')}</span></h2>
+    <p class="result">${cut(condition, textMax)}</p>
+    ${also.map((sentence) => html`<p>${cut(sentence, textMax)}</p>`)} ${next}
+  </div>`;
+}
+
+export function besideHtml(page: RunPage): Html | null {
+  const beside = page.explanation?.beside;
+  if (beside === undefined) return null;
+  const { change, failing, holding, more } = beside;
+  return html`<section id="beside" aria-labelledby="beside-title">
+    <h2 id="beside-title">Both runs, from where they part</h2>
+    <p>The nearest run that holds: <b>${cut(change, textMax)}</b>.</p>
+    <div class="runs">
+      <div class="failing">
+        <h3>This run fails</h3>
+        ${stepsHtml(page, failing, more.failing)}
+      </div>
+      <div class="holding">
+        <h3>That run holds</h3>
+        ${stepsHtml(page, holding, more.holding)}
+      </div>
+    </div>
+    <p class="note">A bar marks a step that the other run lacks, or that the condition names.</p>
+  </section>`;
+}
+
+function stepsHtml(page: RunPage, steps: Story, more: number): Html {
+  return html`<ol>
+      ${steps.map((step) => stepHtml(page, step))}
+    </ol>
+    ${more === 0 ? null : html`<p class="note">${counted(more, 'other step')} not shown</p>`}`;
+}
+
+function stepHtml(page: RunPage, step: StoryStep): Html {
+  const { number, at, differs } = step;
+  const inStory = page.story[number - 1];
+  const link =
+    inStory === undefined
+      ? html`<span></span>`
+      : html`<a href="${linkOf(page, number)}" data-step="${number}" aria-label="Step ${number} of the story"
+          >${ring(number, number === page.story.length)}</a
+        >`;
+  const shown = inStory?.decides === true ? { ...step, decides: inStory.decides } : step;
+  return html`<li class="${differs === true ? 'differs' : ''}">
+    <time>${(at / 1e6).toFixed(3)}</time>${link}
+    <span
+      >${differs === true ? html`<span class="unseen">Differs: </span>` : null}${stepTextHtml(page, shown, new Map())}</span
+    >
+  </li>`;
+}
+
+export function waitsHtml(page: RunPage): Html | null {
+  const { waits = [] } = page.explanation ?? {};
+  if (waits.length === 0) return null;
+  return html`<section id="waits" aria-labelledby="waits-title">
+    <h2 id="waits-title">What still waits</h2>
+    <ul>
+      ${waits.map((wait) => waitHtml(page, wait))}
+    </ul>
+  </section>`;
+}
+
+function waitHtml({ about }: RunPage, { node, text, seq, dropped }: Wait): Html {
+  return html`<li>
+    <b>${hostName(node, about)}</b> ${cut(text, textMax)}. <span class="note">event ${exact(seq)}</span>
+    ${dropped === undefined ? null : html`<p class="dropped">${cut(dropped.text, textMax)}</p>`}
+  </li>`;
+}
