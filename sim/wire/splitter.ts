@@ -1,29 +1,31 @@
 /** Recognises the protocol of a connection, and splits what its ends write into parts. */
 import { joined } from './bytes.ts';
-import { formatBytes, formatChunk } from './format.ts';
+import { formatChunk } from './format.ts';
 import type { Exchange } from './http-messages.ts';
 import { HttpMessages, isStartOfHttp } from './http-messages.ts';
 import type { Part } from './part.ts';
 import { formatPostgres, isStartOfPostgres } from './postgres.ts';
+import { formatRedis } from './redis.ts';
 import { WebSocketMessages } from './websocket.ts';
 
 const TEXT_MAX = 2_000;
+const decoder = new TextDecoder();
 
 export class Splitter {
-  #first: 'http' | 'postgres' | 'other' | null = null;
+  #first: 'http' | 'postgres' | 'redis' | 'other' | null = null;
   readonly #exchange: Exchange = { methods: [], upgrade: null };
   /** The server's, then the client's. */
   readonly #http = [new HttpMessages(this.#exchange), new HttpMessages(this.#exchange)] as const;
   readonly #frames = [new WebSocketMessages(), new WebSocketMessages()] as const;
 
-  get protocol(): 'http' | 'websocket' | 'postgres' | 'other' {
+  get protocol(): 'http' | 'websocket' | 'postgres' | 'redis' | 'other' {
     return this.#exchange.upgrade ?? this.#first ?? 'other';
   }
 
   split(isClient: boolean, chunks: readonly Uint8Array[]): readonly Part[] {
     const data = joined(chunks);
     if (data.length === 0) return [];
-    this.#first ??= isStartOfHttp(data) ? 'http' : isStartOfPostgres(data) ? 'postgres' : 'other';
+    this.#first ??= protocolOf(data);
     const side = isClient ? 1 : 0;
     const parts = this.protocol === 'http' ? this.#http[side].read(data) : [];
     // Another protocol may begin right after the head that agrees to it.
@@ -33,13 +35,24 @@ export class Splitter {
     const more: readonly Part[] =
       this.protocol === 'websocket'
         ? this.#frames[side].read(rest)
-        : [{ form: 'bytes', from: 0, to: rest.length, text: this.#textOf(rest, isClient) }];
+        : [{ form: 'bytes', from: 0, to: rest.length, text: this.textOf(rest, isClient) }];
     return [...parts, ...more.map((part) => ({ ...part, from: part.from + at, to: part.to + at }))];
   }
 
-  #textOf(data: Uint8Array, isClient: boolean): string {
+  /** A chunk that has no parts of its own. */
+  textOf(data: Uint8Array, isClient: boolean): string {
     if (this.protocol === 'postgres') return formatPostgres(data, isClient) ?? '';
-    const isRedis = isClient && data[0] === '*'.charCodeAt(0);
-    return isRedis ? formatBytes(data, true, TEXT_MAX) : formatChunk(data);
+    const words = this.protocol === 'redis' ? formatRedis(startOf(data), isClient) : null;
+    return words === null || words === '' ? formatChunk(data) : words;
   }
+}
+
+function protocolOf(first: Uint8Array): 'http' | 'postgres' | 'redis' | 'other' {
+  if (isStartOfHttp(first)) return 'http';
+  if (isStartOfPostgres(first)) return 'postgres';
+  return formatRedis(startOf(first), true) === null ? 'other' : 'redis';
+}
+
+function startOf(data: Uint8Array): string {
+  return decoder.decode(data.subarray(0, TEXT_MAX));
 }

@@ -11,7 +11,7 @@ export interface Mark {
 }
 
 /** Something that the reader will get when it has read up to byte `to`. */
-export interface Coming {
+interface Coming {
   readonly to: number;
   /** The request that it answers. */
   readonly answers?: string;
@@ -26,6 +26,12 @@ export class Flow {
   written = 0;
   read = 0;
   readonly coming: Coming[] = [];
+
+  /** Removes what the reader has got. */
+  takeArrived(): readonly Coming[] {
+    const waiting = this.coming.findIndex(({ to }) => to > this.read);
+    return this.coming.splice(0, waiting < 0 ? Infinity : waiting);
+  }
 
   markAt(byte: number): Mark | undefined {
     return this.marks.findLast(({ from }) => from <= byte);

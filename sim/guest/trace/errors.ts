@@ -1,6 +1,5 @@
 /** In told runs, notes each handler that an error reaches. */
-import { isNativeError, isProxy } from 'node:util/types';
-import type { Note } from './notes.ts';
+import { isProxy } from 'node:util/types';
 import { stackOf } from '../engine/stack-sites.ts';
 import { realStack } from '../errors/stack.ts';
 import { currentGuest } from '../program/current.ts';
@@ -8,6 +7,7 @@ import { Exit } from '../program/exit.ts';
 import type { Guest } from '../program/guest.ts';
 import type { Frame } from './lines.ts';
 import { currentStack, frameAt, placeIn, stackFrom, withinIn } from './lines.ts';
+import type { Note } from './notes.ts';
 import { hasLines, note, toldCause } from './tracing.ts';
 
 type Seen = Note<'errorSeen'>;
@@ -75,7 +75,7 @@ function plainValue(of: unknown, key: string): unknown {
  */
 export function completeErrors(): void {
   for (const [error, { guest, thrown }] of known) {
-    if (!isNativeError(error)) continue;
+    if (typeof error !== 'object' || error === null || isProxy(error)) continue;
     const frames = framesOf(guest, error);
     Object.assign(thrown, { place: placeIn(frames), within: withinIn(frames) });
   }
@@ -83,7 +83,7 @@ export function completeErrors(): void {
   count = 0;
 }
 
-function framesOf(guest: Guest, error: Error): readonly Frame[] {
+function framesOf(guest: Guest, error: object): readonly Frame[] {
   let stack: ReturnType<typeof stackOf>;
   try {
     stack = stackOf(error);

@@ -1,8 +1,8 @@
 /** What a told run knows of a promise. */
-import type { Origin } from './notes.ts';
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import type { Frame } from './lines.ts';
+import type { Origin } from './notes.ts';
 
 export interface Made extends Readonly<Omit<Origin, 'within'>> {
   readonly guest: Guest;

@@ -3,11 +3,11 @@
  * another request: a pool writes for the next one in its queue when it gets a connection back. The promises
  * that packages have given out know better.
  */
-import type { Origin } from './notes.ts';
 import type { Guest } from '../program/guest.ts';
 import { currentStack, placeIn, withinIn } from './lines.ts';
 import type { Made } from './made.ts';
 import { driversOf, openPromises } from './made.ts';
+import type { Origin } from './notes.ts';
 import { inheritedPlace, promisesSoFar } from './promises.ts';
 import { bootOf, contexts, isBuiltIn, toldCause } from './tracing.ts';
 

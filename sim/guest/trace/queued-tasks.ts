@@ -16,11 +16,15 @@ const started = new WeakSet<Made>();
 /** Corrects the context if a package has called the program's function for somebody else. */
 export function enterQueuedTask(guest: Guest): void {
   const drivers = driversOf(guest);
-  const open = [...openPromises(guest)].filter(({ maker, place }) => place !== '' && !drivers.has(maker!.owner));
+  const open = [...openPromises(guest)].filter(
+    ({ maker, place }) => place !== '' && !drivers.has(maker!.owner),
+  );
   if (open.every((one) => started.has(one))) return;
   const callback = currentCallback(guest);
   if (callback === null) return;
-  const waiting = open.filter(({ maker, place }) => maker!.owner === callback.caller && isAbove(place, callback.start));
+  const waiting = open.filter(
+    ({ maker, place }) => maker!.owner === callback.caller && isAbove(place, callback.start),
+  );
   const cause = toldCause(guest);
   const task = waiting.find((one) => one.cause === cause) ?? waiting.find((one) => !started.has(one));
   if (task === undefined) return;

@@ -1,8 +1,8 @@
 /** In a recorded run, notes the requests that servers take. */
-import type { Note } from './notes.ts';
 import { formatBytes } from '../../wire/format.ts';
 import type { Guest } from '../program/guest.ts';
 import type { Mark } from './conversation.ts';
+import type { Note } from './notes.ts';
 import { currentWriter, plainOrigin } from './origins.ts';
 import { contexts, currentRequest, isTold, note, numberOf } from './tracing.ts';
 import type { Trail } from './trail.ts';

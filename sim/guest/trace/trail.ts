@@ -1,20 +1,17 @@
 /** Follows one socket in a recorded run: for whom it writes, what it reads, and how its connection ends. */
-import type { Note, Origin } from './notes.ts';
 import type { Address } from '../../streams/connection.ts';
-import { formatChunk } from '../../wire/format.ts';
 import type { Part } from '../../wire/part.ts';
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
-import type { Coming, Conversation, Flow, Mark } from './conversation.ts';
+import type { Conversation, Flow, Mark } from './conversation.ts';
 import { conversationNamed } from './conversation.ts';
 import { errorText } from './errors.ts';
-import type { Made } from './made.ts';
 import { openPromises } from './made.ts';
+import type { Note, Origin } from './notes.ts';
 import type { Writer } from './origins.ts';
-import { currentWriter, guessOrigin, plainOrigin, promisesOfAnswers } from './origins.ts';
-import { collectSettled } from './promises.ts';
+import { currentWriter, guessOrigin, plainOrigin } from './origins.ts';
+import { workOfReader } from './reading.ts';
 import { currentTimerMs } from './timers.ts';
-import type { Work } from './tracing.ts';
 import {
   bootOf,
   contexts,
@@ -213,8 +210,10 @@ export class Trail {
     origin: Origin,
   ): void {
     note(this.#guest, { kind: 'dataSent', ...this.#end, ...part, to, ...origin });
-    const isMessage = part.form === 'bytes' ? !this.conversation!.isWithDatabase : part.form === 'message';
-    if (isMessage || part.form === 'push') this.own.coming.push({ to, cause: origin.cause });
+    const { isWithDatabase, splitter } = this.conversation!;
+    const isRaw = part.form === 'bytes' && !isWithDatabase && splitter.protocol !== 'postgres';
+    if (isRaw || part.form === 'message' || part.form === 'push')
+      this.own.coming.push({ to, cause: origin.cause });
   }
 
   /** @param give hands the data to the program */
@@ -225,54 +224,11 @@ export class Trail {
     peers.read += data.length;
     this.data = data;
     if (!this.isTold) return give();
-    const isRaw = conversation.splitter.protocol === 'other' && !conversation.isWithDatabase;
-    const text = isRaw ? { text: formatChunk(data) } : {};
+    const { splitter, isWithDatabase } = conversation;
+    const isRaw = !isWithDatabase && splitter.protocol !== 'http' && splitter.protocol !== 'websocket';
+    const text = isRaw ? { text: splitter.textOf(data, !this.#isClient) } : {};
     note(this.#guest, { kind: 'dataRead', ...this.#end, to: peers.read, ...text });
-    const waiting = peers.coming.findIndex(({ to }) => to > peers.read);
-    const arrived = peers.coming.splice(0, waiting < 0 ? Infinity : waiting);
-    if (isBuiltIn(this.#guest)) return give();
-    const answers = arrived.flatMap((one) => one.answers ?? []);
-    const work = this.#workFor(arrived.length > 0 ? arrived : this.#begun(isRaw));
-    contexts.run(answers.length === 0 ? work : { ...work, onSettled: this.#tracesAskers(answers) }, give);
-  }
-
-  /** The promise that an answer settles was made for the one who asked. */
-  #tracesAskers(answers: readonly string[]): NonNullable<Work['onSettled']> {
-    const noted: Made[] = [];
-    return collectSettled((settled) =>
-      promisesOfAnswers(settled, answers.length).forEach((promise, i) => {
-        if (noted[i] === promise) return;
-        noted[i] = promise;
-        this.conversation!.usesPromises = true;
-        const { cause, place } = promise;
-        note(this.#guest, { kind: 'requestTraced', request: answers[i]!, cause, place, within: '' });
-      }),
-    );
-  }
-
-  /** The message of which the reader has got only a part. */
-  #begun(isRaw: boolean): readonly Coming[] {
-    const { read: to } = this.peers;
-    const cause = this.peers.markAt(to - 1)?.writer?.cause;
-    const hasMessages = isRaw || this.conversation!.splitter.protocol === 'websocket';
-    return hasMessages && cause !== undefined ? [{ to, cause }] : [];
-  }
-
-  /** The reader goes on with the work of the writer. A chunk with the work of several belongs to none. */
-  #workFor(arrived: readonly Coming[]): Work {
-    const store = contexts.getStore();
-    const request = store?.request;
-    const [first] = arrived;
-    const isHttp = this.conversation!.splitter.protocol === 'http';
-    if (first === undefined && isHttp && this.exchange !== null)
-      return { ...store, request, cause: this.exchange, isShared: this.#isClient };
-    // A handshake belongs to the one who connected.
-    if (first === undefined) return { ...store, request, isShared: true };
-    const isOne = !first.cause.startsWith('boot ') && arrived.every(({ cause }) => cause === first.cause);
-    return {
-      request,
-      cause: isOne ? first.cause : bootOf(this.#guest),
-      isShared: first.answers !== undefined,
-    };
+    if (isBuiltIn(this.#guest)) give();
+    else contexts.run(workOfReader(this.#guest, conversation, peers, this.exchange), give);
   }
 }

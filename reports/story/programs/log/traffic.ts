@@ -56,7 +56,8 @@ function chunks(way: Way): Entry[] {
   const got = read.flatMap((chunk, i): Entry[] => {
     const from = read[i - 1]?.to ?? 0;
     const [first, last] = [firstAt(sent, from + 1), firstAt(sent, chunk.to)];
-    if (chunk.text === undefined || first === undefined || last?.form !== 'bytes') return [];
+    if (chunk.text === undefined || chunk.text === '' || first === undefined || last?.form !== 'bytes')
+      return [];
     const count = countOf(sent, first, last);
     const isWhole = last.to === chunk.to && (from === 0 || firstAt(sent, from)!.to === from);
     const how = count > 1 ? ` (${count} writes in one chunk)` : isWhole ? '' : ' (a part of a write)';
