@@ -42,12 +42,16 @@ export function install(): boolean {
   return true;
 }
 
+export function folderOf(bug: RealBug, version: string): string {
+  return join(out, `${bug.name}-${version}`);
+}
+
 /**
  * Makes the folder of one version anew. Its programs find that version under the package's own name.
  * @returns the folder
  */
 export function prepare(bug: RealBug, version: string): string {
-  const folder = join(out, `${bug.name}-${version}`);
+  const folder = folderOf(bug, version);
   rmSync(folder, { recursive: true, force: true });
   for (const name of [bug.name, 'common'])
     cpSync(join(source, 'programs', name), join(folder, name), { recursive: true });

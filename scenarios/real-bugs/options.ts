@@ -10,15 +10,17 @@ export const usualSeeds = 100;
 
 const command = 'npm run real-bugs --';
 
-export const help = `${command} [NAME...] [--seeds N]
+export const help = `${command} [NAME...] [--seeds N] [--only-bad]
 
 Runs public bugs of npm packages: the bad version until a seed finds the bug,
-and the mended version with all seeds. The first run installs the packages in
-real-bugs-out/, without their install scripts.
+and the mended version with all seeds. That seed is shrunk and explained, and
+its story is searched for a line near the fix. The first run installs the
+packages in real-bugs-out/, without their install scripts.
 
-  NAME       the bugs to run (all)
-  --seeds N  the most seeds for each version (${usualSeeds})
-  --help     print this
+  NAME        the bugs to run (all)
+  --seeds N   the most seeds for each version (${usualSeeds})
+  --only-bad  do not run the mended versions
+  --help      print this
 
 Exit code 0: all results are as the list expects; 1: some are not; 2: bad input,
 or the installation failed; 130: interrupted.
@@ -29,6 +31,7 @@ ${realBugs.map(({ name }) => `  ${name}`).join('\n')}`;
 export interface Options {
   readonly bugs: readonly RealBug[];
   readonly seeds: number;
+  readonly isOnlyBad: boolean;
   readonly wantsHelp: boolean;
 }
 
@@ -36,12 +39,12 @@ export interface Options {
 export function optionsOf(args: readonly string[]): Options {
   const { values, positionals, tokens } = parseArgs({
     args: [...args],
-    options: { seeds: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
+    options: { seeds: { type: 'string' }, 'only-bad': { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
     strict: false,
     tokens: true,
   });
   for (const token of tokens)
-    if (token.kind === 'option' && !['seeds', 'help'].includes(token.name))
+    if (token.kind === 'option' && !['seeds', 'only-bad', 'help'].includes(token.name))
       throw new InputError('UNKNOWN_OPTION', `there is no option ${token.rawName}.`, [
         `try: ${command} --help`,
       ]);
@@ -55,6 +58,7 @@ export function optionsOf(args: readonly string[]): Options {
       10_000,
       `${command} --seeds 10`,
     ),
+    isOnlyBad: values['only-bad'] !== undefined,
     wantsHelp: values.help !== undefined,
   };
 }

@@ -45,16 +45,16 @@ test.each<[string, Partial<Row>]>([
 
 test('the table counts only the bug itself as found', () => {
   const rows: Row[] = [
-    found,
-    { ...found, bad: held, mended: undefined },
+    { ...found, named: { role: 'caller', name: 'take', place: 'a.js:7' } },
+    { ...found, bug: { ...bug, mended: undefined! }, bad: held, mended: undefined },
     { ...found, bad: violated('a typo'), mended: found.bad },
   ];
   expect(table(rows)).toEqual([
-    '| name | bad        | report | seed            | CPU s | mended                    |',
-    '| ---- | ---------- | ------ | --------------- | ----- | ------------------------- |',
-    '| lock | lock@1.0.0 | URL    | 4               | 2.0   | 1.0.1 holds for 100 seeds |',
-    '| lock | lock@1.0.0 | URL    | not found       | 2.0   | no release                |',
-    '| lock | lock@1.0.0 | URL    | another failure | 2.0   | 1.0.1 does not hold       |',
+    '| name | bad        | report | seed            | CPU s | mended                    | the story names           |',
+    '| ---- | ---------- | ------ | --------------- | ----- | ------------------------- | ------------------------- |',
+    '| lock | lock@1.0.0 | URL    | 4               | 2.0   | 1.0.1 holds for 100 seeds | a caller, `take` (a.js:7) |',
+    '| lock | lock@1.0.0 | URL    | not found       | 2.0   | no release                | no                        |',
+    '| lock | lock@1.0.0 | URL    | another failure | 2.0   | 1.0.1 does not hold       | no                        |',
   ]);
-  expect(total(rows)).toBe('3 tried, 1 found, 1 of these with a mended version that holds.');
+  expect(total(rows)).toBe('3 tried, 1 found. Of these, 1 with a mended version that holds, and 1 with a story that names a line near the fix.');
 });

@@ -1,6 +1,7 @@
 /** The results of a bug's two versions, and whether the list expects them. */
 import type { Verdict } from '../../reports/result/verdict.ts';
 import type { RealBug } from './list.ts';
+import type { NamedLine } from './named-line.ts';
 
 /** The result of one version. */
 export interface Outcome {
@@ -16,7 +17,10 @@ export interface Row {
   readonly bug: RealBug;
   readonly seeds: number;
   readonly bad: Outcome;
+  /** Undefined: it has no release, or was not run. */
   readonly mended?: Outcome | undefined;
+  /** The line near the fix that the story of the shrunk run names. */
+  readonly named?: NamedLine | undefined;
 }
 
 /** The seed that found this bug, and no other one. */

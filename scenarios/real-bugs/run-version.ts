@@ -5,7 +5,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Verdict } from '../../reports/result/verdict.ts';
-import { prepare } from './folders.ts';
+import { folderOf, prepare } from './folders.ts';
 import type { RealBug } from './list.ts';
 import type { Outcome } from './outcome.ts';
 
@@ -32,13 +32,44 @@ export async function runVersion(
   stop: AbortSignal,
 ): Promise<Outcome> {
   const folder = prepare(bug, version);
+  // With one worker, the first violation is that of the lowest seed.
+  const options = ['--out', folder, '--seeds', String(seeds), '--fail-fast', '--no-shrink'];
+  const { output, cpuSeconds } = await run(bug, folder, options, stop);
+  const log = join(folder, 'output.txt');
+  writeFileSync(log, output);
+  const file = join(folder, 'result.json');
+  const result = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Result) : undefined;
+  return {
+    verdict: result?.verdict ?? 'internal-error',
+    violation: result?.scenarios[0]?.violations[0],
+    cpuSeconds,
+    log,
+  };
+}
+
+/**
+ * Shrinks and explains a seed of the bad version, after `runVersion`.
+ * @returns what the command prints, which is also kept in `story.txt`
+ */
+export async function explainSeed(bug: RealBug, seed: number, stop: AbortSignal): Promise<string> {
+  const folder = folderOf(bug, bug.bad);
+  const { output } = await run(bug, folder, ['--out', join(folder, 'shrunk'), '--seed', String(seed)], stop);
+  writeFileSync(join(folder, 'story.txt'), output);
+  return output;
+}
+
+async function run(
+  bug: RealBug,
+  folder: string,
+  options: readonly string[],
+  stop: AbortSignal,
+): Promise<{ readonly output: string; readonly cpuSeconds: number }> {
   const child = spawn(
     process.execPath,
     [
       ...['--import', printsCpu, 'dist/scenarios/cli/main.js', 'run'],
-      ...['--scenario', join(folder, bug.name, 'scenario.ts'), '--out', folder, '--seeds', String(seeds)],
-      // With one worker, the first violation is that of the lowest seed.
-      ...['--workers', '1', '--fail-fast', '--no-shrink', '--reporter', 'terminal'],
+      ...['--scenario', join(folder, bug.name, 'scenario.ts'), '--workers', '1', '--reporter', 'terminal'],
+      ...options,
     ],
     { stdio: ['ignore', 'pipe', 'pipe', 'pipe'] },
   );
@@ -51,14 +82,5 @@ export async function runVersion(
     once(child, 'exit'),
   ]);
   stop.removeEventListener('abort', interrupt);
-  const log = join(folder, 'output.txt');
-  writeFileSync(log, printed + errors);
-  const file = join(folder, 'result.json');
-  const result = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Result) : undefined;
-  return {
-    verdict: result?.verdict ?? 'internal-error',
-    violation: result?.scenarios[0]?.violations[0],
-    cpuSeconds: Number(cpu),
-    log,
-  };
+  return { output: printed + errors, cpuSeconds: Number(cpu) };
 }

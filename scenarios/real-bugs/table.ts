@@ -2,10 +2,12 @@
 import { counted } from '../../reports/words/figures.ts';
 import { type Row, foundAt } from './outcome.ts';
 
-const heads = ['name', 'bad', 'report', 'seed', 'CPU s', 'mended'];
+const heads = ['name', 'bad', 'report', 'seed', 'CPU s', 'mended', 'the story names'];
+
+const roleWords = { fixed: 'the fixed function', caller: 'a caller', callee: 'a callee' };
 
 function cellsOf(row: Row): string[] {
-  const { bug, seeds, bad, mended } = row;
+  const { bug, seeds, bad, mended, named } = row;
   const missed = bad.verdict === 'held' ? 'not found' : 'another failure';
   const holds = mended?.verdict === 'held' ? `holds for ${counted(seeds, 'seed')}` : 'does not hold';
   return [
@@ -14,7 +16,8 @@ function cellsOf(row: Row): string[] {
     bug.report,
     String(foundAt(row) ?? missed),
     bad.cpuSeconds.toFixed(1),
-    mended === undefined ? 'no release' : `${bug.mended} ${holds}`,
+    bug.mended === undefined ? 'no release' : `${bug.mended} ${mended === undefined ? 'not run' : holds}`,
+    named === undefined ? 'no' : `${roleWords[named.role]}, \`${named.name}\` (${named.place})`,
   ];
 }
 
@@ -31,5 +34,6 @@ export function table(rows: readonly Row[]): string[] {
 export function total(rows: readonly Row[]): string {
   const found = rows.filter((row) => foundAt(row) !== undefined);
   const held = found.filter(({ mended }) => mended?.verdict === 'held');
-  return `${rows.length} tried, ${found.length} found, ${held.length} of these with a mended version that holds.`;
+  const named = found.filter(({ named }) => named !== undefined);
+  return `${rows.length} tried, ${found.length} found. Of these, ${held.length} with a mended version that holds, and ${named.length} with a story that names a line near the fix.`;
 }

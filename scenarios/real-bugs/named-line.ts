@@ -1,0 +1,37 @@
+/** Searches the story that the terminal shows for a line of a fixed function, or of its caller or callee. */
+import type { Fix, Role } from './fixes.ts';
+
+export interface NamedLine {
+  readonly role: Role;
+  /** Of the function. */
+  readonly name: string;
+  /** `event_handler.js:143` */
+  readonly place: string;
+}
+
+const STEPS_MAX = 25;
+/** The best first. */
+const roles: readonly Role[] = ['fixed', 'caller', 'callee'];
+
+/** @param output of `run` for one seed */
+export function namedLine(output: string, fix: Fix): NamedLine | undefined {
+  // Each version is installed under an alias: `pg-8.9.0/lib/client.js`.
+  const text = storyIn(output).replaceAll(/-\d+\.\d+\.\d+[\w.-]*\//g, '/');
+  const named = [...text.matchAll(/([\w@./-]+):(\d+)/g)].flatMap(([, file, line]) =>
+    (Object.hasOwn(fix, file!) ? fix[file!]! : [])
+      .filter(([, , first, last]) => first <= Number(line) && Number(line) <= last)
+      .map(([role, name]) => ({ role, name, place: `${file!.split('/').at(-1)}:${line}` })),
+  );
+  return roles.flatMap((role) => named.filter((one) => one.role === role))[0];
+}
+
+/** Of the last violation, which is the smallest run: its first steps, what still waits, and the condition. */
+function storyIn(output: string): string {
+  const violation = output.split(/^✗ /m).at(-1)!;
+  const lateSteps = new RegExp(String.raw`^ {2}(decides)? +${STEPS_MAX + 1} +[\d,]+\.\d{3} s [^]*`, 'm');
+  return violation
+    .split('\n\n')
+    .filter((paragraph) => /^ {2}(story|decides|still waits|condition) /m.test(paragraph))
+    .map((paragraph) => paragraph.replace(lateSteps, ''))
+    .join('\n');
+}
