@@ -32,9 +32,11 @@ async function main(): Promise<number> {
     const bad = await runVersion(bug, bug.bad, seeds, stop);
     if (stop.aborted) break;
     const seed = foundAt({ bug, seeds, bad });
-    const named = seed === undefined ? undefined : namedLine(await explainSeed(bug, seed, stop), fixes[bug.name] ?? {});
+    const named =
+      seed === undefined ? undefined : namedLine(await explainSeed(bug, seed, stop), fixes[bug.name] ?? {});
     if (stop.aborted) break;
-    const mended = bug.mended === undefined || isOnlyBad ? undefined : await runVersion(bug, bug.mended, seeds, stop);
+    const mended =
+      bug.mended === undefined || isOnlyBad ? undefined : await runVersion(bug, bug.mended, seeds, stop);
     if (stop.aborted) break;
     rows.push({ bug, seeds, bad, mended, named });
   }

@@ -14,7 +14,8 @@ const step = (number: number, place: string): string =>
   `  story        1  0.001 s  api started\n              ${number}  0.002 s  api asked (${place}, event 7)`;
 
 test('prefers the fixed function, and finds it under the alias of its version', () => {
-  const waits = '  still waits  api has waited for a promise made in take\n     (lock-1.0.0-beta.2/lib/a.js:20).';
+  const waits =
+    '  still waits  api has waited for a promise made in take\n     (lock-1.0.0-beta.2/lib/a.js:20).';
   expect(namedLine(output(step(25, 'lock/lib/a.js:30')), fix)).toMatchObject({ role: 'caller' });
   expect(namedLine(output(step(25, 'lock/lib/a.js:30'), waits), fix)).toEqual({
     role: 'fixed',

@@ -3,7 +3,7 @@ import { realBugs } from './list.ts';
 import { optionsOf } from './options.ts';
 
 test('without arguments, all bugs run with a hundred seeds', () => {
-  expect(optionsOf([])).toEqual({ bugs: realBugs, seeds: 100, wantsHelp: false });
+  expect(optionsOf([])).toEqual({ bugs: realBugs, seeds: 100, isOnlyBad: false, wantsHelp: false });
 });
 
 test('names choose bugs, each once, and --seeds sets the seeds', () => {

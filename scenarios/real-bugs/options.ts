@@ -39,7 +39,11 @@ export interface Options {
 export function optionsOf(args: readonly string[]): Options {
   const { values, positionals, tokens } = parseArgs({
     args: [...args],
-    options: { seeds: { type: 'string' }, 'only-bad': { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
+    options: {
+      seeds: { type: 'string' },
+      'only-bad': { type: 'boolean' },
+      help: { type: 'boolean', short: 'h' },
+    },
     strict: false,
     tokens: true,
   });

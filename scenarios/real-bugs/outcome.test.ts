@@ -56,5 +56,7 @@ test('the table counts only the bug itself as found', () => {
     '| lock | lock@1.0.0 | URL    | not found       | 2.0   | no release                | no                        |',
     '| lock | lock@1.0.0 | URL    | another failure | 2.0   | 1.0.1 does not hold       | no                        |',
   ]);
-  expect(total(rows)).toBe('3 tried, 1 found. Of these, 1 with a mended version that holds, and 1 with a story that names a line near the fix.');
+  expect(total(rows)).toBe(
+    '3 tried, 1 found. Of these, 1 with a mended version that holds, and 1 with a story that names a line near the fix.',
+  );
 });

@@ -30,9 +30,11 @@ export class ListenerWatch {
     const noted = this.#noted;
     const { prototype } = EventEmitter;
     const before = { on: prototype.on, addListener: prototype.addListener };
+    let isStopped = false;
     function addListener(this: EventEmitter, ...args: Parameters<EventEmitter['on']>): EventEmitter {
       const [event, listener] = args;
-      const guest = currentGuest();
+      // A module that Node loads meanwhile may keep a copy of this function.
+      const guest = isStopped ? null : currentGuest();
       const code = guest !== null && typeof event === 'string' ? repeatedCode(this, event, listener) : null;
       if (guest !== null && code !== null) {
         const known = noted.get(this) ?? [];
@@ -44,7 +46,10 @@ export class ListenerWatch {
       return Reflect.apply(before.on, this, args) as EventEmitter;
     }
     Object.assign(prototype, { on: addListener, addListener });
-    return () => void Object.assign(prototype, before);
+    return () => {
+      isStopped = true;
+      Object.assign(prototype, before);
+    };
   }
 
   /** Collect garbage first. */

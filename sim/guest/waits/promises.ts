@@ -90,7 +90,7 @@ export class PromiseWatch {
       // Node attaches handlers to many of its own promises, for which no program waits.
       const waiters = noted.children.filter(({ stack }) => isDirect(noted.stack) || !isByNode(stack));
       if (waiters.length === 0) return [];
-      const outrunAt = Math.max(...waiters.map(waitsUntil));
+      const outrunAt = waitsUntil(waiters);
       return {
         ...source,
         waiting: waiters.flatMap(({ stack }) => stack.lines),
@@ -131,13 +131,13 @@ function isByNode(stack: Stack): boolean {
   return stack.isCalled ? !isDirect(stack) : !/^(runNextTicks|processTicks)/.test(stack.ofNode[0] ?? '');
 }
 
-/** Infinity: it still waits. */
-function waitsUntil(waiter: Noted): number {
+/** Infinity: one of them still waits. */
+function waitsUntil(waiters: readonly Noted[]): number {
   let until = 0;
   // No recursion: a queue may be one long chain of `then`.
-  const open = [waiter];
+  const open = [...waiters];
   for (const { race, children } of open) {
-    if (race === undefined && children.length > 0) open.push(...children);
+    if (race === undefined && children.length > 0) for (const child of children) open.push(child);
     else until = Math.max(until, race?.settledAt ?? Infinity);
   }
   return until;
