@@ -8,8 +8,8 @@ export const ranks = ['lost', 'holdsUp', 'leak', 'hangs', 'atCrash', 'unanswered
 
 export interface Candidate extends Wait {
   readonly rank: (typeof ranks)[number];
-  /** A promise that nothing can settle. */
-  readonly lost?: OpenPromise | undefined;
+  /** Promises that nothing can settle, the oldest first. */
+  readonly lost?: readonly OpenPromise[] | undefined;
 }
 
 /** What has waited for less than this has just begun. */

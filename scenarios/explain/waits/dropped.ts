@@ -37,15 +37,16 @@ interface Range {
   readonly lost: number;
 }
 
-export function findDrop(look: Look, search: Search): Wait['dropped'] {
+/** @param subject the word for the promise */
+export function findDrop(look: Look, search: Search, subject: string): Wait['dropped'] {
   const event = findEvent(look, search);
   if (event === null) return undefined;
   const { seq, at } = event;
   // The debugger would itself hold a function that begins to await.
   if (seq === search.promise.origin.seq)
-    return { seq, at, text: 'Nothing can settle it: it was dropped in the same event that made it.' };
+    return { seq, at, text: `Nothing can settle ${subject}: it was dropped in the same event that made it.` };
   const statement = canStep() ? findStatement(search, event) : null;
-  const since = `Nothing can settle it since ${instant(event.at)}${closedBefore(look, event)}.`;
+  const since = `Nothing can settle ${subject} since ${instant(event.at)}${closedBefore(look, event)}.`;
   const text = statement === null ? since : `${since} It was dropped ${statement}.`;
   return { seq, at, text };
 }

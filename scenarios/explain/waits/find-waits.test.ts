@@ -88,7 +88,7 @@ test('names the line of a package that drops a promise, and the call that waits 
   expect(texts).toEqual([
     'api has waited since T for a promise made in take (queue/index.js:4), awaited at api.js:2',
     'api took GET / of client-1 at T, and has not answered it',
-    'client-1 has waited since T for a promise that Node returned at client.js:2',
+    'client-1 has waited since T for a promise of fetch() at client.js:2',
     'client-1 called ask at T, which has not ended',
   ]);
   expect(plain(waits[0]!.dropped!.text)).toBe(
@@ -110,7 +110,7 @@ test('says only that a promise is lost if the budget ends', async () => {
 test('folds promises that something still holds, and finds leaks of intervals, listeners and connections', async () => {
   const { texts, runs } = await waitsOf(
     failing(
-      `response.end();
+      `response.end(); (function tick() { setTimeout(tick, 300); })();
       setInterval(() => {}, 500);
       bus.on('change', () => {});
       connect(80, 'api').write('GET /');
@@ -123,10 +123,19 @@ test('folds promises that something still holds, and finds leaks of intervals, l
   expect(texts.map((text) => text.replace(/ \d+ (?!ms)/, ' N '))).toEqual([
     'api has N intervals of 500 ms set at api.js:3, the oldest from T',
     "api has N listeners for 'change' on one emitter, added at api.js:4",
+    'api has N timers of 300 ms set at api.js:2, the oldest from T',
     'api has waited since T for N promises made at api.js:6',
     'api has N connections to api open, made at api.js:5; all have been without an answer since T',
   ]);
   expect(runs).toBe(1);
+});
+
+test('finds a loop over a stream that never ends', async () => {
+  const setUp = `import { PassThrough } from 'node:stream'; const held = []`;
+  const handler = `response.end(); held.push(new PassThrough()); held.at(-1).write('a');
+    for await (const part of held.at(-1)) void part;`;
+  const { texts } = await waitsOf(failing(handler, { setUp }));
+  expect(texts).toEqual([expect.stringMatching(/^api has waited since T for \d+ promises made at api.js:3$/)]);
 });
 
 test('lists nothing for sleeps, cleared timeouts, unread bodies and an idle consumer', async () => {

@@ -50,10 +50,11 @@ export function findWaits(
   if (look === null) return { waits: [], runs, isComplete };
   const waits = mostTelling(candidatesOf(look)).map(({ kind, node, seq, at, text, lost }, index): Wait => {
     if (lost === undefined) return { kind, node, seq, at, text };
+    const search = { promise: lost[0]!, repeat: tryRepeat, onProgress };
     const dropped =
-      index < DROPS_MAX ? findDrop(look, { promise: lost, repeat: tryRepeat, onProgress }) : undefined;
+      index < DROPS_MAX ? findDrop(look, search, lost.length > 1 ? 'the first' : 'it') : undefined;
     if (dropped !== undefined) return { kind, node, seq, at, text, dropped };
-    return { kind, node, seq, at, text: `${text}; nothing can settle it any more` };
+    return { kind, node, seq, at, text: `${text}; nothing can settle ${lost.length > 1 ? 'them' : 'it'} any more` };
   });
   return { waits, runs, isComplete };
 }

@@ -34,7 +34,7 @@ export function hangingPromises(look: Look): Candidate[] {
     ...beganAt(first.origin),
     text: `has waited since ${instant(first.origin.at)} for ${promiseWords(first, more.length + 1)}`,
     rank: rankOf(first),
-    lost: first.isLost ? first : undefined,
+    lost: first.isLost ? [first, ...more] : undefined,
   }));
 }
 
@@ -73,9 +73,16 @@ export function promiseWords(promise: OpenPromise, count: number): string {
   const waiting = waitingLine(promise);
   return [
     count === 1 ? 'a promise' : counted(count, 'promise'),
-    isDirect(stack) ? ` made ${atLine(made)}` : ` that Node returned ${atLine(made)}`,
+    isDirect(stack) ? ` made ${atLine(made)}` : ` of ${nodeFunction(stack.ofNode)} ${atLine(made)}`,
     // In a package, a helper often makes the promises of many functions.
     made.isOwn || caller === undefined || caller.isOwn ? '' : ` for ${functionAt(caller)}`,
     waiting === undefined || (made.isOwn && !isDirect(stack)) ? '' : `, awaited at ${waiting.place}`,
   ].join('');
+}
+
+/** `once()`: the function of Node that the program has called. */
+function nodeFunction(names: readonly string[]): string {
+  // A wrapper without a name calls the simulator's `fetch`.
+  const name = names.includes('fetch') ? 'fetch' : names.at(-1);
+  return name ? `${name}()` : 'Node';
 }

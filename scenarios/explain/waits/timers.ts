@@ -1,7 +1,7 @@
 /** Timers that pile up, and long sleeps. */
 import { counted, duration, instant } from '../../../reports/words/figures.ts';
 import type { WatchedTimer } from '../../../sim/guest/index.ts';
-import { atLine, beganAt, type Candidate, folded, isAlive, isOld, OLD_US, ownLine } from './candidate.ts';
+import { atLine, beganAt, type Candidate, folded, functionAt, isAlive, isOld, OLD_US, ownLine } from './candidate.ts';
 import type { Look } from './look.ts';
 
 /** So many timers from one line are a leak, if they do not repeat. */
@@ -11,7 +11,7 @@ export function openTimers(look: Look): Candidate[] {
   const open = look.timers.filter(
     (timer) => timer.isOpen && isAlive(look, timer.origin) && isAskedFor(timer),
   );
-  const groups = folded(open, (one) => [one.origin.process.node, timerPlace(one), one.repeats]);
+  const groups = folded(open, (one) => [one.origin.process.node, lineOf(one), one.repeats]);
   return groups.flatMap((timers): Candidate | [] => {
     const [first] = timers;
     const wait = { kind: 'timer', ...beganAt(first.origin) } as const;
@@ -35,6 +35,11 @@ export function openTimers(look: Look): Candidate[] {
   });
 }
 
+/** All sleeps of a program may share the line of one helper. */
+function lineOf(timer: WatchedTimer): string {
+  return timer.promise === undefined ? timer.origin.stack.lines[0]!.place : timerPlace(timer);
+}
+
 /** Node sets timers of its own for sockets and signals. */
 export function isAskedFor({ origin }: WatchedTimer): boolean {
   return /^set(Timeout|Interval)$/.test(origin.stack.ofNode.at(-1) ?? '') && !isOfSocket(origin.stack.ofNode);
@@ -56,6 +61,8 @@ function timerPlace({ origin, promise }: WatchedTimer): string {
   const set = origin.stack.lines[0]!;
   const helper = promise?.stack.lines[0]!.place;
   const own = origin.stack.lines.find(({ isOwn, place }) => isOwn && place !== set.place && place !== helper);
+  const caller = origin.stack.lines[1];
+  if (own === undefined && caller !== undefined && !set.isOwn) return `${atLine(set)} for ${functionAt(caller)}`;
   const needsCaller = !set.isOwn || (promise !== undefined && promise.stack.ofNode.length === 0);
   return own !== undefined && needsCaller ? `${atLine(set)} for ${own.place}` : atLine(set);
 }

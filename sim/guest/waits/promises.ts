@@ -114,11 +114,14 @@ export class PromiseIds {
   }
 }
 
+/** `for await` calls `next`. Node's streams make the promise behind it later, below no line of a program. */
+const MAKERS = ['Promise', 'withResolvers', 'next'];
+
 /** Whether a program has made a promise with a `resolve` of its own, or has asked Node for one. */
 export function isSource(stack: Stack): boolean {
-  const [maker] = stack.builtins;
+  const [maker = ''] = stack.builtins;
   if (!stack.isCalled || stack.builtins.some((name) => name === 'race' || name === 'any')) return false;
-  return !isDirect(stack) || maker === 'Promise' || maker === 'withResolvers';
+  return !isDirect(stack) || MAKERS.includes(maker);
 }
 
 /** Whether the line has done it itself, not through a function of Node. */
