@@ -135,7 +135,9 @@ test('finds a loop over a stream that never ends', async () => {
   const handler = `response.end(); held.push(new PassThrough()); held.at(-1).write('a');
     for await (const part of held.at(-1)) void part;`;
   const { texts } = await waitsOf(failing(handler, { setUp }));
-  expect(texts).toEqual([expect.stringMatching(/^api has waited since T for \d+ promises made at api.js:3$/)]);
+  expect(texts).toEqual([
+    expect.stringMatching(/^api has waited since T for \d+ promises made at api.js:3$/),
+  ]);
 });
 
 test('lists nothing for sleeps, cleared timeouts, unread bodies and an idle consumer', async () => {

@@ -54,7 +54,13 @@ export function findWaits(
     const dropped =
       index < DROPS_MAX ? findDrop(look, search, lost.length > 1 ? 'the first' : 'it') : undefined;
     if (dropped !== undefined) return { kind, node, seq, at, text, dropped };
-    return { kind, node, seq, at, text: `${text}; nothing can settle ${lost.length > 1 ? 'them' : 'it'} any more` };
+    return {
+      kind,
+      node,
+      seq,
+      at,
+      text: `${text}; nothing can settle ${lost.length > 1 ? 'them' : 'it'} any more`,
+    };
   });
   return { waits, runs, isComplete };
 }

@@ -1,7 +1,17 @@
 /** Timers that pile up, and long sleeps. */
 import { counted, duration, instant } from '../../../reports/words/figures.ts';
 import type { WatchedTimer } from '../../../sim/guest/index.ts';
-import { atLine, beganAt, type Candidate, folded, functionAt, isAlive, isOld, OLD_US, ownLine } from './candidate.ts';
+import {
+  atLine,
+  beganAt,
+  type Candidate,
+  folded,
+  functionAt,
+  isAlive,
+  isOld,
+  OLD_US,
+  ownLine,
+} from './candidate.ts';
 import type { Look } from './look.ts';
 
 /** So many timers from one line are a leak, if they do not repeat. */
@@ -62,7 +72,8 @@ function timerPlace({ origin, promise }: WatchedTimer): string {
   const helper = promise?.stack.lines[0]!.place;
   const own = origin.stack.lines.find(({ isOwn, place }) => isOwn && place !== set.place && place !== helper);
   const caller = origin.stack.lines[1];
-  if (own === undefined && caller !== undefined && !set.isOwn) return `${atLine(set)} for ${functionAt(caller)}`;
+  if (own === undefined && caller !== undefined && !set.isOwn)
+    return `${atLine(set)} for ${functionAt(caller)}`;
   const needsCaller = !set.isOwn || (promise !== undefined && promise.stack.ofNode.length === 0);
   return own !== undefined && needsCaller ? `${atLine(set)} for ${own.place}` : atLine(set);
 }
