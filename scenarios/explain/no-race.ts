@@ -7,6 +7,7 @@ import type { Lab } from './lab.ts';
 import { withOtherDelays, withoutCall, type Setup } from './setup.ts';
 
 const runs = 4;
+const callsTried = 3;
 
 /** Null if it holds under some delays. @param serial has no fault, and no call of it overlaps another */
 export function noRace(lab: Lab, serial: Setup): Result | null {
@@ -33,13 +34,16 @@ export function noRace(lab: Lab, serial: Setup): Result | null {
 /** What one call adds shows best in a leak. If the only call is gone, nothing is left to compare. */
 function withOneCallLess(lab: Lab): Result['nearest'] {
   const calls = callsIn(lab.base.log);
-  const last = calls.findLast(({ call }) => call !== lab.focus.failing);
-  if (calls.length < 2 || last === undefined || lab.runsLeft < 1) return null;
-  const trial = lab.run(withoutCall(lab.setup, last.call));
-  const { strand, text } = last.lines[0]!;
-  const change = (letters: Letters): string => {
-    const letter = letters.get(strand!.key);
-    return `without ${letter === undefined ? `the last call ${text.replace(/^called /, '')}` : `call ${letter}`}`;
-  };
-  return trial.verdict === 'held' ? { change, trial } : null;
+  const others = calls.length < 2 ? [] : calls.filter(({ call }) => call !== lab.focus.failing);
+  for (const { call, lines } of others.slice(-callsTried).reverse()) {
+    if (lab.runsLeft < 1) break;
+    const trial = lab.run(withoutCall(lab.setup, call));
+    const { strand, text } = lines[0]!;
+    const change = (letters: Letters): string => {
+      const letter = letters.get(strand!.key);
+      return `without ${letter === undefined ? `the call ${text.replace(/^called /, '')}` : `call ${letter}`}`;
+    };
+    if (trial.verdict === 'held') return { change, trial };
+  }
+  return null;
 }

@@ -1,5 +1,7 @@
 /** Finds the two moments whose order tells failing runs from those that hold. */
+import type { Request } from '../../properties/run/requests.ts';
 import { conflicts } from '../../reports/story/programs/data.ts';
+import type { Line } from '../../reports/story/programs/log/line.ts';
 import type { Moment } from '../../reports/story/programs/moments.ts';
 import { comesBefore } from './evidence.ts';
 import type { Trial } from './lab.ts';
@@ -27,7 +29,10 @@ export function decidingOrder(failing: Trial, holding: Trial, all: readonly Tria
     );
     const happened = failing.moments.get(second.id);
     const distanceUs = Math.abs((happened ?? second).at - first.at);
-    const score = [fits.length + kinshipOf(order) / 6 - (happened === undefined ? 0.5 : 0), -distanceUs];
+    const score = [
+      fits.length + kinshipOf(order, holding.log) / 6 - (happened === undefined ? 0.5 : 0),
+      -distanceUs,
+    ];
     if (best === null || isGreater(score, best.score)) best = { order, score };
   }
   return best?.order ?? null;
@@ -52,19 +57,26 @@ function swapped(failing: Trial, holding: Trial): readonly Order[] {
 }
 
 /** Order matters where two things meet: in the same data, or at least on the same host. */
-function kinshipOf({ first, second }: Order): number {
+function kinshipOf({ first, second }: Order, log: readonly Line[]): number {
   const both = [first, second];
-  const [a, b] = both.map(({ line, phase }) =>
-    phase === 'done' && line.kind === 'request' ? line.request : undefined,
-  );
-  const isOnData = a !== undefined && b !== undefined && a.protocol !== 'http' && conflicts(a, b);
+  const [ofFirst, ofSecond] = [effectsOf(first, log), effectsOf(second, log)];
+  const isOnData = ofFirst.some((a) => ofSecond.some((b) => conflicts(a, b)));
   const points = (applies: (moment: Moment) => boolean): number => both.filter(applies).length / 2;
   return (
-    (isOnData ? 5 : 0) +
+    (isOnData ? 9 : 0) +
     (first.host === second.host ? 6 : 0) +
     points(({ line }) => line.request !== undefined || line.kind === 'data' || line.kind === 'expiry') +
     points(({ phase }) => phase !== 'heard') +
     points(({ line }) => line.place !== undefined)
+  );
+}
+
+/** The requests to a database that take effect at a moment. A commit stands for its transaction. */
+function effectsOf({ line: { request, strand }, phase }: Moment, log: readonly Line[]): readonly Request[] {
+  if (phase !== 'done' || request === undefined || request.protocol === 'http') return [];
+  if (!/^\s*(commit|end)\b/i.test(request.text)) return [request];
+  return log.flatMap((line) =>
+    line.request?.inTransaction === true && line.strand?.key === strand?.key ? [line.request] : [],
   );
 }
 

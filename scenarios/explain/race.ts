@@ -41,7 +41,10 @@ export function race(lab: Lab, origin: Setup, shift: Shift): Result | OnlyOrder 
   if (back !== null && lower === null && isSerial(lab, back.apply(origin, back.farUs), guess!))
     return { outcome: 'order', setup: back.apply(origin, back.farUs) };
   const outsideUs = Math.min(shift.farUs, Math.round(upper.edge.outside * 1.2) + marginUs);
-  const { unmoved, moved, failing } = underOtherDelays(lab, origin, (setup) => shift.apply(setup, outsideUs));
+  const middle = inMiddle(lab, origin, [shift, upper.edge], back && lower && [back, lower.edge]);
+  const { unmoved, moved, failing } = underOtherDelays(lab, middle.setup, (setup) =>
+    shift.apply(setup, outsideUs - middle.us),
+  );
   const all = [...upper.trials, ...unmoved, ...moved];
   const nearest = {
     change: (letters: Letters) => shift.change(upper.edge.outside, letters),
@@ -115,6 +118,24 @@ function isSerial(lab: Lab, setup: Setup, { first, second }: Order): boolean {
   const wasSwapped = callsIn(lab.base.log).some(({ call }, i) => call !== calls[i]?.call);
   const isApart = calls.every(({ fromUs }, i) => i === 0 || calls[i - 1]!.toUs < fromUs);
   return verdict === 'failed' && a !== null && b !== null && a !== b && wasSwapped && isApart;
+}
+
+/**
+ * A run near an edge of its window holds under many other delays, so calls are moved to the middle.
+ * @returns with how far that is towards the upper edge
+ */
+function inMiddle(
+  lab: Lab,
+  origin: Setup,
+  [shift, upper]: readonly [Shift, Edge],
+  opposed: readonly [Shift, Edge] | null,
+): { readonly setup: Setup; readonly us: number } {
+  // Only one message can be held back at a time.
+  if (opposed === null || shift.line.kind !== 'call') return { setup: origin, us: 0 };
+  const [back, lower] = opposed;
+  const us = Math.round((upper.inside - lower.inside) / 2);
+  const setup = us < 0 ? back.apply(origin, -us) : shift.apply(origin, us);
+  return lab.run(setup).verdict === 'failed' ? { setup, us } : { setup: origin, us: 0 };
 }
 
 function underOtherDelays(

@@ -1,7 +1,7 @@
 /** A failing run beside one that holds, from where they part. */
 import type { Beside } from '../explanation.ts';
 import type { Story } from '../step.ts';
-import { foldRepeats, joinAnswers, type Row } from './fold.ts';
+import { foldRepeats, joinAnswers, joinToFaults, type Row } from './fold.ts';
 import { timeless, type Line } from './log/line.ts';
 import { saysNothing, type ProgramStory } from './program-story.ts';
 import { stepOf } from './steps.ts';
@@ -19,7 +19,11 @@ export function besideOf(
   const isNamed = ({ id }: Line): boolean => named.includes(id);
   const telling = (log: readonly Line[]): readonly Line[] =>
     foldRepeats(
-      log.filter((line) => isNamed(line) || !saysNothing(line)),
+      joinToFaults(
+        log.filter(
+          (line, i) => isNamed(line) || i === log.length - 1 || !(saysNothing(line) || isOnlyTiming(line)),
+        ),
+      ),
       isNamed,
       true,
     );
@@ -41,6 +45,11 @@ export function besideOf(
     holding: holding.length - sides.holding.length,
   };
   return { change, ...sides, more };
+}
+
+/** They move with every change, and the requests beside them say more. */
+function isOnlyTiming({ kind, isBad }: Line): boolean {
+  return kind === 'call' || (kind === 'result' && isBad !== true);
 }
 
 function wordsOf(row: Row): string {

@@ -14,6 +14,8 @@ export type IsPinned = (line: Line) => boolean;
 
 /** Twice may be the bug. From this many times on, it is a loop. */
 const repeatsMin = 3;
+/** A sentence about folded things names this many of them. */
+const namedMax = 5;
 
 /** @param isAlways also if other lines stand between them. The text then has the time of a late answer */
 export function joinAnswers(rows: readonly Row[], isPinned: IsPinned, isAlways: boolean): readonly Row[] {
@@ -26,6 +28,21 @@ export function joinAnswers(rows: readonly Row[], isPinned: IsPinned, isAlways: 
     else joined[at] = { ...joined[at]!, text: joined[at]!.withAnswer!, gist: row.gist! };
   }
   return joined;
+}
+
+/** The connections that a crash ends become a sentence of its step. */
+export function joinToFaults(rows: readonly Row[]): readonly Row[] {
+  const changed = new Map<Row, Row | null>();
+  for (const fault of rows.filter((row) => row.fault?.kills === true)) {
+    const ended = rows.filter(({ kind, seq }) => kind === 'connection' && seq === fault.seq);
+    if (ended.length === 0) continue;
+    for (const row of ended) changed.set(row, null);
+    const names = ended.map(({ text }) => text.replace(/^.*?, which ended /, '').replace(/; (.*)/, ' ($1)'));
+    const more = names.length > namedMax ? `, and ${names.length - namedMax} more` : '';
+    const inOrder = names.toSorted((a, b) => Number(b.endsWith(')')) - Number(a.endsWith(')')));
+    changed.set(fault, withNote(fault, `This ended ${inOrder.slice(0, namedMax).join(', ')}${more}`));
+  }
+  return replaced(rows, changed);
 }
 
 /**
@@ -99,15 +116,13 @@ export function foldCalls(rows: readonly Row[], isPinned: IsPinned): readonly Ro
   for (const { lines, others } of firsts.values()) {
     if (others.length === 0) continue;
     for (const row of others.flat()) changed.set(row, null);
-    const calls = others.slice(0, callsNamed).map(callInShort).join('; ');
-    const more = others.length > callsNamed ? '; …' : '';
+    const calls = others.slice(0, namedMax).map(callInShort).join('; ');
+    const more = others.length > namedMax ? '; …' : '';
     const note = `${counted(others.length, 'more call')} took the same steps: ${calls}${more}`;
     changed.set(lines[0]!, withNote(lines[0]!, note));
   }
   return replaced(rows, changed);
 }
-
-const callsNamed = 5;
 
 /** `(order: 7) at 1.204 s on connection 3` */
 function callInShort(lines: readonly Row[]): string {

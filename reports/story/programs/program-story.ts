@@ -8,7 +8,15 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { programStepsMax, storyStepsMax, type Story } from '../step.ts';
 import { mostTelling, type Interest } from './choose.ts';
 import { callsIn, focusOf, isTouched, type Focus } from './focus.ts';
-import { foldAlike, foldCalls, foldRepeats, joinAnswers, type IsPinned, type Row } from './fold.ts';
+import {
+  foldAlike,
+  foldCalls,
+  foldRepeats,
+  joinAnswers,
+  joinToFaults,
+  type IsPinned,
+  type Row,
+} from './fold.ts';
 import { timeless, type Line } from './log/line.ts';
 import { lettersFor, stepOf, type Letters } from './steps.ts';
 
@@ -43,7 +51,8 @@ export function programStory(
   const focus = focusOf(record, log, finding);
   const isPinned: IsPinned = ({ id, isEvidence }) =>
     isEvidence === true || findings?.named.includes(id) === true;
-  const isSmall = callsIn(log).length <= callsMax && record.faults.length <= faultsMax;
+  const isSmall =
+    callsIn(log).length <= (findings === null ? callsMax : 3 * callsMax) && record.faults.length <= faultsMax;
   const count = isSmall || findings !== null ? programStepsMax : storyStepsMax;
   const telling = log.filter((line) => isPinned(line) || !saysNothing(line));
   const wanted = withoutPassedPart(isSmall ? telling : inFocus(record, telling, focus, isPinned), focus);
@@ -57,12 +66,16 @@ export function programStory(
   const letters = lettersFor(shown);
   const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !chosen.has(row))];
   const leftOut = [...telling.filter((line) => !isWanted.has(line)), ...isCut];
+  // Most requests leave a package at the same line, which is worth naming once.
+  const isKnown = (row: Row, i: number): boolean =>
+    row.request !== undefined && shown.slice(0, i).some(({ within }) => within === row.within);
   const story = shown.map((row, i) => {
+    const { within: _, ...withoutPackage } = row;
     const skipped = leftOut.filter(
       (line) => isBefore(line, row) && (i === 0 || isBefore(shown[i - 1]!, line)),
     );
     return {
-      ...stepOf(row, i + 1, letters),
+      ...stepOf(isKnown(row, i) ? withoutPackage : row, i + 1, letters),
       ...(row.id === findings?.decides && { decides: true as const }),
       ...(skipped.length > 0 && { skipped: skipped.length }),
     };
@@ -81,7 +94,7 @@ export function saysNothing({ isRoutine, kind, strand }: Line): boolean {
 
 /** Folds only as much as is needed. */
 function folded(lines: readonly Line[], count: number, isPinned: IsPinned): readonly Row[] {
-  const joined = (isAlways: boolean): readonly Row[] => joinAnswers(lines, isPinned, isAlways);
+  const joined = (isAlways: boolean): readonly Row[] => joinAnswers(joinToFaults(lines), isPinned, isAlways);
   const attempts = [
     () => foldRepeats(joined(false), isPinned, false),
     () => foldRepeats(joined(true), isPinned, false),

@@ -1,12 +1,13 @@
 /** What programs did besides their requests: calls of clients, printed lines, timers, ends and restarts. */
 import type { Observation, ObservationOf } from '../../../../core/observe.ts';
 import { countWhile, type RunRecord } from '../../../../properties/run/run-record.ts';
+import { preciseDuration } from '../../../words/figures.ts';
 import { formatObservation, oneLine, shortValue } from '../../../words/observation-words.ts';
 import { cut } from '../request-words.ts';
 import type { Draft } from './line.ts';
-import { preciseDuration } from '../../../words/figures.ts';
 
 const valueMax = 120;
+const printedMax = 300;
 
 type Said = Omit<Draft, 'seq' | 'at' | 'order' | 'host'> & Partial<Pick<Draft, 'seq' | 'at' | 'order'>>;
 
@@ -28,9 +29,26 @@ export function programEntries(record: RunRecord): readonly Draft[] {
     if (said === null) continue;
     if (said.kind === 'result' && said.isBad === true && found.at(-1)?.order === order - 1) found.pop();
     const cause = said.kind === 'printed' && work?.step === step ? { cause: work.request } : {};
-    found.push({ ...where, ...cause, ...said });
+    const before = found.at(-1);
+    // One call of `console.log` may print many lines.
+    if (said.kind === 'printed' && before?.kind === 'printed' && continues(observations, order))
+      found[found.length - 1] = { ...before, text: withLine(before.text, observation) };
+    else found.push({ ...where, ...cause, ...said });
   }
   return found;
+}
+
+/** Whether a printed line belongs to the one before it: it is indented, or closes a bracket. */
+function continues(observations: RunRecord['observations'], at: number): boolean {
+  const [before, own] = [observations[at - 1]!, observations[at]!];
+  const { text } = own.observation as ObservationOf<'printed'>;
+  return before.step === own.step && before.observation.kind === 'printed' && /^([\s}\]]|$)/.test(text);
+}
+
+/** Frames of a stack are left out. The step of the error has its line. */
+function withLine(text: string, printed: Observation): string {
+  const line = oneLine((printed as ObservationOf<'printed'>).text).trim();
+  return line.startsWith('at ') ? text : cut(`${text} ${line}`, printedMax);
 }
 
 /** @param before a client prints the error with which a call ends just before */
@@ -59,9 +77,8 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
   switch (observation.kind) {
     case 'printed': {
       const { level, text: line } = observation as ObservationOf<'printed'>;
-      // A stack would take a step for each frame.
-      const isRoutine = (atUs < bootUs && level === 'log') || /^\s*(at .*|[[\]{}],?)?$/.test(line);
-      return { kind: 'printed', text: text(), isBad: level !== 'log', isRoutine };
+      const isGreeting = atUs < greetingUs && /ready to accept connections/i.test(line);
+      return { kind: 'printed', text: text(), isBad: level !== 'log', isRoutine: isGreeting };
     }
     case 'exited':
     case 'crashed':
@@ -79,8 +96,8 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
   }
 }
 
-/** What servers print this early is their greeting. */
-const bootUs = 1_000;
+/** Built-in servers have started by then. */
+const greetingUs = 100_000;
 
 function ofTimer({ place, within, repeats, ms, cause, work }: ObservationOf<'timerRan'>): Said {
   const length = ms === undefined ? '' : ` of ${preciseDuration(ms * 1_000)}`;

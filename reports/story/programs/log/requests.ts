@@ -76,7 +76,10 @@ function entriesOf(record: RunRecord, request: Request, note: string): readonly 
   const fate = fateOf(record, request);
   if (protocol !== 'http') {
     const after = isSlow ? `, after ${preciseDuration(waitedUs)}${lockWords(record, request)}` : '';
-    return [entry('request', isSlow, `answered ${asker}${after}: ${words} → ${answer}${fate}${note}`)];
+    // What waits for a lock or for data takes effect when it is answered.
+    const hasWaited =
+      isSlow || request.waitedFor !== undefined || /^B[LRZ]|^XREAD.* BLOCK /i.test(request.text);
+    return [entry('request', hasWaited, `answered ${asker}${after}: ${words} → ${answer}${fate}${note}`)];
   }
   const when = isSlow ? `, answered at ${instant(at[answered]!)}` : '';
   const short = words.split(' ', 2).join(' ');
