@@ -1,6 +1,7 @@
 /** What experiments have shown: both runs side by side, what still waits, and the condition. */
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Beside, Explanation, Wait } from '../story/explanation.ts';
+import { cut } from '../story/programs/request-words.ts';
 import { placesOf, storySentence, type Story } from '../story/step.ts';
 import { columns, counted, exact, hanging, instant, label, wrap } from '../words/figures.ts';
 
@@ -44,20 +45,22 @@ function formatBeside({ change, failing, holding, more }: Beside, run: RunHosts)
 
 function cellsOf(steps: Story, more: number, width: number, linesMax: number, run: RunHosts): string[][] {
   const cells = steps.map((step) => {
-    const [place] = step.number === 0 ? placesOf(step) : [];
-    const head = step.number === 0 ? instant(step.at) : `step ${exact(step.number)}:`;
-    const words = `${head} ${storySentence(step, run)}`.replaceAll(
-      new RegExp(`\\S{${width - 2}}(?=\\S)`, 'g'),
-      '$& ',
-    );
-    const lines = wrap(words, width - 2);
-    const cut =
-      lines.length <= linesMax
-        ? lines
-        : [...lines.slice(0, linesMax - 1), `${lines[linesMax - 1]!.slice(0, width - 3)}…`];
-    const kept =
-      place === undefined ? cut : [...cut.slice(0, -1), ...wrap(`${cut.at(-1)!} (${place})`, width - 2)];
-    return kept.map((line, i) => (i === 0 ? line : `  ${line}`));
+    const isInStory = step.number > 0;
+    const head = isInStory ? `step ${exact(step.number)}:` : instant(step.at);
+    const [place] = isInStory ? [] : placesOf(step);
+    const sentence = shortened(storySentence(step, run), (width - 6) * linesMax - head.length);
+    const text = `${head} ${sentence}${place === undefined ? '' : ` (${place})`}`;
+    const lines = wrap(text.replaceAll(new RegExp(`\\S{${width - 2}}(?=\\S)`, 'g'), '$& '), width - 2);
+    return lines.map((line, i) => (i === 0 ? line : `  ${line}`));
   });
   return more === 0 ? cells : [...cells, [`(${counted(more, 'other step')} not shown)`]];
+}
+
+/** Runs often differ in an answer, so a long request is cut before its answer is. */
+function shortened(sentence: string, max: number): string {
+  const short = sentence.replace(/ \(connection \d+, [^)]*\)|, sent at [\d.,]+ s/g, '');
+  const at = short.indexOf(' → ');
+  if (at < 0 || short.length <= max) return cut(short, max);
+  const answer = cut(short.slice(at), Math.max(max - at, Math.floor(max / 3)));
+  return cut(short.slice(0, at), max - answer.length) + answer;
 }

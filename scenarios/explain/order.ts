@@ -14,10 +14,12 @@ export interface Order {
 
 /** Moments of each run that are compared, around the place where the runs part. */
 const momentsMax = 120;
+/** One run may fit a pair by chance, so what two moments have in common can outweigh it. */
+const pointsPerRun = 6;
 
 /**
  * Of the pairs that swap places between two close runs, the one that fits all runs best. Of equal ones, the
- * pair with the most in common.
+ * pair with the most in common, and then the earliest: later swaps follow from it.
  */
 export function decidingOrder(failing: Trial, holding: Trial, all: readonly Trial[]): Order | null {
   const trials = all.filter(({ verdict }) => verdict !== 'void');
@@ -27,12 +29,9 @@ export function decidingOrder(failing: Trial, holding: Trial, all: readonly Tria
     const fits = trials.filter(
       (trial) => comesBefore(trial, first.id, second.id) === (trial.verdict === 'failed'),
     );
-    const happened = failing.moments.get(second.id);
-    const distanceUs = Math.abs((happened ?? second).at - first.at);
-    const score = [
-      fits.length + kinshipOf(order, holding.log) / 6 - (happened === undefined ? 0.5 : 0),
-      -distanceUs,
-    ];
+    const doubt = failing.moments.has(second.id) ? 0 : pointsPerRun / 2;
+    const points = pointsPerRun * fits.length + kinshipOf(order, holding.log) - doubt;
+    const score = [points, -first.seq, Number(first.phase === 'done'), -second.seq];
     if (best === null || isGreater(score, best.score)) best = { order, score };
   }
   return best?.order ?? null;

@@ -56,10 +56,8 @@ export function race(lab: Lab, origin: Setup, shift: Shift): Result | OnlyOrder 
   const order = decidingOrder(upper.failing, upper.edge.trial, all.filter(isAfter));
   const byOrder = order && evidenceOf(all.filter(isAfter), order);
   if (order !== null && byOrder !== null && isProved(byOrder) && countOf(unmoved).failed >= 3) {
-    const named = [order, ...(after ? [after] : [])].flatMap(({ first, second }) => [
-      first.line.id,
-      second.line.id,
-    ]);
+    const orders = after && !isMirror(order, after) ? [order, after] : [order];
+    const named = orders.flatMap(({ first, second }) => [first.line.id, second.line.id]);
     const sentences = (letters: Letters): readonly string[] => [sentenceOf(byOrder, order, after, letters)];
     return { outcome: 'condition', sentences, named, decides: order.first.line.id, nearest, failing };
   }
@@ -186,8 +184,15 @@ function sentenceOf(
     const when = `${say(second)} after ${say(first)} and before ${say(after.second)}`;
     return formatEvidence(evidence, when, 'in which that happened earlier');
   }
-  const isAlike = (a: Moment, b: Moment): boolean => a.phase === b.phase && a.line.shape === b.line.shape;
-  const isMirror = isAlike(after.first, first) && isAlike(after.second, second);
-  const both = isMirror ? 'the same with the two swapped' : `${say(after.first)} before ${say(after.second)}`;
+  const both = isMirror({ first, second }, after)
+    ? 'the same with the two swapped'
+    : `${say(after.first)} before ${say(after.second)}`;
   return formatEvidence(evidence, `${plain}, and ${both}`, 'in which the first of these happened later');
+}
+
+/** Two calls of one kind race in both directions. */
+function isMirror(a: Order, b: Order): boolean {
+  const isAlike = (one: Moment, other: Moment): boolean =>
+    one.phase === other.phase && one.line.shape === other.line.shape;
+  return isAlike(a.first, b.first) && isAlike(a.second, b.second);
 }

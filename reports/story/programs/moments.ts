@@ -45,7 +45,7 @@ function momentsIn(record: RunRecord, line: Line): readonly Moment[] {
   const done = (clause: string): Moment => ({ id, line, phase: 'done', seq, at, order, host, clause });
   if (request === undefined || request.protocol === 'file')
     return [done(fault?.clause ?? name + cut(line.text.replace(/\. [A-Z].*/, ''), wordsMax))];
-  const words = requestWords(request, wordsMax);
+  const words = cut(requestWords(request, wordsMax), 1.5 * wordsMax);
   if (kind === 'answer') return [done(`${name}answered ${words}`)];
   const asker = hostName(request.asker, record);
   const ofAsker = (phase: 'sent' | 'heard', clause: string): readonly Moment[] => {

@@ -130,8 +130,9 @@ function requestWithHeaders(request: Request): string {
 function answerWords(record: RunRecord, request: Request): string | null {
   const answer = answerOf(record, request);
   if (answer === null) return null;
-  const { answerHeaders } = request;
-  return `${cut(answer, answerMax)}${answerHeaders === undefined ? '' : ` [${answerHeaders}]`}`;
+  // Express adds a weak ETag to every answer.
+  const headers = request.answerHeaders?.replace(/(^|, )etag: W\/"[^"]*"/, '').replace(/^, /, '') ?? '';
+  return `${cut(answer, answerMax)}${headers === '' ? '' : ` [${headers}]`}`;
 }
 
 function lockWords(record: RunRecord, { waitedFor = [] }: Request): string {
