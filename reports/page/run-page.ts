@@ -247,7 +247,7 @@ export interface OperationTable {
   readonly words: readonly string[];
   /**
    * When it took effect (the first replica applied its entry, or a read was served); -1 where that is not
-   * known.
+   * known, as for all calls of programs.
    */
   readonly pointUs: readonly number[];
   /** The fencing token that it named or was given; 0: none. */

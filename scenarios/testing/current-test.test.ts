@@ -1,12 +1,24 @@
 import { fileURLToPath } from 'node:url';
-import { describe, expect, test } from 'vitest';
-import { callingLine, currentTest } from './current-test.ts';
+import { describe, expect, test, vi } from 'vitest';
+import { callingLine, currentTest, testDeadline } from './current-test.ts';
 
 test('alone', () => {
   expect(currentTest()).toEqual({
     test: { file: 'scenarios/testing/current-test.test.ts', name: 'alone' },
     fullName: 'alone',
   });
+});
+
+test('the deadline is the timeout of the test', { timeout: 36_000_000 }, () => {
+  expect(Math.round((testDeadline()! - performance.now()) / 3_600_000)).toBe(10);
+});
+
+test('a test without a timeout has no deadline, and one of Jest has its own', { timeout: 0 }, () => {
+  expect(testDeadline()).toBeNull();
+  const state = { testTimeout: 5_000, currentlyRunningTest: { startedAt: performance.timeOrigin } };
+  vi.stubGlobal(Symbol.for('stormglass.global'), { [Symbol('JEST_STATE_SYMBOL')]: state });
+  expect(testDeadline()).toBeCloseTo(5_000);
+  vi.unstubAllGlobals();
 });
 
 describe('at once', () => {

@@ -63,7 +63,7 @@ export async function expectHolds(scenario: Scenario, options: ExpectHoldsOption
       // Loaded only here: a test that passes needs none of it.
       const { failureOf } = await import('./vitest-failure.ts');
       const call = { scenario, tally, first, test, deadline, shrinkMs, wantsPage: handing !== null };
-      // No timer fires between this macrotask and the rejection, so the test's timeout cannot take the message.
+      // No timer fires between this macrotask and the rejection, so a timeout cannot take the message.
       const ended = await inMacrotask(() => failureOf(result, call));
       handing?.report(campaign(), ended);
       throw new Error(ended.failure);
