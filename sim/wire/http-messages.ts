@@ -1,4 +1,5 @@
 /** Splits one direction of an HTTP/1 connection into heads and pieces of bodies (RFC 9112). */
+import { unzipSync } from 'node:zlib';
 import { joined } from './bytes.ts';
 import { formatPayload } from './format.ts';
 import type { Part } from './part.ts';
@@ -23,6 +24,9 @@ const usual = new RegExp(
   ].join('|')})$`,
 );
 
+/** A weak ETag that a framework has computed from the body. */
+const digest = /^W\/".{24,}"$/;
+
 export function isStartOfHttp(data: Uint8Array): boolean {
   return /^[A-Z-]{3,12} \S+ HTTP\/1\.[01]\r\n/.test(decoder.decode(data.subarray(0, 16_384)));
 }
@@ -37,6 +41,8 @@ export class HttpMessages {
   #head: string[] = [];
   /** The bytes of the head so far. */
   #headBytes = 0;
+  /** The pieces of a compressed body; null: it is plain. */
+  #packed: Uint8Array[] | null = null;
 
   constructor(exchange: Exchange) {
     this.#exchange = exchange;
@@ -47,7 +53,7 @@ export class HttpMessages {
     const parts: Part[] = [];
     let body: Uint8Array[] = [];
     const endPiece = (to: number, isLast: boolean): void => {
-      const text = formatPayload(joined(body));
+      const text = this.#textOf(joined(body), isLast);
       parts.push({ form: 'body', from: parts.at(-1)?.to ?? 0, to, text, isLast });
       body = [];
     };
@@ -72,6 +78,19 @@ export class HttpMessages {
     }
     if (body.length > 0) endPiece(data.length, false);
     return parts;
+  }
+
+  /** A compressed body can be read only at its end. */
+  #textOf(piece: Uint8Array, isLast: boolean): string {
+    if (this.#packed === null) return formatPayload(piece);
+    this.#packed.push(piece);
+    if (!isLast) return '';
+    const packed = joined(this.#packed);
+    try {
+      return formatPayload(unzipSync(packed));
+    } catch {
+      return formatPayload(packed);
+    }
   }
 
   /** @returns the head that the line completes */
@@ -106,8 +125,9 @@ export class HttpMessages {
     this.#left = Number(valueOf('content-length') ?? (status === undefined ? 0 : Infinity));
     if (mayHaveBody && /chunked/i.test(valueOf('transfer-encoding') ?? '')) this.#state = 'size';
     else if (mayHaveBody && this.#left > 0) this.#state = 'body';
+    this.#packed = /^(gzip|deflate)$/.test(valueOf('content-encoding') ?? '') ? [] : null;
     const headers = fields
-      .filter(([name, value]) => !usual.test(name) && value.length <= HEADER_MAX)
+      .filter(([name, value]) => !usual.test(name) && value.length <= HEADER_MAX && !digest.test(value))
       .map(([name, value]) => `${name}: ${value}`)
       .join(', ');
     const text = first.replace(/^HTTP\/\S+ | HTTP\/\S+$/, '');

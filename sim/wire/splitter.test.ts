@@ -1,4 +1,4 @@
-import { constants, deflateRawSync } from 'node:zlib';
+import { constants, deflateRawSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { Splitter } from './splitter.ts';
 
@@ -17,6 +17,14 @@ test('pipelined requests get their own answers, also if HEAD has a length withou
   const chunked = 'HTTP/1.1 404 Not Found\r\ntransfer-encoding: chunked\r\n\r\n2\r\nno\r\n5\r\n s';
   expect(server(chunked)).toEqual(['head 404 Not Found', 'body no s']);
   expect(server('uch\r\n0\r\n\r\n')).toEqual(['body uch']);
+});
+
+test('a compressed body shows as text', () => {
+  const { client, server } = talk();
+  const body = gzipSync('{"n":1}');
+  client('GET / HTTP/1.1\r\n\r\n');
+  server(`HTTP/1.1 200 OK\r\ncontent-encoding: gzip\r\ncontent-length: ${body.length}\r\n\r\n`);
+  expect([...server(body.subarray(0, 9)), ...server(body.subarray(9))]).toEqual(['body ', 'body {"n":1}']);
 });
 
 test('WebSocket messages are unmasked, joined and inflated', () => {
