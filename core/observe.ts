@@ -367,13 +367,14 @@ export type DetailObservation =
   /** An SQL statement waits for locks of these connections. */
   | { kind: 'statementWaited'; request: string; holders: readonly string[] }
   /**
-   * An error reached a `catch` or a handler of a promise, an `await`, a listener of 'error', or `nobody`.
-   * `error` counts the errors of the run. `thrown` is complete when the run has ended.
+   * An error passed a `throw` or an `await`, or it reached a `catch` or a handler of a promise, a listener
+   * of 'error', or `nobody`. `error` counts the errors of the run. `thrown` is complete when the run has
+   * ended.
    */
   | (Origin & {
       kind: 'errorSeen';
       error: number;
-      by: 'catch' | 'await' | 'listener' | 'nobody';
+      by: 'throw' | 'catch' | 'await' | 'listener' | 'nobody';
       thrown: { text: string; place: string; within: string; isLoading: boolean };
     });
 

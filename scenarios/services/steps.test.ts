@@ -114,13 +114,15 @@ test('an error has one entry, with the line that caught it last', async () => {
       const emitter = new EventEmitter().on('error', () => {});
       emitter.emit('error', new RangeError('heard'));
       process.on('unhandledRejection', () => {});
-      fail('lost');`,
+      fail('lost');
+      new Promise(() => { throw new Error('quiet'); }).catch(Object);`,
   });
   expect(shown(errorEntries(record))).toEqual([
     'threw Error: twice; user.mjs:5 caught it last (user.mjs:2)',
     'threw Error: swallowed; user.mjs:7 caught it last (user.mjs:2)',
     "threw RangeError: heard; the 'error' listener at user.mjs:8 got it last (user.mjs:9)",
     'threw Error: lost; nobody caught it (user.mjs:2)',
+    'threw Error: quiet; user.mjs:12 caught it last (user.mjs:12)',
   ]);
 });
 

@@ -20,10 +20,13 @@ type Timer = new (
 export function traceModule(guest: Guest, id: string, exports: object): void {
   if (!isTraced(guest)) return;
   if (id === privateIds.timers) noteTimers(guest, exports as { Timeout: Timer });
-  if (id === privateIds.httpServer)
+  if (id === privateIds.httpServer || id === 'https')
     traceRequests(guest, (exports as { Server: { prototype: Server } }).Server.prototype);
   if (id === privateIds.httpOutgoing && hasLines(guest))
-    traceBodies(guest, (exports as { OutgoingMessage: { prototype: OutgoingMessage } }).OutgoingMessage.prototype);
+    traceBodies(
+      guest,
+      (exports as { OutgoingMessage: { prototype: OutgoingMessage } }).OutgoingMessage.prototype,
+    );
   if (id === privateIds.httpClient) {
     const module = exports as { ClientRequest: Class };
     const { ClientRequest } = module;

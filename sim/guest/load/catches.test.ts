@@ -23,6 +23,13 @@ test.each([
   expect(withReportedCatches(text).split('\n')).toHaveLength(text.split('\n').length);
 });
 
+test('a throw reports its error, and still throws it', () => {
+  const reporter = () => {};
+  const run = new Function(CAUGHT, withReportedCatches('throw new RangeError("no")'));
+  expect(() => run(reporter)).toThrow(RangeError);
+  expect(reporter).toHaveProperty('thrown.message', 'no');
+});
+
 test.each([`'} catch {'`, '`\n} catch (e) {`', '// } catch {', '/* } catch { */', "x.on('error', handler)"])(
   '%s stays as it is',
   (text) => expect(withReportedCatches(text)).toBe(text),

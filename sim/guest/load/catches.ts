@@ -1,6 +1,6 @@
 /**
- * In told runs, the program's own files report the errors that they catch. No hook of V8 sees a catch clause,
- * so a call is added to the text. Lines keep their numbers.
+ * In told runs, the program's own files report the errors that they throw and catch. No hook of V8 sees
+ * that, so calls are added to the text. Lines keep their numbers.
  */
 
 /** The name under which a file gets `caught` of `trace/errors.ts`. */
@@ -13,6 +13,7 @@ const listens = String.raw`\.(?:on|once|addListener|addEventListener)\(\s*['"]er
 const places = new RegExp(
   [
     String.raw`(?<clause>\}\s*catch)(?<gap>\s*)(?:\(\s*(?<caught>${name})\s*\))?(?<open>\s*\{)`,
+    String.raw`(?<![\w$.#])(?<throws>throw +)(?=[\w$])`,
     String.raw`(?<on>${listens}(?:function\b\s*(?:${name})?\s*)?)` +
       String.raw`(?:\((?<list>[\w$,\s]*)\)(?=\s*(?:=>|\{))|(?<only>${name})(?=\s*=>))`,
     String.raw`\/\/.*|\/\*[^]*?\*\/|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|\x60(?:[^\x60\\]|\\[^])*\x60`,
@@ -21,11 +22,15 @@ const places = new RegExp(
   'g',
 );
 
-type Groups = { readonly [name in 'clause' | 'gap' | 'caught' | 'open' | 'on' | 'list' | 'only']?: string };
+type Groups = {
+  readonly [name in 'throws' | 'clause' | 'gap' | 'caught' | 'open' | 'on' | 'list' | 'only']?: string;
+};
 
 export function withReportedCatches(text: string): string {
   return text.replace(places, (whole: string, ...rest: unknown[]) => {
-    const { clause, gap, caught, open, on, list, only } = rest.at(-1) as Groups;
+    const { throws, clause, gap, caught, open, on, list, only } = rest.at(-1) as Groups;
+    // An assignment needs no bracket after the expression.
+    if (throws !== undefined) return `${throws}(typeof ${CAUGHT} === 'function' ? ${CAUGHT} : {}).thrown = `;
     if (caught !== undefined) return `${whole}${report(caught, 'catch')};`;
     if (clause !== undefined) return `${clause}${gap}(${ERROR})${open}${report(ERROR, 'catch')};`;
     if (on === undefined) return whole;

@@ -38,11 +38,14 @@ export function noteError(
 }
 
 /** The catch clauses and the listeners in a program's own files call it (`load/catches.ts`). */
-export function caught(error: unknown, by: 'catch' | 'listener'): void {
+export function caught(error: unknown, by: 'catch' | 'listener' | 'throw'): void {
   const guest = currentGuest();
   if (guest !== null && error !== undefined)
     noteError(guest, error, by, currentStack(guest, caught).frames[0]);
 }
+
+/** Their `throw` statements assign to this. */
+Object.defineProperty(caught, 'thrown', { set: (error: unknown) => caught(error, 'throw') });
 
 /** `TypeError: fetch failed (ECONNRESET)` */
 export function errorText(error: unknown): string {

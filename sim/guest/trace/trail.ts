@@ -44,6 +44,9 @@ const openTrails = perBoot((guest) => {
 /** Begins to follow a socket. Null if the run is not recorded. */
 export function follow(guest: Guest, socket: object): Trail | null {
   if (!isTraced(guest)) return null;
+  // A socket of TLS owns two handles.
+  const known = trails.get(socket);
+  if (known?.conversation === null) return known;
   const trail = new Trail(guest, socket as Followed);
   trails.set(socket, trail);
   for (const method of ['write', 'end'] as const) {

@@ -98,35 +98,25 @@ function isAtStart(record: RunRecord, { changes: [attempt], client, server }: Co
   );
 }
 
-/** The first thing that ended it, and the other end's view if that differs. */
+/** The first thing that ended it, and the other end's view if that came much later. */
 function ending(run: Run, connection: Connection): Entry[] {
   const { record } = run;
   const { changes, client, server } = connection;
   const since = changes.find(({ change }) => change === 'connected')!.observed;
   const later = changes.filter(({ observed }) => observed > since);
-  const stop = run.stops.find(
+  const stops = run.stops.filter(
     ({ host, observed }) => (host === client || host === server) && observed > since,
   );
-  const isStopped = stop !== undefined && (later[0] === undefined || later[0].step >= stop.step);
-  const first = isStopped ? stop : later[0];
+  const first = stops[0] !== undefined && stops[0].step <= (later[0]?.step ?? Infinity) ? stops[0] : later[0];
   if (first === undefined) return [];
   const isClient = 'how' in first ? first.host === client : first.isClient;
   const peer = isClient ? server : client;
   const learnt = later.find((one) => one.isClient !== isClient);
-  const peerStop = run.stops.find(({ host, observed }) => host === peer && observed > since);
-  const isUnaware =
-    learnt === undefined && peerStop === undefined && record.untilUs - record.steps.at[first.step]! > LATE_US;
+  const lateUs =
+    (learnt === undefined ? record.untilUs : record.steps.at[learnt.step]!) - record.steps.at[first.step]!;
+  const isUnaware = learnt === undefined && lateUs > LATE_US && stops.every(({ host }) => host !== peer);
   const open = unanswered(run, connection);
   const name = nameOf(record, connection, isClient);
-  const isClean = !('how' in first) && /^(ends|closes)$/.test(first.change) && first.error === undefined;
-  // Pools close idle connections in a timer, and some open one only to ask for the server's version.
-  const isOfPool =
-    isClean &&
-    isClient &&
-    isForSql(connection) &&
-    (first.timerMs !== undefined ||
-      connection.requests.every(({ request }) => run.requests.get(request)?.isRoutine));
-  const isIdle = isPlainHttp(connection) || isOfPool;
   const entry: Entry = {
     kind: 'connection',
     ...whenAndWho(record, first),
@@ -137,21 +127,41 @@ function ending(run: Run, connection: Connection): Entry[] {
     text: [
       'how' in first ? `${first.how}, which ended ${name}` : wordsOf(first, name),
       ...(open.length > 0 ? [`no answer had come for ${listOf(open)}`] : []),
+      ...(hasOpenTransaction(run, connection) ? ['its transaction was open'] : []),
       ...(isUnaware ? [`${hostName(peer, record)} never noticed`] : []),
     ].join('; '),
-    isBad: open.length > 0 || (!isClean && !isIdle),
-    isRoutine: open.length === 0 && isIdle && !isBroken(first),
+    ...weightOf(run, connection, 'how' in first ? null : first),
   };
-  if (learnt === undefined || record.steps.at[learnt.step]! - entry.at <= LATE_US) return [entry];
-  const lateMs = Math.round((record.steps.at[learnt.step]! - entry.at) / 1_000);
-  const text = `${wordsOf(learnt, nameOf(record, connection, !isClient))}; it had ended at the other end ${exact(lateMs)} ms before`;
+  if (learnt === undefined || lateUs <= LATE_US) return [entry];
+  const before = `it had ended at the other end ${exact(Math.round(lateUs / 1_000))} ms before`;
+  const text = `${wordsOf(learnt, nameOf(record, connection, !isClient))}; ${before}`;
   const { kind, isBad = false, isRoutine = false } = entry;
   const about = { ...whenAndWho(record, learnt), ...whyAndWhere(learnt), peer: entry.host! };
   return [entry, { kind, ...about, text, isBad, isRoutine }];
 }
 
-function isBroken(end: Change | Stop): boolean {
-  return !('how' in end) && end.error !== undefined;
+/** @param end null: a program stopped */
+function weightOf(run: Run, connection: Connection, end: Change | null): Pick<Entry, 'isBad' | 'isRoutine'> {
+  const isBusy = unanswered(run, connection).length > 0 || hasOpenTransaction(run, connection);
+  if (isBusy || end?.error !== undefined) return { isBad: true, isRoutine: false };
+  if (isPlainHttp(connection)) return { isBad: false, isRoutine: true };
+  if (end?.change !== 'ends' && end?.change !== 'closes') return { isBad: true, isRoutine: false };
+  // Pools close idle connections in a timer, and some open one only to ask for the server's version.
+  const isSpare =
+    end.timerMs !== undefined || requestsOn(run, connection).every(({ isRoutine }) => isRoutine);
+  return {
+    isBad: false,
+    isRoutine: end.isClient && connection.requests[0]?.protocol === 'postgres' && isSpare,
+  };
+}
+
+function hasOpenTransaction(run: Run, connection: Connection): boolean {
+  const last = requestsOn(run, connection).at(-1);
+  return last?.inTransaction === true && !/^\s*(commit|end|abort|rollback(?!\s+to\b))\b/i.test(last.text);
+}
+
+function requestsOn({ requests }: Run, connection: Connection): readonly Request[] {
+  return connection.requests.flatMap(({ request }) => requests.get(request) ?? []);
 }
 
 function wordsOf(change: Change, name: string): string {
@@ -192,13 +202,9 @@ function isPlainHttp({ ofClient: { sent, messages }, ofServer }: Connection): bo
   return messages.length > 0 && isOver && sent.every(({ form }) => form === 'head' || form === 'body');
 }
 
-function isForSql({ requests }: Connection): boolean {
-  return requests[0]?.protocol === 'postgres';
-}
-
 /** The requests whose answers the client never got. */
-function unanswered({ requests }: Run, connection: Connection): { text: string; cause: string }[] {
-  const taken = connection.requests.flatMap(({ request }) => requests.get(request) ?? []);
+function unanswered(run: Run, connection: Connection): { text: string; cause: string }[] {
+  const taken = requestsOn(run, connection);
   const { ofClient, ofServer } = connection;
   const untaken = ofClient.messages.slice(Math.max(taken.length, ofServer.messages.length));
   return [

@@ -41,7 +41,9 @@ function entryOf(record: RunRecord, way: readonly Seen[], expected: readonly str
   const cause = way.findLast((one) => !one.cause.startsWith('boot '))?.cause ?? first.cause;
   // An error of Node has no line. Then it is where it first met the program.
   const lines = {
-    place: place || (way.find((one) => one.place !== '' && one.by === 'await')?.place ?? ''),
+    place:
+      place ||
+      (way.find((one) => one.place !== '' && (one.by === 'await' || one.by === 'throw'))?.place ?? ''),
     within: within || (place === '' ? (way.find((one) => one.within !== '')?.within ?? '') : ''),
   };
   const verb = place !== '' && within === '' ? 'threw' : 'met';
@@ -66,5 +68,8 @@ function fateOf(way: readonly Seen[]): string {
   const rest = way.slice(own === undefined ? 0 : way.indexOf(own) + 1);
   const last = rest.at(-1);
   if (last !== undefined && last.within !== '') return `a package caught it last, at ${last.within}`;
-  return 'the program did not catch it';
+  // Only a catch clause that is not noted ends its way right after a throw.
+  return last === undefined && own?.by === 'throw'
+    ? 'a package or Node caught it'
+    : 'the program did not catch it';
 }
