@@ -50,8 +50,10 @@ test('the page has the results that the list expects', () => {
       bug.isOutOfReach ? 'not found' : expect.stringMatching(/^(\d\d?|100)$/),
       expect.stringMatching(/^\d+\.\d$/),
       bug.mended === undefined ? 'no release' : `${bug.mended} holds for ${usualSeeds} seeds`,
+      expect.stringMatching(/^(no|(the fixed function|a caller|a callee), .+:\d+\))$/),
     ]),
   );
+  expect(page).toContain(`For ${rows.filter((cells) => cells.at(-1) !== 'no').length}, the story names`);
   const found = realBugs.filter(({ isOutOfReach }) => !isOutOfReach);
   const mended = found.filter((bug) => bug.mended !== undefined);
   expect(page).toContain(

@@ -28,8 +28,9 @@ export function openTimers(look: Look): Candidate[] {
     const since = instant(first.origin.at);
     // Timers of one event are the parts of one thing, such as the workers of a pool.
     const events = new Set(timers.map(({ origin }) => origin.seq)).size;
-    const isLoop = first.repeats || timers.some(({ isChained }) => isChained);
-    if (events >= (isLoop ? 2 : MANY) && (isLoop || isOld(look, first.origin))) {
+    const isLoop =
+      (first.repeats && events > 1) || (timers.length > 1 && timers.some((one) => one.isChained));
+    if (isLoop || (events >= MANY && isOld(look, first.origin))) {
       const text = `has ${timerWords(first, timers.length)}, the oldest from ${since}`;
       return { ...wait, text, rank: isLoop && ownLine(first.origin) ? 'leak' : 'usual' };
     }
