@@ -23,6 +23,7 @@ import {
   noteAnswer,
 } from './tracing.ts';
 
+type Method = (...args: unknown[]) => unknown;
 type Change = Note<'connectionChanged'>['change'];
 
 /** The part of a simulated socket that is followed. */
@@ -44,19 +45,19 @@ const openTrails = perBoot((guest) => {
 /** Begins to follow a socket. Null if the run is not recorded. */
 export function follow(guest: Guest, socket: object): Trail | null {
   if (!isTraced(guest)) return null;
-  // A socket of TLS owns two handles.
-  const known = trails.get(socket);
-  if (known?.conversation === null) return known;
   const trail = new Trail(guest, socket as Followed);
   trails.set(socket, trail);
   for (const method of ['write', 'end'] as const) {
-    const value = (...args: unknown[]): unknown => {
+    // The program may have replaced it meanwhile, for all sockets.
+    const plain = (): Method => (Object.getPrototypeOf(socket) as Record<typeof method, Method>)[method];
+    const traced: Method = (...args) => {
       trail.calls(method);
-      // The program may have replaced it meanwhile, for all sockets.
-      const plain = (Object.getPrototypeOf(socket) as Record<typeof method, () => unknown>)[method];
-      return Reflect.apply(plain, socket, args);
+      return Reflect.apply(plain(), socket, args);
     };
-    Object.defineProperty(socket, method, { value, writable: true, configurable: true });
+    let value = traced;
+    // `connect` assigns the plain one, and a socket of TLS is followed before that.
+    const set = (other: Method): void => void (value = other === plain() ? traced : other);
+    Object.defineProperty(socket, method, { get: () => value, set, configurable: true });
   }
   return trail;
 }
