@@ -4,7 +4,7 @@ import { hostName } from '../../properties/run/hosts.ts';
 import type { Line } from '../../reports/story/programs/log/line.ts';
 import { requestWords } from '../../reports/story/programs/request-words.ts';
 import { fileAndLine } from '../../reports/story/step.ts';
-import { preciseDuration } from '../../reports/words/figures.ts';
+import { instant, preciseDuration } from '../../reports/words/figures.ts';
 import { calmNetwork } from '../author/exactly.ts';
 import { faultsOf, withWorld } from '../author/plan-parts.ts';
 import type { Evidence, Result } from './evidence.ts';
@@ -40,7 +40,7 @@ export function faultSwitches({ base, setup }: Lab): readonly Switch[] {
     .slice(-switchesMax)
     .map((line) => ({
       line,
-      clause: line.fault!.clause,
+      clause: `${line.fault!.clause} at ${instant(line.at)}`,
       otherwise: 'that did not happen',
       off: (one) => withoutFaults(one, [line.fault!.episode]),
     }));

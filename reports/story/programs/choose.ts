@@ -1,5 +1,5 @@
 /** Chooses the rows of a story if there are too many even after folding. */
-import { changesData } from './data.ts';
+import { changesData, sharesData } from './data.ts';
 import type { Focus } from './focus.ts';
 import type { IsPinned, Row } from './fold.ts';
 import type { EntryKind } from './log/entry.ts';
@@ -31,12 +31,18 @@ export interface Interest {
 /** The `count` rows that tell most. Of equal ones, the latest. */
 export function mostTelling(rows: readonly Row[], count: number, interest: Interest): ReadonlySet<Row> {
   const beginUs = rows.find(({ kind }) => kind === 'call' || kind === 'fault')?.at ?? 0;
+  const cited = rows.filter(interest.isPinned).flatMap(({ request }) => request ?? []);
+  const isOnCitedData = ({ request }: Row): boolean =>
+    request !== undefined && cited.some((one) => sharesData(one, request));
   const seen = new Map<string, number>();
   const scored = rows.toReversed().map((row) => {
     const alike = seen.get(row.shape) ?? 0;
     seen.set(row.shape, alike + 1);
     const isEarly = row.at < beginUs;
-    return { row, score: scoreOf(row, interest) - 6 * alike - (isEarly ? 15 : 0) };
+    return {
+      row,
+      score: scoreOf(row, interest) - 6 * alike - (isEarly ? 15 : 0) + (isOnCitedData(row) ? 15 : 0),
+    };
   });
   return new Set(
     scored

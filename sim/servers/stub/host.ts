@@ -2,24 +2,39 @@
 import type { Random } from '../../../core/ports.ts';
 import type { Guest } from '../../guest/index.ts';
 import { currentRequest } from '../../guest/index.ts';
+import { streamOf } from '../../random.ts';
 import { trialHere } from '../trial.ts';
 
 export type StubFailure = 'error' | 'lost-answer' | 'late-answer';
 
 export interface StubHost {
-  /** A number in [0, 1). The stub's answers may call `Math.random`, which must not change these. */
-  readonly random: () => number;
+  /**
+   * Numbers in [0, 1) that decide the fate of one request. They depend on its words, and on how often these
+   * came before. So a run without other requests, or with another order of them, keeps that fate.
+   */
+  readonly randomFor: (words: string) => () => number;
   /** The stub is about to treat the current request badly. @returns false if a trial spares the request */
   readonly fails: (how: StubFailure) => boolean;
 }
+
+/** Timestamps and random ids differ between runs with other timing. */
+const timesAndIds = /\d{10,}|T\d\d:[\d:.]+|\b[\da-f]{8}-[\da-f-]{27}\b/g;
 
 /** Failures so far, by the random stream of their host, which stays the same across boots. */
 const failures = new WeakMap<Random, number>();
 
 export function makeStubHost(guest: Guest): StubHost {
   const { ports } = guest;
+  const counts = new Map<string, number>();
+  let seed: number | undefined;
   return {
-    random: () => (ports.randomFor?.('stub') ?? ports.random).below(2 ** 31) / 2 ** 31,
+    randomFor(words) {
+      seed ??= (ports.randomFor?.('stub') ?? ports.random).below(2 ** 31);
+      const name = words.replaceAll(timesAndIds, '');
+      counts.set(name, (counts.get(name) ?? 0) + 1);
+      const stream = streamOf(seed, `${counts.get(name)} ${name}`);
+      return () => stream.below(2 ** 31) / 2 ** 31;
+    },
     fails(how) {
       const nth = (failures.get(ports.random) ?? 0) + 1;
       failures.set(ports.random, nth);

@@ -35,7 +35,7 @@ const FOLDER = '/var/lib/stub';
 
 const ANSWERS = process.env['STUB_ANSWERS']!;
 const settings = JSON.parse(process.env['STUB']!) as Settings;
-const { random, fails } = simulator()?.stub ?? { random: Math.random, fails: () => true };
+const { randomFor, fails } = simulator()?.stub ?? { randomFor: () => Math.random, fails: () => true };
 const requests: StubRequest[] = [];
 const starting = start();
 simulator()?.showData((isWanted = () => true) =>
@@ -91,10 +91,10 @@ async function answer(
     return send(404, { error: `no answer to ${method} ${path}` });
   }
 
-  // Every request takes the same draws, so that its fate does not change that of others.
+  const random = randomFor(words);
   const failure = failureOf(random());
-  const latencyMs = between(settings.latencyMs);
-  const lateMs = between(settings.lateMs);
+  const latencyMs = between(settings.latencyMs, random);
+  const lateMs = between(settings.lateMs, random);
   await sleep(latencyMs);
   if (failure === 'error' && fails(failure)) return send(503, { error: 'service unavailable' });
   const asked: StubRequest = { method, path, query: Object.fromEntries(searchParams), headers, body };
@@ -128,7 +128,7 @@ function failureOf(chance: number): StubFailure | null {
   return chance < errors + lostAnswers + lateAnswers ? 'late-answer' : null;
 }
 
-function between([least, most]: readonly [number, number]): number {
+function between([least, most]: readonly [number, number], random: () => number): number {
   return least + random() * (most - least);
 }
 
