@@ -1,4 +1,4 @@
-/** Every report of a campaign has what experiments have shown, and heads a failed assertion by its message. */
+/** Every report has what experiments have shown, and heads a failed assertion by its message. */
 import { expect, test } from 'vitest';
 import { kindsOf } from '../page/campaign/campaign-kinds.ts';
 import { campaign, outcome } from '../result/campaign.test-support.ts';

@@ -81,9 +81,7 @@ function globalOfJest(): { readonly expect?: Expect; readonly [key: symbol]: unk
 export function testDeadline(): number | null {
   const ofVitest = runningTests().map(({ result, timeout }) => [result?.startTime, timeout]);
   const jest = globalOfJest();
-  const key = Object.getOwnPropertySymbols(jest).find(
-    ({ description }) => description === 'JEST_STATE_SYMBOL',
-  );
+  const key = Object.getOwnPropertySymbols(jest).find((one) => String(one) === 'Symbol(JEST_STATE_SYMBOL)');
   const { currentlyRunningTest: test, testTimeout } = (key === undefined ? {} : jest[key]) as JestState;
   const ends = [...ofVitest, [test?.startedAt, test?.timeout ?? testTimeout]].flatMap(([start, timeout]) =>
     start == null || timeout == null || timeout <= 0 ? [] : [start + timeout],
