@@ -13,7 +13,7 @@ import type { Made } from './made.ts';
 import { openPromises } from './made.ts';
 import { enterQueuedTask } from './queued-tasks.ts';
 import type { Work } from './tracing.ts';
-import { bootOf, contexts, hasLines, toldCause } from './tracing.ts';
+import { contexts, hasLines, toldCause } from './tracing.ts';
 
 const made = new WeakMap<Promise<unknown>, Made>();
 const ways: { readonly [builtin: string]: Made['by'] } = {
@@ -69,21 +69,13 @@ function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): 
   const { frames, builtin, isInNode } = currentStack(guest, init);
   const ownLine = placeIn(frames);
   if (ownLine !== '' && parent === undefined) enterQueuedTask(guest);
-  const place = ownLine || inheritedPlace(guest);
-  const [maker, by] = [isInNode ? null : (frames[0] ?? null), ways[builtin] ?? 'await'];
-  const cause = toldCause(guest);
-  // Without a line of the program, the package may have gathered the calls of several requests.
-  const isInDoubt =
-    place === '' &&
-    isOfPackage({ by, maker }) &&
-    [...openPromises(guest)].some((other) => other.maker!.owner === maker!.owner && other.cause !== cause);
   const one: Made = {
     guest,
     number: (count += 1),
-    cause: isInDoubt ? bootOf(guest) : cause,
-    place,
-    maker,
-    by,
+    cause: toldCause(guest),
+    place: ownLine || inheritedPlace(guest),
+    maker: isInNode ? null : (frames[0] ?? null),
+    by: ways[builtin] ?? 'await',
     parent: parent && made.get(parent),
     settled: null,
   };
@@ -91,7 +83,7 @@ function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): 
   if (isOfPackage(one)) openPromises(guest).add(one);
 }
 
-function isOfPackage({ by, maker }: Pick<Made, 'by' | 'maker'>): boolean {
+function isOfPackage({ by, maker }: Made): boolean {
   return by === 'new' && maker !== null && maker.owner !== '';
 }
 
