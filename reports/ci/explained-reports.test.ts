@@ -1,5 +1,6 @@
 /** Every report has what experiments have shown, and heads a failed assertion by its message. */
 import { expect, test } from 'vitest';
+import { distributionsOf } from '../page/campaign/campaign-distributions.ts';
 import { kindsOf } from '../page/campaign/campaign-kinds.ts';
 import { campaign, outcome } from '../result/campaign.test-support.ts';
 import { fromRunDocument, toRunDocument } from '../result/json.ts';
@@ -15,7 +16,7 @@ import { formatMarkdown, maxBytes } from './markdown.ts';
 function explained(more: Partial<ExplainedViolation> = {}): CampaignTally {
   const tally = campaign([outcome(1, [soldTwice])]);
   const scenario = tally.scenarios[0]!;
-  Object.assign(scenario.about, { name: 'seats', properties: ['process-alive'] });
+  Object.assign(scenario.about, { name: 'seats', ofPrograms: true, properties: ['process-alive'] });
   const kind = scenario.kinds[0]!;
   kind.told = { ...kind.told, scenario: 'seats', servers: 2, hostNames };
   const size = { faults: 0, operations: 2, servers: 2 };
@@ -49,6 +50,11 @@ test('the message of a failed assertion heads it, and the ids of JUnit stay', ()
   ]);
   expect(formatJunit(tally)).toContain('<testcase name="process-alive"');
   expect(formatJunit(tally)).toContain(`type="process-alive" message="${soldTwice.message}. It failed in`);
+});
+
+test('the page of a campaign of programs has no plots of leaders, locks and barriers', () => {
+  const stored = runDocument.parse(JSON.parse(JSON.stringify(toRunDocument(explained()))));
+  expect(distributionsOf(fromRunDocument(stored)).map(({ measure }) => measure)).toEqual(['operation']);
 });
 
 test('an annotation stands at the deciding step, or else at the check', () => {

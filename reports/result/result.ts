@@ -154,6 +154,8 @@ const scenario = z.strictObject({
   assumptions: z.array(z.strictObject({ property: z.string(), assumes: z.array(z.string()) })),
   /** Under which heading reports group properties, of those that name one; not in schemas 4 and 5. */
   families: z.array(z.strictObject({ property: z.string(), family: z.string() })).optional(),
+  /** Set if its hosts run programs. */
+  ofPrograms: z.literal(true).optional(),
   /** Bound of `progress`; null where that is not watched. */
   progressBoundUs: us.nullable(),
   /** What it means to have reached what it names, of those that say so. */

@@ -148,6 +148,8 @@ export interface ScenarioAbout {
    * and before.
    */
   readonly families?: readonly { readonly property: string; readonly family: string }[] | undefined;
+  /** Set if its hosts run programs. */
+  readonly ofPrograms?: true | undefined;
   /**
    * Digest of the code that runs it, hex: shards of another one are not added up. Null where nobody will ask.
    */

@@ -63,6 +63,7 @@ export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 
     faults: [...new Set(faults.map(({ id }) => id))],
     reach: reach.map(({ name, sentence }) => ({ name, sentence })),
     progressBoundUs: properties.some(({ id }) => id === 'progress') ? progressBoundUs : null,
+    ...(scenario.system.hostNames !== undefined && { ofPrograms: true }),
   };
 }
 

@@ -21,6 +21,8 @@ export interface ScenarioDescription {
   readonly assumptions: readonly { readonly property: string; readonly assumes: readonly string[] }[];
   /** Headings under which reports group properties, for properties that have one. */
   readonly families?: readonly { readonly property: string; readonly family: string }[];
+  /** Set if its hosts run programs. */
+  readonly ofPrograms?: true;
   readonly faults: readonly string[];
   readonly reach: readonly { readonly name: string; readonly sentence: string }[];
   /** Bound of the `progress` property; null if the scenario does not use it. */

@@ -40,7 +40,9 @@ const about: { readonly [M in Measure]: Pick<Distribution, 'title' | 'of' | 'sen
 export function distributionsOf({ scenarios }: CampaignTally): readonly Distribution[] {
   const sums = scenarios.reduce((sum, tally) => addMeasures(sum, tally.measures), emptyMeasures());
   const bounds = [...new Set(scenarios.flatMap(({ about: { progressBoundUs } }) => progressBoundUs ?? []))];
-  return measures.map((measure) => ({
+  // The other measures are about leaders, locks and barriers, which programs do not report.
+  const shown = scenarios.every((one) => one.about.ofPrograms === true) ? (['operation'] as const) : measures;
+  return shown.map((measure) => ({
     measure,
     ...about[measure],
     count: sums[measure].count,

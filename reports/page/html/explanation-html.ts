@@ -1,15 +1,18 @@
 /** What experiments have shown: the condition, both runs side by side, and what still waits. */
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Explanation, Wait } from '../../story/explanation.ts';
-import type { Story, StoryStep } from '../../story/step.ts';
+import { placesOf, type Story, type StoryStep } from '../../story/step.ts';
 import { counted, exact } from '../../words/figures.ts';
 import { cut } from '../../words/visible-text.ts';
 import type { RunPage } from '../run-page.ts';
 import { html, type Html } from './html.ts';
 import { ring } from './marks-html.ts';
-import { linkOf, stepTextHtml } from './story-html.ts';
+import { otherAnswer } from './other-answer.ts';
+import { rich, type TokenColours } from './rich-text.ts';
+import { linkOf, sentence, stepTextHtml } from './story-html.ts';
 
 const textMax = 2_000;
+const noTokens: TokenColours = new Map();
 
 const titles: { readonly [O in Explanation['outcome']]: string } = {
   condition: 'Condition',
@@ -42,26 +45,28 @@ export function besideHtml(page: RunPage): Html | null {
     <div class="runs">
       <div class="failing">
         <h3>This run fails</h3>
-        ${stepsHtml(page, failing, more.failing)}
+        ${stepsHtml(page, failing, holding, more.failing)}
       </div>
       <div class="holding">
         <h3>That run holds</h3>
-        ${stepsHtml(page, holding, more.holding)}
+        ${stepsHtml(page, holding, failing, more.holding)}
       </div>
     </div>
-    <p class="note">A bar marks a step that the other run lacks, or that the condition names.</p>
+    <p class="note">
+      A bar marks a step that the other run lacks, or that the condition names. Other answers are highlighted.
+    </p>
   </section>`;
 }
 
-function stepsHtml(page: RunPage, steps: Story, more: number): Html {
+function stepsHtml(page: RunPage, steps: Story, others: Story, more: number): Html {
   return html`<ol>
-      ${steps.map((step) => stepHtml(page, step))}
+      ${steps.map((step) => stepHtml(page, step, others))}
     </ol>
     ${more === 0 ? null : html`<p class="note">${counted(more, 'other step')} not shown</p>`}`;
 }
 
-function stepHtml(page: RunPage, step: StoryStep): Html {
-  const { number, at, differs } = step;
+function stepHtml(page: RunPage, step: StoryStep, others: Story): Html {
+  const { number, at, strand, differs } = step;
   const inStory = page.story[number - 1];
   const link =
     inStory === undefined
@@ -69,13 +74,22 @@ function stepHtml(page: RunPage, step: StoryStep): Html {
       : html`<a href="${linkOf(page, number)}" data-step="${number}" aria-label="Step ${number} of the story"
           >${ring(number, number === page.story.length)}</a
         >`;
-  const shown = inStory?.decides === true ? { ...step, decides: inStory.decides } : step;
+  const text = markedHtml(page, step, others);
   return html`<li class="${differs === true ? 'differs' : ''}">
     <time>${(at / 1e6).toFixed(3)}</time>${link}
-    <span
-      >${differs === true ? html`<span class="unseen">Differs: </span>` : null}${stepTextHtml(page, shown, new Map())}</span
-    >
+    <span>
+      ${differs === true ? html`<span class="unseen">Differs: </span>` : null}
+      ${stepTextHtml(text, strand, placesOf(step).slice(0, 1), inStory?.decides === true)}
+    </span>
   </li>`;
+}
+
+function markedHtml({ about }: RunPage, step: StoryStep, others: Story): Html {
+  const parts = otherAnswer(step, others);
+  if (parts === null) return sentence(step, about, noTokens);
+  const [text, differing, rest] = parts;
+  return html`${sentence({ ...step, text }, about, noTokens)}
+    <mark>${differing}</mark> ${rich(rest, noTokens)}`;
 }
 
 export function waitsHtml(page: RunPage): Html | null {

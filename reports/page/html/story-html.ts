@@ -51,7 +51,9 @@ function stepHtml(page: RunPage, step: StoryStep, { links, colours, current }: S
     <a class="told" href="${linkOf(page, step.number)}" ${current ? html`aria-current="step"` : null}>
       ${ring(step.number, last)}
       <time>${(step.at / 1e6).toFixed(3)}</time>
-      <span class="sentence">${stepTextHtml(page, step, colours)}</span>
+      <span class="sentence"
+        >${stepTextHtml(sentence(step, page.about, colours), step.strand, placesOf(step), decides)}</span
+      >
     </a>
     <p class="trail">
       <span>event ${exact(step.seq)}</span
@@ -60,16 +62,19 @@ function stepHtml(page: RunPage, step: StoryStep, { links, colours, current }: S
   </li>`;
 }
 
-/** The sentence of a step, with its letter and its lines of code. */
-export function stepTextHtml({ about }: RunPage, step: StoryStep, colours: TokenColours): Html {
-  const { strand, decides } = step;
+/** The sentence of a step between its letter and its lines of code. */
+export function stepTextHtml(
+  text: Html,
+  strand: string | undefined,
+  places: readonly string[],
+  decides: boolean,
+): Html {
   const letter =
     strand === undefined
       ? null
       : html`<span class="strand strand-${strand.charCodeAt(0) % 3}">${strand}</span> `;
-  const places = placesOf(step).map((place) => html` <code class="place">${place}</code>`);
-  const mark = decides === true ? html` <b class="deciding">decides</b>` : null;
-  return html`${letter}${sentence(step, about, colours)}${places}${mark}`;
+  const lines = places.map((place) => html` <code class="place">${place}</code>`);
+  return html`${letter}${text}${lines}${decides ? html` <b class="deciding">decides</b>` : null}`;
 }
 
 /** `caused by 6, 9`, each number a link to its step. */
