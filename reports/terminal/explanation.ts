@@ -58,7 +58,7 @@ function cellsOf(steps: Story, more: number, width: number, linesMax: number, ru
 
 /** Runs often differ in an answer, so a long request is cut before its answer is. */
 function shortened(sentence: string, max: number): string {
-  const short = sentence.replace(/ \(connection \d+, [^)]*\)|, sent at [\d.,]+ s/g, '');
+  const short = sentence.replace(/ \(connection \d+[^)]*\)|, sent at [\d.,]+ s/g, '');
   const at = short.indexOf(' → ');
   if (at < 0 || short.length <= max) return cut(short, max);
   const answer = cut(short.slice(at), Math.max(max - at, Math.floor(max / 3)));

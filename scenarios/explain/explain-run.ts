@@ -2,7 +2,7 @@
 import type { Explained, Explanation, Wait } from '../../reports/story/explanation.ts';
 import { besideOf } from '../../reports/story/programs/beside.ts';
 import { programStory } from '../../reports/story/programs/program-story.ts';
-import { counted } from '../../reports/words/figures.ts';
+import { counted, exact } from '../../reports/words/figures.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import { recordedSought, type FoundViolation } from '../run/same-violation.ts';
@@ -10,7 +10,7 @@ import { runtimeOf } from '../runtimes/runtime-of.ts';
 import type { Result } from './evidence.ts';
 import { Lab, OutOfRuns } from './lab.ts';
 import { search } from './search.ts';
-import { alsoNeeded, faultSwitches, stubSwitches } from './switches.ts';
+import { alsoNeeded, faultSwitches, onlyDelays, stubSwitches, type Switch } from './switches.ts';
 import { findWaits } from './waits/find-waits.ts';
 
 export interface ExplainOptions {
@@ -65,10 +65,16 @@ export function explainRun(
 
 function addFurtherNeeds(lab: Lab, { result, also }: Known): void {
   if (result?.outcome !== 'condition') return;
-  for (const one of [...faultSwitches(lab), ...stubSwitches(lab)]) {
+  for (const one of [...faultSwitches(lab).filter((fault) => meetsCalls(lab, fault)), ...stubSwitches(lab)]) {
     const sentence = one.line?.id === result.decides ? null : alsoNeeded(lab, result.failing, one);
     if (sentence !== null) also.push(sentence);
   }
+}
+
+/** A delay that was over before the first call can only have shifted the timing. */
+function meetsCalls({ base: { record, log } }: Lab, { line }: Switch): boolean {
+  const fault = record.faults.find(({ seq }) => seq === line?.seq)!;
+  return !onlyDelays(fault) || fault.toUs >= (log.find(({ kind }) => kind === 'call')?.at ?? 0);
 }
 
 function explained(lab: Lab, known: Known): Explained {
@@ -102,7 +108,6 @@ function explained(lab: Lab, known: Known): Explained {
 
 function withoutResult({ runs, held }: Lab, { isSearched }: Known): string {
   if (isSearched) return `No small change removed the violation reliably, in ${counted(runs, 'run')}.`;
-  const soFar =
-    held === 0 ? 'None of them held' : `${counted(held, 'run')} of them held, which is no proof yet`;
+  const soFar = held === 0 ? 'None of them held' : `${exact(held)} of them held, which is no proof yet`;
   return `No condition is proved after ${counted(runs, 'run')} with a change. ${soFar}.`;
 }

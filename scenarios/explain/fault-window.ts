@@ -107,7 +107,14 @@ class FaultWindow {
       this.#lab.run(withFaultAt(this.#lab.setup, this.#episode, this.#line.at, us));
     const trial = probe(shortestUs);
     if (trial.verdict === 'failed') return null;
-    return narrowed({ inside: this.#durationUs, outside: shortestUs, trial }, lengthRuns, halfway, probe);
+    const edge = narrowed(
+      { inside: this.#durationUs, outside: shortestUs, trial },
+      lengthRuns,
+      halfway,
+      probe,
+    );
+    // A fault that does its harm with a small part of its length is explained by its beginning.
+    return edge.outside === shortestUs ? null : edge;
   }
 
   /** The nearest comes first. A crash does its harm at its instant, other faults by their length. */

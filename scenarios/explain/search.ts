@@ -8,7 +8,7 @@ import { noRace } from './no-race.ts';
 import { race } from './race.ts';
 import { withoutFaults, type Setup } from './setup.ts';
 import { apart, earlierCall, laterCall, laterRequest, racingRequests, type Shift } from './shifts.ts';
-import { faultSwitches, messageSwitches, stubSwitches, switchedOff } from './switches.ts';
+import { faultSwitches, messageSwitches, onlyDelays, stubSwitches, switchedOff } from './switches.ts';
 
 /** Of more calls, only those in the focus of the story are moved. */
 const callsMax = 4;
@@ -33,9 +33,7 @@ function withFaults(lab: Lab): Result | null {
   const overlapping = movable(lab, calls).filter((call) =>
     calls.some((other) => other.fromUs <= call.fromUs && other !== call && other.toUs >= call.fromUs),
   );
-  const onlyDelay = lab.base.record.faults.every(({ fault }) =>
-    /^(slow|reordering|lossy|duplicating|rest-cut-off)$/.test(fault),
-  );
+  const onlyDelay = lab.base.record.faults.every(onlyDelays);
   const ofRace = (): Result | null =>
     firstOf(overlapping.slice(-1), (call) => conditionOf(race(lab, lab.setup, laterCall(call, calls))));
   // The last fault is the nearest to the violation. A crash comes before faults that only prepare it.

@@ -1,12 +1,12 @@
 /** Experiments with what is either there or not: a fault, a stub's bad answer, a lost or slow message. */
 import type { ObservationOf } from '../../core/observe.ts';
 import { hostName } from '../../properties/run/hosts.ts';
+import type { RecordedFault } from '../../properties/run/run-record.ts';
 import type { Line } from '../../reports/story/programs/log/line.ts';
 import { requestWords } from '../../reports/story/programs/request-words.ts';
 import { fileAndLine } from '../../reports/story/step.ts';
 import { instant, preciseDuration } from '../../reports/words/figures.ts';
-import { calmNetwork } from '../author/exactly.ts';
-import { faultsOf, withWorld } from '../author/plan-parts.ts';
+import { faultsOf } from '../author/plan-parts.ts';
 import type { Evidence, Result } from './evidence.ts';
 import { countOf, formatCount, formatEvidence, isProved, isRefuted, variants } from './evidence.ts';
 import type { Lab, Trial } from './lab.ts';
@@ -68,16 +68,9 @@ export function stubSwitches({ base: { record, log } }: Lab): readonly Switch[] 
     .slice(-switchesMax);
 }
 
-/** The messages that shrinking could not make usual, or else all the noise of the network. */
+/** The messages that shrinking could not make usual. */
 export function messageSwitches({ setup, base: { record, log } }: Lab): readonly Switch[] {
   const { network } = setup.plan.world;
-  if (JSON.stringify(network) !== JSON.stringify(calmNetwork(network))) {
-    const off = (one: Setup): Setup => ({
-      ...one,
-      plan: withWorld(one.plan, { network: calmNetwork(network) }),
-    });
-    return [{ line: null, clause: 'the latency of the network varied', otherwise: 'it was constant', off }];
-  }
   const { messages, steps } = record;
   return setup.decisions.slice(-switchesMax).map((decision) => {
     const [from, to] = decision.link.split('>').map(Number) as [number, number];
@@ -138,4 +131,9 @@ export function alsoNeeded(
   }
   if (trials.length < furtherRuns) return null;
   return `It also needs that ${clause}: it failed in ${formatCount(countOf(trials))} runs in which ${otherwise}.`;
+}
+
+/** Whether programs see nothing of a fault but later messages: TCP repairs what it does. */
+export function onlyDelays({ fault }: RecordedFault): boolean {
+  return /^(slow|reordering|lossy|duplicating|rest-cut-off)$/.test(fault);
 }

@@ -15,8 +15,8 @@ import { inMacrotask } from '../run/macrotask.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { calls } from '../services/calls.ts';
 import { services } from '../services/services.ts';
-import { shrinkRepro } from './shrink-repro.ts';
 import type { ShrinkAnswer, ShrinkReproOptions, SmallerRun } from './shrink-repro.ts';
+import { shrinkRepro } from './shrink-repro.ts';
 
 let from = '';
 let counter: Scenario;
@@ -159,7 +159,7 @@ test('two calls and one service are left of many, and idle time at the end is le
 
 test('the calls that the story is about are tried first, also at once when it begins', async () => {
   const waits: number[][] = [];
-  const calls = { ids: [plannedId(0, 20), plannedId(1, 25)], fromUs: 1_500_000 };
+  const calls = { ids: [plannedId(0, 20), plannedId(1, 25)], fromUs: 1_500_000, beside: [], kills: [] };
   const onSmaller = ({ run }: SmallerRun): void =>
     void waits.push(run.plan.clients.flatMap((client) => client.operations.map(({ waitUs }) => waitUs)));
   await shrunk({ calls, onSmaller, isLate: () => waits.length > 0 });

@@ -15,6 +15,7 @@ import { withoutHost, withPhases } from '../replay/reduce.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { Sought } from '../run/same-violation.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { aimedKills } from './aimed-kill.ts';
 import { fewest } from './fewest.ts';
 import { frozen } from './frozen-messages.ts';
 import { standardEventsMax } from './limits.ts';
@@ -42,6 +43,8 @@ const fewOperations = [1, 2, 4, 8, 16, 32];
 const largeOperations = [1, 2];
 /** Runs with few operations are short, so many random numbers can be tried. */
 const patienceWithFew = 3;
+/** So many crashes of the story are tried alone. */
+const killsMax = 2;
 /** Idle times are cut down to one of these, in microseconds. */
 const pausesUs = [10_000, 300_000, 1_500_000];
 
@@ -257,22 +260,42 @@ class Shrinking {
    */
   #keepCallsOfStory(): boolean {
     const from = this.#best;
-    const reported = smaller.operationsNamed(from, this.#options.calls?.ids ?? []);
-    this.#keepTogether(reported, patienceWithFew);
+    const { ids = [], beside = [] } = this.#options.calls ?? {};
+    const reported = smaller.operationsNamed(from, ids);
+    this.#keepOneKill(from);
+    this.#keepTogether(from, reported, 0);
+    if (beside.length > 0) this.#keepTogether(from, smaller.operationsNamed(from, [...ids, ...beside]), 0);
+    this.#keepTogether(from, reported, patienceWithFew);
     for (const count of largeOperations) {
       if (this.#best !== from || count * from.taken.length > smaller.operationsOf(from).length / 2) break;
-      this.#keepTogether(smaller.largestOperations(from, count), 0);
+      this.#keepTogether(from, smaller.largestOperations(from, count), 0);
     }
     return this.#best !== from;
+  }
+
+  /** Keeps a crash and the call that it hit; if need be, with an earlier call that leaves something to lose. */
+  #keepOneKill(from: Shown): void {
+    for (const { episode, host, call } of this.#options.calls?.kills.slice(0, killsMax) ?? []) {
+      const fault = faultsOf(from.run.plan).find(({ id }) => id === episode);
+      const [hit] = smaller.operationsNamed(from, [call]);
+      if (fault === undefined || hit === undefined) continue;
+      const before = smaller.lastAlikeBefore(from, hit);
+      for (const kept of before === null ? [[hit]] : [[hit], [before, hit]]) {
+        if (this.#best !== from || this.#eventsLeft <= 0) return;
+        const few = smaller.withOperations(from.run.plan, from, kept);
+        const calm = withWorld(few, smaller.calm(few.world));
+        const plans = aimedKills(this.#scenario, calm, { fault, host, fromUs: hit.fromUs });
+        this.#step(0, failuresMax, () => void plans.some((plan) => this.#keeps(plan, 1)));
+      }
+    }
   }
 
   /**
    * Keeps only these operations. Without the others, two of them may no longer meet, and a queue is empty. So
    * they are also tried at once, when the story begins.
    */
-  #keepTogether(operations: readonly smaller.Asked[], patience: number): void {
+  #keepTogether(from: Shown, operations: readonly smaller.Asked[], patience: number): void {
     if (operations.length === 0) return;
-    const from = this.#best;
     const lastUs = Math.max(this.#options.calls?.fromUs ?? 0, ...operations.map(({ fromUs }) => fromUs));
     const plans = [undefined, () => lastUs].map((atUs) =>
       smaller.withOperations(from.run.plan, from, operations, atUs),

@@ -103,6 +103,15 @@ export function operationsNamed(shown: Shown, ids: readonly number[]): readonly 
   return operationsOf(shown).filter(({ client, position }) => ids.includes(plannedId(client, position)));
 }
 
+/** The last operation of the same function that had ended when this one began. */
+export function lastAlikeBefore(shown: Shown, asked: Asked): Asked | null {
+  const nameOf = ({ client, position }: Asked): unknown =>
+    (shown.run.plan.clients[client]!.operations[position]!.op as { readonly f?: unknown } | null)?.f;
+  const hasEnded = ({ client, position }: Asked): boolean =>
+    shown.taken[client]!.get(position)!.toUs < asked.fromUs;
+  return operationsOf(shown).findLast((one) => nameOf(one) === nameOf(asked) && hasEnded(one)) ?? null;
+}
+
 /**
  * The operations that the finding is about: they name one of its values, such as its key or order, or it
  * names them.

@@ -1,7 +1,7 @@
 /** A failing run beside one that holds, from where they part. */
 import type { Beside } from '../explanation.ts';
 import type { Story } from '../step.ts';
-import { foldRepeats, joinAnswers, joinToFaults, type Row } from './fold.ts';
+import { foldRepeats, joinAnswers, joinToFaults, withoutEchoes, type Row } from './fold.ts';
 import { timeless, type Line } from './log/line.ts';
 import { saysNothing, type ProgramStory } from './program-story.ts';
 import { stepOf } from './steps.ts';
@@ -19,9 +19,11 @@ export function besideOf(
   const isNamed = ({ id }: Line): boolean => named.includes(id);
   const telling = (log: readonly Line[]): readonly Line[] =>
     foldRepeats(
-      joinToFaults(
-        log.filter(
-          (line, i) => isNamed(line) || i === log.length - 1 || !(saysNothing(line) || isOnlyTiming(line)),
+      withoutEchoes(
+        joinToFaults(
+          log.filter(
+            (line, i) => isNamed(line) || i === log.length - 1 || !(saysNothing(line) || isOnlyTiming(line)),
+          ),
         ),
       ),
       isNamed,

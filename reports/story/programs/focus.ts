@@ -21,6 +21,8 @@ export interface Focus {
   readonly failing: number | null;
   /** The calls that concern it most, in the order of the run. */
   readonly calls: readonly CallLines[];
+  /** Other calls that ran at the same time as the most telling ones. */
+  readonly beside: readonly CallLines[];
   /** Whether a line has the value that the violation names. */
   readonly names: (line: Line) => boolean;
   /** Whether a line uses data that the failing call or check has read. */
@@ -41,18 +43,27 @@ export function focusOf(record: RunRecord, log: readonly Line[], finding: Findin
   const names = ({ text, withAnswer = text, kind }: Line): boolean =>
     topic !== null && kind !== 'fault' && mentions(topic, withAnswer.replace(/^[^:(]*[:(]/, ''));
   const reads = log
-    .filter(({ strand, isRoutine }) => isRoutine !== true && (failing === null ? strand?.kind === 'check' : strand?.call === failing))
+    .filter(
+      ({ strand, isRoutine }) =>
+        isRoutine !== true && (failing === null ? strand?.kind === 'check' : strand?.call === failing),
+    )
     .flatMap(({ request, kind }) => (kind === 'request' ? (request ?? []) : []))
     .slice(-readsMax);
   const touches = ({ request }: Line): boolean =>
     request !== undefined && reads.some((read) => sharesData(read, request));
-  const cited = all.filter(({ call, lines }) => call === failing || lines.some((one) => one.isEvidence === true));
+  const cited = all.filter(
+    ({ call, lines }) => call === failing || lines.some((one) => one.isEvidence === true),
+  );
   const named = all.filter(({ lines }) => lines.some(names));
   const writing = all.filter(({ lines }) => lines.some((one) => touches(one) && changesData(one.request!)));
   const related = [named, writing, all].find((calls) => calls.some((one) => !cited.includes(one))) ?? [];
   const rest = cited.length > 1 ? [] : mostDisturbed(record, related, cited);
-  const calls = all.filter((one) => cited.includes(one) || rest.includes(one));
-  return { failing, calls, names, touches };
+  const chosen = new Set([...cited, ...rest]);
+  const beside = all.filter((one) => !chosen.has(one) && [...chosen].some((other) => meets(one, other)));
+  // A call whose value is wrong may have lost a race with a call about another value.
+  for (const one of beside.filter(changesAnyData).slice(-callsMax))
+    if (chosen.size < callsMax) chosen.add(one);
+  return { failing, calls: all.filter((one) => chosen.has(one)), beside, names, touches };
 }
 
 export function callsIn(log: readonly Line[]): readonly CallLines[] {
@@ -82,7 +93,8 @@ function failingCall(record: RunRecord, log: readonly Line[], finding: Finding):
   // An assertion follows the last answer that an open call of this client got.
   const ended = new Set(log.flatMap(({ kind, strand }) => (kind === 'result' ? [strand?.call] : [])));
   const open = log.filter(
-    ({ strand, host, peer }) => strand?.call != null && !ended.has(strand.call) && [host, peer].includes(last.host!),
+    ({ strand, host, peer }) =>
+      strand?.call != null && !ended.has(strand.call) && [host, peer].includes(last.host!),
   );
   const heard = ({ request }: Line): number => request?.heard ?? -1;
   return open.toSorted((a, b) => heard(a) - heard(b)).at(-1)?.strand?.call ?? null;
@@ -113,9 +125,17 @@ function mostDisturbed(
   return [...chosen];
 }
 
+function meets(a: CallLines, b: CallLines): boolean {
+  return a.toUs >= b.fromUs && b.toUs >= a.fromUs;
+}
+
+function changesAnyData({ lines }: CallLines): boolean {
+  return lines.some(({ request }) => request !== undefined && changesData(request));
+}
+
 /** Whether one call changed data between two uses by the other. */
 function overlapsOnData(a: CallLines, b: CallLines): boolean {
-  if (a.toUs < b.fromUs || b.toUs < a.fromUs) return false;
+  if (!meets(a, b)) return false;
   const comesBefore = (first: CallLines, second: CallLines): boolean =>
     first.lines.some(({ request: one }) =>
       second.lines.some(

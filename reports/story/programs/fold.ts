@@ -1,7 +1,8 @@
 /** Makes a log shorter without losing a fact: joins answers to their requests, and folds what repeats. */
 import { counted, instant } from '../../words/figures.ts';
+import { changesData } from './data.ts';
 import { callsIn } from './focus.ts';
-import { type Line } from './log/line.ts';
+import { timeless, type Line } from './log/line.ts';
 
 /** A line that may stand for several. */
 export interface Row extends Line {
@@ -45,6 +46,84 @@ export function joinToFaults(rows: readonly Row[]): readonly Row[] {
   return replaced(rows, changed);
 }
 
+/** An error with which a call or a program ends has one step, not one for each of its effects. */
+export function withoutEchoes(rows: readonly Row[]): readonly Row[] {
+  const isEnd = ({ kind, isBad, isEvidence }: Row): boolean =>
+    (kind === 'result' && isBad === true) || (kind === 'check' && isEvidence === true);
+  const ends = new Map(rows.filter(isEnd).map((row) => [`${row.seq} ${row.host}`, row]));
+  const changed = new Map<Row, Row | null>();
+  for (const row of rows) {
+    const end = ends.get(`${row.seq} ${row.host}`);
+    if (end === undefined || row.isEvidence === true) continue;
+    const isEcho = row.kind === 'error' && /(did not catch|nobody caught) it$/.test(row.text);
+    if (isEcho || (row.kind === 'connection' && row.text.startsWith('closed '))) changed.set(row, null);
+    const { place, within } = row;
+    if (isEcho && end.kind === 'result')
+      changed.set(end, { ...end, ...(place && { place }), ...(within && { within }) });
+    // A line within a package is no echo.
+    if (isEcho && end.kind === 'check' && within !== undefined) changed.delete(row);
+  }
+  return replaced(rows, changed);
+}
+
+/** A call and its good end become a sentence of its first request. */
+export function joinCalls(rows: readonly Row[], isPinned: IsPinned): readonly Row[] {
+  const changed = new Map<Row, Row | null>();
+  for (const { lines } of callsIn(rows)) {
+    const [call, first] = lines as readonly Row[];
+    if (call?.kind !== 'call' || first?.kind !== 'request' || isPinned(call) || call.folded !== undefined)
+      continue;
+    const end = lines.find((line) => line.kind === 'result' && line.isBad !== true && !isPinned(line));
+    const result = end === undefined ? '' : `, which returned${end.text.replace(/^[^)]*\)/, '')}`;
+    changed.set(first, withNote(first, `For the call ${call.text.replace(/^called /, '')}${result}`));
+    for (const row of [call, ...(end === undefined ? [] : [end])]) changed.set(row, null);
+  }
+  return replaced(rows, changed);
+}
+
+/**
+ * A check may poll, or read much that is right before it fails. Of its requests that take the same steps, the
+ * last one stays, and the last one about the value that it names.
+ */
+export function foldCheck(
+  rows: readonly Row[],
+  isPinned: IsPinned,
+  names: (line: Line) => boolean,
+): readonly Row[] {
+  const trees = new Map<string, Row[]>();
+  const topOf = new Map<string, string>();
+  for (const row of rows) {
+    const { strand, request, cause = '' } = row;
+    if (strand?.kind !== 'check') continue;
+    if (request !== undefined && request.protocol !== 'file')
+      topOf.set(request.id, topOf.get(request.cause) ?? request.id);
+    const top = topOf.get(cause);
+    if (top !== undefined) trees.set(top, [...(trees.get(top) ?? []), row]);
+  }
+  const groups = new Map<string, Row[][]>();
+  for (const tree of trees.values()) {
+    const key = tree.map(({ kind, host, place, isBad }) => [kind, host, place, isBad].join()).join('|');
+    groups.set(key, [...(groups.get(key) ?? []), tree]);
+  }
+  const changed = new Map<Row, Row | null>();
+  for (const group of groups.values()) {
+    const kept = [group.at(-1), group.findLast((tree) => tree.some(names))];
+    const others = group.filter((tree) => !kept.includes(tree) && !tree.some(isPinned));
+    if (others.length === 0) continue;
+    for (const row of others.flat()) changed.set(row, null);
+    const [last] = group.at(-1)!;
+    const since = instant(others[0]![0]!.at);
+    changed.set(
+      last!,
+      withNote(
+        last!,
+        `${counted(others.length, 'earlier request')} of the check took the same steps, since ${since}`,
+      ),
+    );
+  }
+  return replaced(rows, changed);
+}
+
 /**
  * Folds lines with the same words, such as polling and retries. A fault between them begins a new count,
  * unless `isAcrossFaults`: that a loop went on after it, or did not, is a fact.
@@ -61,7 +140,7 @@ export function foldRepeats(
     (row) => {
       if (row.kind === 'fault' && !isAcrossFaults) faults += 1;
       const isOfCall = row.kind === 'call' || row.kind === 'result';
-      return isOfCall ? null : [faults, row.strand?.key, row.host, row.place, row.gist ?? row.text].join('|');
+      return isOfCall ? null : [faults, row.strand?.key, row.host, row.place, wordsOf(row)].join('|');
     },
     (others) => `Again ${counted(others.length, 'time')}, until ${instant(others.at(-1)!.at)}`,
   );
@@ -78,6 +157,11 @@ export function foldAlike(rows: readonly Row[], isPinned: IsPinned): readonly Ro
     keyOf,
     (others) => `${counted(others.length, 'more step')} like this, until ${instant(others.at(-1)!.at)}`,
   );
+}
+
+/** Polling may ask with the time of day. Changes of data are only the same if all their values are. */
+function wordsOf(row: Row): string {
+  return row.request !== undefined && changesData(row.request) ? (row.gist ?? row.text) : timeless(row);
 }
 
 function foldBy(

@@ -2,12 +2,13 @@
 import type { ObservationOf } from '../../../core/observe.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Request } from '../../../properties/run/requests.ts';
+import { requestsOf } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { transactionsOf, type Transaction } from '../../../properties/run/transactions.ts';
 import type { Story } from '../step.ts';
 import { requestWords } from './request-words.ts';
 
-/** Transactions with a statement in the story that run at the same time as another one of them. */
+/** Transactions that begin like one of the story, and run at the same time as another one of them. */
 export function overlappingIn(record: RunRecord, story: Story): readonly Transaction[] {
   const { steps, observations } = record;
   const told = new Set(story.map(({ seq, node }) => `${seq} ${node}`));
@@ -16,9 +17,14 @@ export function overlappingIn(record: RunRecord, story: Story): readonly Transac
     if (/^(requestTaken|statementRan)$/.test(observation.kind))
       if (told.has(`${steps.seq[step]} ${steps.host[step]}`))
         requests.add((observation as ObservationOf<'statementRan'>).request);
-  const inStory = transactionsOf(record).filter((one) => one.requests.some((id) => requests.has(id)));
-  return inStory.filter((one) =>
-    inStory.some((other) => other !== one && other.from <= one.to && other.to >= one.from),
+  const texts = new Map(requestsOf(record).map(({ id, text }) => [id, text]));
+  // The first request is BEGIN.
+  const kindOf = ({ requests: [, first = ''] }: Transaction): string | undefined => texts.get(first);
+  const all = transactionsOf(record);
+  const kinds = new Set(all.filter((one) => one.requests.some((id) => requests.has(id))).map(kindOf));
+  const alike = all.filter((one) => kinds.has(kindOf(one)));
+  return alike.filter((one) =>
+    alike.some((other) => other !== one && other.from <= one.to && other.to >= one.from),
   );
 }
 

@@ -7,13 +7,17 @@ import type { Finding } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { programStepsMax, storyStepsMax, type Story } from '../step.ts';
 import { mostTelling, type Interest } from './choose.ts';
+import { sharesData } from './data.ts';
 import { callsIn, focusOf, isTouched, type Focus } from './focus.ts';
 import {
   foldAlike,
   foldCalls,
+  foldCheck,
   foldRepeats,
   joinAnswers,
+  joinCalls,
   joinToFaults,
+  withoutEchoes,
   type IsPinned,
   type Row,
 } from './fold.ts';
@@ -55,8 +59,8 @@ export function programStory(
     callsIn(log).length <= (findings === null ? callsMax : 3 * callsMax) && record.faults.length <= faultsMax;
   const count = isSmall || findings !== null ? programStepsMax : storyStepsMax;
   const telling = log.filter((line) => isPinned(line) || !saysNothing(line));
-  const wanted = withoutPassedPart(isSmall ? telling : inFocus(record, telling, focus, isPinned), focus);
-  const rows = folded(wanted, count, (line) => isPinned(line) || line.kind === 'fault');
+  const wanted = isSmall ? telling : inFocus(record, telling, focus, isPinned);
+  const rows = folded(wanted, count, focus, (line) => isPinned(line) || line.kind === 'fault');
   const chosen = mostTelling(rows, count, {
     focus,
     isPinned,
@@ -93,21 +97,26 @@ export function saysNothing({ isRoutine, kind, strand }: Line): boolean {
 }
 
 /** Folds only as much as is needed. */
-function folded(lines: readonly Line[], count: number, isPinned: IsPinned): readonly Row[] {
-  const joined = (isAlways: boolean): readonly Row[] => joinAnswers(joinToFaults(lines), isPinned, isAlways);
+function folded(lines: readonly Line[], count: number, focus: Focus, isPinned: IsPinned): readonly Row[] {
+  const plain = foldCheck(withoutEchoes(joinToFaults(lines)), isPinned, focus.names);
+  const joined = joinAnswers(plain, isPinned, true);
+  const counted = foldRepeats(joined, isPinned, true);
   const attempts = [
-    () => foldRepeats(joined(false), isPinned, false),
-    () => foldRepeats(joined(true), isPinned, false),
-    () => foldRepeats(joined(true), isPinned, true),
-    () => foldAlike(foldRepeats(joined(true), isPinned, true), isPinned),
+    () => foldRepeats(joinAnswers(plain, isPinned, false), isPinned, false),
+    () => foldRepeats(joined, isPinned, false),
+    () => counted,
+    () => joinCalls(counted, isPinned),
+    () => joinCalls(foldAlike(counted, isPinned), isPinned),
   ];
   let rows: readonly Row[] = lines;
   for (const attempt of attempts) {
     rows = attempt();
     if (rows.length <= count) return rows;
   }
-  // Two calls with the same steps are often a race, so they stay side by side.
-  return callsIn(rows).length > 3 ? foldCalls(rows, isPinned) : rows;
+  // A few calls with the same steps are often a race, so they stay side by side.
+  return callsIn(rows).length > 3
+    ? joinCalls(foldCalls(foldAlike(counted, isPinned), isPinned), isPinned)
+    : rows;
 }
 
 function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned: IsPinned): readonly Line[] {
@@ -127,7 +136,7 @@ function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned
       .slice(-faultsMax)
       .map(({ seq }) => seq),
   );
-  const own = new Set([...named, ...late]);
+  const own = new Set([...named, ...late, ...aroundCalls(log.filter(isOwn), focus)]);
   return log.filter(
     (line) =>
       isPinned(line) ||
@@ -138,15 +147,18 @@ function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned
   );
 }
 
-/** A check may read much that is right before it fails. Only its last request from each line stays. */
-function withoutPassedPart(lines: readonly Line[], focus: Focus): readonly Line[] {
-  const ofCheck = lines.filter(({ strand, kind }) => strand?.kind === 'check' && kind === 'request');
-  const tops = ofCheck.filter(({ request }) => request!.cause.startsWith('check '));
-  const lasts = new Map(tops.map((line) => [`${line.host} ${line.place}`, line]));
-  const kept = new Set([...lasts.values(), ...tops.filter(focus.names).slice(-2)]);
-  const passed = new Set(tops.filter((line) => !kept.has(line)).map(({ request }) => request!.id));
-  for (const { request } of ofCheck) if (passed.has(request!.cause)) passed.add(request!.id);
-  return lines.filter(({ cause, isEvidence }) => isEvidence === true || !passed.has(cause ?? ''));
+/** What programs did by themselves with the data of these calls, while the calls ran and right after. */
+function aroundCalls(own: readonly Line[], { calls }: Focus): readonly Line[] {
+  return calls.flatMap(({ lines, fromUs, toUs }) => {
+    const touching = own.filter(
+      ({ request, at }) =>
+        at >= fromUs &&
+        request !== undefined &&
+        lines.some((line) => line.request !== undefined && sharesData(line.request, request)),
+    );
+    const after = touching.findIndex(({ at }) => at > toUs);
+    return after < 0 ? touching : touching.slice(0, after + 1);
+  });
 }
 
 function differsFrom(holding: readonly Line[] | null): Interest['differs'] {

@@ -3,6 +3,7 @@ import type { ObservationOf } from '../../../../core/observe.ts';
 import type { Noted } from '../../../../properties/run/connections.ts';
 import { requestsOf } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
+import { instant } from '../../../words/figures.ts';
 import { oneLine } from '../../../words/observation-words.ts';
 import type { Entry } from './entry.ts';
 import { inOrder, whenAndWho, whyAndWhere } from './noted.ts';
@@ -52,11 +53,21 @@ function entryOf(record: RunRecord, way: readonly Seen[], expected: readonly str
       kind: 'error',
       ...whenAndWho(record, first),
       ...whyAndWhere({ cause, ...lines }),
-      text: `${verb} ${shortText(oneLine(text), TEXT_MAX)}; ${isUncaught ? 'nobody caught it' : fateOf(way)}`,
+      text: `${verb} ${shortText(oneLine(text), TEXT_MAX)}; ${isUncaught ? 'nobody caught it' : fateOf(way)}${againOf(record, way)}`,
       isBad: !isRoutine,
       isRoutine,
     },
   ];
+}
+
+/** A rejected promise that is kept gives the same error to everybody who awaits it. */
+function againOf({ steps }: RunRecord, way: readonly Seen[]): string {
+  const caught = way.filter(({ by, place }) => by === 'catch' && place !== '');
+  const events = new Set(
+    caught.filter(({ place }) => place === caught.at(-1)!.place).map(({ step }) => step),
+  );
+  if (events.size < 2) return '';
+  return `. That line caught this same error object ${events.size} times, until ${instant(steps.at[caught.at(-1)!.step]!)}`;
 }
 
 /** A handler of the program says more than one of a package, which often only silences a second promise. */

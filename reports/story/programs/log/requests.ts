@@ -12,6 +12,9 @@ const answerMax = 140;
 /** A wait that is longer than this is worth a word. */
 const slowUs = 20_000;
 
+/** After these commands of Redis, it matters which connection the next ones take. */
+const keepsState = /^(WATCH|SELECT \d+$|B[LRZ]|WAIT|XREAD.* BLOCK )/i;
+
 const stubDid = {
   error: 'The stub failed it on purpose, and did not execute it',
   'lost-answer': 'The stub executed it, and lost the answer on purpose',
@@ -30,11 +33,21 @@ export function requestEntries(
     const { request, how } = observation as ObservationOf<'stubFailed'>;
     failed.set(request, stubDid[how]);
   }
+  const stateful = new Set(requests.filter(({ text }) => keepsState.test(text)).map(linkOf));
   return withoutQueued(requests).flatMap((request) => {
     const sentences = [notes.get(request.id), failed.get(request.id)].filter((one) => one !== undefined);
-    const entries = entriesOf(record, request, sentences.map((one) => `. ${one}`).join(''));
+    const entries = entriesOf(
+      record,
+      request,
+      stateful.has(linkOf(request)),
+      sentences.map((one) => `. ${one}`).join(''),
+    );
     return failed.has(request.id) ? entries.map((one) => ({ ...one, isBad: true })) : entries;
   });
+}
+
+function linkOf({ asker, server }: Request): string {
+  return `${asker} ${server}`;
 }
 
 /** Redis runs a transaction in one step, so its commands become a part of its `EXEC`. */
@@ -43,7 +56,7 @@ function withoutQueued(requests: readonly Request[]): readonly Request[] {
   const left = new Map(requests.map((one) => [one.id, one]));
   for (const one of requests) {
     if (one.protocol !== 'redis') continue;
-    const connection = `${one.asker} ${one.server} ${one.connection}`;
+    const connection = `${linkOf(one)} ${one.connection}`;
     const queued = open.get(connection);
     if (/^MULTI$/i.test(one.text)) open.set(connection, [one]);
     else if (one.answer === 'QUEUED') queued?.push(one);
@@ -56,11 +69,11 @@ function withoutQueued(requests: readonly Request[]): readonly Request[] {
   return [...left.values()];
 }
 
-function entriesOf(record: RunRecord, request: Request, note: string): readonly Draft[] {
+function entriesOf(record: RunRecord, request: Request, isStateful: boolean, note: string): readonly Draft[] {
   const { protocol, taken, answered, observed, answerObserved = observed } = request;
   const { at } = record.steps;
   const answer = answerWords(record, request);
-  const [asker, words] = [askerWords(record, request), requestWithHeaders(request)];
+  const [asker, words] = [askerWords(record, request, isStateful), requestWithHeaders(request)];
   const entry = (kind: Draft['kind'], isAnswer: boolean, text: string): Draft => ({
     ...aboutRequest(record, request, isAnswer ? answered : taken, answer),
     kind,
@@ -112,12 +125,13 @@ function aboutRequest(
 }
 
 /** `api, sent at 1.204 s`, or `api (connection 2, in a transaction)`. */
-function askerWords(record: RunRecord, request: Request): string {
+function askerWords(record: RunRecord, request: Request, isStateful: boolean): string {
   const { asker, sent, taken, protocol, connection, inTransaction } = request;
   const { at } = record.steps;
-  const transaction = inTransaction === true ? 'in a transaction' : 'no transaction';
+  const isSql = protocol === 'postgres';
+  const transaction = !isSql ? '' : inTransaction === true ? ', in a transaction' : ', no transaction';
   const on =
-    protocol === 'postgres' && connection !== undefined ? ` (connection ${connection}, ${transaction})` : '';
+    (isSql || isStateful) && connection !== undefined ? ` (connection ${connection}${transaction})` : '';
   const when = sent >= 0 && at[taken]! - at[sent]! > slowUs ? `, sent at ${instant(at[sent]!)}` : '';
   return `${hostName(asker, record)}${on}${when}`;
 }

@@ -61,7 +61,7 @@ function chunks(way: Way): Entry[] {
     const count = countOf(sent, first, last);
     const isWhole = last.to === chunk.to && (from === 0 || firstAt(sent, from)!.to === from);
     const how = count > 1 ? ` (${count} writes in one chunk)` : isWhole ? '' : ' (a part of a write)';
-    const text = `got from ${hostName(way.sender, way.record)}${how}: ${shortText(chunk.text, TEXT_MAX)}`;
+    const text = `got from ${hostName(way.sender, way.record)} on connection ${way.connection.number}${how}: ${shortText(chunk.text, TEXT_MAX)}`;
     return [
       { kind: 'data', ...whenAndWho(way.record, chunk), ...whyAndWhere(first), peer: way.sender, text },
     ];
@@ -109,12 +109,13 @@ function delivery({ record, connection, flow, sender, receiver }: Way, sent: Sen
   const read = firstAt(flow.read, sent.to);
   const content = shortText(sent.text, TEXT_MAX);
   const about = { kind: 'data', ...whyAndWhere(sent) } as const;
+  const on = sent.form === 'head' || sent.form === 'body' ? '' : ` on connection ${connection.number}`;
   if (read !== undefined) {
-    const text = `got from ${hostName(sender, record)}${how}: ${content}`;
+    const text = `got from ${hostName(sender, record)}${on}${how}: ${content}`;
     return [{ ...about, ...whenAndWho(record, read), peer: sender, text }];
   }
   const hasEnded = connection.changes.some(({ change }) => change !== 'connects' && change !== 'connected');
   if (!hasEnded && record.untilUs - record.steps.at[sent.step]! < ON_ITS_WAY_US) return [];
-  const text = `sent to ${hostName(receiver, record)}${how}, which never got it: ${content}`;
+  const text = `sent to ${hostName(receiver, record)}${on}${how}, which never got it: ${content}`;
   return [{ ...about, ...whenAndWho(record, sent), peer: receiver, text, isBad: true }];
 }
