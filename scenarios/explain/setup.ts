@@ -40,7 +40,9 @@ export function setupOf(plan: ScenarioPlan, decisions: readonly Decision[], reco
     if (fault === undefined) return [];
     const endUs = Math.min(fault.toUs, quorumUs + allUs === 0 ? Infinity : weatherUs + quorumUs);
     const durationUs = Math.max(1, Math.min(episode.durationUs, endUs - fault.fromUs));
-    return [{ ...episode, when: { atUs: fault.fromUs }, target: { hosts: fault.hosts }, durationUs }];
+    // A planned fault comes before the other events of its instant, a triggered one after its trigger.
+    const atUs = fault.fromUs + ('match' in episode.when ? 1 : 0);
+    return [{ ...episode, when: { atUs }, target: { hosts: fault.hosts }, durationUs }];
   });
   const setup = { plan: withWorld({ ...plan, clients }, { episodes }), decisions };
   return quorumUs + allUs === 0 ? longer(setup, slackUs) : setup;

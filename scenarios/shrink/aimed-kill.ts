@@ -2,8 +2,8 @@
  * A crash often does its harm only between two events, which are microseconds apart. In a smaller run they have
  * other times, so the crash is tried after each event of its host.
  */
+import type { Kill } from '../../reports/story/programs/calls-of-story.ts';
 import type { Episode } from '../../sim/plan.ts';
-import { startOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { withFaults } from './smaller-plans.ts';
@@ -18,10 +18,11 @@ const instantsMax = 12;
 export function aimedKills(
   scenario: Scenario,
   plan: ScenarioPlan,
-  { fault, host, fromUs }: { readonly fault: Episode; readonly host: number; readonly fromUs: number },
+  fault: Episode,
+  { host, atUs: wasUs }: Kill,
+  fromUs: number,
 ): readonly ScenarioPlan[] {
   const instants = new Set<number>();
-  const wasUs = startOf(fault);
   runSeed(scenario, plan.world.seed, {
     plan: withFaults(plan, []),
     tellStory: false,
@@ -35,6 +36,9 @@ export function aimedKills(
     .slice(0, instantsMax)
     .map((atUs) => ({
       ...plan,
-      world: { ...world, episodes: [...world.episodes, { ...fault, when: { atUs } }] },
+      world: {
+        ...world,
+        episodes: [...world.episodes, { ...fault, when: { atUs }, target: { hosts: [host] } }],
+      },
     }));
 }

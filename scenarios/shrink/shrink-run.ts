@@ -109,7 +109,12 @@ class Shrinking {
     const { run, result } = this.#best;
     const { isSlow } = runtimeOf(this.#scenario.system);
     if (!isSlow || result.resolutions.length > 0) {
-      this.#try({ ...run, plan: smaller.plainFaults(run.plan, result.resolutions), resolutions: [] });
+      const pin = (laterUs: number): boolean => {
+        const resolutions = result.resolutions.map((one) => ({ ...one, atUs: one.atUs + laterUs }));
+        return this.#try({ ...run, plan: smaller.plainFaults(run.plan, resolutions), resolutions: [] });
+      };
+      // A planned fault comes before the other events of its instant, a triggered one after its trigger.
+      if (!pin(0) && isSlow) pin(1);
     }
     const triesFew = isSlow && !this.#keepCallsOfStory();
     if (triesFew) this.#keepFewOperations();
@@ -275,16 +280,16 @@ class Shrinking {
 
   /** Keeps a crash and the call that it hit; if need be, with an earlier call that leaves something to lose. */
   #keepOneKill(from: Shown): void {
-    for (const { episode, host, call } of this.#options.calls?.kills.slice(0, killsMax) ?? []) {
-      const fault = faultsOf(from.run.plan).find(({ id }) => id === episode);
-      const [hit] = smaller.operationsNamed(from, [call]);
+    for (const kill of this.#options.calls?.kills.slice(0, killsMax) ?? []) {
+      const fault = faultsOf(from.run.plan).find(({ id }) => id === kill.episode);
+      const [hit] = smaller.operationsNamed(from, [kill.call]);
       if (fault === undefined || hit === undefined) continue;
       const before = smaller.lastAlikeBefore(from, hit);
       for (const kept of before === null ? [[hit]] : [[hit], [before, hit]]) {
         if (this.#best !== from || this.#eventsLeft <= 0) return;
         const few = smaller.withOperations(from.run.plan, from, kept);
         const calm = withWorld(few, smaller.calm(few.world));
-        const plans = aimedKills(this.#scenario, calm, { fault, host, fromUs: hit.fromUs });
+        const plans = aimedKills(this.#scenario, calm, fault, kill, hit.fromUs);
         this.#step(0, failuresMax, () => void plans.some((plan) => this.#keeps(plan, 1)));
       }
     }

@@ -4,6 +4,13 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { focusOf } from './focus.ts';
 import type { Line } from './log/line.ts';
 
+export interface Kill {
+  readonly episode: number;
+  readonly host: number;
+  readonly atUs: number;
+  readonly call: number;
+}
+
 export interface StoryCalls {
   /** Of operations, as in `invoked`. */
   readonly ids: readonly number[];
@@ -12,7 +19,7 @@ export interface StoryCalls {
   /** The operations that ran at the same time. */
   readonly beside: readonly number[];
   /** Faults that killed a process while it worked on one of the calls, the latest first. */
-  readonly kills: readonly { readonly episode: number; readonly host: number; readonly call: number }[];
+  readonly kills: readonly Kill[];
 }
 
 export function callsOfStory(record: RunRecord, log: readonly Line[], finding: Finding): StoryCalls {
@@ -22,7 +29,7 @@ export function callsOfStory(record: RunRecord, log: readonly Line[], finding: F
     const hit = calls.find(
       ({ lines, toUs }) => toUs >= at && lines.some((one) => one.host === host && one.at <= at),
     );
-    return hit === undefined ? [] : [{ episode: fault.episode, host, call: hit.call }];
+    return hit === undefined ? [] : [{ episode: fault.episode, host, atUs: at, call: hit.call }];
   });
   return {
     ids: calls.map(({ call }) => call).sort((a, b) => a - b),

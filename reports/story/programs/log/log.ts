@@ -55,7 +55,9 @@ function shapeOf(record: RunRecord, { kind, host, place, text, request, isBad }:
   const what =
     request === undefined
       ? withoutNumbers(kind === 'call' || kind === 'result' ? text.replace(/\(.*/s, '') : text)
-      : skeletonOf(request);
+      : request.protocol === 'http' && place !== undefined
+        ? request.text.split(' ', 1)[0]
+        : skeletonOf(request);
   const status = request?.protocol === 'http' ? request.answer?.match(/\b[1-5]\d\d\b/)?.[0] : '';
   return [kind, serviceOf(record, host), place, what, status, isBad === true].join('|');
 }
