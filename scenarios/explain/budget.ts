@@ -4,7 +4,7 @@
 const standardRunsMax = 72;
 const runsMin = 16;
 /** Events of all runs together, as the runtime counts work: the same on every machine. */
-const workMax = 36_000_000;
+const workMax = 28_000_000;
 
 /** A run that could not be made small gets fewer. @param work of one run */
 export function standardRuns(work: number): number {

@@ -290,7 +290,12 @@ class Shrinking {
         const few = smaller.withOperations(from.run.plan, from, kept);
         const calm = withWorld(few, smaller.calm(few.world));
         const plans = aimedKills(this.#scenario, calm, fault, kill, hit.fromUs);
-        this.#step(0, failuresMax, () => void plans.some((plan) => this.#keeps(plan, 1)));
+        const keepsOne = (some: readonly ScenarioPlan[]) => () =>
+          void some.some((plan) => this.#keeps(plan, 1));
+        this.#step(0, failuresMax, keepsOne(plans));
+        // Chance decides what a power cut leaves of a file.
+        if (this.#best === from && fault.fault.startsWith('power-cut'))
+          this.#step(1, failuresMax, keepsOne(plans.slice(0, 4)));
       }
     }
   }
