@@ -323,6 +323,10 @@ export type Origin = {
   place: string;
   /** The line in a package: `ioredis/built/Redis.js:332`; empty: none. */
   within: string;
+  /** The lines of the same package that led to `within`, the innermost first. */
+  callers?: readonly string[];
+  /** The line of a package that called the program's function, as a queue, a cache or a retry does. */
+  wrapper?: string;
 };
 
 /** One end of a connection. `connection` names it within the run. */
@@ -364,6 +368,25 @@ export type DetailObservation =
   | (OfConnection & { kind: 'dataRead'; to: number; text?: string })
   /** Who really asked for a request to a database. A later note knows better than an earlier one. */
   | (Origin & { kind: 'requestTraced'; request: string })
+  /** The first read of the wall clock by this line since that clock jumped. */
+  | (Origin & { kind: 'clockRead'; jumpUs: number })
+  /** An fsync of a file or a folder has ended. */
+  | (Origin & { kind: 'fileSynced'; path: string })
+  /**
+   * The program cancelled a timer that it had set for other work. `isReplaced` is complete when the run has
+   * ended: the same line has set a later timer.
+   */
+  | (Origin & {
+      kind: 'timerCancelled';
+      timer: {
+        place: string;
+        within: string;
+        ms: number;
+        leftMs: number;
+        repeats: boolean;
+        isReplaced: boolean;
+      };
+    })
   /** An SQL statement waits for locks of these connections. */
   | { kind: 'statementWaited'; request: string; holders: readonly string[] }
   /**
@@ -395,6 +418,7 @@ export type ProgramObservation =
       place: string;
       repeats: boolean;
       within?: string;
+      wrapper?: string;
       ms?: number;
       cause?: string;
       work?: string;
@@ -442,6 +466,9 @@ export type ProgramObservation =
       fields?: readonly string[] | undefined;
       /** The key ends by itself. */
       isTemporary?: true;
+      /** Of a file in a run that is recorded for people. `from`: its name before a rename. */
+      origin?: Origin;
+      from?: string;
     }
   /**
    * A PostgreSQL server ran the statement of a request, on the connection `session`. `done`: `UPDATE 1`;

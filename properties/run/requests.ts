@@ -50,6 +50,9 @@ export interface Request {
   readonly waitedFor?: readonly { readonly asker: number; readonly connection: number }[];
   /** The line of a package that sent it: `ioredis/built/Redis.js:332`. */
   readonly within?: string;
+  /** As in `Origin`. */
+  readonly callers?: readonly string[];
+  readonly wrapper?: string;
   /** A handshake or other chatter of a driver, which went well. */
   readonly isRoutine?: boolean;
   /** Of HTTP, the short headers that the programs set themselves: `x-tenant: acme, if-match: 7`. */
@@ -230,15 +233,22 @@ class Reader {
     if (asked?.protocol === 'redis') asked.used.push(used);
     else {
       const file = useOfFile(used, how, request, this.#record.steps.host[step]!, step, this.#found.size);
-      this.#found.set(file.id, { ...file, observed, answerObserved: observed });
+      const found = { ...file, observed, answerObserved: observed };
+      // The cause stays the one that properties hear, because their findings cite it.
+      if (o.origin !== undefined) setOrigin(found, { ...o.origin, cause: request });
+      if (o.from !== undefined) found.text = `rename ${o.from} to ${key}`;
+      this.#found.set(file.id, found);
     }
   }
 }
 
-function setOrigin(request: Found, { cause, place, within }: Origin): void {
+function setOrigin(request: Found, { cause, place, within, callers, wrapper }: Origin): void {
   request.cause = cause;
   request.place = place;
-  if (within !== '') request.within ??= within;
+  if (wrapper !== undefined) request.wrapper ??= wrapper;
+  if (within === '' || request.within !== undefined) return;
+  request.within = within;
+  if (callers !== undefined) request.callers = callers;
 }
 
 function withRoutine(requests: readonly Request[]): readonly Request[] {

@@ -23,6 +23,7 @@ test('so does a story, with advice and all that its steps can have', () => {
     decides: true,
     place: 'shop.ts:14',
     within: 'ioredis/built/Redis.js:332',
+    wrapper: 'p-retry/index.js:57',
     differs: true,
     strand: 'A',
     skipped: 2,

@@ -18,6 +18,7 @@ const step = z.strictObject({
   decides: z.literal(true).exactOptional(),
   place: z.string().exactOptional(),
   within: z.string().exactOptional(),
+  wrapper: z.string().exactOptional(),
   strand: z.string().exactOptional(),
   differs: z.literal(true).exactOptional(),
   skipped: count.exactOptional(),

@@ -33,6 +33,8 @@ export interface StoryStep {
   readonly place?: string;
   /** The line within a package that did it: `ioredis/built/Redis.js:332`. */
   readonly within?: string;
+  /** The line of a package that called the program's function: a queue, a cache, a retry. */
+  readonly wrapper?: string;
   /** A letter for the call or request that it belongs to, if the story has several. */
   readonly strand?: string;
   /** Beside another run: that run lacks this step, or the condition names it. */
@@ -57,7 +59,11 @@ export function fileAndLine(place: string): string {
   return place.slice(place.lastIndexOf('/') + 1);
 }
 
-/** The lines of code of a step: the program's own, then that of a package. */
-export function placesOf({ place, within }: StoryStep): readonly string[] {
-  return [...(place === undefined ? [] : [fileAndLine(place)]), ...(within === undefined ? [] : [within])];
+/** The lines of code of a step: the program's own, then those of packages. */
+export function placesOf({ place, within, wrapper }: StoryStep): readonly string[] {
+  return [
+    ...(place === undefined ? [] : [fileAndLine(place)]),
+    ...(within === undefined ? [] : [within]),
+    ...(wrapper === undefined ? [] : [`called by ${wrapper}`]),
+  ];
 }

@@ -1,6 +1,7 @@
 /** Explains the violation of a run of programs by repeating the run with one thing changed. */
 import type { Explained, Explanation, Wait } from '../../reports/story/explanation.ts';
 import { besideOf } from '../../reports/story/programs/beside.ts';
+import type { Line } from '../../reports/story/programs/log/line.ts';
 import { programStory } from '../../reports/story/programs/program-story.ts';
 import { counted, exact } from '../../reports/words/figures.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -29,6 +30,7 @@ const waitsRunsMax = 12;
 /** What the experiments have shown so far. */
 interface Known {
   waits: readonly Wait[];
+  added: readonly Line[];
   result: Result | null;
   readonly also: string[];
   isSearched: boolean;
@@ -43,7 +45,7 @@ export function explainRun(
   { runsMax, onProgress, onKnown }: ExplainOptions,
 ): Explained | null {
   if (!runtimeOf(scenario.system).tracesRequests) return null;
-  const known: Known = { waits: [], result: null, also: [], isSearched: false, isComplete: false };
+  const known: Known = { waits: [], added: [], result: null, also: [], isSearched: false, isComplete: false };
   const onRun = (): void => onKnown?.(explained(lab!, known));
   const lab: Lab | null = Lab.open(scenario, run, recordedSought(found), { runsMax, onProgress, onRun });
   if (lab === null) return null;
@@ -53,6 +55,7 @@ export function explainRun(
     const waiting = findWaits(scenario, run, lab.finding, { runsMax: forWaits, onProgress });
     lab.spend(waiting.runs);
     known.waits = waiting.waits;
+    known.added = waiting.steps;
     known.result = search(lab);
     known.isSearched = true;
     addFurtherNeeds(lab, known);
@@ -78,12 +81,13 @@ function meetsCalls({ base: { record, log } }: Lab, { line }: Switch): boolean {
 }
 
 function explained(lab: Lab, known: Known): Explained {
-  const { result, waits, isComplete } = known;
+  const { result, waits, added, isComplete } = known;
   const { record, log } = lab.base;
   const { named = [], decides = null, nearest = null } = result ?? {};
   const told = programStory(record, log, lab.finding, {
     named,
     decides,
+    added,
     holding: nearest?.trial.log ?? null,
   });
   const [condition = withoutResult(lab, known), ...also] = result?.sentences(told.letters) ?? [];

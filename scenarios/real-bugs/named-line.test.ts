@@ -13,14 +13,17 @@ const output = (...paragraphs: string[]): string => ['✗ held — lock, seed 1'
 const step = (number: number, place: string): string =>
   `  story        1  0.001 s  api started\n              ${number}  0.002 s  api asked (${place}, event 7)`;
 
-test('prefers the fixed function, and finds it under the alias of its version', () => {
+test('prefers a step, then the fixed function, and finds it under the alias of its version', () => {
   const waits =
     '  still waits  api has waited for a promise made in take\n     (lock-1.0.0-beta.2/lib/a.js:20).';
-  expect(namedLine(output(step(25, 'lock/lib/a.js:30')), fix)).toMatchObject({ role: 'caller' });
-  expect(namedLine(output(step(25, 'lock/lib/a.js:30'), waits), fix)).toEqual({
+  const inStep = (places: string) => namedLine(output(step(25, places), waits), fix);
+  expect(inStep('lock/lib/a.js:30')).toMatchObject({ role: 'caller', isInSteps: true });
+  expect(inStep('lock/lib/a.js:30, lock/lib/a.js:10')).toMatchObject({ role: 'fixed', isInSteps: true });
+  expect(inStep('api.ts:3')).toEqual({
     role: 'fixed',
     name: 'take',
     place: 'a.js:20',
+    isInSteps: false,
   });
 });
 

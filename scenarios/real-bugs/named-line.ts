@@ -7,16 +7,24 @@ export interface NamedLine {
   readonly name: string;
   /** `event_handler.js:143` */
   readonly place: string;
+  /** False: only what still waits or the condition names it. */
+  readonly isInSteps: boolean;
 }
 
 const STEPS_MAX = 25;
 /** The best first. */
 const roles: readonly Role[] = ['fixed', 'caller', 'callee'];
 
-/** @param output of `run` for one seed */
+/** A line in the steps comes before any other. @param output of `run` for one seed */
 export function namedLine(output: string, fix: Fix): NamedLine | undefined {
+  const inSteps = bestLine(paragraphsIn(output, /^ {2}(story|decides) /m), fix);
+  const line = inSteps ?? bestLine(paragraphsIn(output, /^ {2}(still waits|condition) /m), fix);
+  return line && { ...line, isInSteps: inSteps !== undefined };
+}
+
+function bestLine(paragraphs: string, fix: Fix): Omit<NamedLine, 'isInSteps'> | undefined {
   // Each version is installed under an alias: `pg-8.9.0/lib/client.js`.
-  const text = storyIn(output).replaceAll(/-\d+\.\d+\.\d+[\w.-]*\//g, '/');
+  const text = paragraphs.replaceAll(/-\d+\.\d+\.\d+[\w.-]*\//g, '/');
   const named = [...text.matchAll(/([\w@./-]+):(\d+)/g)].flatMap(([, file, line]) =>
     (Object.hasOwn(fix, file!) ? fix[file!]! : [])
       .filter(([, , first, last]) => first <= Number(line) && Number(line) <= last)
@@ -25,13 +33,13 @@ export function namedLine(output: string, fix: Fix): NamedLine | undefined {
   return roles.flatMap((role) => named.filter((one) => one.role === role))[0];
 }
 
-/** Of the last violation, which is the smallest run: its first steps, what still waits, and the condition. */
-function storyIn(output: string): string {
+/** Of the last violation, which is the smallest run. Late steps are left out. */
+function paragraphsIn(output: string, label: RegExp): string {
   const violation = output.split(/^✗ /m).at(-1)!;
   const lateSteps = new RegExp(String.raw`^ {2}(decides)? +${STEPS_MAX + 1} +[\d,]+\.\d{3} s [^]*`, 'm');
   return violation
     .split('\n\n')
-    .filter((paragraph) => /^ {2}(story|decides|still waits|condition) /m.test(paragraph))
+    .filter((paragraph) => label.test(paragraph))
     .map((paragraph) => paragraph.replace(lateSteps, ''))
     .join('\n');
 }

@@ -45,7 +45,7 @@ test.each<[string, Partial<Row>]>([
 
 test('the table counts only the bug itself as found', () => {
   const rows: Row[] = [
-    { ...found, named: { role: 'caller', name: 'take', place: 'a.js:7' } },
+    { ...found, named: { role: 'caller', name: 'take', place: 'a.js:7', isInSteps: true } },
     { ...found, bug: { ...bug, mended: undefined! }, bad: held, mended: undefined },
     { ...found, bad: violated('a typo'), mended: found.bad },
   ];
@@ -57,6 +57,6 @@ test('the table counts only the bug itself as found', () => {
     '| lock | lock@1.0.0 | URL    | another failure | 2.0   | 1.0.1 does not hold       | no                        |',
   ]);
   expect(total(rows)).toBe(
-    '3 tried, 1 found. Of these, 1 with a mended version that holds, and 1 with a story that names a line near the fix.',
+    '3 tried, 1 found. Of these, 1 with a mended version that holds. A line near the fix is named in the steps of 1, and in the steps, the waits or the condition of 1.',
   );
 });

@@ -17,7 +17,9 @@ function cellsOf(row: Row): string[] {
     String(foundAt(row) ?? missed),
     bad.cpuSeconds.toFixed(1),
     bug.mended === undefined ? 'no release' : `${bug.mended} ${mended === undefined ? 'not run' : holds}`,
-    named === undefined ? 'no' : `${roleWords[named.role]}, \`${named.name}\` (${named.place})`,
+    named === undefined
+      ? 'no'
+      : `${roleWords[named.role]}, \`${named.name}\` (${named.place})${named.isInSteps ? '' : ', not in a step'}`,
   ];
 }
 
@@ -35,5 +37,6 @@ export function total(rows: readonly Row[]): string {
   const found = rows.filter((row) => foundAt(row) !== undefined);
   const held = found.filter(({ mended }) => mended?.verdict === 'held');
   const named = found.filter(({ named }) => named !== undefined);
-  return `${rows.length} tried, ${found.length} found. Of these, ${held.length} with a mended version that holds, and ${named.length} with a story that names a line near the fix.`;
+  const inSteps = named.filter((row) => row.named!.isInSteps);
+  return `${rows.length} tried, ${found.length} found. Of these, ${held.length} with a mended version that holds. A line near the fix is named in the steps of ${inSteps.length}, and in the steps, the waits or the condition of ${named.length}.`;
 }

@@ -11,6 +11,7 @@ const worth: { readonly [K in EntryKind]: number } = {
   check: 90,
   call: 70,
   expiry: 70,
+  detail: 65,
   error: 60,
   printed: 60,
   request: 60,

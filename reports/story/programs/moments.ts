@@ -33,7 +33,7 @@ export function momentsOf(record: RunRecord, log: readonly Line[]): readonly Mom
   const counts = new Map<string, number>();
   for (const line of log) counts.set(wordsOf(line), (counts.get(wordsOf(line)) ?? 0) + 1);
   return log
-    .filter((line) => !saysNothing(line) && line.kind !== 'check' && line.strand?.kind !== 'check')
+    .filter((line) => !saysNothing(line) && line.kind !== 'check' && line.kind !== 'detail' && line.strand?.kind !== 'check')
     .filter((line) => counts.get(wordsOf(line))! < loopMin)
     .flatMap((line) => momentsIn(record, line))
     .sort(inOrderOfRun);

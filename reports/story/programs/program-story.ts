@@ -21,7 +21,8 @@ import {
   type IsPinned,
   type Row,
 } from './fold.ts';
-import { timeless, type Line } from './log/line.ts';
+import { inOrderOfRun, timeless, type Line } from './log/line.ts';
+import { withNewLines } from './log/package-lines.ts';
 import { lettersFor, stepOf, type Letters } from './steps.ts';
 
 /** A run with more calls or faults than this is long. */
@@ -37,6 +38,8 @@ export interface Findings {
   readonly decides: string | null;
   /** The log of the nearest run that holds. */
   readonly holding: readonly Line[] | null;
+  /** Steps that only further runs could find: where a promise that never settles was made and dropped. */
+  readonly added?: readonly Line[];
 }
 
 export interface ProgramStory {
@@ -58,7 +61,8 @@ export function programStory(
   const isSmall =
     callsIn(log).length <= (findings === null ? callsMax : 3 * callsMax) && record.faults.length <= faultsMax;
   const count = isSmall || findings !== null ? programStepsMax : storyStepsMax;
-  const telling = log.filter((line) => isPinned(line) || !saysNothing(line));
+  const whole = [...log, ...(findings?.added ?? [])].sort(inOrderOfRun);
+  const telling = whole.filter((line) => isPinned(line) || !saysNothing(line));
   const wanted = isSmall ? telling : inFocus(record, telling, focus, isPinned);
   const rows = folded(wanted, count, focus, (line) => isPinned(line) || line.kind === 'fault');
   const chosen = mostTelling(rows, count, {
@@ -70,16 +74,12 @@ export function programStory(
   const letters = lettersFor(shown);
   const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !chosen.has(row))];
   const leftOut = [...telling.filter((line) => !isWanted.has(line)), ...isCut];
-  // Most requests leave a package at the same line, which is worth naming once.
-  const isKnown = (row: Row, i: number): boolean =>
-    row.request !== undefined && shown.slice(0, i).some(({ within }) => within === row.within);
   const story = shown.map((row, i) => {
-    const { within: _, ...withoutPackage } = row;
     const skipped = leftOut.filter(
       (line) => isBefore(line, row) && (i === 0 || isBefore(shown[i - 1]!, line)),
     );
     return {
-      ...stepOf(isKnown(row, i) ? withoutPackage : row, i + 1, letters),
+      ...stepOf(withNewLines(row, shown.slice(0, i)), i + 1, letters),
       ...(row.id === findings?.decides && { decides: true as const }),
       ...(skipped.length > 0 && { skipped: skipped.length }),
     };

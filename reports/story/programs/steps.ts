@@ -21,6 +21,7 @@ const ruleOf: { readonly [K in EntryKind]: StoryRule } = {
   error: 'host',
   printed: 'object',
   timer: 'host',
+  detail: 'host',
   expiry: 'object',
   check: 'object',
 };
@@ -31,7 +32,7 @@ export function lettersFor(lines: readonly Line[]): Letters {
 }
 
 export function stepOf(row: Row, number: number, letters: Letters): StoryStep {
-  const { seq, at, host, kind, place, within, folded, strand, peer, isEvidence } = row;
+  const { seq, at, host, kind, place, within, wrapper, folded, strand, peer, isEvidence } = row;
   const text = cut(oneLine(row.text).replaceAll(/\s+/g, ' ').trim(), programSentenceMax);
   const letter = letters.get(strand?.key ?? '');
   const isMessage = peer !== undefined && peer !== host && row.sentIn !== undefined;
@@ -45,6 +46,7 @@ export function stepOf(row: Row, number: number, letters: Letters): StoryStep {
     ...(letter !== undefined && { strand: letter }),
     ...(place !== undefined && place !== '' && { place }),
     ...(within !== undefined && { within }),
+    ...(wrapper !== undefined && { wrapper }),
     ...(isMessage && { message: { from: peer, label: 'request', seq: row.sentIn } }),
   };
 }

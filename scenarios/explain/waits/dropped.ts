@@ -37,18 +37,26 @@ interface Range {
   readonly lost: number;
 }
 
+/** `statement`: words for the place; null: it is not known. */
+export type Drop = NonNullable<Wait['dropped']> & { readonly statement: string | null };
+
 /** @param subject the word for the promise */
-export function findDrop(look: Look, search: Search, subject: string): Wait['dropped'] {
+export function findDrop(look: Look, search: Search, subject: string): Drop | undefined {
   const event = findEvent(look, search);
   if (event === null) return undefined;
   const { seq, at } = event;
   // The debugger would itself hold a function that begins to await.
   if (seq === search.promise.origin.seq)
-    return { seq, at, text: `Nothing can settle ${subject}: it was dropped in the same event that made it.` };
+    return {
+      seq,
+      at,
+      statement: null,
+      text: `Nothing can settle ${subject}: it was dropped in the same event that made it.`,
+    };
   const statement = canStep() ? findStatement(search, event) : null;
   const since = `Nothing can settle ${subject} since ${instant(event.at)}${closedBefore(look, event)}.`;
   const text = statement === null ? since : `${since} It was dropped ${statement}.`;
-  return { seq, at, text };
+  return { seq, at, statement, text };
 }
 
 /** Points within the range, evenly apart. */

@@ -84,7 +84,17 @@ const forgets = () =>
 
 test('names the line of a package that drops a promise, and the call that waits for it', async () => {
   const { on } = EventEmitter.prototype;
-  const { texts, waits, runs, isComplete } = await waitsOf(forgets());
+  const { texts, waits, steps, runs, isComplete } = await waitsOf(forgets());
+  expect(steps).toMatchObject([
+    {
+      seq: waits[0]!.seq,
+      text: 'began to wait for a promise made in take (queue/index.js:4), awaited at api.js:2',
+    },
+    {
+      seq: waits[0]!.dropped!.seq,
+      text: expect.stringContaining('it was dropped in reset (queue/index.js:13)'),
+    },
+  ]);
   expect(texts).toEqual([
     'api has waited since T for a promise made in take (queue/index.js:4), awaited at api.js:2',
     'api took GET / of client-1 at T, and has not answered it',

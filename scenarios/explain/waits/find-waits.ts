@@ -1,27 +1,31 @@
 /** Repeats a failing run of programs, and lists what still waits at its violation. */
 import type { Finding } from '../../../properties/finding.ts';
 import type { Wait } from '../../../reports/story/explanation.ts';
+import type { Line } from '../../../reports/story/programs/log/line.ts';
 import type { Scenario } from '../../author/scenario.ts';
 import type { Pinned } from '../../replay/repro-fit.ts';
 import { openCalls, openRequests } from './calls.ts';
 import { type Candidate, ranks } from './candidate.ts';
 import { openConnections } from './connections.ts';
 import { waitsAtCrashes } from './crashes.ts';
-import { findDrop, type TryRepeat } from './dropped.ts';
+import { type Drop, findDrop, type TryRepeat } from './dropped.ts';
 import { piledListeners } from './listeners.ts';
 import { type Look, lookAt, repeaterOf } from './look.ts';
 import { hangingPromises } from './promises.ts';
+import { stepsOf } from './steps.ts';
 import { openTimers } from './timers.ts';
 
 const WAITS_MAX = 6;
 /** Of those that healthy programs have, too. */
 const USUAL_MAX = 2;
-/** For how many lost promises it looks where they were dropped. */
+/** For how many lost promises it looks where they were dropped. Only so many waits have steps. */
 const DROPS_MAX = 2;
 
 export interface WaitsFound {
   /** The most telling first. */
   readonly waits: readonly Wait[];
+  /** For the story. */
+  readonly steps: readonly Line[];
   readonly runs: number;
   /** False if `runsMax` ended the search. */
   readonly isComplete: boolean;
@@ -47,22 +51,26 @@ export function findWaits(
     return true;
   };
   const look = lookAt(scenario, run, finding, tryRepeat);
-  if (look === null) return { waits: [], runs, isComplete };
-  const waits = mostTelling(candidatesOf(look)).map(({ kind, node, seq, at, text, lost }, index): Wait => {
-    if (lost === undefined) return { kind, node, seq, at, text };
+  if (look === null) return { waits: [], steps: [], runs, isComplete };
+  const found = mostTelling(candidatesOf(look)).map((candidate, index) => {
+    const { lost } = candidate;
+    if (lost === undefined || index >= DROPS_MAX) return { candidate, drop: undefined };
     const search = { promise: lost[0]!, repeat: tryRepeat, onProgress };
-    const dropped =
-      index < DROPS_MAX ? findDrop(look, search, lost.length > 1 ? 'the first' : 'it') : undefined;
-    if (dropped !== undefined) return { kind, node, seq, at, text, dropped };
-    return {
-      kind,
-      node,
-      seq,
-      at,
-      text: `${text}; nothing can settle ${lost.length > 1 ? 'them' : 'it'} any more`,
-    };
+    return { candidate, drop: findDrop(look, search, lost.length > 1 ? 'the first' : 'it') };
   });
-  return { waits, runs, isComplete };
+  return {
+    waits: found.map(({ candidate, drop }) => waitOf(candidate, drop)),
+    steps: found.slice(0, DROPS_MAX).flatMap(({ candidate, drop }) => stepsOf(candidate, drop)),
+    runs,
+    isComplete,
+  };
+}
+
+function waitOf({ kind, node, seq, at, text, lost }: Candidate, drop: Drop | undefined): Wait {
+  const wait = { kind, node, seq, at, text };
+  if (drop !== undefined) return { ...wait, dropped: { seq: drop.seq, at: drop.at, text: drop.text } };
+  if (lost === undefined) return wait;
+  return { ...wait, text: `${text}; nothing can settle ${lost.length > 1 ? 'them' : 'it'} any more` };
 }
 
 function candidatesOf(look: Look): Candidate[] {

@@ -34,6 +34,9 @@ export function hangingPromises(look: Look): Candidate[] {
     ...beganAt(first.origin),
     text: `has waited since ${instant(first.origin.at)} for ${promiseWords(first, more.length + 1)}`,
     rank: rankOf(first),
+    began: ['lost', 'hangs'].includes(rankOf(first))
+      ? `began to wait for ${promiseWords(first, 1)}`
+      : undefined,
     lost: first.isLost ? [first, ...more] : undefined,
   }));
 }

@@ -2,8 +2,9 @@
 import type { IncomingMessage, OutgoingMessage, Server } from 'node:http';
 import { privateIds } from '../engine/private-modules.ts';
 import type { Guest } from '../program/guest.ts';
+import { noteCancel, noteTimerSet } from '../trace/cancelled-timers.ts';
 import { serve } from '../trace/requests.ts';
-import { tracedTimer } from '../trace/timers.ts';
+import { currentSetter, tracedTimer } from '../trace/timers.ts';
 import { hasLines, isTraced, sends, sendsMore } from '../trace/tracing.ts';
 
 type Class = new (...args: unknown[]) => object;
@@ -20,6 +21,7 @@ type Timer = new (
 export function traceModule(guest: Guest, id: string, exports: object): void {
   if (!isTraced(guest)) return;
   if (id === privateIds.timers) noteTimers(guest, exports as { Timeout: Timer });
+  if (id === 'timers' && hasLines(guest)) noteCancels(guest, exports as Record<string, Callback>);
   if (id === privateIds.httpServer || id === 'https')
     traceRequests(guest, (exports as { Server: { prototype: Server } }).Server.prototype);
   if (id === privateIds.httpOutgoing && hasLines(guest))
@@ -64,7 +66,21 @@ function noteTimers(guest: Guest, exports: { Timeout: Timer }): void {
   const { Timeout: Plain } = exports;
   exports.Timeout = class Timeout extends Plain {
     constructor(callback: Callback, ms: unknown, args: unknown, repeats: boolean, hasRef: boolean) {
-      super(tracedTimer(guest, callback, ms, repeats), ms, args, repeats, hasRef);
+      const set = hasLines(guest) ? currentSetter(guest) : null;
+      super(tracedTimer(guest, callback, ms, repeats, set), ms, args, repeats, hasRef);
+      if (set !== null) noteTimerSet(guest, this, set);
     }
   };
+}
+
+function noteCancels(guest: Guest, timers: Record<string, Callback>): void {
+  for (const name of ['clearTimeout', 'clearInterval']) {
+    // A proxy has the name, the length and the properties of Node's function.
+    timers[name] = new Proxy(timers[name]!, {
+      apply(clear, self, args) {
+        noteCancel(guest, args[0]);
+        return Reflect.apply(clear, self, args);
+      },
+    });
+  }
 }

@@ -11,6 +11,9 @@ import type { Code, Kind } from './code.ts';
 import { codeFrom, codeOf, jsonOf, kindOf, moduleFrom } from './code.ts';
 import type { Graph } from './graph.ts';
 import { findGraph } from './graph.ts';
+import { currentGuest } from '../program/current.ts';
+import { noteImport } from '../trace/package-lines.ts';
+import { hasLines } from '../trace/tracing.ts';
 import type { Asks } from './resolve.ts';
 import { findFrom, findInFolders, notFound } from './resolve.ts';
 import { fileOf, targetOf } from './urls.ts';
@@ -63,6 +66,9 @@ export class ProgramFiles {
       target = this.#first(specifier, (real) => findFrom(this.real(parent), real, asks));
       this.#found.set(key, target);
     }
+    const guest = currentGuest();
+    if (target?.startsWith('/') && guest !== null && hasLines(guest))
+      noteImport(guest, this.real(parent), this.real(target));
     return target;
   }
 

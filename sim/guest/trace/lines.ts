@@ -25,7 +25,7 @@ export interface Stack {
 
 /** Most stacks reach the program or their end within a few frames, and each frame costs time. */
 const FEW = 8;
-const MANY = 60;
+export const MANY = 60;
 const PACKAGES = '/node_modules/';
 /** The functions that call a program's callbacks. The frames after them are the world's. */
 const entries = new Set([runAs.name, 'runMicrotasks', 'processTicksAndRejections']);
@@ -57,16 +57,48 @@ export function stackFrom(guest: Guest, sites: readonly NodeJS.CallSite[]): Stac
   return stack;
 }
 
-/** The innermost function of the program that a package has called: its first line, and that package. */
-export function currentCallback(guest: Guest): { readonly start: string; readonly caller: string } | null {
-  let start = '';
+/**
+ * All frames of the program and its packages, and after them those that await the result.
+ * @returns also whether a promise has resumed the outermost function that runs
+ */
+export function wholeStack(
+  guest: Guest,
+  sites: readonly NodeJS.CallSite[],
+): { readonly frames: readonly Frame[]; readonly isResumed: boolean } {
+  const frames: Frame[] = [];
+  let entry: string | undefined;
+  for (const site of sites) {
+    if (entry !== undefined && !site.isAsync()) continue;
+    const known = fileAt(site.getFileName() ?? '');
+    if (known !== null) frames.push(frameIn(guest, known, site.getLineNumber() ?? 0));
+    else if (entries.has(site.getFunctionName() ?? '')) entry ??= site.getFunctionName()!;
+  }
+  return { frames, isResumed: entry !== undefined && entry !== runAs.name };
+}
+
+/** A function of the program that a package has called. */
+interface Callback {
+  /** Its first line. */
+  readonly start: string;
+  /** The name of that package. */
+  readonly caller: string;
+  /** The line of the program that has called the package; empty: it is not on the stack. */
+  readonly calledAt: string;
+}
+
+/** The innermost one. */
+export function currentCallback(guest: Guest): Callback | null {
+  let [start, caller] = ['', ''];
   for (const site of currentSites(MANY, currentCallback)) {
     if (entries.has(site.getFunctionName() ?? '')) break;
-    const frame = frameAt(guest, site.getFileName() ?? '', site.getEnclosingLineNumber() ?? 0);
-    if (frame?.owner === '') start = frame.line;
-    else if (frame !== null && start !== '') return { start, caller: frame.owner };
+    const line = caller === '' ? site.getEnclosingLineNumber() : site.getLineNumber();
+    const frame = frameAt(guest, site.getFileName() ?? '', line ?? 0);
+    if (frame === null) continue;
+    if (frame.owner === '' && caller !== '') return { start, caller, calledAt: frame.line };
+    if (frame.owner === '') start = frame.line;
+    else if (start !== '') caller ||= frame.owner;
   }
-  return null;
+  return caller === '' ? null : { start, caller, calledAt: '' };
 }
 
 /** Null: the file is Node's or the simulator's. @param file a real path */

@@ -4,7 +4,7 @@ import { perBoot } from '../program/per-boot.ts';
 import type { Frame } from './lines.ts';
 import type { Origin } from './notes.ts';
 
-export interface Made extends Readonly<Omit<Origin, 'within'>> {
+export interface Made extends Readonly<Pick<Origin, 'cause' | 'place'>> {
   readonly guest: Guest;
   /** Counts the promises of the thread. */
   readonly number: number;

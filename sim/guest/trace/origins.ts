@@ -4,26 +4,31 @@
  * that packages have given out know better.
  */
 import type { Guest } from '../program/guest.ts';
-import { currentStack, placeIn, withinIn } from './lines.ts';
+import { placeIn } from './lines.ts';
 import type { Made } from './made.ts';
 import { driversOf, openPromises } from './made.ts';
 import type { Origin } from './notes.ts';
+import { currentLines, type PackageLines } from './package-lines.ts';
 import { inheritedPlace, promisesSoFar } from './promises.ts';
 import { bootOf, contexts, isBuiltIn, toldCause } from './tracing.ts';
 
 /** What is known at a write. */
-export interface Writer extends Readonly<Origin> {
+export interface Writer extends Readonly<Pick<Origin, 'cause' | 'place'>> {
+  readonly lines: PackageLines;
   readonly guest: Guest;
   /** The packages between the program and the socket. */
   readonly packages: readonly string[];
   /** As in `Work`. */
   readonly sender: string;
+  readonly senderLines: PackageLines | undefined;
   readonly isShared: boolean;
   readonly promises: number;
 }
 
+const noLines = { frames: [], lines: { within: '' } };
+
 export function currentWriter(guest: Guest): Writer {
-  const frames = isBuiltIn(guest) ? [] : currentStack(guest, currentWriter).frames;
+  const { frames, lines } = isBuiltIn(guest) ? noLines : currentLines(guest, currentWriter);
   const work = contexts.getStore();
   const packages = frames.flatMap(({ owner }) => (owner === '' ? [] : owner));
   for (const owner of packages) driversOf(guest).add(owner);
@@ -31,17 +36,24 @@ export function currentWriter(guest: Guest): Writer {
     guest,
     cause: toldCause(guest),
     place: placeIn(frames) || inheritedPlace(guest),
-    within: withinIn(frames),
+    lines,
     packages,
     sender: work?.place ?? '',
+    senderLines: work?.lines,
     isShared: work?.isShared === true,
     promises: promisesSoFar(),
   };
 }
 
 /** The origin of a write that needs no answer, or of the end of a connection. */
-export function plainOrigin({ cause, place, within }: Writer): Origin {
-  return { cause, place, within };
+export function plainOrigin({ cause, place, lines }: Writer): Origin {
+  return { cause, place, ...lines };
+}
+
+/** The origin of what the program does right now. */
+export function currentOrigin(guest: Guest): Origin {
+  const { frames, lines } = currentLines(guest, currentOrigin);
+  return { cause: toldCause(guest), place: placeIn(frames) || inheritedPlace(guest), ...lines };
 }
 
 /**
@@ -50,22 +62,22 @@ export function plainOrigin({ cause, place, within }: Writer): Origin {
  * @returns also the promise that stands for it, if that is certain
  */
 export function guessOrigin(writer: Writer, usesPromises: boolean): Origin & { readonly promise?: Made } {
-  const { guest, cause, place, within, packages } = writer;
-  if (packages.length === 0) return { cause, place, within };
+  const { guest, cause, place, lines, packages } = writer;
+  if (packages.length === 0) return { cause, place, ...lines };
   const open = [...openPromises(guest)].filter(
     ({ number, maker }) => number <= writer.promises && packages.includes(maker!.owner),
   );
   // A driver asks for itself in its handshake.
   const ofDriver = place === '' ? open.find((one) => one.place === '') : undefined;
-  if (ofDriver !== undefined) return { cause: ofDriver.cause, place, within, promise: ofDriver };
+  if (ofDriver !== undefined) return { cause: ofDriver.cause, place, ...lines, promise: ofDriver };
   const own = open.filter((one) => one.cause === cause && (place === '' || one.place === place));
   const likely = own.length > 0 || !usesPromises ? own : open;
   const [first] = likely;
   if (first !== undefined && likely.every((one) => one.cause === first.cause && one.place === first.place))
-    return { cause: first.cause, place: first.place, within, promise: first };
-  if (own.length > 0) return { cause, place: '', within };
+    return { cause: first.cause, place: first.place, ...lines, promise: first };
+  if (own.length > 0) return { cause, place: '', ...lines };
   const isInDoubt = usesPromises || (place === '' && writer.isShared);
-  return isInDoubt ? { cause: bootOf(guest), place: '', within } : { cause, place, within };
+  return isInDoubt ? { cause: bootOf(guest), place: '', ...lines } : { cause, place, ...lines };
 }
 
 /**

@@ -1,9 +1,18 @@
 /** A timer's callback does work of its own, unless it belongs to a request. Told runs note its line. */
 import type { Guest } from '../program/guest.ts';
-import { currentStack, placeIn, withinIn } from './lines.ts';
-import { contexts, hasLines, note, numberOf, toldCause } from './tracing.ts';
+import { placeIn, withinIn } from './lines.ts';
+import { currentLines } from './package-lines.ts';
+import { contexts, note, numberOf, toldCause } from './tracing.ts';
 
 type Callback = (...args: unknown[]) => void;
+
+/** Where a timer was set, and for which work. */
+export interface Setter {
+  readonly place: string;
+  readonly within?: string;
+  readonly wrapper?: string;
+  readonly cause: string;
+}
 
 let runningMs: number | undefined;
 
@@ -12,9 +21,15 @@ export function currentTimerMs(): number | undefined {
   return runningMs;
 }
 
-export function tracedTimer(guest: Guest, callback: Callback, after: unknown, repeats: boolean): Callback {
+/** @param set null: the run is not told, or Node has set it for itself */
+export function tracedTimer(
+  guest: Guest,
+  callback: Callback,
+  after: unknown,
+  repeats: boolean,
+  set: Setter | null,
+): Callback {
   const ms = typeof after === 'number' && after >= 1 ? after : 1;
-  const set = hasLines(guest) ? whereSet(guest) : null;
   return function (this: unknown, ...args) {
     const store = contexts.getStore();
     const request = store?.request ?? `timer ${numberOf(guest)}`;
@@ -32,10 +47,15 @@ export function tracedTimer(guest: Guest, callback: Callback, after: unknown, re
   };
 }
 
-/** Null: Node has set it for itself. */
-function whereSet(guest: Guest): { place: string; within?: string; cause: string } | null {
-  const { frames } = currentStack(guest, tracedTimer);
+/** Null: Node sets it for itself. */
+export function currentSetter(guest: Guest): Setter | null {
+  const { frames, lines } = currentLines(guest, currentSetter);
   if (frames.length === 0) return null;
-  const within = withinIn(frames);
-  return { place: placeIn(frames), ...(within !== '' && { within }), cause: toldCause(guest) };
+  const [within, { wrapper }] = [withinIn(frames), lines];
+  return {
+    place: placeIn(frames),
+    ...(within !== '' && { within }),
+    ...(wrapper !== undefined && { wrapper }),
+    cause: toldCause(guest),
+  };
 }

@@ -9,6 +9,8 @@ import type { Observation } from '../../../core/ports.ts';
 import type { Guest } from '../program/guest.ts';
 import { currentStack, placeIn } from './lines.ts';
 import type { Made } from './made.ts';
+import type { Origin } from './notes.ts';
+import { currentLines, type PackageLines } from './package-lines.ts';
 
 export interface Work {
   /**
@@ -20,6 +22,8 @@ export interface Work {
   readonly cause?: string;
   /** The line of the program that sends an HTTP request. Node writes it later. */
   readonly place?: string;
+  /** The lines of packages that send it. */
+  readonly lines?: PackageLines;
   /** The callback reads an answer. A package may go on there with the work of another request. */
   readonly isShared?: boolean;
   /** Told of each promise that a package settles for that answer. */
@@ -86,8 +90,11 @@ export function sends<T>(guest: Guest, work: () => T): T {
   if (!isTraced(guest)) return work();
   const request = currentRequest(guest);
   if (!isTold(guest)) return contexts.run({ request }, work);
-  const place = placeIn(currentStack(guest).frames) || (contexts.getStore()?.place ?? '');
-  return contexts.run({ request, cause: toldCause(guest), place }, work);
+  const { frames, lines } = currentLines(guest);
+  const outer = contexts.getStore();
+  const place = placeIn(frames) || (outer?.place ?? '');
+  const sent = { place, lines: frames.length > 0 ? lines : (outer?.lines ?? lines) };
+  return contexts.run({ request, cause: toldCause(guest), ...sent }, work);
 }
 
 /** As `sends`, for a piece of an HTTP body. */
@@ -134,6 +141,9 @@ export interface DataUse {
   /** Of a hash, if it used only these. */
   readonly fields?: readonly string[] | undefined;
   readonly isTemporary?: true;
+  /** Of a file in a told run. `from`: its name before a rename. */
+  readonly origin?: Origin;
+  readonly from?: string;
 }
 
 /** Before a program prints: a recorded run also notes for which request. */

@@ -204,7 +204,7 @@ export class Trail {
     if (form !== 'head') return origin;
     if (promise !== undefined) openPromises(this.#guest).delete(promise);
     this.exchange = origin.cause;
-    return origin;
+    return origin.within === '' ? { ...origin, ...writer.senderLines } : origin;
   }
 
   /** Notes a part of its flow, which ends at byte `to`. */

@@ -19,6 +19,8 @@ export type EntryKind =
   | 'error'
   | 'printed'
   | 'timer'
+  /** Inside a program: a read of its clock, a cancelled timer, a promise that never settles. */
+  | 'detail'
   /** A key of Redis expired. */
   | 'expiry'
   /** A final check ended. */
@@ -43,6 +45,8 @@ export interface Entry {
   readonly place?: string;
   /** The line in a package: `ioredis/built/Redis.js:332`. */
   readonly within?: string;
+  /** The line of a package that called the program's function: a queue, a cache, a retry. */
+  readonly wrapper?: string;
   /** Something went wrong: an error, a reset, a request without an answer. */
   readonly isBad?: boolean;
   /** It happens in every healthy run and says nothing: a handshake, a ping, an idle connection that closes. */

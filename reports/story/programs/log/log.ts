@@ -6,10 +6,13 @@ import { requestsOf } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import { conflictOf } from '../../conflict.ts';
 import { connectionEntries } from './connections.ts';
+import { detailEntries } from './details.ts';
 import { errorEntries } from './errors.ts';
 import { faultEntries } from './faults.ts';
+import { fsyncEntries, powerCutNotes } from './files.ts';
 import { inOrderOfRun, timeless, type Draft, type Line, type Strand } from './line.ts';
 import { notesOf } from './notes.ts';
+import { withTellingLines } from './package-lines.ts';
 import { programEntries } from './programs.ts';
 import { requestEntries } from './requests.ts';
 import { strandsOf } from './strands.ts';
@@ -26,10 +29,12 @@ export function logOf(record: RunRecord, finding: Finding | null): readonly Line
   const entries: readonly Draft[] = [
     ...faultEntries(record),
     ...programEntries(record),
-    ...requestEntries(record, requests, notes),
+    ...requestEntries(record, withTellingLines(requests), new Map([...notes, ...powerCutNotes(record, requests)])),
     ...connectionEntries(record),
     ...trafficEntries(record),
     ...errorEntries(record),
+    ...fsyncEntries(record),
+    ...detailEntries(record),
   ];
   const counts = new Map<string, number>();
   return (finding === null ? entries : withEvidence(record, entries, finding))

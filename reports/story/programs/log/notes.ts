@@ -42,7 +42,7 @@ function adds(request: Request): boolean {
 /** A write replaces a value that has changed since the same work read it. */
 function staleWrite({ text, used }: Request, readBefore: (use: DataUse) => string | null | undefined): string | null {
   const [use] = used;
-  if (use === undefined || !/^(SET|SETEX|PSETEX|DEL|UNLINK|write) /i.test(text) || / NX\b/i.test(text)) return null;
+  if (use === undefined || !/^(SET|SETEX|PSETEX|DEL|UNLINK|write|rename) /i.test(text) || / NX\b/i.test(text)) return null;
   const read = readBefore(use);
   if (read === undefined || read === use.before || use.before === null) return null;
   return `It replaced ${shortValue(use.before)}, though the sender had last seen ${shortValue(read ?? 'nothing')}`;

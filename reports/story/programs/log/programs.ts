@@ -40,7 +40,8 @@ export function programEntries(record: RunRecord): readonly Draft[] {
 
 /** Whether a printed line belongs to the one before it: it is indented, or closes a bracket. */
 function continues(observations: RunRecord['observations'], at: number): boolean {
-  const [before, own] = [observations[at - 1]!, observations[at]!];
+  const back = observations[at - 1]!.observation.kind === 'workedOn' ? 2 : 1;
+  const [before, own] = [observations[at - back]!, observations[at]!];
   const { text } = own.observation as ObservationOf<'printed'>;
   return before.step === own.step && before.observation.kind === 'printed' && /^([\s}\]]|$)/.test(text);
 }
@@ -99,7 +100,7 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
 /** Built-in servers have started by then. */
 const greetingUs = 100_000;
 
-function ofTimer({ place, within, repeats, ms, cause, work }: ObservationOf<'timerRan'>): Said {
+function ofTimer({ place, within, wrapper, repeats, ms, cause, work }: ObservationOf<'timerRan'>): Said {
   const length = ms === undefined ? '' : ` of ${preciseDuration(ms * 1_000)}`;
   const owner = work ?? cause;
   return {
@@ -108,6 +109,7 @@ function ofTimer({ place, within, repeats, ms, cause, work }: ObservationOf<'tim
     ...(owner !== undefined && { cause: owner }),
     ...(place !== '' && { place }),
     ...(within !== undefined && { within }),
+    ...(wrapper !== undefined && { wrapper }),
   };
 }
 

@@ -108,7 +108,7 @@ function aboutRequest(
   step: number,
   answer: string | null,
 ): Omit<Draft, 'kind' | 'order' | 'text'> {
-  const { id, asker, server, place, within, protocol, cause, isRoutine = false } = request;
+  const { id, asker, server, place, within, wrapper, protocol, cause, isRoutine = false } = request;
   return {
     seq: steps.seq[step]!,
     at: steps.at[step]!,
@@ -121,6 +121,7 @@ function aboutRequest(
     isBad: protocol !== 'file' && (answer === null || /^(error |[45]\d\d )/.test(answer)),
     ...(place !== '' && { place }),
     ...(within !== undefined && { within }),
+    ...(wrapper !== undefined && { wrapper }),
   };
 }
 
@@ -168,6 +169,6 @@ function fateOf(record: RunRecord, { asker, answered, heard, cancelled }: Reques
 
 /** `read /stock.json: {"soap":3}` */
 function fileWords({ text, answer }: Request): string {
-  const what = text.replace(/^write/, 'wrote').replace(/^(change|remove)/, '$1d');
+  const what = text.replace(/^write/, 'wrote').replace(/^(change|remove|rename)/, '$1d');
   return answer === null ? what : `${what}: ${cut(oneLine(answer), answerMax)}`;
 }

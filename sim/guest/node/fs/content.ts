@@ -26,8 +26,8 @@ export function makeContentCalls({ volume, files, at, trace }: Surroundings) {
   function* open(path: Path, flags: number, mode: number): Steps<number> {
     const text = textOf(path);
     const full = at(text);
-    const request = trace?.request;
-    return yield* call('open', () => files.open(full, flags, mode, request), text);
+    const user = trace?.user;
+    return yield* call('open', () => files.open(full, flags, mode, user), text);
   }
   function close(file: number): Steps<void> {
     const descriptor = descriptorOf(file);
@@ -55,10 +55,17 @@ export function makeContentCalls({ volume, files, at, trace }: Surroundings) {
     return yield* call('write', () => files.write(descriptor, bytes, positionOf(position)));
   }
 
-  const syncing = (name: string) => (file: number) => {
-    const descriptor = descriptorOf(file);
-    return fsync(name, () => files.sync(descriptor));
-  };
+  const syncing = (name: string) => (file: number) => sync(name, descriptorOf(file));
+  function* sync(name: string, descriptor: number): Steps<void> {
+    const user = trace?.user;
+    // The descriptor may be closed when the disk answers.
+    let path = '';
+    yield* fsync(name, () => {
+      path = files.pathOf(descriptor);
+      return files.sync(descriptor);
+    });
+    if (user !== undefined) trace!.synced(user, path);
+  }
 
   return {
     open,

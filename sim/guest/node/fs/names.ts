@@ -43,12 +43,12 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
     how?: 'replaced',
   ): (...paths: A) => void {
     if (trace === null) return act;
-    const { request } = trace;
+    const { user } = trace;
     return (...paths) => {
       const changed = paths.at(-1)!;
       const before = trace.contentOf(changed);
       act(...paths);
-      trace.used(request, changed, before, trace.contentOf(changed), how);
+      trace.used(user, changed, before, trace.contentOf(changed), how, paths.at(-2));
     };
   }
 

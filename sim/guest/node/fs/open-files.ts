@@ -8,7 +8,7 @@ import { constants } from './constants.ts';
 import type { Notes } from './notes.ts';
 import { newNotes } from './notes.ts';
 import { Problem } from './problems.ts';
-import type { FileTrace } from './trace.ts';
+import type { FileTrace, User } from './trace.ts';
 import type { Volume } from './volume.ts';
 import { isInstalled } from './volume.ts';
 import type { Found } from './walk.ts';
@@ -34,7 +34,7 @@ interface OpenFile {
 
 /** What a request does with an open file. */
 interface Use {
-  readonly request: string;
+  readonly user: User;
   readonly before: string | null;
   hasRead: boolean;
   /** What it has made of the file; undefined: nothing. Others may change it before it is closed. */
@@ -74,12 +74,12 @@ export class OpenFiles {
   }
 
   /**
-   * @param request for which the file is opened, in a recorded run
+   * @param user for whom the file is opened, in a recorded run
    * @returns the lowest free descriptor, as in Linux. So closing a descriptor twice may close another file
    */
-  open(path: string, flags: number, permissions: number, request?: string): number {
-    const before = request === undefined ? null : this.#trace!.contentOf(path);
-    const use = request === undefined ? null : { request, before, hasRead: false, after: undefined };
+  open(path: string, flags: number, permissions: number, user?: User): number {
+    const before = user === undefined ? null : this.#trace!.contentOf(path);
+    const use = user === undefined ? null : { user, before, hasRead: false, after: undefined };
     const file = { ...this.#open(path, flags, permissions), use };
     const free = this.#files.indexOf(null);
     const at = free < 0 ? this.#files.length : free;
@@ -115,7 +115,7 @@ export class OpenFiles {
     const { handle, path, flags, use } = this.#file(descriptor);
     if (use?.after !== undefined) {
       this.#trace!.used(
-        use.request,
+        use.user,
         path,
         use.before,
         use.after,
@@ -142,7 +142,7 @@ export class OpenFiles {
     if (position === null) file.position += bytes.length;
     if (file.use?.hasRead === false && file.use.after === undefined) {
       const content = this.#trace!.contentOf(file.path);
-      this.#trace!.used(file.use.request, file.path, content, content, 'read');
+      this.#trace!.used(file.use.user, file.path, content, content, 'read');
       file.use.hasRead = true;
     }
     return bytes;
@@ -218,6 +218,10 @@ export class OpenFiles {
     // A folder of the image without changes.
     if (disk.entry(name) === null) return { now: () => 0, start: null };
     return { now: () => disk.fsyncFolderNow(name), start: (token) => disk.fsyncFolder(name, token) };
+  }
+
+  pathOf(descriptor: number): string {
+    return this.#file(descriptor).path;
   }
 
   #open(path: string, flags: number, permissions: number): Omit<OpenFile, 'use'> {

@@ -5,12 +5,20 @@
 import { resolve } from 'node:path/posix';
 import { isOwnCode } from '../../checkout/own-code.ts';
 import type { Guest } from '../../program/guest.ts';
+import type { Origin } from '../../trace/notes.ts';
+import { currentOrigin } from '../../trace/origins.ts';
 import type { DataUse } from '../../trace/tracing.ts';
-import { currentRequest, isTraced, noteUse } from '../../trace/tracing.ts';
+import { currentRequest, isTold, isTraced, note, noteUse } from '../../trace/tracing.ts';
 import type { Volume } from './volume.ts';
 
 /** Longer contents are cut. */
 const BYTES_MAX = 4_000;
+
+/** For whom a program uses a file. Only a told run knows the lines. */
+export interface User {
+  readonly request: string;
+  readonly origin?: Origin;
+}
 
 export class FileTrace {
   readonly #machine: Guest;
@@ -26,12 +34,10 @@ export class FileTrace {
     this.#volume = volume;
   }
 
-  /**
-   * The request that the program works on. Ask before the first step of an operation: later ones have no
-   * context.
-   */
-  get request(): string {
-    return currentRequest(this.#machine);
+  /** Ask before the first step of an operation: later ones have no context. */
+  get user(): User {
+    const guest = this.#machine;
+    return { request: currentRequest(guest), ...(isTold(guest) && { origin: currentOrigin(guest) }) };
   }
 
   /** Null: there is none, or the program has never written it. */
@@ -46,15 +52,26 @@ export class FileTrace {
     return entry.size > BYTES_MAX ? `${text}…` : text;
   }
 
+  /** @param from its name before a rename */
   used(
-    request: string,
+    { request, origin }: User,
     path: string,
     before: string | null,
     after: string | null,
     how?: DataUse['how'],
+    from?: string,
   ): void {
     // Programs also read their own files, which never change.
-    if (before !== null || after !== null)
-      noteUse(this.#machine, request, { key: `/${this.#volume.nameOf(resolve(path))}`, before, after, how });
+    if (before === null && after === null) return;
+    const told = origin && { origin, ...(from !== undefined && { from: this.#keyOf(from) }) };
+    noteUse(this.#machine, request, { key: this.#keyOf(path), before, after, how, ...told });
+  }
+
+  synced({ origin }: User, path: string): void {
+    if (origin !== undefined) note(this.#machine, { kind: 'fileSynced', path: this.#keyOf(path), ...origin });
+  }
+
+  #keyOf(path: string): string {
+    return `/${this.#volume.nameOf(resolve(path))}`;
   }
 }

@@ -1,6 +1,7 @@
 /** Makes `Date` use the current time zone, instead of that of the thread. */
 import { isDate } from 'node:util/types';
 import { currentGuest } from '../../program/current.ts';
+import { noteClockRead } from '../../trace/clock.ts';
 import type { Call, Holder } from '../../program/intercept.ts';
 import { parseIn } from './parse.ts';
 import type { Zone } from './time-zone.ts';
@@ -74,7 +75,12 @@ function textsOf(zone: Zone, date: Date): readonly string[] {
 
 /** During an event, it also has the program's clock. */
 function replaceConstructor(currentZone: CurrentZone): void {
-  const now = (): number => currentGuest()?.wallMs() ?? Real.now();
+  const now = (): number => {
+    const guest = currentGuest();
+    if (guest === null) return Real.now();
+    noteClockRead(guest);
+    return guest.wallMs();
+  };
   const parse = (text: unknown): number => {
     const zone = currentZone();
     return zone === null ? Real.parse(text as string) : parseIn(zone, `${text as string}`);

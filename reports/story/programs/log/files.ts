@@ -1,0 +1,39 @@
+/** Whether the changes of files were durable: fsyncs, and what a power cut has changed. */
+import type { Request } from '../../../../properties/run/requests.ts';
+import type { RunRecord } from '../../../../properties/run/run-record.ts';
+import { shortValue } from '../../../words/observation-words.ts';
+import type { Entry } from './entry.ts';
+import { notedIn, whenAndWho, whyAndWhere } from './noted.ts';
+
+export function fsyncEntries(record: RunRecord): readonly Entry[] {
+  return notedIn(record, 'fileSynced').map((sync) => ({
+    kind: 'data',
+    ...whenAndWho(record, sync),
+    ...whyAndWhere(sync),
+    text: `finished an fsync of ${sync.path}`,
+  }));
+}
+
+/** @returns by request: a sentence for each read that finds a file changed after a power cut */
+export function powerCutNotes(record: RunRecord, requests: readonly Request[]): ReadonlyMap<string, string> {
+  const notes = new Map<string, string>();
+  const cuts = notedIn(record, 'crashed').filter(({ power }) => power);
+  const syncs = notedIn(record, 'fileSynced');
+  const latest = new Map<string, Request>();
+  for (const use of requests.filter(({ protocol }) => protocol === 'file')) {
+    const file = `${use.server} ${use.used[0]!.key}`;
+    const last = latest.get(file);
+    latest.set(file, use);
+    if (last === undefined || !use.text.startsWith('read ') || last.answer === use.answer) continue;
+    const isOnHost = ({ step }: { readonly step: number }): boolean => record.steps.host[step] === use.server;
+    const cut = cuts.find((one) => isOnHost(one) && one.step > last.taken && one.step <= use.taken);
+    if (cut === undefined) continue;
+    const held = last.answer === null ? 'it was removed' : `it held ${shortValue(last.answer)}`;
+    const hasSynced = syncs.some((one) => isOnHost(one) && one.step <= cut.step);
+    notes.set(
+      use.id,
+      `Before the power cut ${held}${hasSynced ? '' : ', and the host had finished no fsync'}`,
+    );
+  }
+  return notes;
+}

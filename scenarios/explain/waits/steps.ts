@@ -1,0 +1,22 @@
+/** A promise that never settles is a step of the story, and so is the event that dropped it. */
+import type { Line } from '../../../reports/story/programs/log/line.ts';
+import { exact } from '../../../reports/words/figures.ts';
+import type { Candidate } from './candidate.ts';
+import type { Drop } from './dropped.ts';
+
+/** Each stands at the end of its event, before a violation in it. */
+const ORDER = Number.MAX_SAFE_INTEGER - 1;
+
+export function stepsOf(candidate: Candidate, drop: Drop | undefined): readonly Line[] {
+  const { node: host, began } = candidate;
+  if (began === undefined) return [];
+  const step = ({ seq, at }: Pick<Line, 'seq' | 'at'>, text: string): Line => {
+    const id = `wait ${host} ${seq} ${text}`;
+    return { kind: 'detail', seq, at, order: ORDER, host, text, isBad: true, strand: null, shape: id, id };
+  };
+  if (drop === undefined) return [step(candidate, `${began}. It never settled`)];
+  if (drop.seq === candidate.seq) return [step(candidate, `${began}. Nothing kept a way to settle it`)];
+  const where = drop.statement === null ? '' : `: it was dropped ${drop.statement}`;
+  const lost = `lost the last way to settle the promise of event ${exact(candidate.seq)}${where}`;
+  return [step(candidate, began), step(drop, lost)];
+}

@@ -1,0 +1,46 @@
+/** In told runs, notes the timers that a program cancels while it does other work than they were set for. */
+import type { Guest } from '../program/guest.ts';
+import { perBoot } from '../program/per-boot.ts';
+import { currentStack, placeIn, withinIn } from './lines.ts';
+import type { Note } from './notes.ts';
+import type { Setter } from './timers.ts';
+import { note, toldCause } from './tracing.ts';
+
+/** Node's own fields of a timer. */
+interface Timeout {
+  readonly _destroyed: boolean;
+  readonly _idleStart: number;
+  readonly _idleTimeout: number;
+  readonly _repeat: number | null;
+}
+
+const setters = new WeakMap<object, Setter>();
+/** By line: who set its latest timer, and the note if that was cancelled. */
+const latestOf = perBoot(() => new Map<string, { set: Setter; noted?: Note<'timerCancelled'>['timer'] }>());
+
+export function noteTimerSet(guest: Guest, timer: object, set: Setter): void {
+  setters.set(timer, set);
+  const before = latestOf(guest).get(lineOf(set))?.noted;
+  if (before !== undefined) before.isReplaced = true;
+  latestOf(guest).set(lineOf(set), { set });
+}
+
+/** @param given what the program has passed to `clearTimeout` or `clearInterval` */
+export function noteCancel(guest: Guest, given: unknown): void {
+  const set = setters.get(given as object);
+  if (set === undefined) return;
+  const { _destroyed: isOver, _idleStart: startMs, _idleTimeout: ms, _repeat: repeat } = given as Timeout;
+  const latest = latestOf(guest).get(lineOf(set));
+  const cause = toldCause(guest);
+  const leftMs = startMs + ms - guest.loopMs();
+  if (isOver || leftMs <= 0 || latest?.set !== set || cause === set.cause) return;
+  const { frames } = currentStack(guest, noteCancel);
+  if (frames.length === 0) return;
+  const { place, within = '' } = set;
+  const timer = (latest.noted = { place, within, ms, leftMs, repeats: repeat !== null, isReplaced: false });
+  note(guest, { kind: 'timerCancelled', timer, cause, place: placeIn(frames), within: withinIn(frames) });
+}
+
+function lineOf({ place, within }: Setter): string {
+  return within ?? place;
+}
