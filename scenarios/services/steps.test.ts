@@ -94,11 +94,11 @@ test('frames and chunks show as the receiver gets them', async () => {
       for (const line of ['a\\n', 'b\\n']) socket.write(line);`,
   });
   expect(shown(trafficEntries(record))).toEqual([
-    'got from user by WebSocket: hello (user.mjs:6)',
-    'got from api by WebSocket: close 4001 bye (api.mjs:3)',
-    'got from user by WebSocket: close 4001 bye (undefined)',
-    'got from user (2 writes in one chunk): a\\nb\\n (user.mjs:10)',
-    'got from api: 3 bytes: 00 01 c8 (api.mjs:4)',
+    'got from user on connection 1 by WebSocket: hello (user.mjs:6)',
+    'got from api on connection 1 by WebSocket: close 4001 bye (api.mjs:3)',
+    'got from user on connection 1 by WebSocket: close 4001 bye (undefined)',
+    'got from user on connection 2 (2 writes in one chunk): a\\nb\\n (user.mjs:10)',
+    'got from api on connection 2: 3 bytes: 00 01 c8 (api.mjs:4)',
   ]);
 });
 

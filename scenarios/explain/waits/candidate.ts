@@ -8,8 +8,8 @@ export const ranks = ['lost', 'holdsUp', 'leak', 'hangs', 'atCrash', 'unanswered
 
 export interface Candidate extends Wait {
   readonly rank: (typeof ranks)[number];
-  /** If its beginning is a step of the story: the words of that step. */
-  readonly began?: string | undefined;
+  /** If its beginning is a step of the story: the words of that step, and the work that waits. */
+  readonly began?: { readonly text: string; readonly cause: string } | undefined;
   /** Promises that nothing can settle, the oldest first. */
   readonly lost?: readonly OpenPromise[] | undefined;
 }

@@ -60,7 +60,7 @@ export function findWaits(
   });
   return {
     waits: found.map(({ candidate, drop }) => waitOf(candidate, drop)),
-    steps: found.slice(0, DROPS_MAX).flatMap(({ candidate, drop }) => stepsOf(candidate, drop)),
+    steps: found.slice(0, DROPS_MAX).flatMap(({ candidate, drop }) => stepsOf(look, candidate, drop)),
     runs,
     isComplete,
   };

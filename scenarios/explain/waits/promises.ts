@@ -35,7 +35,7 @@ export function hangingPromises(look: Look): Candidate[] {
     text: `has waited since ${instant(first.origin.at)} for ${promiseWords(first, more.length + 1)}`,
     rank: rankOf(first),
     began: ['lost', 'hangs'].includes(rankOf(first))
-      ? `began to wait for ${promiseWords(first, 1)}`
+      ? { text: `began to wait for ${promiseWords(first, 1)}`, cause: first.origin.cause }
       : undefined,
     lost: first.isLost ? [first, ...more] : undefined,
   }));
