@@ -30,7 +30,7 @@ export function decidingOrder(failing: Trial, holding: Trial, all: readonly Tria
       (trial) => comesBefore(trial, first.id, second.id) === (trial.verdict === 'failed'),
     );
     const doubt = failing.moments.has(second.id) ? 0 : pointsPerRun / 2;
-    const points = pointsPerRun * fits.length + kinshipOf(order, holding.log) - doubt;
+    const points = pointsPerRun * fits.length + kinshipOf(order, failing, holding) - doubt;
     const score = [points, -first.seq, Number(first.phase === 'done'), -second.seq];
     if (best === null || isGreater(score, best.score)) best = { order, score };
   }
@@ -56,9 +56,12 @@ function swapped(failing: Trial, holding: Trial): readonly Order[] {
 }
 
 /** Order matters where two things meet: in the same data, or at least on the same host. */
-function kinshipOf({ first, second }: Order, log: readonly Line[]): number {
+function kinshipOf({ first, second }: Order, failing: Trial, holding: Trial): number {
   const both = [first, second];
-  const [ofFirst, ofSecond] = [effectsOf(first, log), effectsOf(second, log)];
+  const [ofFirst, ofSecond] = [
+    effectsOf(first, failing.log),
+    effectsOf(holding.moments.get(second.id)!, holding.log),
+  ];
   const isOnData = ofFirst.some((a) => ofSecond.some((b) => conflicts(a, b)));
   const points = (applies: (moment: Moment) => boolean): number => both.filter(applies).length / 2;
   return (
@@ -70,9 +73,15 @@ function kinshipOf({ first, second }: Order, log: readonly Line[]): number {
   );
 }
 
-/** The requests to a database that take effect at a moment. A commit stands for its transaction. */
-function effectsOf({ line: { request, strand }, phase }: Moment, log: readonly Line[]): readonly Request[] {
-  if (phase !== 'done' || request === undefined || request.protocol === 'http') return [];
+/** The requests on data that take effect at a moment. A commit stands for its transaction. */
+function effectsOf(
+  { line: { kind, request, strand }, phase }: Moment,
+  log: readonly Line[],
+): readonly Request[] {
+  if (phase !== 'done' || kind !== 'request' || request === undefined) return [];
+  // A service that asks nobody else has the data itself.
+  if (request.protocol === 'http')
+    return log.some((line) => line.request?.cause === request.id) ? [] : [request];
   if (!/^\s*(commit|end)\b/i.test(request.text)) return [request];
   return log.flatMap((line) =>
     line.request?.inTransaction === true && line.strand?.key === strand?.key ? [line.request] : [],

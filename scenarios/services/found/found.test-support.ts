@@ -1,25 +1,52 @@
-import { expect } from 'vitest';
 import { storySentence } from '../../../reports/story/step.ts';
-import { inMacrotask, runSeed } from '../../index.ts';
+import { formatViolation } from '../../../reports/terminal/why.ts';
+import { style } from '../../../reports/words/style.ts';
+import { explainRun } from '../../explain/explain-run.ts';
 import type { Scenario } from '../../index.ts';
+import { inMacrotask, runSeed } from '../../index.ts';
+import { shrunkViolation } from '../../replay/shrunk-repro.ts';
+import { standardEventsMax } from '../../shrink/limits.ts';
+import { shrinkRepro } from '../../shrink/shrink-repro.ts';
 
-/**
- * Expects that one of 20 seeds of a service of this folder is violated, and that this step of its story
- * decides.
- */
-export async function expectDecidingStep(service: string, decides: RegExp, from = 1): Promise<void> {
-  const { default: scenario } = (await import(`./${service}/${service}.scenario.mjs`)) as {
-    default: Scenario;
+export async function scenarioOf(service: string): Promise<Scenario> {
+  return ((await import(`./${service}/${service}.scenario.mjs`)) as { default: Scenario }).default;
+}
+
+/** Shrinks and explains a seed as `stormglass run` does. Null if it holds. */
+export async function explainedSeed(scenario: Scenario, seed: number) {
+  const first = await inMacrotask(() => runSeed(scenario, seed, { findIsolation: false }));
+  const [finding] = first.findings;
+  if (finding === undefined) return null;
+  const run = { plan: scenario.plan(seed), decisions: [], resolutions: [] };
+  const onProgress = () => {};
+  const options = {
+    eventsMax: standardEventsMax,
+    isNew: true,
+    calls: first.calls,
+    onSmaller() {},
+    onProgress,
   };
-  for (let seed = from; ; seed += 1) {
-    expect(seed, 'no seed is violated').toBeLessThan(from + 20);
-    const { story, isolation } = await inMacrotask(() => runSeed(scenario, seed));
-    if (story === undefined) continue;
-    const lines = story.map((step) => storySentence(step, scenario.plan(seed).world));
-    const deciding = story.findIndex((step) => step.decides === true);
-    expect(lines[deciding], lines.join('\n')).toMatch(decides);
-    // Only there, transactions of PostgreSQL are the cause.
-    expect(isolation !== undefined, isolation).toBe(service === 'points');
-    return;
+  const shrunk = await inMacrotask(() => shrinkRepro(scenario, run, finding, options));
+  if (shrunk.answer !== 'shrunk') throw new Error(`seed ${seed} was not shrunk: ${shrunk.answer}`);
+  const explained = (await inMacrotask(() =>
+    explainRun(scenario, shrunk.smallest.run, finding, { onProgress }),
+  ))!;
+  const about = { scenario: scenario.name, file: null };
+  const violation = shrunkViolation(about, { ...shrunk, explained }, { seed, repro: null }, null);
+  const deciding = explained.story.find(({ decides }) => decides === true);
+  return {
+    ...explained,
+    firstStory: first.story!,
+    decides: deciding === undefined ? null : storySentence(deciding, violation),
+    /** In one line. */
+    terminal: formatViolation(violation, style(false)).join(' ').replaceAll(/\s+/g, ' '),
+  };
+}
+
+export async function firstExplained(scenario: Scenario, from = 1) {
+  for (let seed = from; seed < from + 20; seed += 1) {
+    const explained = await explainedSeed(scenario, seed);
+    if (explained !== null) return explained;
   }
+  throw new Error('every seed holds');
 }

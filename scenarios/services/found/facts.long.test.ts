@@ -1,0 +1,115 @@
+/** The facts that prove the cause of each mistake. The terminal must show them, in at most 25 steps. */
+import { expect, test } from 'vitest';
+import { firstExplained, scenarioOf } from './found.test-support.ts';
+
+const services: [service: string, facts: RegExp[], from?: number][] = [
+  [
+    'coupons',
+    [
+      /duplicate key .* ROLLBACK → ROLLBACK \(coupons.ts:15/,
+      /api has 5 connections to db open, made at coupons.ts:6; .* last used at coupons.ts:15/,
+      /for query \(pg-pool\/index.js:\d+\), awaited at coupons.ts:23/,
+      /It needs no race and no fault/,
+    ],
+  ],
+  [
+    'flags',
+    [
+      /HGETALL (flags:\w+) → .*HSET \1 .*EXEC → 1 0.*SUBSCRIBE changes/,
+      /in which redis ran MULTI; HSET .* after redis ran HGETALL .*flag-store.ts:15\) and before redis ran SUBSCRIBE .*flag-store.ts:16/,
+    ],
+  ],
+  [
+    'invitations',
+    [
+      /XACK meetings invites \S+ → 1 \(worker.ts:21.* worker crashed/,
+      /in which worker crashed after it sent .* and before it sent POST \/send .*\(mailer.ts:5\)/,
+      /worker was waiting for .*mailer.ts:\d+ when it crashed/,
+    ],
+  ],
+  [
+    'likes',
+    [
+      /SUBSCRIBE likes .* redis (crashed|lost power).* SUBSCRIBE likes/,
+      /PUBLISH likes .* XADD inbox .* XADD inbox .*This was the second time/,
+      /notifier has 2 listeners for 'message' on one emitter, added at bus.ts:8/,
+    ],
+  ],
+  [
+    'notes',
+    [
+      /(\[\w\]) api got from client-\d: POST \/notes \S+ \[x-tenant: (\w+)\].* \1 redis answered api: HSET (?!\2)\w+:notes/,
+      /in which api got POST \/notes .* before api sent HSET .*\(store.ts:8\)/,
+    ],
+  ],
+  [
+    'thumbnails',
+    [
+      /resizer got from api on connection 1 by WebSocket: \{"id":1,"method":"resize"|which never got it: \{"id":1/,
+      /resizer crashed.* connection 1 from api \(WebSocket\)/,
+      /a promise made at rpc.ts:26, awaited at api.ts:11/,
+    ],
+  ],
+  [
+    'lamps',
+    [
+      /lamps ran a timer of 500 ms \(server.js:17/,
+      /It needs no race and no fault: .* with no call at all/,
+      /^(?!.*(decides|UPDATE lamps))/,
+    ],
+  ],
+  [
+    'invoices',
+    [
+      /let lock:invoices expire/,
+      /GET last-invoice → (\w+) .* GET last-invoice → \1 .* SET last-invoice/,
+      /in which redis ran GET last-invoice for \w \(invoices.ts:13\) before redis ran SET last-invoice/,
+    ],
+  ],
+  [
+    'mails',
+    [
+      /POST \/messages .* (crashed|lost power).* POST \/messages .*This was the second time/,
+      /after it sent POST \/messages .* and before it sent XACK .*\(worker.ts:15\)/,
+    ],
+  ],
+  [
+    'orders',
+    [
+      /POST \/parcels .*The stub executed it, and (answered late|lost the answer)/,
+      /POST \/parcels .*This was the second time/,
+      /in 0 of 8 in which warehouse answered well/,
+    ],
+  ],
+  [
+    'points',
+    [
+      /\(connection 1, in a transaction\): SELECT points .* → \(0\)/,
+      /\(connection 2, in a transaction\): SELECT points .* → \(0\)/,
+      /in which db ran SELECT points .*\(points.ts:14\) before db ran COMMIT for \w \(points.ts:18\)/,
+    ],
+  ],
+  [
+    'stale',
+    [
+      /shop met TimeoutError/,
+      /catalog got from shop, sent at [\d.]+ s: PUT \/\w+ .* shop never got this answer/,
+      /that run holds .* DEL/,
+    ],
+    34,
+  ],
+];
+
+test.each(services)(
+  '%s',
+  async (service, facts, from) => {
+    const { story, firstStory, terminal } = await firstExplained(await scenarioOf(service), from);
+    expect(
+      facts.filter((fact) => !fact.test(terminal)),
+      terminal,
+    ).toEqual([]);
+    expect(story.length).toBeLessThanOrEqual(25);
+    expect(firstStory.filter(({ decides }) => decides === true)).toEqual([]);
+  },
+  300_000,
+);

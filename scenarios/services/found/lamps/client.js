@@ -1,0 +1,3 @@
+export async function brighten({ id }) {
+  await (await fetch(`http://lamps/${id}`)).text();
+}
