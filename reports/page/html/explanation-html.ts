@@ -29,7 +29,7 @@ export function conditionHtml({ explanation, goOn }: RunPage): Html | null {
       ? null
       : html`<p class="go-on">The experiments ended early. Go on: <code>${cut(goOn, textMax)}</code></p>`;
   return html`<div class="condition">
-    <h2>${titles[outcome]} <span class="note">from ${counted(runs, 'more run')}</span></h2>
+    <h2>${titles[outcome]} <span class="note">after ${counted(runs, 'more run')}</span></h2>
     <p class="result">${cut(condition, textMax)}</p>
     ${also.map((sentence) => html`<p>${cut(sentence, textMax)}</p>`)} ${next}
   </div>`;
