@@ -22,7 +22,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
   [
     'invitations',
     [
-      /XACK meetings invites \S+ → 1 \(worker.ts:21.* worker crashed/,
+      /XACK meetings invites \S+ → 1 \(worker.ts:30.* worker crashed/,
       /in which worker crashed after it sent .* and before it sent POST \/send .*\(mailer.ts:5\)/,
       /worker was waiting for .*mailer.ts:\d+ when it crashed/,
     ],
@@ -53,7 +53,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
   [
     'lamps',
     [
-      /lamps ran a timer of 500 ms \(server.js:17/,
+      /lamps ran a timer of 500 ms \(server.js:19/,
       /It needs no race and no fault: .* with no call at all/,
       /^(?!.*(decides|UPDATE lamps))/,
     ],
@@ -70,7 +70,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
     'mails',
     [
       /POST \/messages .* (crashed|lost power).* POST \/messages .*This was the second time/,
-      /after it sent POST \/messages .* and before it sent XACK .*\(worker.ts:15\)/,
+      /after it sent POST \/messages .* and before it sent XACK .*\(worker.ts:18\)/,
     ],
   ],
   [
@@ -86,7 +86,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
     [
       /\(connection 1, in a transaction\): SELECT points .* → \(0\)/,
       /\(connection 2, in a transaction\): SELECT points .* → \(0\)/,
-      /in which db ran SELECT points .*\(points.ts:14\) before db ran COMMIT for \w \(points.ts:18\)/,
+      /in which db ran SELECT points .*\(points.ts:14\) before db ran COMMIT for \w \(points.ts:21\)/,
     ],
   ],
   [

@@ -38,8 +38,11 @@ export async function explainedSeed(scenario: Scenario, seed: number) {
     ...explained,
     firstStory: first.story!,
     decides: deciding === undefined ? null : storySentence(deciding, violation),
-    /** In one line. */
-    terminal: formatViolation(violation, style(false)).join(' ').replaceAll(/\s+/g, ' '),
+    /** In one line, without the folder of the service. */
+    terminal: formatViolation(violation, style(false))
+      .join(' ')
+      .replaceAll(/\s+/g, ' ')
+      .replaceAll(/\S*services\/found\/\w+\//g, ''),
   };
 }
 
