@@ -337,7 +337,7 @@ export type DetailObservation =
   /**
    * The program `connects`, `ends` its sending, `closes` or `resets` the connection, or it `exits` while the
    * connection is open. The other changes are what it learns. `error`: the one with which it destroyed the
-   * socket. `timerMs`: it acted in a timer of this length.
+   * socket. `timerMs`: it acted in a timer of this length, which a package had set at `timerLine`.
    */
   | (OfConnection &
       Origin & {
@@ -349,6 +349,7 @@ export type DetailObservation =
         port: number;
         error?: string;
         timerMs?: number;
+        timerLine?: string;
       })
   /**
    * The program wrote a part of its stream, which ends at byte `to`: the `head` of an HTTP message or a piece
@@ -374,7 +375,7 @@ export type DetailObservation =
   | (Origin & { kind: 'fileSynced'; path: string })
   /**
    * The program cancelled a timer that it had set for other work. `isReplaced` is complete when the run has
-   * ended: the same line has set a later timer.
+   * ended: a later timer has taken its place.
    */
   | (Origin & {
       kind: 'timerCancelled';

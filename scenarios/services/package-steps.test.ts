@@ -93,6 +93,18 @@ test('a cancelled timer is a step if other work cancels it and its line sets no 
   ]);
 });
 
+test('a connection that ends in a timer of a package names the line that set it', async () => {
+  const log = await logWith(
+    `import { connect } from 'node:net';
+    import { watch } from 'guard';
+    watch(connect(80, 'api', function () { this.write('GET'); }));`,
+    { guard: 'exports.watch = (socket) => setTimeout(() => socket.destroy(), 100);' },
+  );
+  expect(log.map(({ text }) => text)).toContainEqual(
+    expect.stringContaining('to api in a timer of 100 ms from guard/index.js:1'),
+  );
+});
+
 test('each line that reads a clock has one step after a jump', async () => {
   const log = await logWith(
     `import { age } from 'ages';

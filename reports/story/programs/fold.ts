@@ -140,7 +140,8 @@ export function foldRepeats(
     (row) => {
       if (row.kind === 'fault' && !isAcrossFaults) faults += 1;
       const isOfCall = row.kind === 'call' || row.kind === 'result';
-      return isOfCall ? null : [faults, row.strand?.key, row.host, row.place, wordsOf(row)].join('|');
+      const line = row.kind === 'timer' ? (row.within ?? row.place) : row.place;
+      return isOfCall ? null : [faults, row.strand?.key, row.host, line, wordsOf(row)].join('|');
     },
     (others) => `Again ${counted(others.length, 'time')}, until ${instant(others.at(-1)!.at)}`,
   );

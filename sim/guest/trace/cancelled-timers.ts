@@ -15,14 +15,16 @@ interface Timeout {
 }
 
 const setters = new WeakMap<object, Setter>();
-/** By line: who set its latest timer, and the note if that was cancelled. */
+/** By the keys of `kindsOf`: who set the latest such timer, and the note if that was cancelled. */
 const latestOf = perBoot(() => new Map<string, { set: Setter; noted?: Note<'timerCancelled'>['timer'] }>());
 
 export function noteTimerSet(guest: Guest, timer: object, set: Setter): void {
   setters.set(timer, set);
-  const before = latestOf(guest).get(lineOf(set))?.noted;
-  if (before !== undefined) before.isReplaced = true;
-  latestOf(guest).set(lineOf(set), { set });
+  for (const kind of kindsOf(set, (timer as Timeout)._idleTimeout)) {
+    const before = latestOf(guest).get(kind)?.noted;
+    if (before !== undefined) before.isReplaced = true;
+    latestOf(guest).set(kind, { set });
+  }
 }
 
 /** @param given what the program has passed to `clearTimeout` or `clearInterval` */
@@ -30,17 +32,19 @@ export function noteCancel(guest: Guest, given: unknown): void {
   const set = setters.get(given as object);
   if (set === undefined) return;
   const { _destroyed: isOver, _idleStart: startMs, _idleTimeout: ms, _repeat: repeat } = given as Timeout;
-  const latest = latestOf(guest).get(lineOf(set));
+  const latest = kindsOf(set, ms).map((kind) => latestOf(guest).get(kind));
   const cause = toldCause(guest);
   const leftMs = startMs + ms - guest.loopMs();
-  if (isOver || leftMs <= 0 || latest?.set !== set || cause === set.cause) return;
+  if (isOver || leftMs <= 0 || latest.some((one) => one?.set !== set) || cause === set.cause) return;
   const { frames } = currentStack(guest, noteCancel);
   if (frames.length === 0) return;
   const { place, within = '' } = set;
-  const timer = (latest.noted = { place, within, ms, leftMs, repeats: repeat !== null, isReplaced: false });
+  const timer = { place, within, ms, leftMs, repeats: repeat !== null, isReplaced: false };
+  for (const one of latest) one!.noted = timer;
   note(guest, { kind: 'timerCancelled', timer, cause, place: placeIn(frames), within: withinIn(frames) });
 }
 
-function lineOf({ place, within }: Setter): string {
-  return within ?? place;
+/** A timer replaces an earlier one from the same line, or of the same length from the same file. */
+function kindsOf({ place, within: line = place }: Setter, ms: number): readonly string[] {
+  return [line, `${line.replace(/:\d+$/, '')} ${ms}`];
 }

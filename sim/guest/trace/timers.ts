@@ -14,11 +14,17 @@ export interface Setter {
   readonly cause: string;
 }
 
-let runningMs: number | undefined;
+/** As in the note 'connectionChanged'. */
+export interface RunningTimer {
+  readonly timerMs: number;
+  readonly timerLine?: string;
+}
 
-/** The length of the timer whose callback is running. */
-export function currentTimerMs(): number | undefined {
-  return runningMs;
+let running: RunningTimer | undefined;
+
+/** The timer whose callback is running. */
+export function currentTimer(): RunningTimer | undefined {
+  return running;
 }
 
 /** @param set null: the run is not told, or Node has set it for itself */
@@ -37,12 +43,12 @@ export function tracedTimer(
     if (set !== null)
       note(guest, { kind: 'timerRan', ...set, repeats, ms, ...(isOwnWork && { work: request }) });
     const run = (): void => Reflect.apply(callback, this, args);
-    runningMs = ms;
+    running = { timerMs: ms, ...(set?.within !== undefined && { timerLine: set.within }) };
     try {
       if (store?.request !== undefined) run();
       else contexts.run(isOwnWork ? { request } : { ...store, request }, run);
     } finally {
-      runningMs = undefined;
+      running = undefined;
     }
   };
 }

@@ -11,7 +11,7 @@ import type { Note, Origin } from './notes.ts';
 import type { Writer } from './origins.ts';
 import { currentWriter, guessOrigin, plainOrigin } from './origins.ts';
 import { workOfReader } from './reading.ts';
-import { currentTimerMs } from './timers.ts';
+import { currentTimer, type RunningTimer } from './timers.ts';
 import {
   bootOf,
   contexts,
@@ -89,7 +89,7 @@ export class Trail {
   /** Node connects and ends later than the program asks for it. */
   readonly #opener: Writer | null;
   #ender: Writer | null = null;
-  #timerMs: number | undefined;
+  #timer: RunningTimer | undefined;
   #isOver = false;
 
   constructor(guest: Guest, socket: Followed) {
@@ -141,7 +141,7 @@ export class Trail {
   calls(method: 'write' | 'end'): void {
     const guest = this.#guest;
     const writer = isTold(guest) ? currentWriter(guest) : null;
-    if (method === 'end' && this.#ender === null) [this.#ender, this.#timerMs] = [writer, currentTimerMs()];
+    if (method === 'end' && this.#ender === null) [this.#ender, this.#timer] = [writer, currentTimer()];
     const marks = this.conversation === null ? this.#early : this.own.marks;
     marks.push({ from: this.written, request: currentRequest(guest), writer });
     if (method === 'end' || this.answers === null) return;
@@ -153,11 +153,11 @@ export class Trail {
   does(change: 'ends' | 'closes' | 'resets'): void {
     if (this.#opener === null || this.#isOver) return;
     const ender = change === 'ends' ? this.#ender : null;
-    const timerMs = ender === null ? currentTimerMs() : this.#timerMs;
+    const timer = ender === null ? currentTimer() : this.#timer;
     const { errored } = this.#socket;
     this.#noteChange(change, plainOrigin(ender ?? currentWriter(this.#guest)), {
       ...(errored != null && { error: errorText(errored) }),
-      ...(timerMs !== undefined && { timerMs }),
+      ...timer,
     });
   }
 
@@ -167,7 +167,7 @@ export class Trail {
       this.#noteChange(change, { cause: bootOf(this.#guest), place: '', within: '' });
   }
 
-  #noteChange(change: Change, origin: Origin, more: { error?: string; timerMs?: number } = {}): void {
+  #noteChange(change: Change, origin: Origin, more: { error?: string } & Partial<RunningTimer> = {}): void {
     if (this.conversation === null || this.#isOver) return;
     this.#isOver = !['connects', 'connected', 'ends', 'peer-ended'].includes(change);
     if (this.#isOver) openTrails(this.#guest).delete(this);

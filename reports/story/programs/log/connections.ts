@@ -179,8 +179,9 @@ function wordsOf(change: Change, name: string): string {
   }
 }
 
-function reasonOf({ timerMs, error }: Change): string {
-  const timer = timerMs === undefined ? '' : ` in a timer of ${exact(timerMs)} ms`;
+function reasonOf({ timerMs, timerLine, error }: Change): string {
+  const from = timerLine === undefined ? '' : ` from ${timerLine}`;
+  const timer = timerMs === undefined ? '' : ` in a timer of ${exact(timerMs)} ms${from}`;
   return error === undefined ? timer : `${timer} with ${oneLine(error)}`;
 }
 

@@ -29,7 +29,11 @@ export function logOf(record: RunRecord, finding: Finding | null): readonly Line
   const entries: readonly Draft[] = [
     ...faultEntries(record),
     ...programEntries(record),
-    ...requestEntries(record, withTellingLines(requests), new Map([...notes, ...powerCutNotes(record, requests)])),
+    ...requestEntries(
+      record,
+      withTellingLines(requests),
+      new Map([...notes, ...powerCutNotes(record, requests)]),
+    ),
     ...connectionEntries(record),
     ...trafficEntries(record),
     ...errorEntries(record),
@@ -56,7 +60,7 @@ function withoutNumbers(text: string): string {
   return text.replaceAll(/\d+/g, '#');
 }
 
-function shapeOf(record: RunRecord, { kind, host, place, text, request, isBad }: Draft): string {
+function shapeOf(record: RunRecord, { kind, host, place, within, text, request, isBad }: Draft): string {
   const what =
     request === undefined
       ? withoutNumbers(kind === 'call' || kind === 'result' ? text.replace(/\(.*/s, '') : text)
@@ -64,7 +68,8 @@ function shapeOf(record: RunRecord, { kind, host, place, text, request, isBad }:
         ? request.text.split(' ', 1)[0]
         : skeletonOf(request);
   const status = request?.protocol === 'http' ? request.answer?.match(/\b[1-5]\d\d\b/)?.[0] : '';
-  return [kind, serviceOf(record, host), place, what, status, isBad === true].join('|');
+  const line = kind === 'timer' ? (within ?? place) : place;
+  return [kind, serviceOf(record, host), line, what, status, isBad === true].join('|');
 }
 
 /**
