@@ -53,7 +53,9 @@ test('the page has the results that the list expects', () => {
       expect.stringMatching(/^(no|(the fixed function|a caller|a callee), .+:\d+\))$/),
     ]),
   );
-  expect(page).toContain(`For ${rows.filter((cells) => cells.at(-1) !== 'no').length}, the story names`);
+  expect(page).toContain(
+    `For ${rows.filter((cells) => cells.at(-1) !== 'no').length}, a step of the story names`,
+  );
   const found = realBugs.filter(({ isOutOfReach }) => !isOutOfReach);
   const mended = found.filter((bug) => bug.mended !== undefined);
   expect(page).toContain(

@@ -44,7 +44,7 @@ export function noteCancel(guest: Guest, given: unknown): void {
   note(guest, { kind: 'timerCancelled', timer, cause, place: placeIn(frames), within: withinIn(frames) });
 }
 
-/** A timer replaces an earlier one from the same line, or of the same length from the same file. */
+/** A timer replaces an earlier one from the same line, or of about the same length from the same file. */
 function kindsOf({ place, within: line = place }: Setter, ms: number): readonly string[] {
-  return [line, `${line.replace(/:\d+$/, '')} ${ms}`];
+  return [line, `${line.replace(/:\d+$/, '')} ${ms.toPrecision(2)}`];
 }

@@ -57,7 +57,8 @@ export function tracedTimer(
 export function currentSetter(guest: Guest): Setter | null {
   const { frames, lines } = currentLines(guest, currentSetter);
   if (frames.length === 0) return null;
-  const [within, { wrapper }] = [withinIn(frames), lines];
+  const within = placeIn(frames) === '' ? frames[0]!.line : withinIn(frames);
+  const { wrapper } = lines;
   return {
     place: placeIn(frames),
     ...(within !== '' && { within }),
