@@ -20,6 +20,7 @@ export type {
 export type { Histogram } from '../reports/result/histogram.ts';
 export type { Measure, Measures } from '../reports/result/measures.ts';
 export type { FaultData, FaultData as FaultInForce } from '../reports/result/tally.ts';
+export type { Beside, Explanation, Wait } from '../reports/story/explanation.ts';
 export type { Story, StoryRule, StoryStep } from '../reports/story/step.ts';
 export type { ToldDeviation } from '../sim/explore/witness.ts';
 export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index.ts';

@@ -38,7 +38,9 @@ const scenario = text('file that defines the scenario');
 const workers = text('number of worker threads (one for each core)');
 const eventLimit = text('stop a run if one event takes more processor time than this (10s)');
 const reporter = text('report formats, separated by commas: terminal, junit, markdown, html, github');
-const experiments = text('most runs that look for the cause in a smallest run of services; 0: none (72)');
+const experiments = text(
+  'limit of runs that look for the cause of a failure of services (up to 72; 0: none)',
+);
 const whatIf = usual(
   'show on report pages what happens without each fault; needs some hundred extra runs a page (--no-what-if: off)',
 );
@@ -81,8 +83,10 @@ export const commands = {
       'event-limit': eventLimit,
       reporter,
       'what-if': whatIf,
-      shrink: usual('look for the smallest run of each kind of violation (--no-shrink: off)'),
-      'shrink-time': text('limit of processor time for that search: 60s, 5m (30s)'),
+      shrink: usual(
+        'look for the smallest run of each kind of violation, and for its cause (--no-shrink: off)',
+      ),
+      'shrink-time': text('limit of processor time for shrinking: 60s, 5m (30s)'),
       experiments,
       out: folder('folder for repro files, the result and reports (stormglass-out)'),
       scenario: text('run the scenarios of this file: .js, .mjs, .ts'),
@@ -134,10 +138,10 @@ export const commands = {
   },
   shrink: {
     words: '<repro>',
-    about: 'make a failing run as small as its violation allows: few faults, calls and hosts',
+    about: 'make a failing run as small as its violation allows; for services, also look for its cause',
     options: {
       repro: needed('repro.json, or report.html'),
-      'shrink-time': text('limit of processor time for the search: 60s, 5m (90s)'),
+      'shrink-time': text('limit of processor time for shrinking: 60s, 5m (90s)'),
       experiments,
       'time-limit': text('stop after this wall time instead, with the smallest run so far'),
       out: folder('folder for the smaller repro (stormglass-out); the given one is not changed'),

@@ -3,7 +3,7 @@ export const examples = [
   {
     page: 'start/first-scenario',
     scenario: 'wallet-scenario.ts',
-    failingSeed: 2,
+    failingSeed: 1,
     file: 'wallet.ts',
     mistake: /const isCovered[^]*balance -= amount;/,
   },

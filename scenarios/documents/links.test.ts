@@ -3,7 +3,6 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from '../cli/installed-package.test-support.ts';
-import { expectExcerpt, markedBlocks } from './manual.test-support.ts';
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
@@ -77,12 +76,6 @@ test('the README links to the index, and the index to every page', () => {
   expect(linksOf('README.md').map(({ file }) => file)).toContain('docs/README.md');
   const listed = linksOf('docs/README.md').map(({ file }) => file);
   expect(pages.filter((page) => !listed.includes(page))).toEqual(['docs/README.md']);
-});
-
-test('output that a page quotes from another one stands there', () => {
-  const excerpts = pages.flatMap((page) => [...markedBlocks('excerpt', read(page))]);
-  expect(excerpts.length).toBeGreaterThan(0);
-  for (const [source, excerpt] of excerpts) expectExcerpt(read(source), excerpt);
 });
 
 test('the commands that install the package name its version', () => {

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { installPackage, root, runCommand } from '../cli/installed-package.test-support.ts';
+import { expectCaptures } from './captures.test-support.ts';
 
 /** @param page its path in docs/, without `.md` */
 export const readPage = (page: string): string => readFileSync(join(root, `docs/${page}.md`), 'utf8');
@@ -25,14 +26,8 @@ function filesOf(text: string): Map<string, string> {
   ]);
 }
 
-/**
- * The output has the lines of the excerpt. A line `…` stands for any lines, and a line with `$` is the
- * command.
- */
-export function expectExcerpt(output: string, excerpt: string | undefined): void {
-  expect(excerpt).toMatch(/\w/);
-  for (const part of excerpt!.replace(/^\$ .*\n/, '').split(/^…\n/m)) expect(output).toContain(part);
-}
+/** The work of shrinking has a limit, too, which is the same on every machine. Its CPU time is not. */
+export const ampleTime = '--shrink-time 1h';
 
 /** A project with the files of these pages and these packages, for the tests of one file. */
 export function projectOf(pages: readonly string[], packages: readonly string[] = []) {
@@ -70,11 +65,13 @@ export function projectOf(pages: readonly string[], packages: readonly string[] 
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  const captures = markedBlocks('capture', text);
+  const documents = pages.map((page) => `docs/${page}.md`);
+  const expectPrinted = (command: string, output: string): void => expectCaptures(documents, command, output);
   return {
     folder,
     files,
-    captures,
+    captures: markedBlocks('capture', text),
+    expectPrinted,
     write,
     change,
     run,
@@ -82,8 +79,8 @@ export function projectOf(pages: readonly string[], packages: readonly string[] 
     fix: (name: string, mistake: string | RegExp): void =>
       change(name, mistake, markedBlocks('fix', text).get(name)!),
     async expectAsShown(command: string, exitCode: number): Promise<void> {
-      const { code, out } = await run(command);
-      expectExcerpt(out, captures.get(`npx stormglass ${command}`));
+      const { code, out } = await run(/^(run|shrink) /.test(command) ? `${command} ${ampleTime}` : command);
+      expectPrinted(`npx stormglass ${command}`, out);
       expect(code).toBe(exitCode);
     },
     async expectToHold(scenario: string, seeds: number): Promise<void> {

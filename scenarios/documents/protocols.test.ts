@@ -1,6 +1,7 @@
 /** The examples of protocols, of the core and of histories in the manual print what their pages show. */
 import { expect, test } from 'vitest';
-import { expectExcerpt, projectOf, readPage } from './manual.test-support.ts';
+import { expectExcerpt } from './captures.test-support.ts';
+import { projectOf, readPage } from './manual.test-support.ts';
 
 const project = projectOf([
   'protocols/first-protocol',

@@ -1,9 +1,9 @@
-/** The examples of services that take long: PostgreSQL, a failover, shrinking, `--print`, and many seeds. */
+/** The examples of services that take long: PostgreSQL, a failover, shrinking, experiments, and many seeds. */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { examples } from './fixes.test-support.ts';
-import { projectOf } from './manual.test-support.ts';
+import { projectOf, readPage } from './manual.test-support.ts';
 
 const project = projectOf(
   [
@@ -12,41 +12,42 @@ const project = projectOf(
     'recipes/lost-update',
     'recipes/killed-worker',
     'guides/shrink',
+    'guides/read-a-failure',
     'guides/replay-and-debug',
   ],
   ['express', 'ioredis', 'pg', '@electric-sql', '@grpc'],
 );
 
 test('the backend loses an update in PostgreSQL, and holds if the database does the sum', async () => {
-  await project.expectAsShown('run --scenario points.ts --seed 1 --no-shrink', 1);
+  await project.expectAsShown('run --scenario points.ts --seed 1', 1);
   project.fix('src/server.ts', /const \{ rows \}[^]*\[id, points\]\);/);
   await project.expectToHold('points.ts', 10);
 });
 
-test('the failover fails as its page shows', () =>
-  project.expectAsShown('run --scenario failover.ts --seed 5 --no-shrink', 1));
+test('the failover fails as its page shows', async () => {
+  await project.expectAsShown('run --scenario failover.ts --seed 5 --no-shrink', 1);
+  await project.expectAsShown('replay stormglass-out/failover-5.json --trace --focus redis,replica', 1);
+});
 
-test('the replay of the wallet shows its variables', async () => {
-  await project.run('run --scenario wallet-scenario.ts --seed 2 --no-shrink');
-  await project.expectAsShown(
-    "replay stormglass-out/wallet-2.json --print 'wallet.ts:9 [amount, balance]'",
-    1,
-  );
+test('the wallet has its condition, and its replay shows its logs and variables', async () => {
+  const replay = 'replay stormglass-out/wallet-1.shrunk.json';
+  await project.expectAsShown('run --scenario wallet-scenario.ts --seeds 20', 1);
+  await project.expectAsShown(`${replay} --trace --focus wallet`, 1);
+  await project.expectAsShown(`${replay} --print 'wallet.ts:9 [amount, balance]'`, 1);
+  const [, options] = /Debug: +… (.*)/.exec((await project.run(replay)).out)!;
+  expect(readPage('guides/replay-and-debug')).toContain(`${replay} ${options}\n`);
 });
 
 test('the invoices fail as their page shows, and shrink writes the test that the guide shows', async () => {
   const emitted = join(project.folder, 'paid-twice.test.ts');
   rmSync(emitted);
-  await project.expectAsShown('run --scenario invoices.ts --seed 1 --no-shrink', 1);
+  await project.expectAsShown('run --scenario invoices.ts --seed 1', 1);
   await project.expectAsShown('shrink stormglass-out/invoices-1.json --emit vitest=paid-twice.test.ts', 1);
   expect(readFileSync(emitted, 'utf8')).toBe(project.files.get('paid-twice.test.ts'));
 });
 
 test('a killed child process pays twice, and the job that checks first holds', async () => {
-  await project.expectAsShown('run --scenario payouts-scenario.ts --seed 1', 1);
-  expect((await project.run('replay stormglass-out/payouts-1.shrunk.json')).out).toContain(
-    'lost its child process',
-  );
+  await project.expectAsShown('run --scenario payouts-scenario.ts --seed 2', 1);
   project.fix('payout-job.ts', /appendFileSync\(.*;/);
   await project.expectToHold('payouts-scenario.ts', 5);
 });

@@ -6,7 +6,8 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { root, runNode } from '../cli/installed-package.test-support.ts';
-import { expectExcerpt, projectOf } from './manual.test-support.ts';
+import { expectExcerpt } from './captures.test-support.ts';
+import { projectOf } from './manual.test-support.ts';
 
 const project = projectOf(
   [
@@ -50,7 +51,7 @@ function failureOf(file: string): string {
 }
 
 test('the test of the wallet fails, and names the command for its seed', () =>
-  expectExcerpt(failureOf('wallet.test.ts'), project.captures.get('npx vitest run wallet.test.ts')));
+  project.expectPrinted('npx vitest run wallet.test.ts', failureOf('wallet.test.ts')));
 
 test('fast-check finds the race of the wallet', () =>
   expect(failureOf('property.test.ts')).toContain('balanceIsNotNegative: the balance is -'));
