@@ -1,4 +1,4 @@
-/** The examples of services that take long: PostgreSQL, a failover, shrinking, experiments, and many seeds. */
+/** The examples of services that take long: PostgreSQL, a failover, experiments, and many seeds. */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
