@@ -21,9 +21,10 @@ export function expectCaptures(documents: readonly string[], command: string, ou
   for (const excerpt of excerpts) expectExcerpt(output, excerpt);
 }
 
+/** A first line with `$` is the command. */
 export function expectExcerpt(output: string, excerpt: string | undefined): void {
   expect(excerpt).toMatch(/\w/);
-  for (const part of excerpt!.split(gap)) expect(output).toContain(part);
+  for (const part of excerpt!.replace(/^\$ .*\n/, '').split(gap)) expect(output).toContain(part);
 }
 
 function renew(path: string, command: string, output: string): void {
