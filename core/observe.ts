@@ -371,6 +371,8 @@ export type DetailObservation =
   | (Origin & { kind: 'requestTraced'; request: string })
   /** The first read of the wall clock by this line since that clock jumped. */
   | (Origin & { kind: 'clockRead'; jumpUs: number })
+  /** A file was opened with `O_TRUNC`. `wasThere`: it existed. */
+  | (Origin & { kind: 'fileEmptied'; path: string; wasThere: boolean })
   /** An fsync of a file or a folder has ended. */
   | (Origin & { kind: 'fileSynced'; path: string })
   /**

@@ -18,7 +18,9 @@ export interface Wait {
 export interface Beside {
   /** What was changed: `worker crashes 310 ms later`. */
   readonly change: string;
-  /** The steps of both runs, each in its own order of time. A failing step has its number in the story, or 0. */
+  /**
+   * The steps of both runs, each in its own order of time. A failing step has its number in the story, or 0.
+   */
   readonly failing: Story;
   readonly holding: Story;
   /** How many later steps of each run are not listed. */

@@ -156,6 +156,8 @@ const programs = {
   dataRead: (o) => `read a connection up to byte ${exact(o.to)}`,
   requestTraced: (o) => `traced request ${o.request} to ${o.cause}`,
   clockRead: () => 'read its wall clock after a jump',
+  fileEmptied: (o) =>
+    `opened ${oneLine(o.path)} for writing, which ${o.wasThere ? 'truncated it' : 'created it empty'}`,
   fileSynced: (o) => `finished an fsync of ${oneLine(o.path)}`,
   timerCancelled: (o) => `cancelled the timer that it had set in ${oneLine(o.timer.within || o.timer.place)}`,
   statementWaited: (o) => `let the statement of request ${o.request} wait for a lock`,

@@ -171,8 +171,8 @@ export type Reply =
   | { readonly type: 'failed'; readonly message: string; readonly trace: string };
 
 /**
- * Messages of a worker before its reply: a part of a trace; the smallest run so far; what experiments have shown; the counts so far, and
- * the seed that runs next.
+ * Messages of a worker before its reply: a part of a trace; the smallest run so far; what experiments have
+ * shown; the counts so far, and the seed that runs next.
  */
 export type Part =
   | { readonly type: 'traced'; readonly events: readonly TraceLine[] }

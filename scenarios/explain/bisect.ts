@@ -1,4 +1,6 @@
-/** Finds the edge of a window: the last value with which a run fails, and the first with which it does not. */
+/**
+ * Finds the edge of a window: the last value with which a run fails, and the first with which it does not.
+ */
 import type { Trial } from './lab.ts';
 
 export interface Edge {

@@ -88,7 +88,9 @@ class FaultWindow {
     return null;
   }
 
-  /** Gap n lies before moment n. A fault that begins earlier keeps its end, so that only one thing changes. */
+  /**
+   * Gap n lies before moment n. A fault that begins earlier keeps its end, so that only one thing changes.
+   */
   #bound(moments: readonly Moment[], gap: number, limit: number): Bound | null {
     const { at } = this.#line;
     const edge = nearestEdge(gap, limit, (n) => {
@@ -220,9 +222,10 @@ class FaultWindow {
       const words = formatMoment(moment, letters);
       return moment.host === this.#line.host ? words.replace(/^\S+/, 'it') : words;
     };
+    const [from, until] = [this.#from, this.#until].map((bound) => bound && say(bound));
     const bounds = [
-      ...(this.#from === null ? [] : [`after ${say(this.#from)}`]),
-      ...(this.#until === null ? [] : [`before ${say(this.#until)}`]),
+      ...(from === null ? [] : [`after ${from}`]),
+      ...(until === null ? [] : [`before ${until === from ? 'that happened again' : until}`]),
     ];
     const beginning = length === '' ? ' ' : ', beginning ';
     return `${this.#line.fault!.clause}${length}${bounds.length === 0 ? '' : beginning}${bounds.join(' and ')}`;
@@ -240,7 +243,8 @@ class FaultWindow {
 /** What the fault can meet: one moment for each instant, if possible one with a line of code. */
 function momentsFor(free: Trial, { hosts, cut }: RecordedFault, { host: own }: Line): readonly Moment[] {
   const isHit = ({ host, line }: Moment): boolean => {
-    if (own !== null) return host === own;
+    // Data has its moment where it arrives, but a fault of its sender can stop it.
+    if (own !== null) return host === own || (line.kind === 'data' && line.peer === own);
     const ends = [line.host, line.peer];
     if (cut === null) return ends.some((end) => hosts.includes(end ?? -1));
     return cut.some(([from, to]) => ends.includes(from) && ends.includes(to));

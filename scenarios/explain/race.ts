@@ -1,4 +1,6 @@
-/** The experiment with a race: moves a call or a request until the run holds, and finds which order matters. */
+/**
+ * The experiment with a race: moves a call or a request until the run holds, and finds which order matters.
+ */
 import { callsIn } from '../../reports/story/programs/focus.ts';
 import { formatMoment, type Moment } from '../../reports/story/programs/moments.ts';
 import type { Letters } from '../../reports/story/programs/steps.ts';
@@ -64,7 +66,14 @@ export function race(lab: Lab, origin: Setup, shift: Shift): Result | OnlyOrder 
   const evidence = { inside: countOf(unmoved), outside: countOf(moved) };
   if (!isProved(evidence)) return null;
   const sentences = (letters: Letters): readonly string[] => [
-    formatEvidence(evidence, 'the calls kept their times', `in which ${shift.change(outsideUs, letters)}`),
+    formatEvidence(
+      evidence,
+      'the timing was as in the story',
+      `in which ${shift.change(outsideUs, letters)}`,
+    ),
+    ...(upper.edge.inside === 0
+      ? []
+      : [`With the same delays, it still failed if ${shift.change(upper.edge.inside, letters)}.`]),
   ];
   return {
     outcome: 'condition',
@@ -184,10 +193,10 @@ function sentenceOf(
     const when = `${say(second)} after ${say(first)} and before ${say(after.second)}`;
     return formatEvidence(evidence, when, 'in which that happened earlier');
   }
-  const both = isMirror({ first, second }, after)
-    ? 'the same with the two swapped'
-    : `${say(after.first)} before ${say(after.second)}`;
-  return formatEvidence(evidence, `${plain}, and ${both}`, 'in which the first of these happened later');
+  if (isMirror({ first, second }, after))
+    return formatEvidence(evidence, `the two overlapped so that ${plain}`, later);
+  const both = `${plain}, and ${say(after.first)} before ${say(after.second)}`;
+  return formatEvidence(evidence, both, 'in which the first of these happened later');
 }
 
 /** Two calls of one kind race in both directions. */

@@ -2,11 +2,12 @@
 import { callsIn, type CallLines } from '../../reports/story/programs/focus.ts';
 import { faultsOf } from '../author/plan-parts.ts';
 import type { Result } from './evidence.ts';
+import { countOf, formatCount, variants } from './evidence.ts';
 import { faultWindow } from './fault-window.ts';
 import type { Lab } from './lab.ts';
 import { noRace } from './no-race.ts';
 import { race } from './race.ts';
-import { withoutFaults, type Setup } from './setup.ts';
+import { withOtherDelays, withoutFaults, type Setup } from './setup.ts';
 import { apart, earlierCall, laterCall, laterRequest, racingRequests, type Shift } from './shifts.ts';
 import { faultSwitches, messageSwitches, onlyDelays, stubSwitches, switchedOff } from './switches.ts';
 
@@ -22,7 +23,8 @@ export function search(lab: Lab): Result | null {
     (needsFaults ? withFaults(lab) : null) ??
     firstOf(stubSwitches(lab), (one) => switchedOff(lab, one)) ??
     (needsFaults ? null : withoutAnyFault(lab, calm)) ??
-    firstOf(messageSwitches(lab), (one) => switchedOff(lab, one))
+    firstOf(messageSwitches(lab), (one) => switchedOff(lab, one)) ??
+    tooRare(lab)
   );
 }
 
@@ -80,4 +82,22 @@ function firstOf<T>(candidates: readonly T[], experiment: (candidate: T) => Resu
     if (result !== null) return result;
   }
   return null;
+}
+
+/** Null if the run mostly fails under other delays. If it does not, no change can be told from chance. */
+function tooRare(lab: Lab): Result | null {
+  const trials = Array.from({ length: variants }, (_, variant) =>
+    lab.run(withOtherDelays(lab.setup, variant)),
+  );
+  const count = countOf(trials);
+  if (2 * count.failed > count.runs) return null;
+  const sentence = `It needs exact timing: with nothing changed but the delays, it failed in only ${formatCount(count)} runs. That is too few to prove a condition.`;
+  return {
+    outcome: 'none',
+    sentences: () => [sentence],
+    named: [],
+    decides: null,
+    nearest: null,
+    failing: [],
+  };
 }

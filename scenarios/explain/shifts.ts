@@ -74,7 +74,9 @@ export function apart(setup: Setup, calls: readonly CallLines[]): Setup {
   return withCallsMoved(setup, new Map(shifts));
 }
 
-/** A request arrives later. Its message has another number under other delays, so that run is needed first. */
+/**
+ * A request arrives later. Its message has another number under other delays, so that run is needed first.
+ */
 export function laterRequest(lab: Lab, line: Line): Shift {
   const { request, at } = line;
   const own = lab.base.log.filter(({ strand }) => strand !== null && strand.call === line.strand?.call);

@@ -278,7 +278,9 @@ class Shrinking {
     return this.#best !== from;
   }
 
-  /** Keeps a crash and the call that it hit; if need be, with an earlier call that leaves something to lose. */
+  /**
+   * Keeps a crash and the call that it hit; if need be, with an earlier call that leaves something to lose.
+   */
   #keepOneKill(from: Shown): void {
     for (const kill of this.#options.calls?.kills.slice(0, killsMax) ?? []) {
       const fault = faultsOf(from.run.plan).find(({ id }) => id === kill.episode);

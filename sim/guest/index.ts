@@ -51,7 +51,7 @@ export type { TimerRun } from './trace/timer-places.ts';
 /* Find what programs leave open, and where they drop a promise. */
 export type { WatchedConnection } from './waits/connections.ts';
 export type { CodeLine } from './waits/frames.ts';
-export type { Moment, Origin, WatchedProcess } from './waits/origin.ts';
+export type { Moment, Origin } from './waits/origin.ts';
 export { PromiseProbe } from './waits/promise-probe.ts';
 export { isDirect } from './waits/promises.ts';
 export type { OpenPromise } from './waits/promises.ts';

@@ -9,7 +9,7 @@ import { stepOf } from './steps.ts';
 /** Steps of each run. */
 const stepsMax = 5;
 
-/** @param named the ids of the lines that the condition names */
+/** @param named the ids of the lines that the condition names, the deciding one first */
 export function besideOf(
   change: string,
   logs: { readonly failing: readonly Line[]; readonly holding: readonly Line[] },
@@ -30,7 +30,9 @@ export function besideOf(
       true,
     );
   const [allFailing, allHolding] = [telling(logs.failing), telling(logs.holding)];
-  const from = partingOf(allFailing, allHolding);
+  // What a race has moved may keep its place among these rows, and still come at another time.
+  const moved = allFailing.findIndex(({ id, kind }) => id === named[0] && kind !== 'fault');
+  const from = Math.min(partingOf(allFailing, allHolding), moved < 0 ? Infinity : moved);
   const failing = joinAnswers(allFailing.slice(from), isNamed, true);
   const holding = joinAnswers(allHolding.slice(from), isNamed, true);
   const side = (rows: readonly Row[], others: readonly Row[], numberOf: (row: Row) => number): Story =>

@@ -63,7 +63,7 @@ function scoreOf(row: Row, { focus, isPinned, differs }: Interest): number {
     [isBad === true, 12],
     [request !== undefined && changesData(request), 10],
     [place !== undefined, 5],
-    [strand?.call != null && strand.call === focus.failing, 10],
+    [strand?.call != null && strand.call === focus.failing, 20],
     [kind === 'call' && folded !== undefined, 30],
     [strand === null && kind !== 'fault' && folded !== undefined, -15],
     [strand?.kind === 'check', -12],

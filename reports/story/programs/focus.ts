@@ -125,7 +125,7 @@ function mostDisturbed(
   return [...chosen];
 }
 
-function meets(a: CallLines, b: CallLines): boolean {
+export function meets(a: CallLines, b: CallLines): boolean {
   return a.toUs >= b.fromUs && b.toUs >= a.fromUs;
 }
 

@@ -1,7 +1,8 @@
 /** Makes a log shorter without losing a fact: joins answers to their requests, and folds what repeats. */
+import { rollup } from 'd3-array';
 import { counted, instant } from '../../words/figures.ts';
 import { changesData } from './data.ts';
-import { callsIn } from './focus.ts';
+import { callsIn, meets } from './focus.ts';
 import { timeless, type Line } from './log/line.ts';
 
 /** A line that may stand for several. */
@@ -60,8 +61,9 @@ export function withoutEchoes(rows: readonly Row[]): readonly Row[] {
     const { place, within } = row;
     if (isEcho && end.kind === 'result')
       changed.set(end, { ...end, ...(place && { place }), ...(within && { within }) });
-    // A line within a package is no echo.
-    if (isEcho && end.kind === 'check' && within !== undefined) changed.delete(row);
+    // The finding does not say where an error of Node or of a package met the program.
+    if (isEcho && end.kind === 'check' && row.text.startsWith('met ') && row.strand?.kind !== 'check')
+      changed.delete(row);
   }
   return replaced(rows, changed);
 }
@@ -74,7 +76,8 @@ export function joinCalls(rows: readonly Row[], isPinned: IsPinned): readonly Ro
     if (call?.kind !== 'call' || first?.kind !== 'request' || isPinned(call) || call.folded !== undefined)
       continue;
     const end = lines.find((line) => line.kind === 'result' && line.isBad !== true && !isPinned(line));
-    const result = end === undefined ? '' : `, which returned${end.text.replace(/^[^)]*\)/, '')}`;
+    const result =
+      end === undefined ? '' : `, which returned ${end.text.replace(/^[^)]*\)(: )?/, '') || 'no value'}`;
     changed.set(first, withNote(first, `For the call ${call.text.replace(/^called /, '')}${result}`));
     for (const row of [call, ...(end === undefined ? [] : [end])]) changed.set(row, null);
   }
@@ -152,9 +155,13 @@ export function foldAlike(rows: readonly Row[], isPinned: IsPinned): readonly Ro
   const keyOf = ({ kind, strand, host, shape }: Row): string | null =>
     kind === 'fault' || kind === 'call' ? null : `${strand?.key}|${host}|${shape}`;
   const lasts = new Set(new Map(rows.map((row) => [keyOf(row), row])).values());
+  const counts = rollup(rows, ({ length }) => length, keyOf);
+  // Their values and their order may be the bug.
+  const isOneOfFewWrites = (row: Row): boolean =>
+    row.request !== undefined && changesData(row.request) && counts.get(keyOf(row))! <= namedMax;
   return foldBy(
     rows,
-    (row) => isPinned(row) || lasts.has(row),
+    (row) => isPinned(row) || lasts.has(row) || isOneOfFewWrites(row),
     keyOf,
     (others) => `${counted(others.length, 'more step')} like this, until ${instant(others.at(-1)!.at)}`,
   );
@@ -191,7 +198,11 @@ function foldBy(
 /** Folds whole calls that take the same steps as an earlier one. */
 export function foldCalls(rows: readonly Row[], isPinned: IsPinned): readonly Row[] {
   const firsts = new Map<string, { readonly lines: readonly Row[]; readonly others: (readonly Row[])[] }>();
-  for (const { lines } of callsIn(rows)) {
+  const all = callsIn(rows);
+  for (const call of all) {
+    const { lines } = call;
+    // How a few calls interleave may be the bug.
+    if (all.length <= namedMax && all.some((other) => other !== call && meets(call, other))) continue;
     const shape = lines.flatMap((line) => (line.kind === 'connection' ? [] : [line.shape])).join('\n');
     const first = firsts.get(shape);
     if (first === undefined) firsts.set(shape, { lines, others: [] });

@@ -5,7 +5,7 @@
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { fileAndLine } from '../step.ts';
-import { inOrderOfRun, timeless, type Line } from './log/line.ts';
+import { inOrderOfRun, loopMin, timeless, type Line } from './log/line.ts';
 import { saysNothing } from './program-story.ts';
 import { cut, requestWords } from './request-words.ts';
 import type { Letters } from './steps.ts';
@@ -24,8 +24,6 @@ export interface Moment {
 }
 
 const wordsMax = 70;
-/** From this many times on, the same words are a loop, whose rounds say nothing about a window. */
-const loopMin = 4;
 
 /** In the order of the run. Those of final checks and of polling are left out. */
 export function momentsOf(record: RunRecord, log: readonly Line[]): readonly Moment[] {
@@ -33,7 +31,13 @@ export function momentsOf(record: RunRecord, log: readonly Line[]): readonly Mom
   const counts = new Map<string, number>();
   for (const line of log) counts.set(wordsOf(line), (counts.get(wordsOf(line)) ?? 0) + 1);
   return log
-    .filter((line) => !saysNothing(line) && line.kind !== 'check' && line.kind !== 'detail' && line.strand?.kind !== 'check')
+    .filter(
+      (line) =>
+        !saysNothing(line) &&
+        line.kind !== 'check' &&
+        line.kind !== 'detail' &&
+        line.strand?.kind !== 'check',
+    )
     .filter((line) => counts.get(wordsOf(line))! < loopMin)
     .flatMap((line) => momentsIn(record, line))
     .sort(inOrderOfRun);
@@ -60,7 +64,9 @@ function momentsIn(record: RunRecord, line: Line): readonly Moment[] {
   };
   return [
     ...ofAsker('sent', `${asker} sent ${words}`),
-    done(`${name}${request.protocol === 'http' ? 'got' : 'ran'} ${words}`),
+    done(
+      `${name}${request.protocol === 'http' ? 'got' : seq > record.steps.seq[request.taken]! ? 'answered' : 'ran'} ${words}`,
+    ),
     ...ofAsker('heard', `${asker} got the answer to ${words}`),
   ];
 }

@@ -113,10 +113,7 @@ function folded(lines: readonly Line[], count: number, focus: Focus, isPinned: I
     rows = attempt();
     if (rows.length <= count) return rows;
   }
-  // A few calls with the same steps are often a race, so they stay side by side.
-  return callsIn(rows).length > 3
-    ? joinCalls(foldCalls(foldAlike(counted, isPinned), isPinned), isPinned)
-    : rows;
+  return joinCalls(foldCalls(foldAlike(counted, isPinned), isPinned), isPinned);
 }
 
 function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned: IsPinned): readonly Line[] {

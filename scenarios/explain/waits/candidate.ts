@@ -10,6 +10,8 @@ export interface Candidate extends Wait {
   readonly rank: (typeof ranks)[number];
   /** If its beginning is a step of the story: the words of that step, and the work that waits. */
   readonly began?: { readonly text: string; readonly cause: string } | undefined;
+  /** No line of the program waits for it. */
+  readonly isOfPackage?: boolean;
   /** Promises that nothing can settle, the oldest first. */
   readonly lost?: readonly OpenPromise[] | undefined;
 }

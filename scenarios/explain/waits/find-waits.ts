@@ -5,12 +5,12 @@ import type { Line } from '../../../reports/story/programs/log/line.ts';
 import type { Scenario } from '../../author/scenario.ts';
 import type { Pinned } from '../../replay/repro-fit.ts';
 import { openCalls, openRequests } from './calls.ts';
-import { type Candidate, ranks } from './candidate.ts';
+import { ranks, type Candidate } from './candidate.ts';
 import { openConnections } from './connections.ts';
 import { waitsAtCrashes } from './crashes.ts';
-import { type Drop, findDrop, type TryRepeat } from './dropped.ts';
+import { findDrop, type Drop, type TryRepeat } from './dropped.ts';
 import { piledListeners } from './listeners.ts';
-import { type Look, lookAt, repeaterOf } from './look.ts';
+import { lookAt, repeaterOf, type Look } from './look.ts';
 import { hangingPromises } from './promises.ts';
 import { stepsOf } from './steps.ts';
 import { openTimers } from './timers.ts';
@@ -52,12 +52,14 @@ export function findWaits(
   };
   const look = lookAt(scenario, run, finding, tryRepeat);
   if (look === null) return { waits: [], steps: [], runs, isComplete };
-  const found = mostTelling(candidatesOf(look)).map((candidate, index) => {
-    const { lost } = candidate;
-    if (lost === undefined || index >= DROPS_MAX) return { candidate, drop: undefined };
-    const search = { promise: lost[0]!, repeat: tryRepeat, onProgress };
-    return { candidate, drop: findDrop(look, search, lost.length > 1 ? 'the first' : 'it') };
-  });
+  const found = mostTelling(candidatesOf(look).filter((one) => !isNoise(look, one))).map(
+    (candidate, index) => {
+      const { lost } = candidate;
+      if (lost === undefined || index >= DROPS_MAX) return { candidate, drop: undefined };
+      const search = { promise: lost[0]!, repeat: tryRepeat, onProgress };
+      return { candidate, drop: findDrop(look, search, lost.length > 1 ? 'the first' : 'it') };
+    },
+  );
   return {
     waits: found.map(({ candidate, drop }) => waitOf(candidate, drop)),
     steps: found.slice(0, DROPS_MAX).flatMap(({ candidate, drop }) => stepsOf(look, candidate, drop)),
@@ -85,6 +87,11 @@ function candidatesOf(look: Look): Candidate[] {
     ...openRequests(look),
     ...openCalls(look),
   ];
+}
+
+/** Idle connections of a client's `fetch`, and timers that a package keeps for itself, are in every run. */
+function isNoise({ record }: Look, { rank, kind, node, isOfPackage }: Candidate): boolean {
+  return rank === 'usual' && ((kind === 'connection' && node >= record.servers) || isOfPackage === true);
 }
 
 function mostTelling(candidates: readonly Candidate[]): Candidate[] {

@@ -4,13 +4,13 @@ import type { WatchedTimer } from '../../../sim/guest/index.ts';
 import {
   atLine,
   beganAt,
-  type Candidate,
   folded,
   functionAt,
   isAlive,
   isOld,
   OLD_US,
   ownLine,
+  type Candidate,
 } from './candidate.ts';
 import type { Look } from './look.ts';
 
@@ -42,6 +42,7 @@ export function openTimers(look: Look): Candidate[] {
       ...wait,
       text: `has waited since ${since} for ${timerWords(first, timers.length)}`,
       rank: 'usual',
+      isOfPackage: ownLine(first.origin) === undefined,
     };
   });
 }

@@ -39,7 +39,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
     'notes',
     [
       /(\[\w\]) api got from client-\d: POST \/notes \S+ \[x-tenant: (\w+)\].* \1 redis answered api: HSET (?!\2)\w+:notes/,
-      /in which api got POST \/notes .* before api sent HSET .*\(store.ts:8\)/,
+      /api got POST \/notes .* before api sent HSET .*\(store.ts:8\)/,
     ],
   ],
   [
@@ -63,7 +63,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
     [
       /let lock:invoices expire/,
       /GET last-invoice → (\w+) .* GET last-invoice → \1 .* SET last-invoice/,
-      /in which redis ran GET last-invoice for \w \(invoices.ts:13\) before redis ran SET last-invoice/,
+      /redis ran GET last-invoice for \w \(invoices.ts:13\) before redis ran SET last-invoice/,
     ],
   ],
   [
@@ -86,7 +86,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
     [
       /\(connection 1, in a transaction\): SELECT points .* → \(0\)/,
       /\(connection 2, in a transaction\): SELECT points .* → \(0\)/,
-      /in which db ran SELECT points .*\(points.ts:14\) before db ran COMMIT for \w \(points.ts:21\)/,
+      /db ran SELECT points .*\(points.ts:14\) before db ran COMMIT for \w \(points.ts:21\)/,
     ],
   ],
   [

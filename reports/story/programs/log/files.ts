@@ -1,16 +1,16 @@
-/** Whether the changes of files were durable: fsyncs, and what a power cut has changed. */
+/** Whether the changes of files were durable: truncations, fsyncs, and what a power cut has changed. */
 import type { Request } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
-import { shortValue } from '../../../words/observation-words.ts';
+import { formatObservation, shortValue } from '../../../words/observation-words.ts';
 import type { Entry } from './entry.ts';
 import { notedIn, whenAndWho, whyAndWhere } from './noted.ts';
 
-export function fsyncEntries(record: RunRecord): readonly Entry[] {
-  return notedIn(record, 'fileSynced').map((sync) => ({
+export function fileEntries(record: RunRecord): readonly Entry[] {
+  return [...notedIn(record, 'fileEmptied'), ...notedIn(record, 'fileSynced')].map((noted) => ({
     kind: 'data',
-    ...whenAndWho(record, sync),
-    ...whyAndWhere(sync),
-    text: `finished an fsync of ${sync.path}`,
+    ...whenAndWho(record, noted),
+    ...whyAndWhere(noted),
+    text: formatObservation(noted, record),
   }));
 }
 

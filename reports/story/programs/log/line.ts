@@ -38,12 +38,15 @@ export interface Line extends Draft {
   readonly id: string;
 }
 
+/** From this many times on, the same words are a loop. */
+export const loopMin = 4;
+
 export function inOrderOfRun(a: Pick<Entry, 'seq' | 'order'>, b: Pick<Entry, 'seq' | 'order'>): number {
   return a.seq - b.seq || a.order - b.order;
 }
 
 /** The gist of a line without what other timing changes: durations, timestamps and random ids. */
-export function timeless({ text, gist = text }: Draft): string {
+export function timeless({ text, gist = text }: Pick<Draft, 'text' | 'gist'>): string {
   return gist.replaceAll(
     /\b[\d.,]+ m?s\b|\d{10,}|\b[\da-f]{8}-[\da-f-]{27}\b|\b[\da-f]{16,}\b|T[\d:.]{8,12}Z/g,
     '#',

@@ -2,15 +2,15 @@
 import type { Finding } from '../../../../properties/finding.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
 import type { Request } from '../../../../properties/run/requests.ts';
-import { requestsOf } from '../../../../properties/run/requests.ts';
+import { requestsOf, wholeText } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import { conflictOf } from '../../conflict.ts';
 import { connectionEntries } from './connections.ts';
 import { detailEntries } from './details.ts';
 import { errorEntries } from './errors.ts';
 import { faultEntries } from './faults.ts';
-import { fsyncEntries, powerCutNotes } from './files.ts';
-import { inOrderOfRun, timeless, type Draft, type Line, type Strand } from './line.ts';
+import { fileEntries, powerCutNotes } from './files.ts';
+import { inOrderOfRun, loopMin, timeless, type Draft, type Line, type Strand } from './line.ts';
 import { notesOf } from './notes.ts';
 import { withTellingLines } from './package-lines.ts';
 import { programEntries } from './programs.ts';
@@ -37,15 +37,16 @@ export function logOf(record: RunRecord, finding: Finding | null): readonly Line
     ...connectionEntries(record),
     ...trafficEntries(record),
     ...errorEntries(record),
-    ...fsyncEntries(record),
+    ...fileEntries(record),
     ...detailEntries(record),
   ];
+  const polls = pollsIn(requests);
   const counts = new Map<string, number>();
   return (finding === null ? entries : withEvidence(record, entries, finding))
     .toSorted(inOrderOfRun)
     .map((entry) => {
       const strand = entry.cause === undefined ? null : strandOf(entry.cause);
-      const name = nameOf(record, entry, strand);
+      const name = nameOf(record, entry, strand, polls);
       counts.set(name, (counts.get(name) ?? 0) + 1);
       return { ...entry, strand, shape: shapeOf(record, entry), id: `${name}|${counts.get(name)}` };
     });
@@ -72,14 +73,28 @@ function shapeOf(record: RunRecord, { kind, host, place, within, text, request, 
   return [kind, serviceOf(record, host), line, what, status, isBad === true].join('|');
 }
 
+function askedIn(request: Request): string {
+  return `${request.asker} ${timeless({ text: wholeText(request) })}`;
+}
+
+/** Requests that come again and again. */
+function pollsIn(requests: readonly Request[]): ReadonlySet<string> {
+  const counts = new Map<string, number>();
+  for (const asked of requests.map(askedIn)) counts.set(asked, (counts.get(asked) ?? 0) + 1);
+  return new Set([...counts].flatMap(([asked, count]) => (count >= loopMin ? [asked] : [])));
+}
+
 /**
  * In a strand, a request is the same whatever its values. In a loop, the answer tells one round from the
  * others, whose number depends on the timing.
  */
-function nameOf(record: RunRecord, entry: Draft, strand: Strand | null): string {
+function nameOf(record: RunRecord, entry: Draft, strand: Strand | null, polls: ReadonlySet<string>): string {
   const { kind, host, place, request, fault } = entry;
   if (fault !== undefined) return `fault ${fault.episode}`;
-  if (strand === null) return [kind, host, place, timeless(entry)].join('|');
+  if (strand === null) {
+    const words = request === undefined || polls.has(askedIn(request)) ? timeless(entry) : askedIn(request);
+    return [kind, host, place, words].join('|');
+  }
   const what = request === undefined ? withoutNumbers(timeless(entry)) : skeletonOf(request);
   const isEnd = kind === 'result' || kind === 'check';
   return [strand.key, kind, serviceOf(record, host), place, isEnd ? '' : what].join('|');

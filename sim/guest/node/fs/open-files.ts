@@ -81,6 +81,7 @@ export class OpenFiles {
     const before = user === undefined ? null : this.#trace!.contentOf(path);
     const use = user === undefined ? null : { user, before, hasRead: false, after: undefined };
     const file = { ...this.#open(path, flags, permissions), use };
+    if (user !== undefined && (flags & O_TRUNC) !== 0) this.#trace!.emptied(user, path, before !== null);
     const free = this.#files.indexOf(null);
     const at = free < 0 ? this.#files.length : free;
     this.#files[at] = file;

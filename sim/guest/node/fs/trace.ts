@@ -67,6 +67,11 @@ export class FileTrace {
     noteUse(this.#machine, request, { key: this.#keyOf(path), before, after, how, ...told });
   }
 
+  emptied({ origin }: User, path: string, wasThere: boolean): void {
+    if (origin !== undefined)
+      note(this.#machine, { kind: 'fileEmptied', path: this.#keyOf(path), wasThere, ...origin });
+  }
+
   synced({ origin }: User, path: string): void {
     if (origin !== undefined) note(this.#machine, { kind: 'fileSynced', path: this.#keyOf(path), ...origin });
   }
