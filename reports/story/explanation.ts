@@ -42,7 +42,7 @@ export interface Explanation {
   readonly waits: readonly Wait[];
   /** The number of runs that the experiments took. */
   readonly runs: number;
-  /** False if the budget or an interruption ended them. */
+  /** False if a greater budget or more time would let them go on. */
   readonly isComplete: boolean;
 }
 

@@ -39,7 +39,9 @@ export function duration(us: number): string {
   return twoUnits(Math.floor(minutes / 60), 'h', minutes % 60, 'min');
 }
 
-/** A length of time with three digits, for windows that experiments measure: `0.35 ms`, `686 ms`, `1.04 s`. */
+/**
+ * A length of time with three digits, for windows that experiments measure: `0.35 ms`, `686 ms`, `1.04 s`.
+ */
 export function preciseDuration(us: number): string {
   if (us >= 59_950_000) return duration(us);
   const [value, unit] = us < 999_500 ? [us / 1_000, 'ms'] : [us / 1_000_000, 's'];

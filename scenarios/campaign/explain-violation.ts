@@ -48,7 +48,11 @@ async function inWorker(
         onKnown?.(part.known);
       }),
     );
-    if (reply instanceof WorkerLost) return known;
+    if (reply instanceof WorkerLost)
+      return signal?.aborted === true ? known : endedBy(known, 'a run did not end');
+    // The violation stands, whatever happens to a changed run.
+    if (reply.type === 'failed')
+      return endedBy(known, `Stormglass failed: ${reply.message.replace(/\.$/, '')}`);
     if (reply.type !== 'experimented') throw unexpected(reply);
     isIdle = true;
     return reply.explained;
@@ -57,4 +61,12 @@ async function inWorker(
     if (isIdle) worker.release();
     else await worker.stop();
   }
+}
+
+/** A greater budget would end at the same run. */
+function endedBy(known: Explained | null, reason: string): Explained | null {
+  if (known === null) return null;
+  const { explanation } = known;
+  const also = [...explanation.also, `The experiments could not go on, because ${reason}.`];
+  return { ...known, explanation: { ...explanation, also, isComplete: true } };
 }

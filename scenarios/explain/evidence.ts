@@ -8,7 +8,7 @@ import type { Setup } from './setup.ts';
 /** The number of sets of delays under which a change is repeated, with the original one. */
 export const variants = 8;
 /** Any change shifts the timing, so fewer runs than this on one side prove nothing. */
-const runsMin = 3;
+export const runsMin = 3;
 
 export interface Count {
   readonly failed: number;

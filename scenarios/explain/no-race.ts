@@ -5,13 +5,17 @@ import { counted } from '../../reports/words/figures.ts';
 import { countOf, formatCount, type Result } from './evidence.ts';
 import type { Lab } from './lab.ts';
 import { withOtherDelays, withoutCall, type Setup } from './setup.ts';
+import { stubSwitches } from './switches.ts';
 
 const runs = 4;
 const callsTried = 3;
 
 /** Null if it holds under some delays. @param serial has no fault, and no call of it overlaps another */
 export function noRace(lab: Lab, serial: Setup): Result | null {
-  const failing = Array.from({ length: runs }, (_, variant) => withOtherDelays(serial, variant));
+  // A lost packet and a stub's bad answer are faults, too.
+  const host = stubSwitches(lab).at(-1)?.line?.host ?? undefined;
+  const plain = { ...serial, decisions: [], ...(host !== undefined && { answersWell: { host } }) };
+  const failing = Array.from({ length: runs }, (_, variant) => withOtherDelays(plain, variant));
   if (!failing.every((setup) => lab.run(setup).verdict === 'failed')) return null;
   const count = formatCount(countOf(failing.map((setup) => lab.run(setup))));
   const { length } = callsIn(lab.base.log);

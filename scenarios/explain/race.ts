@@ -2,13 +2,13 @@
  * The experiment with a race: moves a call or a request until the run holds, and finds which order matters.
  */
 import { callsIn } from '../../reports/story/programs/focus.ts';
-import { formatMoment, type Moment } from '../../reports/story/programs/moments.ts';
 import type { Letters } from '../../reports/story/programs/steps.ts';
 import { narrowed, type Edge } from './bisect.ts';
 import type { Evidence, Result } from './evidence.ts';
-import { comesBefore, countOf, formatEvidence, isProved, variants } from './evidence.ts';
+import { comesBefore, countOf, formatEvidence, isProved, runsMin, variants } from './evidence.ts';
 import type { Lab, Trial } from './lab.ts';
 import { decidingOrder, type Order } from './order.ts';
+import { namedIn, raceSentence } from './race-words.ts';
 import { withOtherDelays, type Setup } from './setup.ts';
 import { earlierCall, laterCall, laterRequest, type Shift } from './shifts.ts';
 
@@ -27,6 +27,15 @@ interface Found {
   readonly trials: readonly Trial[];
 }
 
+/** Runs under other delays, without the shift and with it. */
+interface Repeated {
+  readonly unmoved: readonly Trial[];
+  readonly moved: readonly Trial[];
+  readonly failing: readonly Setup[];
+}
+
+type Proof = Pick<Result, 'named' | 'sentences'>;
+
 /** The other call failed as well when it ran far behind: the calls need an order, but no overlap. */
 export interface OnlyOrder {
   readonly outcome: 'order';
@@ -44,45 +53,50 @@ export function race(lab: Lab, origin: Setup, shift: Shift): Result | OnlyOrder 
     return { outcome: 'order', setup: back.apply(origin, back.farUs) };
   const outsideUs = Math.min(shift.farUs, Math.round(upper.edge.outside * 1.2) + marginUs);
   const middle = inMiddle(lab, origin, [shift, upper.edge], back && lower && [back, lower.edge]);
-  const { unmoved, moved, failing } = underOtherDelays(lab, middle.setup, (setup) =>
-    shift.apply(setup, outsideUs - middle.us),
-  );
-  const all = [...upper.trials, ...unmoved, ...moved];
-  const nearest = {
-    change: (letters: Letters) => shift.change(upper.edge.outside, letters),
-    trial: upper.edge.trial,
-  };
+  const repeated = underOtherDelays(lab, middle.setup, (setup) => shift.apply(setup, outsideUs - middle.us));
+  const proof = byOrder(upper, lower, repeated) ?? byShift(shift, upper.edge.inside, outsideUs, repeated);
+  if (proof === null) return null;
+  const change = (letters: Letters): string => shift.change(upper.edge.outside, letters);
+  const nearest = { change, trial: upper.edge.trial };
+  return { outcome: 'condition', ...proof, decides: proof.named[0]!, nearest, failing: repeated.failing };
+}
+
+/** All runs count, each on the side that its own order puts it. */
+function byOrder(upper: Found, lower: Found | null, { unmoved, moved }: Repeated): Proof | null {
   const after = lower && decidingOrder(lower.failing, lower.edge.trial, [...lower.trials, ...unmoved]);
-  const isAfter = (trial: Trial): boolean =>
-    !after || comesBefore(trial, after.first.id, after.second.id) === true;
-  const order = decidingOrder(upper.failing, upper.edge.trial, all.filter(isAfter));
-  const byOrder = order && evidenceOf(all.filter(isAfter), order);
-  if (order !== null && byOrder !== null && isProved(byOrder) && countOf(unmoved).failed >= 3) {
-    const orders = after && !isMirror(order, after) ? [order, after] : [order];
-    const named = orders.flatMap(({ first, second }) => [first.line.id, second.line.id]);
-    const sentences = (letters: Letters): readonly string[] => [sentenceOf(byOrder, order, after, letters)];
-    return { outcome: 'condition', sentences, named, decides: order.first.line.id, nearest, failing };
-  }
+  const trials = [...upper.trials, ...unmoved, ...moved].filter(
+    (trial) => after === null || comesBefore(trial, after.first.id, after.second.id) === true,
+  );
+  const order = decidingOrder(upper.failing, upper.edge.trial, trials);
+  if (order === null || countOf(unmoved).failed < runsMin) return null;
+  const evidence = evidenceOf(trials, order);
+  if (!isProved(evidence)) return null;
+  return {
+    named: namedIn(order, after),
+    sentences: (letters) => [raceSentence(evidence, order, after, letters)],
+  };
+}
+
+/** If no order tells the runs apart, as when a duration decides, the shift itself is the condition. */
+function byShift(
+  shift: Shift,
+  insideUs: number,
+  outsideUs: number,
+  { unmoved, moved }: Repeated,
+): Proof | null {
   const evidence = { inside: countOf(unmoved), outside: countOf(moved) };
   if (!isProved(evidence)) return null;
   const sentences = (letters: Letters): readonly string[] => [
     formatEvidence(
       evidence,
-      'the timing was as in the story',
+      'the timing was about that of the story',
       `in which ${shift.change(outsideUs, letters)}`,
     ),
-    ...(upper.edge.inside === 0
+    ...(insideUs === 0
       ? []
-      : [`With the same delays, it still failed if ${shift.change(upper.edge.inside, letters)}.`]),
+      : [`With the same delays, it still failed if ${shift.change(insideUs, letters)}.`]),
   ];
-  return {
-    outcome: 'condition',
-    sentences,
-    named: [shift.line.id],
-    decides: shift.line.id,
-    nearest,
-    failing,
-  };
+  return { named: [shift.line.id], sentences };
 }
 
 /** Windows range from microseconds to seconds, so the bisection halves the ratio of its ends. */
@@ -145,18 +159,10 @@ function inMiddle(
   return lab.run(setup).verdict === 'failed' ? { setup, us } : { setup: origin, us: 0 };
 }
 
-function underOtherDelays(
-  lab: Lab,
-  origin: Setup,
-  move: (setup: Setup) => Setup,
-): {
-  readonly unmoved: readonly Trial[];
-  readonly moved: readonly Trial[];
-  readonly failing: readonly Setup[];
-} {
+function underOtherDelays(lab: Lab, origin: Setup, move: (setup: Setup) => Setup): Repeated {
   const [unmoved, moved, failing]: [Trial[], Trial[], Setup[]] = [[], [], []];
   for (let variant = 0; variant < variantsMax && failing.length < variants - 2; variant += 1) {
-    if (countOf(moved).failed > 1 || (failing.length >= 3 && lab.runsLeft < 2)) break;
+    if (countOf(moved).failed > 1 || (failing.length >= runsMin && lab.runsLeft < 2)) break;
     const setup = withOtherDelays(origin, variant);
     unmoved.push(lab.run(setup));
     if (unmoved.at(-1)!.verdict !== 'failed') continue;
@@ -170,38 +176,4 @@ function evidenceOf(trials: readonly Trial[], { first, second }: Order): Evidenc
   const where = (isMet: boolean): readonly Trial[] =>
     trials.filter((trial) => comesBefore(trial, first.id, second.id) === isMet);
   return { inside: countOf(where(true)), outside: countOf(where(false)) };
-}
-
-/** @param after the other edge of the window */
-function sentenceOf(
-  evidence: Evidence,
-  { first, second }: Order,
-  after: Order | null,
-  letters: Letters,
-): string {
-  const say = (moment: Moment): string => formatMoment(moment, letters);
-  const plain = `${say(first)} before ${say(second)}`;
-  const later = 'in which that happened later';
-  if (after === null) return formatEvidence(evidence, plain, later);
-  if (after.second.id === first.id)
-    return formatEvidence(
-      evidence,
-      `${say(first)} after ${say(after.first)} and before ${say(second)}`,
-      later,
-    );
-  if (after.first.id === second.id) {
-    const when = `${say(second)} after ${say(first)} and before ${say(after.second)}`;
-    return formatEvidence(evidence, when, 'in which that happened earlier');
-  }
-  if (isMirror({ first, second }, after))
-    return formatEvidence(evidence, `the two overlapped so that ${plain}`, later);
-  const both = `${plain}, and ${say(after.first)} before ${say(after.second)}`;
-  return formatEvidence(evidence, both, 'in which the first of these happened later');
-}
-
-/** Two calls of one kind race in both directions. */
-function isMirror(a: Order, b: Order): boolean {
-  const isAlike = (one: Moment, other: Moment): boolean =>
-    one.phase === other.phase && one.line.shape === other.line.shape;
-  return isAlike(a.first, b.first) && isAlike(a.second, b.second);
 }

@@ -127,7 +127,7 @@ function rowOf(
     depth,
     server: hostName(server, record),
     text: requestWords(request, textMax),
-    answer: answerOf(record, request),
+    answer: answerOf(request),
     place,
     fromUs: steps.at[sent < 0 ? taken : sent]!,
     toUs: steps.at[heard < 0 ? answered : heard] ?? null,

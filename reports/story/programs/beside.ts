@@ -1,9 +1,11 @@
 /** A failing run beside one that holds, from where they part. */
 import type { Beside } from '../explanation.ts';
 import type { Story } from '../step.ts';
-import { foldRepeats, joinAnswers, joinToFaults, withoutEchoes, type Row } from './fold.ts';
+import { foldRepeats } from './fold.ts';
+import { joinAnswers, joinToFaults, withoutEchoes } from './join.ts';
 import { timeless, type Line } from './log/line.ts';
 import { saysNothing, type ProgramStory } from './program-story.ts';
+import type { IsPinned, Row } from './rows.ts';
 import { stepOf } from './steps.ts';
 
 /** Steps of each run. */
@@ -17,19 +19,7 @@ export function besideOf(
   { letters, numbers }: ProgramStory,
 ): Beside {
   const isNamed = ({ id }: Line): boolean => named.includes(id);
-  const telling = (log: readonly Line[]): readonly Line[] =>
-    foldRepeats(
-      withoutEchoes(
-        joinToFaults(
-          log.filter(
-            (line, i) => isNamed(line) || i === log.length - 1 || !(saysNothing(line) || isOnlyTiming(line)),
-          ),
-        ),
-      ),
-      isNamed,
-      true,
-    );
-  const [allFailing, allHolding] = [telling(logs.failing), telling(logs.holding)];
+  const [allFailing, allHolding] = [rowsOf(logs.failing, isNamed), rowsOf(logs.holding, isNamed)];
   // What a race has moved may keep its place among these rows, and still come at another time.
   const moved = allFailing.findIndex(({ id, kind }) => id === named[0] && kind !== 'fault');
   const from = Math.min(partingOf(allFailing, allHolding), moved < 0 ? Infinity : moved);
@@ -51,6 +41,12 @@ export function besideOf(
   return { change, ...sides, more };
 }
 
+function rowsOf(log: readonly Line[], isNamed: IsPinned): readonly Row[] {
+  const isKept = (line: Line): boolean =>
+    isNamed(line) || line === log.at(-1) || !(saysNothing(line) || isOnlyTiming(line));
+  return foldRepeats(withoutEchoes(joinToFaults(log.filter(isKept))), isNamed, true);
+}
+
 /** They move with every change, and the requests beside them say more. */
 function isOnlyTiming({ kind, isBad }: Line): boolean {
   return kind === 'call' || (kind === 'result' && isBad !== true);
@@ -67,11 +63,7 @@ function partingOf(failing: readonly Row[], holding: readonly Row[]): number {
 }
 
 /** What the condition names, the first row and the last, then what the other run lacks. Early rows first. */
-function mostDifferent(
-  rows: readonly Row[],
-  others: readonly Row[],
-  isNamed: (row: Row) => boolean,
-): readonly Row[] {
+function mostDifferent(rows: readonly Row[], others: readonly Row[], isNamed: IsPinned): readonly Row[] {
   const common = new Set(others.map(wordsOf));
   const rankOf = (row: Row, i: number): number => {
     if (isNamed(row) || i === 0 || i === rows.length - 1) return 0;

@@ -1,8 +1,8 @@
 /** Chooses the rows of a story if there are too many even after folding. */
 import { changesData, sharesData } from './data.ts';
 import type { Focus } from './focus.ts';
-import type { IsPinned, Row } from './fold.ts';
 import type { EntryKind } from './log/entry.ts';
+import type { IsPinned, Row } from './rows.ts';
 
 /** How much a row of each kind usually tells. */
 const worth: { readonly [K in EntryKind]: number } = {

@@ -1,6 +1,6 @@
 /**
- * The instants at which something happened on a host. A request has several: it is sent, taken, and its answer
- * arrives. Experiments move a fault or a call past them, and conditions name them.
+ * The instants at which something happened on a host. A request has several: it is sent, taken, and its
+ * answer arrives. Experiments move a fault or a call past them, and conditions name them.
  */
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';

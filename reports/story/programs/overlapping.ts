@@ -28,7 +28,10 @@ export function overlappingIn(record: RunRecord, story: Story): readonly Transac
   );
 }
 
-/** What to do about transactions that overlap. @param refused PostgreSQL refuses its statement if they are SERIALIZABLE */
+/**
+ * What to do about transactions that overlap.
+ * @param refused PostgreSQL refuses its statement if they are SERIALIZABLE
+ */
 export function isolationAdvice(record: RunRecord, refused: Request): string {
   const { asker, place } = refused;
   const at = place === '' ? '' : ` (${place.slice(place.lastIndexOf('/') + 1)})`;

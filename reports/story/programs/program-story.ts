@@ -9,20 +9,11 @@ import { programStepsMax, storyStepsMax, type Story } from '../step.ts';
 import { mostTelling, type Interest } from './choose.ts';
 import { sharesData } from './data.ts';
 import { callsIn, focusOf, isTouched, type Focus } from './focus.ts';
-import {
-  foldAlike,
-  foldCalls,
-  foldCheck,
-  foldRepeats,
-  joinAnswers,
-  joinCalls,
-  joinToFaults,
-  withoutEchoes,
-  type IsPinned,
-  type Row,
-} from './fold.ts';
+import { foldAlike, foldCalls, foldCheck, foldRepeats } from './fold.ts';
+import { joinAnswers, joinCalls, joinToFaults, withoutEchoes } from './join.ts';
 import { inOrderOfRun, timeless, type Line } from './log/line.ts';
 import { withNewLines } from './log/package-lines.ts';
+import type { IsPinned, Row } from './rows.ts';
 import { lettersFor, stepOf, type Letters } from './steps.ts';
 
 /** A run with more calls or faults than this is long. */

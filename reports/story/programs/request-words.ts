@@ -1,8 +1,7 @@
 /** Requests of programs and their answers in words. */
 import type { Request } from '../../../properties/run/requests.ts';
-import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { oneLine } from '../../words/observation-words.ts';
 import { deliveryOf } from '../../words/event-text.ts';
+import { oneLine } from '../../words/observation-words.ts';
 import { shortRequest } from './log/shorten.ts';
 
 const requestMax = 130;
@@ -13,7 +12,7 @@ export function requestWords(request: Request, max = requestMax): string {
 }
 
 /** Null if the server gave none. */
-export function answerOf(_record: RunRecord, { answer }: Request): string | null {
+export function answerOf({ answer }: Request): string | null {
   return answer === null ? null : oneLine(deliveryOf(answer)?.words ?? answer).trim();
 }
 

@@ -1,10 +1,10 @@
 /** Turns rows of a log into the steps of a story. */
 import { oneLine } from '../../words/observation-words.ts';
 import { programSentenceMax, type StoryRule, type StoryStep } from '../step.ts';
-import type { Row } from './fold.ts';
 import type { EntryKind } from './log/entry.ts';
 import type { Line } from './log/line.ts';
 import { cut } from './request-words.ts';
+import type { Row } from './rows.ts';
 
 /** Letters for strands, by their keys. Empty if there is nothing to tell apart. */
 export type Letters = ReadonlyMap<string, string>;
@@ -27,8 +27,12 @@ const ruleOf: { readonly [K in EntryKind]: StoryRule } = {
 };
 
 export function lettersFor(lines: readonly Line[]): Letters {
-  const keys = new Set(lines.flatMap(({ strand }) => (strand === null || strand.kind === 'check' ? [] : [strand.key])));
-  return new Map(keys.size < 2 ? [] : [...keys].slice(0, 26).map((key, i) => [key, String.fromCharCode(65 + i)]));
+  const keys = new Set(
+    lines.flatMap(({ strand }) => (strand === null || strand.kind === 'check' ? [] : [strand.key])),
+  );
+  return new Map(
+    keys.size < 2 ? [] : [...keys].slice(0, 26).map((key, i) => [key, String.fromCharCode(65 + i)]),
+  );
 }
 
 export function stepOf(row: Row, number: number, letters: Letters): StoryStep {

@@ -5,7 +5,10 @@ import type { Task } from '../../../properties/run/tasks.ts';
 import type { Story } from '../step.ts';
 import { requestWords } from './request-words.ts';
 
-/** By request: the first step of the story that tells it. One event may take several requests, so the words decide. */
+/**
+ * By request: the first step of the story that tells it. One event may take several requests, so the words
+ * decide.
+ */
 export function toldRequests(
   record: RunRecord,
   tasks: readonly Task[],

@@ -1,6 +1,7 @@
 /**
- * The topic of a violation in a run of programs: a value that a client passed (`order 7`) or received. Requests, keys, queries and log lines contain the
- * same value, so a search in their texts finds the events about it.
+ * The topic of a violation in a run of programs: a value that a client passed (`order 7`) or received.
+ * Requests, keys, queries and log lines contain the same value, so a search in their texts finds the events
+ * about it.
  */
 import type { Finding } from '../../../properties/finding.ts';
 
@@ -28,7 +29,10 @@ export function topicOf({ about = {}, wrongAnswer }: Finding): Topic | null {
   return answered.some((word) => !Number.isNaN(Number(word))) ? { name: null, value: answered } : null;
 }
 
-/** Whether a text is about the topic. It is not if it has another value under that name: `{"order":8,"amount":7}`. */
+/**
+ * Whether a text is about the topic. It is not if it has another value under that name:
+ * `{"order":8,"amount":7}`.
+ */
 export function mentions({ name, value }: Topic, text: string): boolean {
   const words = wordsOf(text);
   if (placeOf(value, words) < 0) return false;
@@ -44,7 +48,10 @@ export function placeOf(phrase: readonly string[], words: readonly string[]): nu
   return words.findIndex((_, at) => phrase.every((word, i) => words[at + i] === word));
 }
 
-/** The message without the sides that an assertion compared (`14 !== 13`): these are counts more often than names. */
+/**
+ * The message without the sides that an assertion compared (`14 !== 13`): these are counts more often than
+ * names.
+ */
 export function withoutCompared(message: string): string {
   return message.replaceAll(/\S+ (?:!==|===|!=|==) \S+/g, '');
 }

@@ -37,7 +37,9 @@ export interface Entry {
   readonly host: number | null;
   /** The rest of a sentence that begins with the name of the host. No full stop. */
   readonly text: string;
-  /** What the program worked on: the id of a request, `call 12`, `check NAME`, `timer 3.1.4` or `boot 3.1`. */
+  /**
+   * What the program worked on: the id of a request, `call 12`, `check NAME`, `timer 3.1.4` or `boot 3.1`.
+   */
   readonly cause?: string;
   /** The host at the other end. */
   readonly peer?: number;
@@ -49,6 +51,8 @@ export interface Entry {
   readonly wrapper?: string;
   /** Something went wrong: an error, a reset, a request without an answer. */
   readonly isBad?: boolean;
-  /** It happens in every healthy run and says nothing: a handshake, a ping, an idle connection that closes. */
+  /**
+   * It happens in every healthy run and says nothing: a handshake, a ping, an idle connection that closes.
+   */
   readonly isRoutine?: boolean;
 }

@@ -109,7 +109,9 @@ function skeletonOf({ protocol, text }: Request): string {
   return withoutNumbers(words.join(' '));
 }
 
-/** Marks the entries that the finding cites, adds those that the log lacks, and drops what comes after them. */
+/**
+ * Marks the entries that the finding cites, adds those that the log lacks, and drops what comes after them.
+ */
 function withEvidence(record: RunRecord, entries: readonly Draft[], finding: Finding): readonly Draft[] {
   const { steps, observations } = record;
   const conflict = conflictOf(record, finding);

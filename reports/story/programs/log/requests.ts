@@ -72,7 +72,7 @@ function withoutQueued(requests: readonly Request[]): readonly Request[] {
 function entriesOf(record: RunRecord, request: Request, isStateful: boolean, note: string): readonly Draft[] {
   const { protocol, taken, answered, observed, answerObserved = observed } = request;
   const { at } = record.steps;
-  const answer = answerWords(record, request);
+  const answer = answerWords(request);
   const [asker, words] = [askerWords(record, request, isStateful), requestWithHeaders(request)];
   const entry = (kind: Draft['kind'], isAnswer: boolean, text: string): Draft => ({
     ...aboutRequest(record, request, isAnswer ? answered : taken, answer),
@@ -142,8 +142,8 @@ function requestWithHeaders(request: Request): string {
   return request.headers === undefined ? words : `${words} [${request.headers}]`;
 }
 
-function answerWords(record: RunRecord, request: Request): string | null {
-  const answer = answerOf(record, request);
+function answerWords(request: Request): string | null {
+  const answer = answerOf(request);
   if (answer === null) return null;
   // Express adds a weak ETag to every answer.
   const headers = request.answerHeaders?.replace(/(^|, )etag: W\/"[^"]*"/, '').replace(/^, /, '') ?? '';

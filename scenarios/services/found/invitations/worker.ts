@@ -7,7 +7,7 @@ redis.on('error', () => {});
 await redis.xgroup('CREATE', 'meetings', 'invites', '0', 'MKSTREAM').catch(() => {});
 
 async function read(from: string) {
-  const reply: any = await redis.xreadgroup(
+  const reply = await redis.xreadgroup(
     'GROUP',
     'invites',
     'worker',
