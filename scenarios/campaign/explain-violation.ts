@@ -52,7 +52,7 @@ async function inWorker(
       return signal?.aborted === true ? known : endedBy(known, 'a run did not end');
     // The violation stands, whatever happens to a changed run.
     if (reply.type === 'failed')
-      return endedBy(known, `Stormglass failed: ${reply.message.replace(/\.$/, '')}`);
+      return endedBy(known, `a changed run threw an error: ${reply.message.replace(/\.$/, '')}`);
     if (reply.type !== 'experimented') throw unexpected(reply);
     isIdle = true;
     return reply.explained;

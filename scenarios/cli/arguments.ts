@@ -115,7 +115,10 @@ export function wallTime(text: string | undefined, option: string, code: string)
 /** Undefined: the standard budget. @throws InputError BAD_EXPERIMENTS */
 export function experimentRuns(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
-  return text === '0'
-    ? 0
-    : wholeNumber(text, '--experiments', 'BAD_EXPERIMENTS', 10_000, '… --experiments 200');
+  if (/^\d{1,4}$/.test(text)) return Number(text);
+  throw new InputError(
+    'BAD_EXPERIMENTS',
+    `--experiments takes a whole number from 0 to 9,999; got "${text}".`,
+    ['try: … --experiments 200'],
+  );
 }

@@ -23,9 +23,8 @@ export interface ExplainOptions {
   readonly onKnown?: (known: Explained) => void;
 }
 
-/** The share of the budget that the search for what waits may take, and its most runs. */
+/** The share of the budget that the search for what waits may take. */
 const waitsShare = 0.2;
-const waitsRunsMax = 12;
 
 /** What the experiments have shown so far. */
 interface Known {
@@ -51,7 +50,7 @@ export function explainRun(
   if (lab === null) return null;
   try {
     onRun();
-    const forWaits = Math.min(waitsRunsMax, Math.ceil(lab.runsLeft * waitsShare));
+    const forWaits = Math.ceil(lab.runsLeft * waitsShare);
     const waiting = findWaits(scenario, run, lab.finding, { runsMax: forWaits, onProgress });
     lab.spend(waiting.runs);
     known.waits = waiting.waits;

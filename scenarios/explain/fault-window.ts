@@ -3,7 +3,7 @@ import type { RecordedFault } from '../../properties/run/run-record.ts';
 import type { Line } from '../../reports/story/programs/log/line.ts';
 import { formatMoment, type Moment } from '../../reports/story/programs/moments.ts';
 import type { Letters } from '../../reports/story/programs/steps.ts';
-import { preciseDuration } from '../../reports/words/figures.ts';
+import { instant, preciseDuration } from '../../reports/words/figures.ts';
 import { halfway, narrowed, nearestEdge, type Edge } from './bisect.ts';
 import type { Evidence, Result } from './evidence.ts';
 import { comesBefore, countOf, formatEvidence, isProved, isRefuted, variants } from './evidence.ts';
@@ -59,10 +59,13 @@ class FaultWindow {
     this.#episode = line.fault!.episode;
     this.#durationUs = lab.setup.plan.world.episodes.find(({ id }) => id === this.#episode)!.durationUs;
     const fault = lab.base.record.faults.find(({ episode }) => episode === this.#episode)!;
-    const moments = momentsFor(free, fault, line);
-    const gap = moments.filter(({ at }) => at < line.at).length;
-    this.#until = this.#bound(moments, gap, Math.min(moments.length, gap + momentsMax));
-    this.#from = this.#bound(moments, gap, Math.max(0, gap - momentsMax));
+    const all = momentsFor(free, fault, line);
+    const rare = this.#bounds(all.filter(({ isInLoop }) => !isInLoop));
+    // The rounds of a loop are many, so they are only tried if nothing else bounds the window.
+    [this.#from, this.#until] =
+      rare.some((bound) => bound !== null) || !all.some(({ isInLoop }) => isInLoop)
+        ? rare
+        : this.#bounds(all);
     this.#length = this.#shortest();
   }
 
@@ -86,6 +89,12 @@ class FaultWindow {
       };
     }
     return null;
+  }
+
+  #bounds(moments: readonly Moment[]): readonly [from: Bound | null, until: Bound | null] {
+    const gap = moments.filter(({ at }) => at < this.#line.at).length;
+    const until = this.#bound(moments, gap, Math.min(moments.length, gap + momentsMax));
+    return [this.#bound(moments, gap, Math.max(0, gap - momentsMax)), until];
   }
 
   /**
@@ -228,7 +237,7 @@ class FaultWindow {
       ...(until === null ? [] : [`before ${until === from ? 'that happened again' : until}`]),
     ];
     const beginning = length === '' ? ' ' : ', beginning ';
-    return `${this.#line.fault!.clause}${length}${bounds.length === 0 ? '' : beginning}${bounds.join(' and ')}`;
+    return `${this.#line.fault!.clause}${length}${bounds.length === 0 ? ` at ${instant(this.#line.at)}` : beginning}${bounds.join(' and ')}`;
   }
 
   #aboutLength(): readonly string[] {
@@ -249,7 +258,8 @@ function momentsFor(free: Trial, { hosts, cut }: RecordedFault, { host: own }: L
     if (cut === null) return ends.some((end) => hosts.includes(end ?? -1));
     return cut.some(([from, to]) => ends.includes(from) && ends.includes(to));
   };
-  const rankOf = ({ line, phase }: Moment): number =>
+  const rankOf = ({ line, phase, isInLoop }: Moment): number =>
+    Number(!isInLoop) * 8 +
     Number(phase !== 'heard') * 4 +
     Number(line.request !== undefined || line.kind === 'data') * 2 +
     Number(line.place !== undefined);

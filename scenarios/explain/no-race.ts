@@ -26,7 +26,7 @@ export function noRace(lab: Lab, serial: Setup): Result | null {
   return {
     outcome: 'no-race',
     sentences: () => [
-      `It needs no race and no fault: it failed in ${count} runs ${how}, each under other delays.`,
+      `It needs no race between calls, and no fault: it failed in ${count} runs ${how}, each under other delays.`,
     ],
     named: [],
     decides: null,

@@ -38,7 +38,9 @@ export function decidingOrder(failing: Trial, holding: Trial, all: readonly Tria
 }
 
 function swapped(failing: Trial, holding: Trial): readonly Order[] {
-  const [inFailing, inHolding] = [[...failing.moments.values()], [...holding.moments.values()]];
+  const once = ({ moments }: Trial): readonly Moment[] =>
+    [...moments.values()].filter(({ isInLoop }) => !isInLoop);
+  const [inFailing, inHolding] = [once(failing), once(holding)];
   const from = Math.max(
     0,
     inFailing.findIndex(({ id }, i) => id !== inHolding[i]?.id),
@@ -73,8 +75,15 @@ function kinshipOf({ first, second }: Order, failing: Trial, holding: Trial): nu
   );
 }
 
+const knownEffects = new WeakMap<Moment, readonly Request[]>();
+
+function effectsOf(moment: Moment, log: readonly Line[]): readonly Request[] {
+  if (!knownEffects.has(moment)) knownEffects.set(moment, effectsIn(moment, log));
+  return knownEffects.get(moment)!;
+}
+
 /** The requests on data that take effect at a moment. A commit stands for its transaction. */
-function effectsOf(
+function effectsIn(
   { line: { kind, request, strand }, phase }: Moment,
   log: readonly Line[],
 ): readonly Request[] {

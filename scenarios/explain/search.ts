@@ -9,7 +9,14 @@ import { noRace } from './no-race.ts';
 import { race } from './race.ts';
 import { withOtherDelays, withoutFaults, type Setup } from './setup.ts';
 import { apart, earlierCall, laterCall, laterRequest, racingRequests, type Shift } from './shifts.ts';
-import { faultSwitches, messageSwitches, onlyDelays, stubSwitches, switchedOff } from './switches.ts';
+import {
+  faultSwitches,
+  messageSwitches,
+  onlyDelays,
+  stubSwitches,
+  switchedOff,
+  wholeStubSwitches,
+} from './switches.ts';
 
 /** Of more calls, only those in the focus of the story are moved. */
 const callsMax = 4;
@@ -21,7 +28,7 @@ export function search(lab: Lab): Result | null {
   const needsFaults = lab.run(calm).verdict !== 'failed';
   return (
     (needsFaults ? withFaults(lab) : null) ??
-    firstOf(stubSwitches(lab), (one) => switchedOff(lab, one)) ??
+    firstOf([...stubSwitches(lab), ...wholeStubSwitches(lab)], (one) => switchedOff(lab, one)) ??
     (needsFaults ? null : withoutAnyFault(lab, calm)) ??
     firstOf(messageSwitches(lab), (one) => switchedOff(lab, one)) ??
     tooRare(lab)

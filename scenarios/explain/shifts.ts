@@ -24,6 +24,8 @@ const holdUs = 310_000;
 /** Two calls that are closer than this cannot come much closer. */
 const idleUs = 50_000;
 const requestsMax = 6;
+/** Only the last requests are compared with each other. */
+const comparedMax = 200;
 
 function nameOf({ strand, text }: Line, letters: Letters): string {
   const letter = letters.get(strand?.key ?? '');
@@ -115,9 +117,12 @@ function messageOf({ log, record: { messages } }: Trial, id: string): { link: st
  * after its first. The latest come first.
  */
 export function racingRequests({ log, moments }: Trial): readonly Line[] {
-  const lines = log.filter(
-    ({ id, kind, request }) => kind === 'request' && request!.protocol !== 'file' && moments.has(id),
-  );
+  const lines = log
+    .filter(
+      ({ id, kind, request }) =>
+        kind === 'request' && request!.protocol !== 'file' && moments.get(id)?.isInLoop === false,
+    )
+    .slice(-comparedMax);
   const byId = new Map(lines.map(({ request }) => [request!.id, request!]));
   const isBelow = (one: Request, above: Request): boolean =>
     one.cause === above.id || (byId.has(one.cause) && isBelow(byId.get(one.cause)!, above));

@@ -1,4 +1,5 @@
 /** Experiments with what is either there or not: a fault, a stub's bad answer, a lost or slow message. */
+import { group } from 'd3-array';
 import type { ObservationOf } from '../../core/observe.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import type { RecordedFault } from '../../properties/run/run-record.ts';
@@ -66,6 +67,18 @@ export function stubSwitches({ base: { record, log } }: Lab): readonly Switch[] 
       ];
     })
     .slice(-switchesMax);
+}
+
+/** For stubs that failed several times, where each failure may be enough. */
+export function wholeStubSwitches(lab: Lab): readonly Switch[] {
+  const all = stubSwitches(lab);
+  return [...group(all, ({ line }) => line!.host!)]
+    .filter(([, own]) => own.length > 1)
+    .map(([host, [first]]) => ({
+      ...first!,
+      clause: `${first!.clause} and treated other requests badly`,
+      off: (one) => ({ ...one, answersWell: { host } }),
+    }));
 }
 
 /** The messages that shrinking could not make usual. */

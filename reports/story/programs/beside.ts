@@ -23,8 +23,9 @@ export function besideOf(
   // What a race has moved may keep its place among these rows, and still come at another time.
   const moved = allFailing.findIndex(({ id, kind }) => id === named[0] && kind !== 'fault');
   const from = Math.min(partingOf(allFailing, allHolding), moved < 0 ? Infinity : moved);
-  const failing = joinAnswers(allFailing.slice(from), isNamed, true);
-  const holding = joinAnswers(allHolding.slice(from), isNamed, true);
+  const rest = (rows: readonly Row[]): readonly Row[] =>
+    foldRepeats(joinAnswers(rows.slice(from), isNamed, true), isNamed, true);
+  const [failing, holding] = [rest(allFailing), rest(allHolding)];
   const side = (rows: readonly Row[], others: readonly Row[], numberOf: (row: Row) => number): Story =>
     mostDifferent(rows, others, isNamed).map((row) => {
       const differs = isNamed(row) || !others.some((other) => wordsOf(other) === wordsOf(row));
@@ -44,7 +45,7 @@ export function besideOf(
 function rowsOf(log: readonly Line[], isNamed: IsPinned): readonly Row[] {
   const isKept = (line: Line): boolean =>
     isNamed(line) || line === log.at(-1) || !(saysNothing(line) || isOnlyTiming(line));
-  return foldRepeats(withoutEchoes(joinToFaults(log.filter(isKept))), isNamed, true);
+  return withoutEchoes(joinToFaults(log.filter(isKept)));
 }
 
 /** They move with every change, and the requests beside them say more. */

@@ -3,6 +3,7 @@
  * data, and the faults that touched that work. This is a choice of what to show, not a claim about the cause.
  */
 import type { Finding } from '../../../properties/finding.ts';
+import type { Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { changesData, conflicts, sharesData } from './data.ts';
 import type { Line } from './log/line.ts';
@@ -35,6 +36,7 @@ const callsMax = 3;
 const readsMax = 6;
 /** Calls are compared with this many neighbours on each side. */
 const neighbours = 4;
+const comparedMax = 20;
 
 export function focusOf(record: RunRecord, log: readonly Line[], finding: Finding): Focus {
   const all = callsIn(log);
@@ -58,7 +60,9 @@ export function focusOf(record: RunRecord, log: readonly Line[], finding: Findin
   const writing = all.filter(({ lines }) => lines.some((one) => touches(one) && changesData(one.request!)));
   const related = [named, writing, all].find((calls) => calls.some((one) => !cited.includes(one))) ?? [];
   const rest = cited.length > 1 ? [] : mostDisturbed(record, related, cited);
-  const chosen = new Set([...cited, ...rest]);
+  // A wrong value that a program has computed is repeated by later answers. The first one shows its origin.
+  const origin = named.slice(0, 1).filter(({ lines }) => cited.length < 2 && !names(lines[0]!));
+  const chosen = new Set([...cited, ...origin, ...rest]);
   const beside = all.filter((one) => !chosen.has(one) && [...chosen].some((other) => meets(one, other)));
   // A call whose value is wrong may have lost a race with a call about another value.
   for (const one of beside.filter(changesAnyData).slice(-callsMax))
@@ -129,6 +133,12 @@ export function meets(a: CallLines, b: CallLines): boolean {
   return a.toUs >= b.fromUs && b.toUs >= a.fromUs;
 }
 
+/** The first requests and the last ones. Comparing all of two long calls would take quadratic time. */
+export function someRequests(lines: readonly Line[]): readonly Request[] {
+  const all = lines.flatMap(({ kind, request }) => (kind === 'request' ? (request ?? []) : []));
+  return all.length <= 2 * comparedMax ? all : [...all.slice(0, comparedMax), ...all.slice(-comparedMax)];
+}
+
 function changesAnyData({ lines }: CallLines): boolean {
   return lines.some(({ request }) => request !== undefined && changesData(request));
 }
@@ -136,14 +146,10 @@ function changesAnyData({ lines }: CallLines): boolean {
 /** Whether one call changed data between two uses by the other. */
 function overlapsOnData(a: CallLines, b: CallLines): boolean {
   if (!meets(a, b)) return false;
-  const comesBefore = (first: CallLines, second: CallLines): boolean =>
-    first.lines.some(({ request: one }) =>
-      second.lines.some(
-        ({ request: other }) =>
-          one !== undefined && other !== undefined && one.order < other.order && conflicts(one, other),
-      ),
-    );
-  return comesBefore(a, b) && comesBefore(b, a);
+  const [ofA, ofB] = [someRequests(a.lines), someRequests(b.lines)];
+  const comesBefore = (first: readonly Request[], second: readonly Request[]): boolean =>
+    first.some((one) => second.some((other) => one.order < other.order && conflicts(one, other)));
+  return comesBefore(ofA, ofB) && comesBefore(ofB, ofA);
 }
 
 /** Whether a fault was in force on a host of these lines, between the first of them and the last. */

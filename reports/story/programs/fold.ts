@@ -1,5 +1,5 @@
 /** Folds what repeats, and says how many lines that were. */
-import { rollup } from 'd3-array';
+import { group, rollup } from 'd3-array';
 import { counted, instant } from '../../words/figures.ts';
 import { changesData } from './data.ts';
 import { callsIn, meets } from './focus.ts';
@@ -26,20 +26,20 @@ export function foldCheck(
     if (request !== undefined && request.protocol !== 'file')
       topOf.set(request.id, topOf.get(request.cause) ?? request.id);
     const top = topOf.get(cause);
-    if (top !== undefined) trees.set(top, [...(trees.get(top) ?? []), row]);
+    if (top === undefined) continue;
+    if (!trees.has(top)) trees.set(top, []);
+    trees.get(top)!.push(row);
   }
-  const groups = new Map<string, Row[][]>();
-  for (const tree of trees.values()) {
-    const key = tree.map(({ kind, host, place, isBad }) => [kind, host, place, isBad].join()).join('|');
-    groups.set(key, [...(groups.get(key) ?? []), tree]);
-  }
+  const groups = group(trees.values(), (tree) =>
+    tree.map(({ kind, host, place, isBad }) => [kind, host, place, isBad].join()).join('|'),
+  );
   const changed = new Map<Row, Row | null>();
-  for (const group of groups.values()) {
-    const kept = [group.at(-1), group.findLast((tree) => tree.some(names))];
-    const others = group.filter((tree) => !kept.includes(tree) && !tree.some(isPinned));
+  for (const alike of groups.values()) {
+    const kept = [alike.at(-1), alike.findLast((tree) => tree.some(names))];
+    const others = alike.filter((tree) => !kept.includes(tree) && !tree.some(isPinned));
     if (others.length === 0) continue;
     for (const row of others.flat()) changed.set(row, null);
-    const [last] = group.at(-1)!;
+    const [last] = alike.at(-1)!;
     const since = instant(others[0]![0]!.at);
     changed.set(
       last!,

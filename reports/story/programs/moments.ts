@@ -19,13 +19,15 @@ export interface Moment {
   readonly at: number;
   readonly order: number;
   readonly host: number | null;
+  /** It is one round of many with the same words, as in polling. */
+  readonly isInLoop: boolean;
   /** `worker sent XACK jobs 7` */
   readonly clause: string;
 }
 
 const wordsMax = 70;
 
-/** In the order of the run. Those of final checks and of polling are left out. */
+/** In the order of the run. Those of final checks are left out. */
 export function momentsOf(record: RunRecord, log: readonly Line[]): readonly Moment[] {
   const wordsOf = (line: Line): string => `${line.strand?.key} ${line.host} ${timeless(line)}`;
   const counts = new Map<string, number>();
@@ -38,21 +40,24 @@ export function momentsOf(record: RunRecord, log: readonly Line[]): readonly Mom
         line.kind !== 'detail' &&
         line.strand?.kind !== 'check',
     )
-    .filter((line) => counts.get(wordsOf(line))! < loopMin)
-    .flatMap((line) => momentsIn(record, line))
+    .flatMap((line) =>
+      momentsIn(record, line).map((one) => ({ ...one, isInLoop: counts.get(wordsOf(line))! >= loopMin })),
+    )
     .sort(inOrderOfRun);
 }
 
-function momentsIn(record: RunRecord, line: Line): readonly Moment[] {
+type Placed = Omit<Moment, 'isInLoop'>;
+
+function momentsIn(record: RunRecord, line: Line): readonly Placed[] {
   const { id, seq, at, order, host, request, kind, fault } = line;
   const name = host === null ? '' : `${hostName(host, record)} `;
-  const done = (clause: string): Moment => ({ id, line, phase: 'done', seq, at, order, host, clause });
+  const done = (clause: string): Placed => ({ id, line, phase: 'done', seq, at, order, host, clause });
   if (request === undefined || request.protocol === 'file')
     return [done(fault?.clause ?? name + cut(line.text.replace(/\. [A-Z].*/, ''), wordsMax))];
   const words = cut(requestWords(request, wordsMax), 1.5 * wordsMax);
   if (kind === 'answer') return [done(`${name}answered ${words}`)];
   const asker = hostName(request.asker, record);
-  const ofAsker = (phase: 'sent' | 'heard', clause: string): readonly Moment[] => {
+  const ofAsker = (phase: 'sent' | 'heard', clause: string): readonly Placed[] => {
     const step = request[phase];
     if (step < 0) return [];
     const when = {

@@ -8,7 +8,7 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { programStepsMax, storyStepsMax, type Story } from '../step.ts';
 import { mostTelling, type Interest } from './choose.ts';
 import { sharesData } from './data.ts';
-import { callsIn, focusOf, isTouched, type Focus } from './focus.ts';
+import { callsIn, focusOf, isTouched, someRequests, type Focus } from './focus.ts';
 import { foldAlike, foldCalls, foldCheck, foldRepeats } from './fold.ts';
 import { joinAnswers, joinCalls, joinToFaults, withoutEchoes } from './join.ts';
 import { inOrderOfRun, timeless, type Line } from './log/line.ts';
@@ -124,7 +124,9 @@ function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned
       .slice(-faultsMax)
       .map(({ seq }) => seq),
   );
-  const own = new Set([...named, ...late, ...aroundCalls(log.filter(isOwn), focus)]);
+  const fromUs = focus.calls[0]?.fromUs ?? lastUs - lingersUs;
+  const printed = log.filter((line) => isOwn(line) && line.kind === 'printed' && line.at >= fromUs);
+  const own = new Set([...named, ...late, ...aroundCalls(log.filter(isOwn), focus), ...printed]);
   return log.filter(
     (line) =>
       isPinned(line) ||
@@ -138,11 +140,10 @@ function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned
 /** What programs did by themselves with the data of these calls, while the calls ran and right after. */
 function aroundCalls(own: readonly Line[], { calls }: Focus): readonly Line[] {
   return calls.flatMap(({ lines, fromUs, toUs }) => {
+    const used = someRequests(lines);
     const touching = own.filter(
       ({ request, at }) =>
-        at >= fromUs &&
-        request !== undefined &&
-        lines.some((line) => line.request !== undefined && sharesData(line.request, request)),
+        at >= fromUs && request !== undefined && used.some((one) => sharesData(one, request)),
     );
     const after = touching.findIndex(({ at }) => at > toUs);
     return after < 0 ? touching : touching.slice(0, after + 1);

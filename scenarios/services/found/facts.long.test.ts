@@ -9,7 +9,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
       /duplicate key .* ROLLBACK → ROLLBACK \(coupons.ts:15/,
       /api has 5 connections to db open, made at coupons.ts:6; .* last used at coupons.ts:15/,
       /for query \(pg-pool\/index.js:\d+\), awaited at coupons.ts:23/,
-      /It needs no race and no fault/,
+      /It needs no race between calls, and no fault/,
     ],
   ],
   [
@@ -54,7 +54,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
     'lamps',
     [
       /lamps ran a timer of 500 ms \(server.js:19/,
-      /It needs no race and no fault: .* with no call at all/,
+      /It needs no race between calls, and no fault: .* with no call at all/,
       /^(?!.*(decides|UPDATE lamps))/,
     ],
   ],

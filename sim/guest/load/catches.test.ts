@@ -30,7 +30,12 @@ test('a throw reports its error, and still throws it', () => {
   expect(reporter).toHaveProperty('thrown.message', 'no');
 });
 
-test.each([`'} catch {'`, '`\n} catch (e) {`', '// } catch {', '/* } catch { */', "x.on('error', handler)"])(
-  '%s stays as it is',
-  (text) => expect(withReportedCatches(text)).toBe(text),
-);
+test.each([
+  `'} catch {'`,
+  '`\n} catch (e) {`',
+  '// } catch {',
+  '/* } catch { */',
+  "x.on('error', handler)",
+  '`a ${b ? `throw away` : 1}`',
+  '(m) => /throw away/.test(m)',
+])('%s stays as it is', (text) => expect(withReportedCatches(text)).toBe(text));

@@ -2,6 +2,7 @@
  * In told runs, the program's own files report the errors that they throw and catch. No hook of V8 sees
  * that, so calls are added to the text. Lines keep their numbers.
  */
+import tokens from 'js-tokens';
 
 /** The name under which a file gets `caught` of `trace/errors.ts`. */
 export const CAUGHT = '$stormglassCaught';
@@ -9,15 +10,12 @@ const ERROR = '$stormglassError';
 
 const name = String.raw`[\w$]+`;
 const listens = String.raw`\.(?:on|once|addListener|addEventListener)\(\s*['"]error['"]\s*,\s*(?:async\b\s*)?`;
-/** Comments, strings and regular expressions come last, and only so that nothing in them matches. */
 const places = new RegExp(
   [
     String.raw`(?<clause>\}\s*catch)(?<gap>\s*)(?:\(\s*(?<caught>${name})\s*\))?(?<open>\s*\{)`,
     String.raw`(?<![\w$.#])(?<throws>throw +)(?=[\w$])`,
     String.raw`(?<on>${listens}(?:function\b\s*(?:${name})?\s*)?)` +
       String.raw`(?:\((?<list>[\w$,\s]*)\)(?=\s*(?:=>|\{))|(?<only>${name})(?=\s*=>))`,
-    String.raw`\/\/.*|\/\*[^]*?\*\/|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|\x60(?:[^\x60\\]|\\[^])*\x60`,
-    String.raw`(?<=[=(,:!&|?]\s?)\/(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\/`,
   ].join('|'),
   'g',
 );
@@ -27,7 +25,10 @@ type Groups = {
 };
 
 export function withReportedCatches(text: string): string {
+  const code = onlyCode(text);
   return text.replace(places, (whole: string, ...rest: unknown[]) => {
+    const at = rest.at(-3) as number;
+    if (!code.startsWith(whole.slice(0, 2), at)) return whole;
     const { throws, clause, gap, caught, open, on, list, only } = rest.at(-1) as Groups;
     // An assignment needs no bracket after the expression.
     if (throws !== undefined) return `${throws}(typeof ${CAUGHT} === 'function' ? ${CAUGHT} : {}).thrown = `;
@@ -39,6 +40,14 @@ export function withReportedCatches(text: string): string {
     const parameters = given.trim() === '' ? `${given}${ERROR}` : given;
     return `${on}(${parameters}, ...{[${report(parameters.split(',')[0]!.trim(), 'listener')}]: ${ERROR}s})`;
   });
+}
+
+/** The same text with blanks in place of comments, strings, templates and regular expressions. */
+function onlyCode(text: string): string {
+  const isText = /Comment|String|Template|RegularExpression/;
+  return Array.from(tokens(text), ({ type, value }) =>
+    isText.test(type) ? ' '.repeat(value.length) : value,
+  ).join('');
 }
 
 /** A program may send the text of a function to a thread, where the name is unknown. */

@@ -46,9 +46,12 @@ function onProcess(record: RunRecord, fault: RecordedFault): Effect | null {
   const [first] = found;
   if (first === undefined) return null;
   const { kind } = first.observation;
-  const did = kind === 'paused' ? 'paused' : formatObservation(first.observation, record);
+  const words = kind === 'paused' ? 'paused' : formatObservation(first.observation, record);
+  // A condition goes on after these words.
+  const did = words.replace(/^lost (.*): it was killed$/, 'had $1 killed');
   const names = listOf(found.map(({ host }) => hostName(host, record)));
-  const subject = found.length === 1 ? { host: first.host, what: did } : { host: null, what: `${names} ${did}` };
+  const subject =
+    found.length === 1 ? { host: first.host, what: did } : { host: null, what: `${names} ${did}` };
   if (kind === 'paused') return { ...subject, lasts: '' };
   return { ...subject, lasts: kind === 'crashed' ? ', and stayed down' : null, kills: true };
 }

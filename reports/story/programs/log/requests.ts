@@ -11,6 +11,7 @@ import type { Draft } from './line.ts';
 const answerMax = 140;
 /** A wait that is longer than this is worth a word. */
 const slowUs = 20_000;
+const finalUs = 500_000;
 
 /** After these commands of Redis, it matters which connection the next ones take. */
 const keepsState = /^(WATCH|SELECT \d+$|B[LRZ]|WAIT|XREAD.* BLOCK )/i;
@@ -83,7 +84,8 @@ function entriesOf(record: RunRecord, request: Request, isStateful: boolean, not
   });
   if (protocol === 'file') return [entry('request', false, `${fileWords(request)}${note}`)];
   const got = `got from ${asker}: ${words}`;
-  if (answer === null) return [entry('request', false, `${got}, and did not answer${note}`)];
+  const silence = isFinal(record, taken) ? 'did not answer' : 'had not answered yet';
+  if (answer === null) return [entry('request', false, `${got}, and ${silence}${note}`)];
   const waitedUs = at[answered]! - at[taken]!;
   const isSlow = waitedUs > slowUs;
   const fate = fateOf(record, request);
@@ -157,13 +159,19 @@ function lockWords(record: RunRecord, { waitedFor = [] }: Request): string {
   return owners.length === 0 ? '' : ` behind a lock of ${owners.join(' and ')}`;
 }
 
+/** Shortly before the end of a run, an answer may still come. */
+function isFinal({ steps, untilUs }: RunRecord, since: number): boolean {
+  return untilUs - steps.at[since]! > finalUs;
+}
+
 /** What became of an answer, if it did not simply arrive. */
 function fateOf(record: RunRecord, { asker, answered, heard, cancelled }: Request): string {
   const { at } = record.steps;
   const name = hostName(asker, record);
   if (cancelled !== undefined) return `; ${name} gave up at ${instant(at[cancelled]!)}`;
-  // At the very end of a run, it may still be on its way.
-  if (heard < 0) return record.untilUs - at[answered]! > slowUs ? `; ${name} never got this answer` : '';
+  if (heard < 0 && isFinal(record, answered)) return `; ${name} never got this answer`;
+  if (heard < 0)
+    return record.untilUs - at[answered]! > slowUs ? `; ${name} had not got this answer yet` : '';
   return at[heard]! - at[answered]! > slowUs ? `; ${name} got it at ${instant(at[heard]!)}` : '';
 }
 
