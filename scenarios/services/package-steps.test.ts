@@ -141,7 +141,8 @@ test('files have their lines, and a read says what a power cut has changed', asy
       [crashes({ everyMs: [200, 300], downMs: [10, 20], power: 1 })],
     );
   const [careless, careful] = [await saving(false), await saving(true)];
-  expect(careful.slice(0, 3).map(({ text, place, within }) => [text.split(':')[0], place, within])).toEqual([
+  expect(careful.slice(0, 4).map(({ text, place, within }) => [text.split(':')[0], place, within])).toEqual([
+    ['opened /app/new for writing, which created it empty', 'app.mjs:4', 'saver/index.js:3'],
     ['finished an fsync of /app/new', 'app.mjs:4', 'saver/index.js:5'],
     ['wrote /app/new', 'app.mjs:4', 'saver/index.js:3'],
     ['renamed /app/new to /app/data', 'app.mjs:4', 'saver/index.js:7'],

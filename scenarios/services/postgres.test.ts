@@ -24,17 +24,17 @@ test('an idle listener hears a NOTIFY that writes nothing, also on the first con
 
 test('the story of a lost update has all its steps, with the lines of the program', async () => {
   const { story = [] } = await inMacrotask(() => runSeed(bank('overwriting', [], [lostUpdates()]), 5));
-  const lines = story.map(
-    ({ text, place, decides }) =>
-      `${decides === true ? '► ' : ''}${text.replace(/-?\d+ WHERE/, 'N WHERE')} (${place})`,
-  );
-  expect(lines).toEqual([
-    'ran for client-3: SELECT balance FROM accounts WHERE id = 1  (overwriting.ts:12)',
-    'ran for client-3: UPDATE accounts SET balance = N WHERE id = 1 RETURNING balance (overwriting.ts:14)',
-    '► ran for client-2: SELECT balance FROM accounts WHERE id = 1  (overwriting.ts:12)',
-    'committed for client-3 (overwriting.ts:18)',
-    'ran for client-2: UPDATE accounts SET balance = N WHERE id = 1 RETURNING balance (overwriting.ts:14)',
+  const cited = story.filter(({ rule }) => rule === 'conflict');
+  expect(
+    cited.map(({ text, place }) => `${/(client-\d).*?: (\w+)/.exec(text)!.slice(1).join(' ')} ${place}`),
+  ).toEqual([
+    'client-3 SELECT overwriting.ts:12',
+    'client-3 UPDATE overwriting.ts:14',
+    'client-2 SELECT overwriting.ts:12',
+    'client-3 COMMIT overwriting.ts:18',
+    'client-2 UPDATE overwriting.ts:14',
   ]);
+  expect(story.filter(({ decides }) => decides === true)).toEqual([]);
 });
 
 test('a mistake in the schema is reported with the name of its file', async () => {

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { storySentence } from '../../reports/story/step.ts';
-import { atEnd, calls, childKills, crashes, pauses, scenario, services } from '../index.ts';
 import type { Scenario } from '../index.ts';
+import { atEnd, calls, childKills, crashes, pauses, scenario, services } from '../index.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { verifySeed } from '../run/verify-run.ts';
@@ -80,7 +80,7 @@ describe('a cluster whose workers are killed', () => {
     const { story = [] } = await inMacrotask(() => runSeed(world, SEED));
     const text = story.map((step) => storySentence(step, world.plan(SEED).world)).join('\n');
     expect(text).toMatch(
-      /shop got request A from client-\d.*POST \/(\d+)[^]*bank got from shop.*POST \/\1[^]*shop lost its child process \d+ \(node program-\d+\.mjs\): it was killed[^]*This was the second time/,
+      /shop got from client-\d: POST \/(\d+), and did not answer[^]*bank got from shop: POST \/\1[^]*shop had its child process \d+ \(node program-\d+\.mjs\) killed\. This ended connection 1[^]*bank got from shop: POST \/\1/,
     );
   });
 

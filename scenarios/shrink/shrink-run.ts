@@ -265,15 +265,16 @@ class Shrinking {
    */
   #keepCallsOfStory(): boolean {
     const from = this.#best;
-    const { ids = [], beside = [] } = this.#options.calls ?? {};
+    const { ids = [], beside = [], fromUs = 0 } = this.#options.calls ?? {};
     const reported = smaller.operationsNamed(from, ids);
     this.#keepOneKill(from);
-    this.#keepTogether(from, reported, 0);
-    if (beside.length > 0) this.#keepTogether(from, smaller.operationsNamed(from, [...ids, ...beside]), 0);
-    this.#keepTogether(from, reported, patienceWithFew);
+    this.#keepTogether(from, reported, 0, fromUs);
+    if (beside.length > 0)
+      this.#keepTogether(from, smaller.operationsNamed(from, [...ids, ...beside]), 0, fromUs);
+    this.#keepTogether(from, reported, patienceWithFew, fromUs);
     for (const count of largeOperations) {
       if (this.#best !== from || count * from.taken.length > smaller.operationsOf(from).length / 2) break;
-      this.#keepTogether(from, smaller.largestOperations(from, count), 0);
+      this.#keepTogether(from, smaller.largestOperations(from, count), 0, 0);
     }
     return this.#best !== from;
   }
@@ -304,11 +305,16 @@ class Shrinking {
 
   /**
    * Keeps only these operations. Without the others, two of them may no longer meet, and a queue is empty. So
-   * they are also tried at once, when the story begins.
+   * they are also tried at once, no sooner than `earliestUs`.
    */
-  #keepTogether(from: Shown, operations: readonly smaller.Asked[], patience: number): void {
+  #keepTogether(
+    from: Shown,
+    operations: readonly smaller.Asked[],
+    patience: number,
+    earliestUs: number,
+  ): void {
     if (operations.length === 0) return;
-    const lastUs = Math.max(this.#options.calls?.fromUs ?? 0, ...operations.map(({ fromUs }) => fromUs));
+    const lastUs = Math.max(earliestUs, ...operations.map(({ fromUs }) => fromUs));
     const plans = [undefined, () => lastUs].map((atUs) =>
       smaller.withOperations(from.run.plan, from, operations, atUs),
     );

@@ -63,6 +63,8 @@ function scoreOf(row: Row, { focus, isPinned, differs }: Interest): number {
     [isBad === true, 12],
     [request !== undefined && changesData(request), 10],
     [place !== undefined, 5],
+    // Nothing else says why a program acts long after it has answered.
+    [kind === 'timer' && place !== undefined && strand?.kind === 'call' && folded === undefined, 25],
     [strand?.call != null && strand.call === focus.failing, 20],
     [kind === 'call' && folded !== undefined, 30],
     [strand === null && kind !== 'fault' && folded !== undefined, -15],

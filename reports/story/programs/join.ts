@@ -22,7 +22,9 @@ export function joinToFaults(rows: readonly Row[]): readonly Row[] {
     const ended = rows.filter(({ kind, seq }) => kind === 'connection' && seq === fault.seq);
     if (ended.length === 0) continue;
     for (const row of ended) changed.set(row, null);
-    const names = ended.map(({ text }) => text.replace(/^.*?, which ended /, '').replace(/; (.*)/, ' ($1)'));
+    const names = ended.map(({ text }) =>
+      text.replace(/^.*?, which (ended|closed) /, '').replace(/; (.*)/, ' ($1)'),
+    );
     const more = names.length > namedMax ? `, and ${names.length - namedMax} more` : '';
     const inOrder = names.toSorted((a, b) => Number(b.endsWith(')')) - Number(a.endsWith(')')));
     changed.set(fault, withNote(fault, `This ended ${inOrder.slice(0, namedMax).join(', ')}${more}`));

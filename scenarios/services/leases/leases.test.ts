@@ -1,7 +1,6 @@
 /** A typical replicated lease service, judged by a model. */
 import { expect, test } from 'vitest';
 import { calls, leasedLockOf, linearizable, scenario, services } from '../../index.ts';
-import { storySentence } from '../../../reports/story/step.ts';
 import { inMacrotask } from '../../run/macrotask.ts';
 import { runSeed } from '../../run/run-seed.ts';
 
@@ -19,8 +18,6 @@ test('the story names the line of the timer that ends a renewed lease too early'
   });
   const { findings, story } = await inMacrotask(() => runSeed(leases, 1));
   expect(findings[0]).toMatchObject({ property: 'linearizable-leased-lock' });
-  const lines = story!.map((step) => storySentence(step, leases.plan(1).world));
-  expect(lines).toContainEqual(
-    expect.stringMatching(/^keeper-1 ran the timer that it had set in .*leases\/keeper\.ts:34$/),
-  );
+  const timers = story!.filter(({ text }) => text.startsWith('ran a timer of 500 ms'));
+  expect(timers.map(({ place }) => place)).toContainEqual(expect.stringMatching(/keeper\.ts:34$/));
 });
