@@ -21,13 +21,7 @@ import { faded, ruleMax, weigh, weightMin, type Candidate } from './rules.ts';
 import { since } from './since.ts';
 import { refusedCandidacy } from './standstill/refused-candidacy.ts';
 import { standstill } from './standstill/standstill.ts';
-import {
-  sentenceMax,
-  storyStepsMax,
-  storyStepsMin,
-  type Story,
-  type StoryRule,
-} from './step.ts';
+import { sentenceMax, storyStepsMax, storyStepsMin, type Story, type StoryRule } from './step.ts';
 import { timersBetween } from './timers.ts';
 import { describe, type Evidence, type Finding } from '../../properties/finding.ts';
 import { faultOnHosts } from '../words/fault-words.ts';

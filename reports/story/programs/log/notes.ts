@@ -34,15 +34,23 @@ export function notesOf(
 
 /** Whether it has another effect each time. Requests of clients are the load, and repeat by chance. */
 function adds(request: Request): boolean {
-  if (request.cause.startsWith('call ') || !changesData(request) || request.answer?.startsWith('503 ') === true)
+  if (
+    request.cause.startsWith('call ') ||
+    !changesData(request) ||
+    request.answer?.startsWith('503 ') === true
+  )
     return false;
   return /^(POST \S+ \S|INSERT |XADD |[LR]PUSH |PUBLISH )/i.test(request.text);
 }
 
 /** A write replaces a value that has changed since the same work read it. */
-function staleWrite({ text, used }: Request, readBefore: (use: DataUse) => string | null | undefined): string | null {
+function staleWrite(
+  { text, used }: Request,
+  readBefore: (use: DataUse) => string | null | undefined,
+): string | null {
   const [use] = used;
-  if (use === undefined || !/^(SET|SETEX|PSETEX|DEL|UNLINK|write|rename) /i.test(text) || / NX\b/i.test(text)) return null;
+  if (use === undefined || !/^(SET|SETEX|PSETEX|DEL|UNLINK|write|rename) /i.test(text) || / NX\b/i.test(text))
+    return null;
   const read = readBefore(use);
   if (read === undefined || read === use.before || use.before === null) return null;
   return `It replaced ${shortValue(use.before)}, though the sender had last seen ${shortValue(read ?? 'nothing')}`;

@@ -71,7 +71,8 @@ function ofTimers(byRoot: ReadonlyMap<string, readonly Request[]>): [string, Str
     const key = `timer ${timer} ${counts.get(timer)}`;
     const before = latest.get(timer);
     if (before !== undefined && before.until > first.taken)
-      for (const one of [before, { root, key }]) found.set(one.root, { key: one.key, kind: 'timer', call: null });
+      for (const one of [before, { root, key }])
+        found.set(one.root, { key: one.key, kind: 'timer', call: null });
     const until = requests.reduce((last, { heard, taken }) => Math.max(last, heard, taken), 0);
     if (until > (before?.until ?? -1)) latest.set(timer, { root, key, until });
   }
