@@ -112,7 +112,7 @@ const layers = {
     ['author'],
     ['services', 'run', 'recording'],
     // Whatever exists only for the built-in replica. Services and own protocols need none of it.
-    ['raft'],
+    ['raft', 'production'],
     ['project'],
     ['replay', 'explore'],
     ['shrink'],

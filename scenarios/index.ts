@@ -44,6 +44,7 @@ export type {
   System,
   Waits,
   Workload,
+  WrittenSpec,
 } from './author/scenario.ts';
 export { withConnections } from './author/with-connections.ts';
 export type { ConnectedClient, ConnectedSystem } from './author/with-connections.ts';

@@ -5,10 +5,19 @@
  */
 import type { Random } from '../core/ports.ts';
 import type { DamageKind } from './disk-damage.ts';
-import type { Episode, WorldPlan } from './plan.ts';
+import type { Episode,WorldPlan } from './plan.ts';
 
 /** An episode before it has a number. */
 export type EpisodeDraft = Omit<Episode, 'id' | 'fault'>;
+
+/** A service of ordinary programs. */
+export interface ServiceFacts {
+  readonly name: string;
+  /** Of its replicas, in order. */
+  readonly hosts: readonly number[];
+  /** `program`: the user's own. Else the name of a built-in server: `postgres`, `redis`, `stub` … */
+  readonly kind: string;
+}
 
 /** The facts and tools for drawing the episodes of a fault class. */
 export interface DrawContext {
@@ -20,6 +29,8 @@ export interface DrawContext {
   readonly random: Random;
   /** Servers whose durable data may be damaged; empty if no fault of the scenario damages any. */
   readonly atlas: readonly number[];
+  /** Absent unless the system is one of `services()`. */
+  readonly services?: readonly ServiceFacts[] | undefined;
 }
 
 /**

@@ -7,13 +7,14 @@ import type { NamesOf } from '../../sim/nemesis/option-names.ts';
 import type { DelaySpec } from '../../sim/plan.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { amendedPlan } from './amend-plan.ts';
 import { isAtEnd } from './at-end.ts';
 import { checkNames } from './check-names.ts';
 import { drawPlan } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';
 import { reachNamed } from './reach-named.ts';
 import type { Reach } from './reach.ts';
-import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
+import type { Range,Scenario,ScenarioPlan,ScenarioSpec,System,WrittenSpec } from './scenario.ts';
 
 const SERVERS_MAX = 64;
 /** Longest virtual time of a run: one day. */
@@ -23,6 +24,7 @@ const LONGEST_MS = 86_400_000;
  * functions have ended.
  */
 const JUDGED_MS = 60_000;
+const USUAL_DURATION_MS = 20_000;
 const fields: NamesOf<ScenarioSpec> = {
   name: true,
   summary: true,
@@ -163,12 +165,19 @@ function shown(value: unknown): string {
   return `{ ${Object.keys(value).join(', ')} }`;
 }
 
+/** A system of services need not say how long its runs are. */
+function withUsualDuration(written: WrittenSpec): ScenarioSpec {
+  const isUsual = written.durationMs === undefined && (written.process as Partial<System>)?.services;
+  return (isUsual ? { ...written, durationMs: USUAL_DURATION_MS } : written) as ScenarioSpec;
+}
+
 /**
  * Checks a scenario and fills in the defaults.
  * @returns a scenario whose `plan(seed)` draws everything that is decided before a run starts
  * @throws ScenarioError (`BAD_SCENARIO`) with the field, its value, and what to write instead
  */
-export function scenario(spec: ScenarioSpec): Scenario {
+export function scenario(written: WrittenSpec): Scenario {
+  const spec = withUsualDuration(written);
   const name = spec.name;
   if (typeof name !== 'string' || !/^[A-Za-z0-9][A-Za-z0-9/-]*$/.test(name)) {
     throw new ScenarioError(
@@ -264,7 +273,8 @@ export function scenario(spec: ScenarioSpec): Scenario {
     rhoPpm,
     driftPpm: spec.rhoPpm ?? runtimeOf(system).conditions.driftPpm,
   };
-  return {
+  const drawn = (seed: number): ScenarioPlan => inUtc(() => drawPlan(source, seed));
+  const defined: Scenario = {
     name,
     summary: spec.summary ?? '',
     minSeeds,
@@ -276,6 +286,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
     reach,
     progressBoundUs: progressBoundMs * 1_000,
     rhoPpm,
-    plan: (seed) => inUtc(() => drawPlan(source, seed)),
+    plan: (seed) => amendedPlan(seed, [...nemeses, ...properties], { scenario: defined, drawn }),
   };
+  return defined;
 }

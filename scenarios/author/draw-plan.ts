@@ -14,17 +14,17 @@
  * | `plan/phases` | the quorum that is healed first, and how the other hosts are cut off from it |
  */
 import type { Group } from '../../core/groups/host.ts';
-import type { Fault, Nemesis } from '../../sim/faults.ts';
+import type { Fault,Nemesis } from '../../sim/faults.ts';
 import { restCutOff } from '../../sim/nemesis/partitions.ts';
-import type { DelaySpec, Episode, NetworkPlan } from '../../sim/plan.ts';
-import { streamOf, type Stream } from '../../sim/random.ts';
+import type { DelaySpec,Episode,NetworkPlan } from '../../sim/plan.ts';
+import { streamOf,type Stream } from '../../sim/random.ts';
 import { selectorOf } from '../../sim/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
-import { drawClocks, drawNetwork, driftBound } from './conditions.ts';
+import { drawClocks,drawNetwork,driftBound } from './conditions.ts';
 import { drawFrom } from './faults.ts';
 import { hostNamesOf } from './host-names.ts';
-import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenario.ts';
+import type { ClientPlan,Range,ScenarioPlan,System,Workload } from './scenario.ts';
 import { drawRange } from './workload.ts';
 
 /** Increase this whenever a seed draws a different plan than before; scenarios/golden/plans.txt guards it. */
@@ -152,7 +152,9 @@ function drawEpisodes(
   const episodes: Episode[] = [];
   for (const [position, nemesis] of source.nemeses.entries()) {
     const random = streamOf(seed, `plan/faults/${position}`);
-    for (const draft of drawFrom(nemesis, { servers, clients, weatherUs: source.weatherUs, random, atlas })) {
+    const { weatherUs, system } = source;
+    const context = { servers, clients, weatherUs, random, atlas, services: system.services };
+    for (const draft of drawFrom(nemesis, context)) {
       const selector = selectorOf(draft.target);
       if (selector !== null && source.system.selectors === undefined) {
         throw new ScenarioError(

@@ -3,12 +3,12 @@
  * completes what an author wrote.
  */
 import type { Group } from '../../core/groups/host.ts';
-import type { Envelope, Observation, Outcome } from '../../core/observe.ts';
-import type { Codec, Ports, Process, Random } from '../../core/ports.ts';
+import type { Envelope,Observation,Outcome } from '../../core/observe.ts';
+import type { Codec,Ports,Process,Random } from '../../core/ports.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Words } from '../../sim/distributions.ts';
-import type { Fault, Nemesis, Selectors } from '../../sim/faults.ts';
-import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../sim/plan.ts';
+import type { Fault,Nemesis,Selectors,ServiceFacts } from '../../sim/faults.ts';
+import type { Decision,DelaySpec,NetworkPlan,WorldPlan } from '../../sim/plan.ts';
 import type { SystemRuntime } from '../runtimes/system-runtime.ts';
 import type { Reach } from './reach.ts';
 
@@ -73,6 +73,8 @@ export interface System<C = unknown> {
    * Names of its servers, in order; its clients are then client-1, client-2 … Default: n0, n1 … and c0, c1 …
    */
   readonly hostNames?: readonly string[];
+  /** Its services, if it is a system of ordinary programs. */
+  readonly services?: readonly ServiceFacts[];
   /** Most servers that it can run; absent: any number. */
   readonly serversMax?: number;
   /** Draws the system's configuration for a seed (batch limit …). */
@@ -192,6 +194,9 @@ export interface ScenarioSpec {
   /** Longest time for an operation in a healed phase (default 10,000). */
   readonly progressBoundMs?: number;
 }
+
+/** As `ScenarioSpec`. With `services()`, `durationMs` may be left out: it is then 20,000. */
+export type WrittenSpec = Omit<ScenarioSpec, 'durationMs'> & { readonly durationMs?: number };
 
 /** A checked and complete scenario. Only `scenario()` makes one. */
 export interface Scenario {

@@ -3,23 +3,23 @@
  * first violation, and counts.
  */
 import type { Finding } from '../../properties/finding.ts';
-import { perGroup, routed } from '../../properties/per-group.ts';
+import { perGroup,routed } from '../../properties/per-group.ts';
 import type { Handlers } from '../../properties/property.ts';
 import { Watchers } from '../../properties/watchers.ts';
 import { heartbeat } from '../../sim/heartbeat.ts';
 import { planLengthUs } from '../../sim/plan.ts';
 import { streamOf } from '../../sim/random.ts';
-import type { World, WorldStats } from '../../sim/world.ts';
-import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import type { World,WorldStats } from '../../sim/world.ts';
+import type { Scenario,ScenarioPlan } from '../author/scenario.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { findData } from './dump-data.ts';
 import { makeWorld } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
-import type { RunOptions, SeedResult } from './run-contract.ts';
+import type { RunOptions,SeedResult } from './run-contract.ts';
 import { RunMeasures } from './run-measures.ts';
-import { countsOf, faultsAround, Tally } from './run-tally.ts';
+import { countsOf,faultsAround,Tally } from './run-tally.ts';
 import { describeThrown } from './thrown.ts';
-import { happenedAtUs, STEPS_PER_SIGN, whatLedTo, type LedTo } from './what-led-to.ts';
+import { happenedAtUs,STEPS_PER_SIGN,whatLedTo,type LedTo } from './what-led-to.ts';
 
 /** Most states that a linearizability search visits: about two seconds. */
 export const STATES_MAX = 8_000_000;
@@ -36,7 +36,9 @@ export const eachSecondOfAllRuns: { guard?: RunOptions['eachSecond'] } = {};
  *   are violations of `process-alive`
  */
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
-  return runtimeOf(scenario.system).aroundRun(() => runAndJudge(scenario, seed, options));
+  // Drawing a plan may take a run of its own.
+  const plan = options.plan ?? scenario.plan(seed);
+  return runtimeOf(scenario.system).aroundRun(() => runAndJudge(scenario, seed, plan, options));
 }
 
 /**
@@ -49,9 +51,8 @@ export function explainSeed(
   finding: Finding,
   options: RunOptions = {},
 ): LedTo {
-  return runtimeOf(scenario.system).aroundRun(() =>
-    ledTo(scenario, options.plan ?? scenario.plan(seed), options, finding),
-  );
+  const plan = options.plan ?? scenario.plan(seed);
+  return runtimeOf(scenario.system).aroundRun(() => ledTo(scenario, plan, options, finding));
 }
 
 function ledTo(scenario: Scenario, plan: ScenarioPlan, options: RunOptions, finding: Finding): LedTo {
@@ -69,14 +70,13 @@ function ledTo(scenario: Scenario, plan: ScenarioPlan, options: RunOptions, find
     tellStory: false,
   };
   return whatLedTo(scenario, plan, options, finding, (recorder) => {
-    const { findings, undecided } = runAndJudge(scenario, plan.world.seed, { ...same, recorder });
+    const { findings, undecided } = runAndJudge(scenario, plan.world.seed, plan, { ...same, recorder });
     return [...findings, ...undecided].map(({ message }) => message);
   });
 }
 
-function runAndJudge(scenario: Scenario, seed: number, options: RunOptions): SeedResult {
+function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, options: RunOptions): SeedResult {
   const startedAt = performance.now();
-  const plan = options.plan ?? scenario.plan(seed);
   const { world: worldPlan } = plan;
   const hosts = worldPlan.servers + worldPlan.clients;
   const { on, off } = propertiesFor(scenario, plan, options);

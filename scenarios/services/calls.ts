@@ -1,10 +1,10 @@
 /** Workloads that call the exported functions of the clients' module. */
-import { drawExponential } from '../../sim/distributions.ts';
 import type { Words } from '../../sim/distributions.ts';
+import { drawExponential } from '../../sim/distributions.ts';
 import { checkNames } from '../author/check-names.ts';
+import type { PlannedOperation,Range,Workload } from '../author/scenario.ts';
+import { drawRange,operationsMax } from '../author/workload.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
-import type { PlannedOperation, Range, Workload } from '../author/scenario.ts';
-import { drawRange, operationsMax } from '../author/workload.ts';
 
 /** The argument of a call: plain data, because repros store it. */
 export interface CallFields {
@@ -20,6 +20,8 @@ export interface CallContext {
   readonly calls: number;
   /** Random numbers for this client: `random.below(50)`, `random.between(1, 6)`. */
   readonly random: Words;
+  /** A new id each time, which no other call of the run has: `c1x7`. */
+  readonly unique: () => string;
 }
 
 /** How often clients call. */
@@ -67,13 +69,15 @@ export function calls(
           : Math.round((clients * 1_000_000) / perSecond);
       const most = operationsMax(totalUs);
       const operations: PlannedOperation[] = [];
+      let ids = 0;
+      const unique = (): string => `c${client + 1}x${(ids += 1)}`;
       for (let spentUs = 0; spentUs < totalUs && operations.length < most;) {
         const waitUs = drawExponential(meanUs, random);
         spentUs += waitUs;
         const f = table[random.below(table.length)] as string;
         const given = functions[f] as (typeof functions)[string];
         const fields =
-          typeof given === 'function' ? given({ client, clients, calls: operations.length, random }) : given;
+          typeof given === 'function' ? given({ client, clients, calls: operations.length, random, unique }) : given;
         // Models identify an operation by `f`. If the author sets it, the name of the function moves to
         // `function`.
         const op = 'f' in fields ? { ...fields, function: f } : { f, ...fields };

@@ -2,26 +2,26 @@
  * Runs ordinary programs as a system. Each service is a file that Node could run, with its npm packages, on
  * one or several simulated hosts. Programs connect to services by name.
  */
-import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { basename,dirname,isAbsolute,join,resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import type { Ports } from '../../core/ports.ts';
-import type { CommandStub, Program } from '../../sim/guest/index.ts';
+import type { CommandStub,Program } from '../../sim/guest/index.ts';
 import {
-  exportedNames,
-  findFrom,
-  isOwnCode,
-  Kernel,
-  machineCodec,
-  takeAsSpelled,
-  ZONE_ADVICE,
-  zoneNamed,
+exportedNames,
+findFrom,
+isOwnCode,
+Kernel,
+machineCodec,
+takeAsSpelled,
+ZONE_ADVICE,
+zoneNamed,
 } from '../../sim/guest/index.ts';
 import { slashed } from '../../sim/platform/real-paths.ts';
 import { attachServer } from '../../sim/servers/index.ts';
 import { checkNames } from '../author/check-names.ts';
 import { clientName } from '../author/host-names.ts';
-import type { Done, System } from '../author/scenario.ts';
+import type { Done,System } from '../author/scenario.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { programRuntime } from '../runtimes/programs.ts';
 import { callerFolder } from './caller-folder.ts';
@@ -133,6 +133,10 @@ export function services(
     runsPrograms: true,
     servers: programs.length,
     hostNames: programs.map((program) => program.name),
+    services: Object.keys(given).map((name) => {
+      const hosts = names.get(name)!;
+      return { name, hosts, kind: kindOf(programs[hosts[0]!]!) };
+    }),
     codec: machineCodec,
     process: (ports) => new Kernel(ports, knowing(ports, programs[ports.node]!)),
   };
@@ -172,6 +176,11 @@ function knowing({ servers }: Ports, program: Program): Program {
     if (left.length > 0) names.set(name, left);
   }
   return { ...program, names };
+}
+
+/** The program of a built-in server is in a folder with its name. */
+function kindOf({ entry, prepare }: Program): string {
+  return prepare === undefined ? 'program' : basename(dirname(entry));
 }
 
 function refuse(what: string, next: string): never {
