@@ -5,7 +5,7 @@
  */
 import type { Random } from '../core/ports.ts';
 import type { DamageKind } from './disk-damage.ts';
-import type { Episode,WorldPlan } from './plan.ts';
+import type { Episode, WorldPlan } from './plan.ts';
 
 /** An episode before it has a number. */
 export type EpisodeDraft = Omit<Episode, 'id' | 'fault'>;

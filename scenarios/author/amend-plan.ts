@@ -1,5 +1,5 @@
 /** Lets a fault or a property change the plan that a seed has drawn, such as by what a calm run has shown. */
-import type { Scenario,ScenarioPlan } from './scenario.ts';
+import type { Scenario, ScenarioPlan } from './scenario.ts';
 
 export interface AmendContext {
   readonly scenario: Scenario;

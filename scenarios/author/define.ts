@@ -14,7 +14,7 @@ import { drawPlan } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';
 import { reachNamed } from './reach-named.ts';
 import type { Reach } from './reach.ts';
-import type { Range,Scenario,ScenarioPlan,ScenarioSpec,System,WrittenSpec } from './scenario.ts';
+import type { Range, Scenario, ScenarioPlan, ScenarioSpec, System, WrittenSpec } from './scenario.ts';
 
 const SERVERS_MAX = 64;
 /** Longest virtual time of a run: one day. */

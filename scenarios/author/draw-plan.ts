@@ -14,17 +14,17 @@
  * | `plan/phases` | the quorum that is healed first, and how the other hosts are cut off from it |
  */
 import type { Group } from '../../core/groups/host.ts';
-import type { Fault,Nemesis } from '../../sim/faults.ts';
+import type { Fault, Nemesis } from '../../sim/faults.ts';
 import { restCutOff } from '../../sim/nemesis/partitions.ts';
-import type { DelaySpec,Episode,NetworkPlan } from '../../sim/plan.ts';
-import { streamOf,type Stream } from '../../sim/random.ts';
+import type { DelaySpec, Episode, NetworkPlan } from '../../sim/plan.ts';
+import { streamOf, type Stream } from '../../sim/random.ts';
 import { selectorOf } from '../../sim/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
-import { drawClocks,drawNetwork,driftBound } from './conditions.ts';
+import { drawClocks, drawNetwork, driftBound } from './conditions.ts';
 import { drawFrom } from './faults.ts';
 import { hostNamesOf } from './host-names.ts';
-import type { ClientPlan,Range,ScenarioPlan,System,Workload } from './scenario.ts';
+import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenario.ts';
 import { drawRange } from './workload.ts';
 
 /** Increase this whenever a seed draws a different plan than before; scenarios/golden/plans.txt guards it. */

@@ -3,12 +3,12 @@
  * completes what an author wrote.
  */
 import type { Group } from '../../core/groups/host.ts';
-import type { Envelope,Observation,Outcome } from '../../core/observe.ts';
-import type { Codec,Ports,Process,Random } from '../../core/ports.ts';
+import type { Envelope, Observation, Outcome } from '../../core/observe.ts';
+import type { Codec, Ports, Process, Random } from '../../core/ports.ts';
 import type { Property } from '../../properties/property.ts';
 import type { Words } from '../../sim/distributions.ts';
-import type { Fault,Nemesis,Selectors,ServiceFacts } from '../../sim/faults.ts';
-import type { Decision,DelaySpec,NetworkPlan,WorldPlan } from '../../sim/plan.ts';
+import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../sim/faults.ts';
+import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../sim/plan.ts';
 import type { SystemRuntime } from '../runtimes/system-runtime.ts';
 import type { Reach } from './reach.ts';
 

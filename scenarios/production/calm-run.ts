@@ -6,7 +6,7 @@ import { processAlive } from '../../properties/process-alive.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { heartbeat } from '../../sim/heartbeat.ts';
 import type { AmendContext } from '../author/amend-plan.ts';
-import type { ClientPlan,Scenario,ScenarioPlan } from '../author/scenario.ts';
+import type { ClientPlan, Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { recorderOf } from '../run/what-led-to.ts';
 
@@ -36,7 +36,9 @@ export function calmRunOf({ scenario, drawn }: AmendContext): RunRecord {
 }
 
 function calmPlan({ world, configuration, clients: all }: ScenarioPlan): ScenarioPlan {
-  const names = new Set(all.flatMap(({ operations }) => operations.map(({ op }) => (op as { f?: string }).f)));
+  const names = new Set(
+    all.flatMap(({ operations }) => operations.map(({ op }) => (op as { f?: string }).f)),
+  );
   const each = Math.ceil(Math.max(CALLS_LEAST, CALLS_PER_FUNCTION * names.size) / all.length);
   const clients = all.map((client) => ({ ...client, operations: client.operations.slice(0, each) }));
   const weatherUs = Math.max(0, ...clients.map(lengthUs)) + REST_US;

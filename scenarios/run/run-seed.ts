@@ -3,23 +3,23 @@
  * first violation, and counts.
  */
 import type { Finding } from '../../properties/finding.ts';
-import { perGroup,routed } from '../../properties/per-group.ts';
+import { perGroup, routed } from '../../properties/per-group.ts';
 import type { Handlers } from '../../properties/property.ts';
 import { Watchers } from '../../properties/watchers.ts';
 import { heartbeat } from '../../sim/heartbeat.ts';
 import { planLengthUs } from '../../sim/plan.ts';
 import { streamOf } from '../../sim/random.ts';
-import type { World,WorldStats } from '../../sim/world.ts';
-import type { Scenario,ScenarioPlan } from '../author/scenario.ts';
+import type { World, WorldStats } from '../../sim/world.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { findData } from './dump-data.ts';
 import { makeWorld } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
-import type { RunOptions,SeedResult } from './run-contract.ts';
+import type { RunOptions, SeedResult } from './run-contract.ts';
 import { RunMeasures } from './run-measures.ts';
-import { countsOf,faultsAround,Tally } from './run-tally.ts';
+import { countsOf, faultsAround, Tally } from './run-tally.ts';
 import { describeThrown } from './thrown.ts';
-import { happenedAtUs,STEPS_PER_SIGN,whatLedTo,type LedTo } from './what-led-to.ts';
+import { happenedAtUs, STEPS_PER_SIGN, whatLedTo, type LedTo } from './what-led-to.ts';
 
 /** Most states that a linearizability search visits: about two seconds. */
 export const STATES_MAX = 8_000_000;

@@ -2,8 +2,8 @@
 import type { Words } from '../../sim/distributions.ts';
 import { drawExponential } from '../../sim/distributions.ts';
 import { checkNames } from '../author/check-names.ts';
-import type { PlannedOperation,Range,Workload } from '../author/scenario.ts';
-import { drawRange,operationsMax } from '../author/workload.ts';
+import type { PlannedOperation, Range, Workload } from '../author/scenario.ts';
+import { drawRange, operationsMax } from '../author/workload.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 
 /** The argument of a call: plain data, because repros store it. */
@@ -77,7 +77,9 @@ export function calls(
         const f = table[random.below(table.length)] as string;
         const given = functions[f] as (typeof functions)[string];
         const fields =
-          typeof given === 'function' ? given({ client, clients, calls: operations.length, random, unique }) : given;
+          typeof given === 'function'
+            ? given({ client, clients, calls: operations.length, random, unique })
+            : given;
         // Models identify an operation by `f`. If the author sets it, the name of the function moves to
         // `function`.
         const op = 'f' in fields ? { ...fields, function: f } : { f, ...fields };

@@ -2,26 +2,26 @@
  * Runs ordinary programs as a system. Each service is a file that Node could run, with its npm packages, on
  * one or several simulated hosts. Programs connect to services by name.
  */
-import { basename,dirname,isAbsolute,join,resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import type { Ports } from '../../core/ports.ts';
-import type { CommandStub,Program } from '../../sim/guest/index.ts';
+import type { CommandStub, Program } from '../../sim/guest/index.ts';
 import {
-exportedNames,
-findFrom,
-isOwnCode,
-Kernel,
-machineCodec,
-takeAsSpelled,
-ZONE_ADVICE,
-zoneNamed,
+  exportedNames,
+  findFrom,
+  isOwnCode,
+  Kernel,
+  machineCodec,
+  takeAsSpelled,
+  ZONE_ADVICE,
+  zoneNamed,
 } from '../../sim/guest/index.ts';
 import { slashed } from '../../sim/platform/real-paths.ts';
 import { attachServer } from '../../sim/servers/index.ts';
 import { checkNames } from '../author/check-names.ts';
 import { clientName } from '../author/host-names.ts';
-import type { Done,System } from '../author/scenario.ts';
+import type { Done, System } from '../author/scenario.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { programRuntime } from '../runtimes/programs.ts';
 import { callerFolder } from './caller-folder.ts';
