@@ -10,6 +10,7 @@
  * Everything that is written during one event is sent at its end, as one segment. So the number of write
  * calls does not affect a run.
  */
+import { Hold } from './hold.ts';
 import { Incoming } from './incoming.ts';
 import { KeepAlive } from './keep-alive.ts';
 import { Outgoing } from './outgoing.ts';
@@ -76,6 +77,11 @@ export interface Address {
   readonly id: number;
 }
 
+/** The name of a connection within a run. Both ends have the same. */
+export function connectionName({ peerPort, port, id }: Address, isClient: boolean): string {
+  return `${isClient ? port : peerPort} ${id}`;
+}
+
 export class Connection<D extends Data = Uint8Array> {
   readonly address: Address;
   events: ConnectionEvents<D>;
@@ -98,6 +104,10 @@ export class Connection<D extends Data = Uint8Array> {
   #ackAlarm: Alarm | null = null;
   #keepAlive: KeepAlive | null = null;
 
+  #hold: Hold<D> | null = null;
+  /** Set if a fault drops all segments, and called for each. */
+  #dropped: (() => void) | null = null;
+
   /**
    * @param start for the accepting end: its first sequence number, drawn at random so that segments of
    *   earlier connections do not match
@@ -110,6 +120,19 @@ export class Connection<D extends Data = Uint8Array> {
     this.#outgoing = new Outgoing(start ?? 0);
     this.#send(this.#greeting);
     this.#awaitAnswer(GREETING_RESEND_US);
+  }
+
+  get isClient(): boolean {
+    return this.#greeting === 'connect';
+  }
+
+  get name(): string {
+    return connectionName(this.address, this.isClient);
+  }
+
+  /** Whether it is established, and the program has not closed it. */
+  get isInUse(): boolean {
+    return this.#state === 'open' && !this.#abandoned;
   }
 
   get isOpen(): boolean {
@@ -154,7 +177,8 @@ export class Connection<D extends Data = Uint8Array> {
    * data causes a reset, as on Linux.
    */
   close(): void {
-    if (this.#state === 'greeting' || this.#incoming.hasUnread) this.reset();
+    // What a fault holds has not arrived yet.
+    if (this.#state === 'greeting' || this.#incoming.unread > (this.#hold?.length ?? 0)) this.reset();
     else {
       this.events = unheard;
       this.#abandoned = true;
@@ -198,21 +222,62 @@ export class Connection<D extends Data = Uint8Array> {
     if (this.#owedAcks >= 2) this.#send('data');
     else if (this.#owedAcks === 1)
       this.#ackAlarm ??= this.#wire.later(ACK_DELAY_US, () => this.#send('data'));
-    if (this.#outgoing.isDone && (this.#incoming.hasEnded || this.#abandoned)) this.#finish(null);
+    const hasReadAll = this.#incoming.hasEnded && !this.isHeld;
+    if (this.#outgoing.isDone && (hasReadAll || this.#abandoned)) this.#finish(null);
     else if (this.#outgoing.waits && (this.#resendAlarm === null || this.#outgoing.missed !== missed))
       this.#awaitAnswer(RESEND_US);
   }
 
   receive(segment: Segment<D>): void {
+    if (this.#dropped !== null) return this.#dropped();
     const { type } = segment;
     this.#keepAlive?.heard();
-    if (type === 'reset') {
-      const isRefusal = this.#state === 'greeting' && this.#greeting === 'connect';
+    if (type === 'reset' && this.#hold !== null) this.#hold.keep('reset');
+    else if (type === 'reset') {
+      const isRefusal = this.#state === 'greeting' && this.isClient;
       this.#finish(isRefusal ? 'refused' : 'reset');
     } else if (this.#state === 'greeting') this.#greeted(segment);
     else if (type === 'data') this.#take(segment);
     // Our answer was lost, or the peer asks for free space.
     else if (type !== 'connect') this.#owe(2);
+  }
+
+  /* Called by faults. */
+
+  get isHeld(): boolean {
+    return this.#hold !== null;
+  }
+
+  /** Whether no segment leaves or reaches this end any more. */
+  get isCutOff(): boolean {
+    return this.#dropped !== null;
+  }
+
+  /** Keeps what arrives from the program, until `release` was called as often. */
+  hold(met: () => void): void {
+    (this.#hold ??= new Hold()).add(met);
+  }
+
+  release(): void {
+    const hold = this.#hold;
+    if (hold === null || (hold.count -= 1) > 0) return;
+    this.#hold = null;
+    for (const what of hold.waiting) {
+      if (this.isCutOff) return;
+      if (what === 'reset') this.#finish('reset');
+      else this.#give(what);
+    }
+    this.#flushLater();
+  }
+
+  /** Drops all segments from now on, in both directions. */
+  silence(dropped: () => void): void {
+    this.#dropped = dropped;
+  }
+
+  /** Tells the program, but not the peer. */
+  breaks(why: Broken): void {
+    this.#finish(why);
   }
 
   #greeted(segment: Segment<D>): void {
@@ -241,19 +306,24 @@ export class Connection<D extends Data = Uint8Array> {
     const isNext = segment.seq === this.#incoming.next && !this.#incoming.hasGap;
     // A gap, a repetition and the end of the stream are acknowledged at once.
     this.#owe(isNext && !segment.fin ? 1 : 2);
-    for (const { data, fin } of this.#incoming.add(segment)) {
-      if (this.#state === 'broken') return;
-      if (data !== null && this.#abandoned) {
-        this.#send('reset');
-        this.#finish('reset');
-        return;
-      }
-      if (data !== null) {
-        this.#awaitsReply = false;
-        this.events.data(data);
-      }
-      if (fin) this.events.ended();
+    for (const piece of this.#incoming.add(segment)) {
+      if (this.#hold === null) this.#give(piece);
+      else this.#hold.keep(piece);
     }
+  }
+
+  #give({ data, fin }: Piece<D>): void {
+    if (this.#state === 'broken') return;
+    if (data !== null && this.#abandoned) {
+      this.#send('reset');
+      this.#finish('reset');
+      return;
+    }
+    if (data !== null) {
+      this.#awaitsReply = false;
+      this.events.data(data);
+    }
+    if (fin) this.events.ended();
   }
 
   #acknowledged({ ack, room }: Segment<D>, isBare: boolean): void {
@@ -278,6 +348,7 @@ export class Connection<D extends Data = Uint8Array> {
     this.#owedAcks = 0;
     this.#ackAlarm?.cancel();
     this.#ackAlarm = null;
+    if (this.#dropped !== null) return this.#dropped();
     const { peer, peerPort, port, id } = this.address;
     const { seq, data, fin } = piece ?? { seq: this.#outgoing.seq, data: null, fin: false };
     const { next, room } = this.#incoming;
@@ -286,7 +357,7 @@ export class Connection<D extends Data = Uint8Array> {
       from: port,
       to: peerPort,
       connection: id,
-      isFromClient: this.#greeting === 'connect',
+      isFromClient: this.isClient,
       seq,
       ack: next,
       room,

@@ -21,8 +21,8 @@ export class Incoming<D extends Data> {
     return this.#early.size > 0;
   }
 
-  get hasUnread(): boolean {
-    return this.#unread > 0;
+  get unread(): number {
+    return this.#unread;
   }
 
   get room(): number {

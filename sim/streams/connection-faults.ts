@@ -1,0 +1,103 @@
+/** What faults do to single connections of programs. They act on both ends at the same instant. */
+import type { Observation } from '../../core/ports.ts';
+import type { Host } from '../host.ts';
+import type { Connection } from './connection.ts';
+import { NetworkStack } from './network-stack.ts';
+
+/** An established TCP connection between two hosts. */
+export interface ConnectionFacts {
+  /** Names it within the run. Notes of recorded runs have the same name. */
+  readonly name: string;
+  /** The host that asked for it, the host that accepted it, and the port at which it did. */
+  readonly client: number;
+  readonly server: number;
+  readonly port: number;
+}
+
+interface End {
+  readonly host: number;
+  readonly stack: NetworkStack;
+  readonly connection: Connection;
+}
+
+export class ConnectionFaults {
+  readonly #hosts: readonly Host[];
+  readonly #observe: (host: Host, observation: Observation) => void;
+
+  constructor(hosts: readonly Host[], observe: (host: Host, observation: Observation) => void) {
+    this.#hosts = hosts;
+    this.#observe = observe;
+  }
+
+  /** The established connections of a host, the oldest first. */
+  of(host: Host): ConnectionFacts[] {
+    return endsOn(host)
+      .filter(({ connection }) => connection.isInUse && !connection.isCutOff)
+      .map(factsOf);
+  }
+
+  /** @returns whether there was such a connection */
+  reset(name: string): boolean {
+    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isCutOff);
+    for (const { stack, connection } of ends) {
+      connection.silence(() => {});
+      stack.soon(() => connection.breaks('reset'));
+    }
+    return this.#report(ends, 'reset');
+  }
+
+  /** @param met is called whenever something has to wait */
+  hold(name: string, met: () => void): boolean {
+    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isCutOff);
+    for (const { connection } of ends) connection.hold(met);
+    return this.#report(ends, 'held');
+  }
+
+  release(name: string): boolean {
+    const ends = this.#endsOf(name).filter(({ connection }) => connection.isHeld);
+    for (const { stack, connection } of ends) stack.soon(() => connection.release());
+    return this.#report(ends, 'released');
+  }
+
+  /** @param met is called whenever a segment is lost */
+  silence(name: string, met: () => void): boolean {
+    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isCutOff);
+    for (const { connection } of ends) connection.silence(met);
+    return this.#report(ends, 'silenced');
+  }
+
+  /** An end is missing if its host has lost power, or if it is over there. */
+  #endsOf(name: string): End[] {
+    return this.#hosts.flatMap(endsOn).filter(({ connection }) => connection.name === name);
+  }
+
+  #report([end]: readonly End[], how: 'reset' | 'held' | 'released' | 'silenced'): boolean {
+    if (end === undefined) return false;
+    const { name, client, server, port } = factsOf(end);
+    this.#observe(this.#hosts[client]!, {
+      kind: 'connectionHit',
+      how,
+      connection: name,
+      client,
+      server,
+      port,
+    });
+    return true;
+  }
+}
+
+/** Without loopback connections, which use no network. */
+function endsOn({ id: host, process }: Host): End[] {
+  // The stack of a killed program stands in for it.
+  const stack = (process as { networkStack?: unknown } | null)?.networkStack ?? process;
+  if (!(stack instanceof NetworkStack)) return [];
+  return (stack as NetworkStack).endpoints.connections
+    .filter(({ address }) => address.peer !== host)
+    .map((connection) => ({ host, stack, connection }));
+}
+
+function factsOf({ host, connection: { name, isClient, address } }: End): ConnectionFacts {
+  return isClient
+    ? { name, client: host, server: address.peer, port: address.peerPort }
+    : { name, client: address.peer, server: host, port: address.port };
+}

@@ -1,0 +1,26 @@
+/**
+ * What has reached one end of a connection while a fault keeps it from the program. TCP has acknowledged it,
+ * as a slow proxy would, so nothing times out.
+ */
+import type { Data, Piece } from './segment.ts';
+
+export class Hold<D extends Data> {
+  readonly waiting: (Piece<D> | 'reset')[] = [];
+  /** The amount of data that waits. */
+  length = 0;
+  /** The number of faults that hold the connection. */
+  count = 0;
+  readonly #told: (() => void)[] = [];
+
+  /** @param met is called whenever something has to wait */
+  add(met: () => void): void {
+    this.count += 1;
+    this.#told.push(met);
+  }
+
+  keep(what: Piece<D> | 'reset'): void {
+    this.waiting.push(what);
+    if (what !== 'reset') this.length += what.data?.length ?? 0;
+    for (const met of this.#told) met();
+  }
+}
