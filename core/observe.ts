@@ -529,6 +529,18 @@ export type WorldObservation =
   | { kind: 'damaged'; file: string; from: number; to: number }
   /** The disk failed an fsync (`EIO`), or had no room (`ENOSPC`). */
   | { kind: 'diskRefused'; file: string; code: string }
+  /**
+   * A fault hit one TCP connection, which `client` had made to `port` of `server`. It was `reset`, `silenced`
+   * for good, or `held` until it is `released`. `connection`: as in `OfConnection`.
+   */
+  | {
+      kind: 'connectionHit';
+      how: 'reset' | 'silenced' | 'held' | 'released';
+      connection: string;
+      client: number;
+      server: number;
+      port: number;
+    }
   /** A fault of the plan began on these hosts; `episode` is its number in the plan. */
   | { kind: 'faultStarted'; episode: number; fault: string; targets: readonly number[] }
   /** The fault has ended on all hosts. */

@@ -33,6 +33,7 @@ const ofTheWorld: { readonly [K in WorldObservation['kind']]: '' | 'file' | 'fol
   folderSynced: 'folder',
   damaged: 'file',
   diskRefused: 'file',
+  connectionHit: '',
   faultStarted: '',
   faultEnded: '',
   healed: '',

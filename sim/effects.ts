@@ -5,12 +5,13 @@
  * Healing a quorum stops every episode through `limitTo`: only the healed hosts, and the links among them,
  * recover. The rest stays broken until everything is healed.
  */
-import type { Random } from '../core/ports.ts';
+import type { Observation, Random } from '../core/ports.ts';
 import type { Damage, DamageKind } from './disk-damage.ts';
-import type { FaultControl, LinkWeather } from './faults.ts';
+import type { ConnectionFacts, FaultControl, LinkWeather } from './faults.ts';
 import type { Host } from './host.ts';
 import type { Network } from './network.ts';
 import type { WorldPlan } from './plan.ts';
+import { ConnectionFaults } from './streams/connection-faults.ts';
 import type { Met } from './touches.ts';
 import { Touch } from './touches.ts';
 
@@ -22,12 +23,14 @@ export interface HostLife {
   stop(host: Host): void;
   release(host: Host): void;
   damaged(host: Host, damage: Damage): void;
+  observe(host: Host, observation: Observation): void;
 }
 
 export class Effects {
   readonly hosts: readonly Host[];
   readonly network: Network;
   readonly life: HostLife;
+  readonly connections: ConnectionFaults;
   private readonly plan: WorldPlan;
   /** The hosts that effects reach; `null`: all. */
   private within: readonly number[] | null = null;
@@ -37,6 +40,7 @@ export class Effects {
     this.hosts = hosts;
     this.network = network;
     this.life = life;
+    this.connections = new ConnectionFaults(hosts, life.observe);
   }
 
   /** From now on effects reach only these hosts and the links among them; `null`: everything. */
@@ -218,6 +222,26 @@ export class EpisodeControl implements FaultControl {
       for (const one of damaged) this.effects.life.damaged(host, one);
       if (damaged.length > 0 && this.touch.isOpen) this.touch.happened = true;
     });
+  }
+  connectionsOf(number: number): readonly ConnectionFacts[] {
+    this.hasActed = true;
+    return this.effects.connections.of(this.effects.host(number));
+  }
+  resetConnection(name: string): boolean {
+    this.hasActed = true;
+    const isHit = this.effects.connections.reset(name);
+    if (isHit) this.touches();
+    return isHit;
+  }
+  holdConnection(name: string, on: boolean): boolean {
+    this.hasActed = true;
+    const { connections } = this.effects;
+    return on ? connections.hold(name, () => this.touches()) : connections.release(name);
+  }
+  silenceConnection(name: string): boolean {
+    this.hasActed = true;
+    // The silence outlasts its episode.
+    return this.effects.connections.silence(name, () => void (this.touch.happened = true));
   }
 
   private touches(): void {

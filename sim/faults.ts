@@ -6,6 +6,9 @@
 import type { Random } from '../core/ports.ts';
 import type { DamageKind } from './disk-damage.ts';
 import type { Episode, WorldPlan } from './plan.ts';
+import type { ConnectionFacts } from './streams/connection-faults.ts';
+
+export type { ConnectionFacts };
 
 /** An episode before it has a number. */
 export type EpisodeDraft = Omit<Episode, 'id' | 'fault'>;
@@ -82,6 +85,20 @@ export interface FaultControl {
   freeSpace(host: number): void;
   /** Damages durable bytes. It has an effect only on hosts of the plan's atlas. */
   damage(host: number, how: DamageKind): void;
+  /**
+   * The established TCP connections of a host's programs, the oldest first. Loopback connections and silent
+   * ones are left out. The next three do nothing to these, and return whether they found the connection.
+   */
+  connectionsOf(host: number): readonly ConnectionFacts[];
+  /** Both ends get a reset. Data in flight is lost. */
+  resetConnection(name: string): boolean;
+  /**
+   * Nothing reaches either program, as behind a slow proxy. TCP does not time out, and all arrives at the
+   * release. Each call with `true` needs one with `false`.
+   */
+  holdConnection(name: string, on: boolean): boolean;
+  /** All its segments are lost for good, also after healing, as when a NAT has forgotten it. */
+  silenceConnection(name: string): boolean;
 }
 
 /** Changes to the weather of a one-way link. Missing fields stay unchanged. */

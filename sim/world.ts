@@ -259,6 +259,7 @@ export class World {
       },
       release: (host) => this.release(host),
       damaged: (host, { path, from, to }) => this.observe(host, { kind: 'damaged', file: path, from, to }),
+      observe: (host, observation) => this.observe(host, observation),
     });
     for (const host of this.hosts) this.bringUp(host);
     this.episodes = new Episodes(

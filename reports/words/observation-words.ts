@@ -192,6 +192,7 @@ const world = {
   folderSynced: (o) => `had the names in ${shortValue(o.folder === '' ? '/' : o.folder)} durable`,
   damaged: (o) => `had bytes ${exact(o.from)}–${exact(o.to - 1)} of ${shortValue(o.file)} damaged`,
   diskRefused: (o) => `was refused by its disk (${shortValue(o.code)})`,
+  connectionHit: (o, name) => `had its connection to ${name(o.server)}:${o.port} ${o.how}`,
   faultStarted: (o) => `saw ${shortValue(o.fault)} begin`,
   faultEnded: (o) => `saw ${shortValue(o.fault)} end`,
   healed: (o) => `saw ${o.phase === 'all' ? 'everything' : 'a quorum'} healed`,

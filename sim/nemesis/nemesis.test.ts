@@ -46,6 +46,10 @@ class Counting implements FaultControl {
   freeSpace = (host: number): void => this.#add(`full ${host}`, -1);
   killChild = (): void => void (this.touched += 1);
   damage = (): void => void (this.touched += 1);
+  connectionsOf = (): [] => [];
+  resetConnection = (): boolean => false;
+  holdConnection = (): boolean => false;
+  silenceConnection = (): boolean => false;
 }
 
 function draw(nemesis: Nemesis, seed = 7, weatherUs = 60_000_000): Episode[] {
