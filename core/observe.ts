@@ -442,6 +442,8 @@ export type ProgramObservation =
       protocol: 'http' | 'redis' | 'postgres';
       text: string;
       values: readonly string[];
+      /** The name of its connection, in every traced run. */
+      via?: string;
       /** Names its stream of HTTP/2 within the run. */
       stream?: string;
       /** As in `dataSent`. `at`: of a request to a database, its first byte in the asker's stream. */

@@ -230,6 +230,11 @@ export interface Process {
    * @returns whether there was one
    */
   killChild?(random: Random): boolean;
+  /**
+   * Of a client: a fault lets it send a call again. Called outside of its events.
+   * @param onRepeated called when the call goes out for the second time
+   */
+  repeatCall?(which: CallToRepeat, onRepeated: () => void): void;
   /** Called after each event. Synchronous processes leave it out. */
   drain?(): void;
   /** The state as plain data, for debugging. */
@@ -265,3 +270,6 @@ export interface Codec {
    */
   identity?(message: unknown): string | null;
 }
+
+/** The id of a call, the next call, or the next one that ends with an unknown result. */
+export type CallToRepeat = number | 'next' | 'unknown';

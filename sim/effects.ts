@@ -5,12 +5,13 @@
  * Healing a quorum stops every episode through `limitTo`: only the healed hosts, and the links among them,
  * recover. The rest stays broken until everything is healed.
  */
-import type { Observation, Random } from '../core/ports.ts';
+import type { CallToRepeat, Observation, Random } from '../core/ports.ts';
 import type { Damage, DamageKind } from './disk-damage.ts';
 import type { ConnectionFacts, FaultControl, LinkWeather } from './faults.ts';
 import type { Host } from './host.ts';
 import type { Network } from './network.ts';
 import type { WorldPlan } from './plan.ts';
+import type { AnsweredRequest } from './request-match.ts';
 import { ConnectionFaults } from './streams/connection-faults.ts';
 import type { Met } from './touches.ts';
 import { Touch } from './touches.ts';
@@ -114,6 +115,7 @@ export class EpisodeControl implements FaultControl {
   readonly random: Random;
   /** Whether the fault has used an effect. Some faults never do, because they work by other means. */
   hasActed = false;
+  request: AnsweredRequest | null = null;
   private readonly effects: Effects;
   private readonly touch: Touch;
   /** For faults that damage disks: the crash that belongs to the damage does not count as an effect. */
@@ -169,6 +171,12 @@ export class EpisodeControl implements FaultControl {
     this.hasActed = true;
     this.effects.on(number, ({ process }) => {
       if (process?.killChild?.(this.random) === true) this.touches();
+    });
+  }
+  repeatCall(number: number, which: CallToRepeat): void {
+    this.hasActed = true;
+    this.effects.on(number, ({ process }) => {
+      process?.repeatCall?.(which, () => void (this.touch.happened = true));
     });
   }
   pause(number: number): void {

@@ -4,7 +4,8 @@
  * A trigger counts events that match its pattern, and starts its episode at the nth. The results of triggers
  * and selectors are recorded, and a replay uses them: the same hosts, at the same instant. If the trigger
  * fires at that instant again, the start keeps its place among the instant's events, and the hash is the
- * same. If it does not, because the code has changed, the fault starts after them.
+ * same. If it does not, because the code has changed, the fault starts after them. A trigger on requests
+ * needs no record: it finds its request again, also in changed code.
  */
 import type { Observation, Random } from '../core/ports.ts';
 import type { Effects } from './effects.ts';
@@ -18,11 +19,10 @@ import type { Episode, Pattern, Resolution, WorldPlan } from './plan.ts';
 import type { Streams } from './random.ts';
 import type { Scheduler } from './scheduler.ts';
 import { Touch } from './touches.ts';
+import { matchesRequest, type AnsweredRequest } from './request-match.ts';
+import { MATCHED, REQUEST, SERVER, waitsForRequest } from './targets.ts';
 
 type State = 'waiting' | 'set-off' | 'active' | 'over';
-
-/** A trigger target that means the host whose event matched. */
-const MATCHED = 'matched';
 
 class Running {
   readonly place: number;
@@ -33,6 +33,7 @@ class Running {
   matches = 0;
   /** The host whose event fired the trigger; −1 for none. */
   matched = -1;
+  request: AnsweredRequest | null = null;
   hosts: readonly number[] = [];
   control: FaultControl | null = null;
   readonly touch = new Touch();
@@ -48,7 +49,7 @@ class Running {
 /** A waiting trigger, with its numbers. */
 interface Trigger {
   readonly running: Running;
-  readonly host: number;
+  readonly match: Pattern;
   readonly nth: number;
   readonly afterUs: number;
   readonly delayUs: number;
@@ -85,6 +86,7 @@ export class Episodes {
   /** Each list by ascending `afterUs`. */
   private readonly onSends: Trigger[] = [];
   private readonly onFsyncs: Trigger[] = [];
+  private readonly onRequests: Trigger[] = [];
   private readonly onObservations = new Map<string, Trigger[]>();
 
   /** @throws Error if the plan names an unknown fault */
@@ -120,7 +122,8 @@ export class Episodes {
           `episode ${episode.id} names the fault ${JSON.stringify(episode.fault)}; known here: ${[...byId.keys()].join(', ') || 'none'}`,
         );
       }
-      const running = new Running(place, episode, fault, pins.get(episode.id) ?? null);
+      const pinned = waitsForRequest(episode) ? null : (pins.get(episode.id) ?? null);
+      const running = new Running(place, episode, fault, pinned);
       this.all.push(running);
       this.await(running);
     });
@@ -146,6 +149,18 @@ export class Episodes {
   observed(kind: string, host: number, nowUs: number): void {
     const triggers = this.onObservations.get(kind);
     if (triggers !== undefined) this.count(triggers, host, nowUs);
+  }
+
+  /** A request fires at most one trigger, because the first fault on its answer would hide the others. */
+  answered(request: AnsweredRequest, nowUs: number): void {
+    const at = this.onRequests.findIndex(
+      ({ afterUs, match, running, nth }) =>
+        afterUs <= nowUs && matchesRequest(match, request) && (running.matches += 1) >= nth,
+    );
+    if (at < 0) return;
+    const { running, delayUs } = this.onRequests.splice(at, 1)[0]!;
+    running.request = request;
+    this.setOff(running, request.sender, nowUs + delayUs);
   }
 
   /** The hosts of an episode by its index, once it has started. */
@@ -187,6 +202,7 @@ export class Episodes {
     const random = this.streams.of(`0/fault/${episode.id}`);
     const damages = fault.damages === true;
     const control = new EpisodeControl(this.effects, this.plan.servers, random, touch, damages);
+    control.request = running.request;
     running.control = control;
     this.fired[fault.id] = (this.fired[fault.id] ?? 0) + 1;
     if ('match' in episode.when || 'select' in episode.target) {
@@ -237,6 +253,7 @@ export class Episodes {
     this.lingering = still;
     this.onSends.length = 0;
     this.onFsyncs.length = 0;
+    this.onRequests.length = 0;
     this.onObservations.clear();
     this.refresh();
   }
@@ -257,7 +274,7 @@ export class Episodes {
       this.scheduler.scheduleLast(running.pinned.atUs, FAULT_PINNED, 0, running.place, 0, null);
     }
     const { match, nth, afterUs, delayUs } = when;
-    const trigger: Trigger = { running, host: match.host ?? -1, nth, afterUs, delayUs };
+    const trigger: Trigger = { running, match, nth, afterUs, delayUs };
     const list = this.listOf(match, running.episode);
     let at = list.length;
     while (at > 0 && (list[at - 1] as Trigger).afterUs > trigger.afterUs) at -= 1;
@@ -267,6 +284,7 @@ export class Episodes {
   private listOf(pattern: Pattern, episode: Episode): Trigger[] {
     if (pattern.on === 'send') return this.onSends;
     if (pattern.on === 'fsync') return this.onFsyncs;
+    if (pattern.on === 'request') return this.onRequests;
     const { kind } = pattern;
     if (kind === undefined) {
       throw new Error(
@@ -284,7 +302,7 @@ export class Episodes {
     for (let i = 0; i < triggers.length;) {
       const trigger = triggers[i] as Trigger;
       if (trigger.afterUs > nowUs) return;
-      const fits = trigger.host === -1 ? host < this.plan.servers : host === trigger.host;
+      const fits = trigger.match.host === undefined ? host < this.plan.servers : host === trigger.match.host;
       if (!fits) {
         i += 1;
         continue;
@@ -315,6 +333,9 @@ export class Episodes {
     if (running.fault === restCutOff) return this.members.rest();
     if ('hosts' in target) return target.hosts;
     if (target.select === MATCHED) return running.matched === -1 ? [] : [running.matched];
+    const { request } = running;
+    if (target.select === SERVER) return request === null ? [] : [request.server];
+    if (target.select === REQUEST) return request === null ? [] : [request.sender, request.server];
     if (this.selectors === undefined) {
       throw new Error(
         `episode ${id} aims at ${JSON.stringify(target.select)}, but the system brings no selectors`,

@@ -3,9 +3,10 @@
  * world. The built-in classes are in `nemesis/`, one file for each resource. Scenarios can bring their own,
  * because the world runs any object of this type.
  */
-import type { Random } from '../core/ports.ts';
+import type { CallToRepeat, Random } from '../core/ports.ts';
 import type { DamageKind } from './disk-damage.ts';
 import type { Episode, WorldPlan } from './plan.ts';
+import type { AnsweredRequest } from './request-match.ts';
 import type { ConnectionFacts } from './streams/connection-faults.ts';
 
 export type { ConnectionFacts };
@@ -46,6 +47,14 @@ export interface FaultControl {
   nowUs(): number;
   /** Random numbers of this episode. */
   readonly random: Random;
+  /** The request that has fired the episode's trigger, if it waited for one. */
+  readonly request: AnsweredRequest | null;
+  /**
+   * Lets a client host send a call again.
+   * @param which `next`: its next call goes out twice. `unknown`: the next call that ends with an unknown
+   *   result is repeated. A number: the call with this id is repeated now
+   */
+  repeatCall(host: number, which: CallToRepeat): void;
   /** Cuts the one-way link. Messages in flight still arrive. */
   cut(from: number, to: number): void;
   mend(from: number, to: number): void;

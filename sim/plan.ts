@@ -67,10 +67,16 @@ export type Target = { readonly hosts: readonly number[] } | { readonly select: 
 
 /** The events that a trigger counts. `host` absent: any server. */
 export interface Pattern {
-  readonly on: 'fsync' | 'send' | 'observation';
-  /** For observations: the kind. */
+  /** `request`: a server of programs has just sent its answer. */
+  readonly on: 'fsync' | 'send' | 'observation' | 'request';
+  /** For observations: the kind. For requests: `reads`, `writes` or `commits`; absent: any. */
   readonly kind?: string;
+  /** For requests: their sender or their server, which may also be a client. */
   readonly host?: number;
+  /** For requests: `shop → db: UPDATE jobs SET state = ?`, where `*` stands for any word. */
+  readonly step?: string;
+  /** For requests: a part of their text, in any case. */
+  readonly text?: string;
 }
 
 /** When a fault starts: at an instant, or `delayUs` after the nth match from `afterUs` on. */

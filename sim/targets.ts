@@ -4,10 +4,15 @@
  * ms.
  */
 import type { Random } from '../core/ports.ts';
-import type { Pattern, Target, When } from './plan.ts';
+import type { Episode, Pattern, Target, When } from './plan.ts';
 
 /** The target that means the host whose event fired the trigger. */
 export const MATCHED = 'matched';
+
+/** With a trigger on requests: the server that has answered. `MATCHED` is then the sender. */
+export const SERVER = 'matched-server';
+/** With a trigger on requests: both ends of the connection. The fault needs that request, not its instant. */
+export const REQUEST = 'matched-request';
 
 export function hosts(...numbers: readonly number[]): Target {
   return { hosts: numbers };
@@ -99,5 +104,13 @@ export function earliestUs(when: When): number {
 
 /** The selector that a target names; `null` for hosts and for the trigger's own host. */
 export function selectorOf(target: Target): string | null {
-  return 'select' in target && target.select !== MATCHED ? target.select : null;
+  return 'select' in target && ![MATCHED, SERVER, REQUEST].includes(target.select) ? target.select : null;
+}
+
+export function needsRequest({ target }: Pick<Episode, 'target'>): boolean {
+  return 'select' in target && target.select === REQUEST;
+}
+
+export function waitsForRequest({ when }: Pick<Episode, 'when'>): boolean {
+  return 'match' in when && when.match.on === 'request';
 }

@@ -52,6 +52,7 @@ import { Scheduler } from './scheduler.ts';
 import type { Entry } from './scheduler.ts';
 import { HostTimers } from './timers.ts';
 import { Trace } from './trace.ts';
+import type { AnsweredRequest } from './request-match.ts';
 
 /** With more events than this at one instant, the system is answering itself without time passing. */
 export const EVENTS_PER_INSTANT_MAX = 100_000;
@@ -300,6 +301,11 @@ export class World {
   /** Results of triggers and selectors so far. */
   get resolutions(): readonly Resolution[] {
     return this.episodes.resolutions;
+  }
+
+  /** Tells triggers of a request that the current event has answered. */
+  answered(request: AnsweredRequest): void {
+    this.episodes.answered(request, this.now);
   }
 
   /** Episodes started so far, by fault; 0 for faults that have not started. */

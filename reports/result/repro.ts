@@ -20,9 +20,11 @@ const when = z.union([
   z.looseObject({ atUs: count }),
   z.looseObject({
     match: z.looseObject({
-      on: z.enum(['fsync', 'send', 'observation']),
+      on: z.enum(['fsync', 'send', 'observation', 'request']),
       kind: z.string().optional(),
       host: count.optional(),
+      step: z.string().optional(),
+      text: z.string().optional(),
     }),
     nth: count,
     afterUs: count,

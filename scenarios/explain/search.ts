@@ -17,6 +17,7 @@ import {
   switchedOff,
   wholeStubSwitches,
 } from './switches.ts';
+import { needsRequest } from '../../sim/targets.ts';
 
 /** Of more calls, only those in the focus of the story are moved. */
 const callsMax = 4;
@@ -37,7 +38,7 @@ export function search(lab: Lab): Result | null {
 
 /** A fault that only delays may just widen the window of a race between calls. Then the race says more. */
 function withFaults(lab: Lab): Result | null {
-  const faults = faultSwitches(lab).map(({ line }) => line!);
+  const faults = faultSwitches(lab);
   const calls = callsIn(lab.base.log);
   const overlapping = movable(lab, calls).filter((call) =>
     calls.some((other) => other.fromUs <= call.fromUs && other !== call && other.toUs >= call.fromUs),
@@ -46,8 +47,15 @@ function withFaults(lab: Lab): Result | null {
   const ofRace = (): Result | null =>
     firstOf(overlapping.slice(-1), (call) => conditionOf(race(lab, lab.setup, laterCall(call, calls))));
   // The last fault is the nearest to the violation. A crash comes before faults that only prepare it.
-  const inOrder = faults.toReversed().sort((a, b) => Number(b.fault!.kills) - Number(a.fault!.kills));
-  const ofFault = (): Result | null => firstOf(inOrder, (line) => faultWindow(lab, line));
+  const inOrder = faults.toReversed().sort((a, b) => Number(b.line!.fault!.kills) - Number(a.line!.fault!.kills));
+  // A fault that is aimed at a request has no instant that could be moved.
+  const aimed = faultsOf(lab.setup.plan).filter(needsRequest);
+  const ofFault = (): Result | null =>
+    firstOf(inOrder, (one) =>
+      aimed.some(({ id }) => id === one.line!.fault!.episode)
+        ? switchedOff(lab, { ...one, clause: one.line!.fault!.clause })
+        : faultWindow(lab, one.line!),
+    );
   return onlyDelay ? (ofRace() ?? ofFault()) : (ofFault() ?? ofRace());
 }
 

@@ -7,6 +7,7 @@ import { faultsOf, withWorld } from '../author/plan-parts.ts';
 import type { PlannedOperation, ScenarioPlan } from '../author/scenario.ts';
 import { withPhases } from '../replay/reduce.ts';
 import { plannedId } from '../run/load-driver.ts';
+import { needsRequest } from '../../sim/targets.ts';
 
 export interface Setup {
   readonly plan: ScenarioPlan;
@@ -40,6 +41,7 @@ export function setupOf(plan: ScenarioPlan, decisions: readonly Decision[], reco
     if (fault === undefined) return [];
     const endUs = Math.min(fault.toUs, quorumUs + allUs === 0 ? Infinity : weatherUs + quorumUs);
     const durationUs = Math.max(1, Math.min(episode.durationUs, endUs - fault.fromUs));
+    if (needsRequest(episode)) return [episode];
     // A planned fault comes before the other events of its instant, a triggered one after its trigger.
     const atUs = fault.fromUs + ('match' in episode.when ? 1 : 0);
     return [{ ...episode, when: { atUs }, target: { hosts: fault.hosts }, durationUs }];

@@ -11,6 +11,7 @@ import { FinalCalls } from './final-calls.ts';
 import { Load } from './load-driver.ts';
 import type { RunOptions } from './run-contract.ts';
 import type { RunRecorder } from './run-recorder.ts';
+import { requestTriggers } from './request-triggers.ts';
 
 type Observe = (observation: Observation, envelope: Envelope, kind: string) => void;
 
@@ -58,7 +59,8 @@ export function makeWorld(
   const { observer } = runtimeOf(system);
   const onSend = options.onSend && observer(options.onSend);
   const hearsNotes = scenario.properties.some((property) => property.hearsNotes === true);
-  const world = new World({
+  const triggers = requestTriggers(system, plan, (request) => world.answered(request));
+  const world: World = new World({
     plan: plan.world,
     factory,
     codec: system.codec ?? plainCodec,
@@ -92,9 +94,10 @@ export function makeWorld(
           },
         }),
     isTold: recorder !== undefined,
-    ...((recorder !== undefined || hearsNotes) && {
+    ...((recorder !== undefined || hearsNotes || triggers !== null) && {
       onNote: observer((observation, envelope) => {
         recorder?.observe(observation, envelope);
+        triggers?.(observation, envelope);
         if (hearsNotes) observe(observation, envelope, observation.kind);
       }),
     }),

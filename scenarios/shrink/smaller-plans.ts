@@ -6,6 +6,7 @@ import { faultsOf, startOf, withWorld } from '../author/plan-parts.ts';
 import type { ClientPlan, ScenarioPlan } from '../author/scenario.ts';
 import { plannedId } from '../run/load-driver.ts';
 import type { Shown, Taken } from './try-run.ts';
+import { needsRequest } from '../../sim/targets.ts';
 
 type World = ScenarioPlan['world'];
 
@@ -15,6 +16,7 @@ export function plainFaults(plan: ScenarioPlan, resolutions: readonly Resolution
     const chosen = resolutions.find((one) => one.episode === episode.id);
     if (chosen === undefined) return [episode];
     if (chosen.hosts.length === 0) return [];
+    if (needsRequest(episode)) return [episode];
     return [{ ...episode, when: { atUs: chosen.atUs }, target: { hosts: chosen.hosts } }];
   });
   return withWorld(plan, { episodes });

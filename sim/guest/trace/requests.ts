@@ -15,10 +15,12 @@ export type Asked = Omit<Note<'requestTaken'>, 'kind' | 'request' | 'cause' | 'f
 const REQUEST_MAX = 2_000;
 
 /** @param mark of the write that sent it. @returns its id */
-export function noteRequest(guest: Guest, { peer }: Trail, mark: Mark | undefined, asked: Asked): string {
+export function noteRequest(guest: Guest, trail: Trail, mark: Mark | undefined, asked: Asked): string {
+  const { peer } = trail;
+  const via = trail.conversation!.name;
   const request = numberOf(guest);
   const [cause, place] = [mark?.request ?? `boot ${peer}`, mark?.writer?.place ?? ''];
-  note(guest, { kind: 'requestTaken', request, cause, from: peer, place, ...asked });
+  note(guest, { kind: 'requestTaken', request, cause, from: peer, place, via, ...asked });
   return request;
 }
 
