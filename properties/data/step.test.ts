@@ -15,12 +15,12 @@ test.each([
   ],
   ['postgres', 'INSERT INTO "t 2" VALUES ($1, $2), ($3, $4)', 'INSERT INTO "t 2" VALUES (?)'],
   ['postgres', 'RELEASE SAVEPOINT "sp-81f"', 'RELEASE SAVEPOINT *'],
-])('%s: %s', (protocol, text, shape) => {
+] as const)('%s: %s', (protocol, text, shape) => {
   expect(shapeOf(protocol, text)).toBe(shape);
 });
 
 test('long statements that differ at their end keep different shapes', () => {
-  const select = (table) => shapeOf('postgres', `SELECT ${'name, '.repeat(100)}id FROM ${table}`);
+  const select = (table: string) => shapeOf('postgres', `SELECT ${'name, '.repeat(100)}id FROM ${table}`);
   expect(select('orders')).not.toBe(select('users'));
   expect(select('orders').length).toBeLessThan(210);
 });

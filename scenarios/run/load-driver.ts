@@ -12,7 +12,8 @@ import { isError } from '../../core/text/realms.ts';
 import { IdTable } from '../../properties/history/id-table.ts';
 import { LastRead } from '../author/last-read.ts';
 import type { Ask, ClientPlan, ClientProcess, Done, Waits } from '../author/scenario.ts';
-import { LOAD_TIMER } from '../runtimes/load-timer.ts';
+import { LOAD_TIMER, REPEAT_TIMER } from '../runtimes/load-timer.ts';
+import { Repeats } from './repeats.ts';
 
 /** An open loop pauses at this many operations in flight: the window of a session is 128 numbers. */
 const IN_FLIGHT_MAX = 120;
@@ -60,6 +61,8 @@ export class Load {
   #next = 0;
   /** The client's clock when it first had something to do. */
   #startedUs: number | null = null;
+  /** Null unless a fault has asked for one in this boot. */
+  #repeats: Repeats | null = null;
 
   constructor(plan: ClientPlan, client: number, clients: number) {
     this.#plan = plan;
@@ -78,13 +81,9 @@ export class Load {
           throw new Error(`the client says of operation ${id}, which is not in flight, that it waits`);
         ports.emit({ kind: 'queued', process: this.#processOf(pending.slot), id, place }, pending.group);
       },
-      (op, group = 0) => {
-        const id = this.#client * ID_SPAN + this.#asked;
-        this.#asked += 1;
-        this.#begin(ports, id, op, group, true);
-        return id;
-      },
+      (op, group = 0) => this.#beginExtra(ports, op, group),
     );
+    this.#repeats = null;
     const driven: Process = {
       start: () => {
         for (const id of this.#inFlight.ids()) this.#completed(ports, id, 'info', null, 0, 0, 0);
@@ -93,7 +92,14 @@ export class Load {
       },
       receive: (from, message) => client.receive(from, message),
       // The world must see what a handler returns: returning a promise is a violation, also for a client.
-      wake: (key) => (key === LOAD_TIMER ? this.#invokeNext(ports, client) : client.wake(key)),
+      wake: (key) => {
+        if (key === REPEAT_TIMER) return this.#invokeAgain(ports, client);
+        return key === LOAD_TIMER ? this.#invokeNext(ports, client) : client.wake(key);
+      },
+      repeatCall: (which, onRepeated) => {
+        this.#repeats ??= new Repeats(() => ports.timers.set(REPEAT_TIMER, ports.clock.monotonicUs()));
+        this.#repeats.ask(which, onRepeated);
+      },
     };
     if (client.synced !== undefined) {
       driven.synced = (token: number, error: DiskError | null) => client.synced?.(token, error);
@@ -151,7 +157,26 @@ export class Load {
       }
       throw error;
     }
+    this.#repeats?.met('next', id);
     if (this.#plan.mode === 'open') this.#armNext(ports);
+  }
+
+  #invokeAgain(ports: Ports, client: ClientProcess): void {
+    for (const { id: first, onRepeated } of this.#repeats?.takeDue() ?? []) {
+      const planned = this.#plan.operations[plannedPosition(first) ?? -1];
+      if (planned === undefined) continue;
+      const { group = 0 } = planned;
+      const op = this.#lastRead(group).fill(planned.op);
+      onRepeated();
+      client.invoke(this.#beginExtra(ports, op, group), op, group);
+    }
+  }
+
+  #beginExtra(ports: Ports, op: unknown, group: number): number {
+    const id = this.#client * ID_SPAN + this.#asked;
+    this.#asked += 1;
+    this.#begin(ports, id, op, group, true);
+    return id;
   }
 
   #begin(ports: Ports, id: number, op: unknown, group: number, asked: boolean): void {
@@ -180,6 +205,7 @@ export class Load {
     // If the result of an acquire is unknown, the lock does not count as held.
     if (!pending.asked) this.#lastRead(pending.group).note(pending.op, outcome === 'ok' ? value : notKnown);
     if (outcome !== 'info') this.#freeSlots.push(pending.slot);
+    else if (!pending.asked) this.#repeats?.met('unknown', id);
     const process = this.#processOf(pending.slot);
     ports.emit({ kind: 'completed', process, id, outcome, value, place, session, number }, pending.group);
     if (!pending.asked && (this.#plan.mode === 'closed' || wasFull)) this.#armNext(ports);

@@ -1,5 +1,6 @@
 /** The built-in fault classes, by the function that draws them. */
 import type { Fault } from '../faults.ts';
+import { lateAnswer, lostAnswer } from './answers.ts';
 import { childKill } from './children.ts';
 import { clientCrash, clientPause, holderCrash, holderPause, waiterCrash } from './clients.ts';
 import { drift, wallJump } from './clocks.ts';
@@ -9,6 +10,7 @@ import { fsyncStall, fsyncStallInVote, isolatedStalledLeader, leaderFsyncStall }
 import { duplicating, flapping, lossy, reordering, slow } from './links.ts';
 import * as partitions from './partitions.ts';
 import { leaderPause, pause } from './pauses.ts';
+import { doubleCall, retriedCall } from './repeated-calls.ts';
 
 const { crash, crashAtElection, leaderCrash, powerCut, powerCutInFsync, powerCutInVote } = crashes;
 const { bridge, isolated, isolatedAtElection, isolatedLeader, majoritiesRing } = partitions;
@@ -24,6 +26,9 @@ export const builtInFaults: { readonly [constructor: string]: readonly Fault[] }
     crashAtElection,
     crashes.powerCutInChange,
   ],
+  lostAnswers: [lostAnswer],
+  lateAnswers: [lateAnswer],
+  repeatedCalls: [doubleCall, retriedCall],
   childKills: [childKill],
   minorityRestarts: [crashes.minorityRestart],
   majorityRestarts: [crashes.majorityRestart],

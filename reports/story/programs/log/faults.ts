@@ -4,6 +4,7 @@ import { hostName } from '../../../../properties/run/hosts.ts';
 import { countWhile, type RecordedFault, type RunRecord } from '../../../../properties/run/run-record.ts';
 import { exact, instant, preciseDuration } from '../../../words/figures.ts';
 import { formatObservation } from '../../../words/observation-words.ts';
+import { aimedWords } from './aimed-faults.ts';
 import type { Draft } from './line.ts';
 
 /** What a fault did: `[subject, what]`. Without a host, the subject is a part of the text. */
@@ -71,6 +72,8 @@ function observedIn(
 function onSurroundings(record: RunRecord, fault: RecordedFault): Effect | null {
   const { fault: id, args = {}, cut } = fault;
   if (id === 'rest-cut-off' && cut?.length === 0) return null;
+  const aimed = aimedWords(record, fault);
+  if (aimed !== null) return { host: null, what: aimed.what, lasts: aimed.lasts ? '' : null };
   const names = listOf(fault.hosts.map((host) => hostName(host, record)));
   const what = cut === null ? wordsFor(id, names, args) : cutInWords(record, cut);
   return what === null ? null : { host: null, what, lasts: '' };

@@ -1,0 +1,59 @@
+/** In words, the faults that are aimed at an answer or at a call. */
+import type { ObservationOf } from '../../../../core/observe.ts';
+import { hostName } from '../../../../properties/run/hosts.ts';
+import { requestsOf } from '../../../../properties/run/requests.ts';
+import type { RecordedFault, RunRecord } from '../../../../properties/run/run-record.ts';
+import { fileAndLine } from '../../step.ts';
+import { requestWords } from '../request-words.ts';
+
+export interface AimedWords {
+  readonly what: string;
+  /** Whether its length matters. */
+  readonly lasts: boolean;
+}
+
+const onAnswer: { readonly [fault: string]: (answer: string) => AimedWords } = {
+  'lost-answer': (answer) => ({ what: `${answer} was lost with its connection`, lasts: false }),
+  'late-answer': (answer) => ({ what: `${answer} was held back`, lasts: true }),
+  'overtaken-answer': (answer) => ({
+    what: `the call was sent again, and ${answer} was held back`,
+    lasts: true,
+  }),
+  'silent-answer': (answer) => ({
+    what: `the connection went silent for good after ${answer} had begun`,
+    lasts: false,
+  }),
+};
+const onCall: { readonly [fault: string]: string } = {
+  'double-call': 'was made to send its next call twice at once',
+  'retried-call': 'was made to repeat its next call with an unknown result',
+};
+
+/** Null for other faults. */
+export function aimedWords(record: RunRecord, fault: RecordedFault): AimedWords | null {
+  const { fault: id, hosts } = fault;
+  if (Object.hasOwn(onCall, id))
+    return { what: `${hostName(hosts[0]!, record)} ${onCall[id]!}`, lasts: false };
+  if (!Object.hasOwn(onAnswer, id)) return null;
+  const [sender, server] = hosts.map((host) => hostName(host, record));
+  return onAnswer[id]!(
+    `the answer of ${server!} to ${requestHit(record, fault) ?? 'a request'} of ${sender!}`,
+  );
+}
+
+/** The last one that was answered on the connection that the fault hit. */
+function requestHit(record: RunRecord, { seq }: RecordedFault): string | null {
+  const { observations, steps } = record;
+  const hitAt = observations.findIndex(
+    ({ step, observation }) => observation.kind === 'connectionHit' && steps.seq[step] === seq,
+  );
+  if (hitAt < 0) return null;
+  const { connection } = observations[hitAt]!.observation as ObservationOf<'connectionHit'>;
+  const request = requestsOf(record).findLast(
+    ({ observed, answerObserved = Infinity }) =>
+      answerObserved < hitAt &&
+      (observations[observed]!.observation as ObservationOf<'requestTaken'>).via === connection,
+  );
+  if (request === undefined) return null;
+  return `${requestWords(request, 70)}${request.place === '' ? '' : ` (${fileAndLine(request.place)})`}`;
+}

@@ -1,0 +1,115 @@
+/**
+ * Fault model: a server has done the work of a request, and its answer is lost, late or cut short. The sender
+ * cannot tell that from a request that never arrived. These faults wait for an answer, because a random
+ * instant hardly ever meets one in flight. They see HTTP, gRPC, Redis and SQL, but not loopback.
+ */
+import type { DrawContext, Fault, FaultControl, Nemesis } from '../faults.ts';
+import type { Pattern } from '../plan.ts';
+import { REQUEST } from '../targets.ts';
+import { serversNamed, type Only } from './only.ts';
+import { BadFaultError, storm, withDefaults, type Span, type StormKind } from './storm.ts';
+
+type ToConnection = (control: FaultControl, connection: string) => void;
+
+function onAnswer(id: string, sentence: string, start: ToConnection, stop?: ToConnection): Fault {
+  const withConnection = (act: ToConnection | undefined) => (control: FaultControl) => {
+    if (control.request !== null) act?.(control, control.request.connection);
+  };
+  return { id, sentence, start: withConnection(start), stop: withConnection(stop) };
+}
+
+const hold: ToConnection = (control, connection) => void control.holdConnection(connection, true);
+const release: ToConnection = (control, connection) => void control.holdConnection(connection, false);
+
+export const lostAnswer = onAnswer(
+  'lost-answer',
+  'A server has done the work, and the connection breaks before its answer arrives.',
+  (control, connection) => void control.resetConnection(connection),
+);
+export const lateAnswer = onAnswer('late-answer', 'One answer arrives late.', hold, release);
+export const overtakenAnswer = onAnswer(
+  'overtaken-answer',
+  'One answer is held back, while the call that it belongs to runs again.',
+  (control, connection) => {
+    hold(control, connection);
+    const { call } = control.request!;
+    if (call !== null) control.repeatCall(call.client, call.id);
+  },
+  release,
+);
+export const silentAnswer = onAnswer(
+  'silent-answer',
+  'A connection goes silent for good, just after an answer has begun.',
+  (control, connection) => void control.silenceConnection(connection),
+);
+
+/** Which answers a fault hits. */
+export interface AnswerOptions {
+  /**
+   * `commits`: `COMMIT`, `EXEC`, and SQL writes outside of transactions. `writes`: requests that changed data,
+   * and all of HTTP but `GET`, `HEAD` and `OPTIONS`. `reads`: the others. `{ text }`: requests that contain
+   * this text, in any case. Default: any request.
+   */
+  readonly to?: 'commits' | 'writes' | 'reads' | { readonly text: string } | undefined;
+  /** Only requests that these services send or get. Default: all. */
+  readonly only?: Only | undefined;
+  /** The interval between two faults (default 0.3–1.5 s). Each waits for a request. */
+  readonly everyMs?: Span;
+}
+
+const usual = { to: undefined, only: undefined, everyMs: [300, 1_500] } as const;
+/** The first request after a random instant is mostly the first one of a call. So some are passed over. */
+const NTH_MAX = 6;
+
+/**
+ * Breaks a connection after its server has done the work of a request, and before the answer arrives.
+ * @throws BadFaultError if an option is wrong
+ */
+export function lostAnswers(options: AnswerOptions = {}): Nemesis {
+  const { everyMs, ...aim } = withDefaults<AnswerOptions>('lostAnswers()', options, usual);
+  return storm({ everyMs, lastMs: 1, kinds: [aimed(lostAnswer, aim)] });
+}
+
+/**
+ * Delays single answers, and all that follows them on their connection.
+ * @param options.lateMs the delay (default 1–40 s, which is longer than many time limits)
+ * @throws BadFaultError if an option is wrong
+ */
+export function lateAnswers(options: AnswerOptions & { readonly lateMs?: Span } = {}): Nemesis {
+  const defaults = { ...usual, everyMs: [1_000, 5_000], lateMs: [1_000, 40_000] } as const;
+  const { everyMs, lateMs, ...aim } = withDefaults<typeof options>('lateAnswers()', options, defaults);
+  return storm({ everyMs, lastMs: lateMs, kinds: [aimed(lateAnswer, aim)] });
+}
+
+function aimed(fault: Fault, { to, only }: AnswerOptions): StormKind {
+  const pattern = patternOf(to);
+  const hostOf = (context: DrawContext): { readonly host?: number } => {
+    const named = serversNamed(context, only);
+    return only === undefined ? {} : { host: named[context.random.below(named.length)]! };
+  };
+  return {
+    fault,
+    weight: 1,
+    draft(context, afterUs, durationUs) {
+      if (context.services === undefined) {
+        throw new BadFaultError(
+          `${fault.id} waits for the requests of programs, and this system runs none.`,
+          'process: services({ … })',
+        );
+      }
+      const match = { ...pattern, ...hostOf(context) };
+      const when = { match, nth: context.random.between(1, NTH_MAX), afterUs, delayUs: 0 };
+      return { when, durationUs, target: { select: REQUEST }, args: {} };
+    },
+  };
+}
+
+function patternOf(to: AnswerOptions['to']): Pattern {
+  if (to === undefined) return { on: 'request' };
+  if (to === 'commits' || to === 'writes' || to === 'reads') return { on: 'request', kind: to };
+  if (typeof to?.text === 'string') return { on: 'request', text: to.text };
+  throw new BadFaultError(
+    `to is ${JSON.stringify(to)}: it takes 'commits', 'writes', 'reads' or { text }.`,
+    typeof to === 'string' ? `to: { text: '${String(to)}' }` : "to: 'commits'",
+  );
+}

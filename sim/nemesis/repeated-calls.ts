@@ -1,0 +1,45 @@
+/**
+ * Fault model: people click twice, and clients try again if they cannot know whether a call took effect. The
+ * second call has the same arguments, and is a call of the history like any other.
+ */
+import type { Nemesis } from '../faults.ts';
+import { hosts } from '../targets.ts';
+import { onEachHost, startsAt, storm, withDefaults, type Span } from './storm.ts';
+
+export const doubleCall = onEachHost(
+  { id: 'double-call', sentence: 'A client sends its next call twice at once.' },
+  (control, host) => control.repeatCall(host, 'next'),
+  () => {},
+);
+export const retriedCall = onEachHost(
+  { id: 'retried-call', sentence: 'A client repeats its next call that ends with an unknown result.' },
+  (control, host) => control.repeatCall(host, 'unknown'),
+  () => {},
+);
+
+/** Options of `repeatedCalls()`. */
+export interface RepeatOptions {
+  /** The interval between two faults (default 0.3–1.5 s). */
+  readonly everyMs?: Span;
+  /** The relative frequency of calls that go out twice at once, as after a double click (default 1). */
+  readonly atOnce?: number;
+  /** The relative frequency of calls that are repeated after an unknown result (default 1). */
+  readonly afterUnknown?: number;
+}
+
+/**
+ * Lets clients send some calls twice.
+ * @throws BadFaultError if an option is wrong
+ */
+export function repeatedCalls(options: RepeatOptions = {}): Nemesis {
+  const defaults = { everyMs: [300, 1_500], atOnce: 1, afterUnknown: 1 } as const;
+  const { everyMs, atOnce, afterUnknown } = withDefaults<RepeatOptions>('repeatedCalls()', options, defaults);
+  const onClient: Parameters<typeof startsAt>[2] = ({ servers, clients, random }) => ({
+    target: clients === 0 ? hosts() : hosts(servers + random.below(clients)),
+  });
+  return storm({
+    everyMs,
+    lastMs: 1,
+    kinds: [startsAt(doubleCall, atOnce, onClient), startsAt(retriedCall, afterUnknown, onClient)],
+  });
+}
