@@ -108,6 +108,26 @@ export interface Finding extends Omit<Violation, 'rule' | 'evidence'> {
   readonly evidence: readonly Evidence[];
 }
 
+/** What a user can do about a suspicion. */
+export interface SuspicionAdvice {
+  /** The line of a scenario that makes it a rule. */
+  readonly toRule: string;
+  /** The line of a scenario that silences it. */
+  readonly toSilence: string;
+  /** Tells suspicions of one property and rule apart, such as by their route. The same in every seed. */
+  readonly subject?: string | undefined;
+}
+
+/** Something that looks wrong, and may be right. It neither ends its run, nor fails it. */
+export interface Suspicion extends SuspicionAdvice {
+  readonly finding: Finding;
+}
+
+/** Suspicions with the same text are of one kind. */
+export function kindOfSuspicion({ finding, subject = '' }: Suspicion): string {
+  return JSON.stringify([finding.property, finding.rule, subject]);
+}
+
 /**
  * Turns a report into a violation. A report that is only a sentence gets the rule '' until the observation
  * that revealed it is known.

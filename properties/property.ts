@@ -3,7 +3,7 @@
  * incrementally and never look back: a run makes hundreds of thousands of observations a second.
  */
 import type { CustomObservation, Envelope, KnownObservation, ObservationOf } from '../core/observe.ts';
-import type { About, Evidence, Violation, WrongAnswer } from './finding.ts';
+import type { About, Evidence, SuspicionAdvice, Violation, WrongAnswer } from './finding.ts';
 
 /** A condition of the property. If a plan breaks it, the property is switched off. */
 export type Assumption = 'drift<=rho' | 'damage<=f' | 'healed-at-end';
@@ -73,6 +73,13 @@ export interface WatchContext {
     details?: readonly string[],
     wrongAnswer?: WrongAnswer,
   ): void;
+  /** Reports a suspicion. The run goes on. Later ones with the same rule and subject are ignored. */
+  suspect(violation: Violation, advice: SuspicionAdvice): void;
+  /**
+   * Adds to a counter of the run. Campaigns add counters up, and their results store them.
+   * @param by a whole number; default 1. With 0, the key is listed as one that has not happened yet
+   */
+  count(section: string, key: string, by?: number): void;
   /** Leaves the verdict open, because a search ran out of budget. */
   undecided(message: string): void;
   /** For properties that judge histories: how many operations they judged, and how many they received. */
@@ -97,6 +104,11 @@ export type Handlers = {
 export interface Watch {
   /** Handlers by kind of observation; the envelope is reused between calls. */
   readonly on: Handlers;
+  /**
+   * Whether the run must go on, for a property with `settleMs`. It is asked ten times a virtual second once
+   * all faults are healed, and may report a violation.
+   */
+  waits?(nowUs: number): boolean;
   /** Called after the last event, unless the property was violated before. */
   end?(envelope: Envelope): void;
 }
@@ -118,6 +130,12 @@ export interface Property {
    * costs time.
    */
   readonly hearsNotes?: boolean;
+  /**
+   * How long its watch may wait for the system to settle, in milliseconds of virtual time. That counts from
+   * when all faults are healed and the clients' calls are over. `end` is only called in a run that gave it
+   * this time.
+   */
+  readonly settleMs?: number;
   watch(context: WatchContext): Watch;
 }
 

@@ -1,6 +1,8 @@
 /** Checks the properties of one run. */
 import type { CustomObservation, Envelope, Observation } from '../core/observe.ts';
-import { referenceTo, violationOf, type Evidence, type Finding, type Violation } from './finding.ts';
+import { RunCounters } from './counters.ts';
+import { kindOfSuspicion, referenceTo, violationOf } from './finding.ts';
+import type { Evidence, Finding, Suspicion, Violation } from './finding.ts';
 import { madeAt } from './map-entries.ts';
 import {
   badProperty,
@@ -13,7 +15,7 @@ import {
 } from './property.ts';
 
 /** The facts about the watched run. */
-export type RunFacts = Omit<WatchContext, 'shared' | 'fail' | 'undecided' | 'judged'>;
+export type RunFacts = Omit<WatchContext, 'shared' | 'fail' | 'suspect' | 'count' | 'undecided' | 'judged'>;
 
 /**
  * The subscribers of a kind: the owners of all handlers ever added (−1: shared), and the handlers that are
@@ -31,6 +33,9 @@ interface Audience {
 export class Watchers {
   /** The first violation of each property, in order of detection. */
   readonly findings: Finding[] = [];
+  /** The first suspicion of each kind, in order of detection. */
+  readonly suspicions = new Map<string, Suspicion>();
+  readonly counters = new RunCounters();
   /** Verdicts that stayed open, with the reason. */
   readonly undecided: { property: string; message: string }[] = [];
   /** The number of observations so far. */
@@ -54,6 +59,7 @@ export class Watchers {
   private readonly committed = this.audienceOf('committed');
   private readonly shared = new Map<string, unknown>();
   private readonly ends: { readonly owner: number; readonly end: (envelope: Envelope) => void }[] = [];
+  private readonly waiters: { readonly owner: number; readonly waits: (nowUs: number) => boolean }[] = [];
   private readonly failed: boolean[];
   private shown: Observation | null = null;
   private now: Envelope = { at: 0, node: 0, group: 0, boot: 0, seq: 0 };
@@ -96,6 +102,17 @@ export class Watchers {
     for (let i = 0; i < handlers.length; i += 1) {
       (handlers[i] as OwnHandler)(observation as CustomObservation, envelope);
     }
+  }
+
+  /**
+   * Asks all watches whether they still wait.
+   * @param restedUs how long ago the clients' calls were over; 0: they are not
+   */
+  waits(envelope: Envelope, restedUs: number): boolean {
+    this.now = envelope;
+    this.shown = null;
+    const waiting = this.waiters.filter(({ owner, waits }) => !this.hasFailed(owner) && waits(envelope.at));
+    return waiting.some(({ owner }) => restedUs < (this.properties[owner]?.settleMs ?? 0) * 1_000);
   }
 
   /** Ends the run: properties that were not violated make their final checks. */
@@ -141,6 +158,7 @@ export class Watchers {
       audience.all.push({ owner, handle });
       if (!this.hasFailed(owner)) audience.live.push(handle);
     }
+    if (watch.waits !== undefined) this.waiters.push({ owner, waits: (nowUs) => watch.waits!(nowUs) });
     if (watch.end !== undefined) this.ends.push({ owner, end: (envelope) => watch.end?.(envelope) });
   }
 
@@ -182,6 +200,8 @@ export class Watchers {
         return this.shared.get(key) as T;
       },
       fail: (...given) => this.report(owner, violationOf(...given)),
+      suspect: (violation, advice) => this.suspect({ ...advice, finding: this.findingOf(owner, violation) }),
+      count: this.counters.count,
       undecided: (message) => this.undecided.push({ property: id, message }),
       judged: (operations, shown) => {
         this.shownOperations += shown;
@@ -191,12 +211,24 @@ export class Watchers {
     return context;
   }
 
-  private report(owner: number, { rule, evidence = [], ...violation }: Violation): void {
+  private report(owner: number, violation: Violation): void {
     if (this.failed[owner] === true) return;
+    const finding = this.findingOf(owner, violation);
     this.failed[owner] = true;
+    this.findings.push(finding);
+    this.leaveOutFailed();
+    this.onFinding(finding);
+  }
+
+  private suspect(suspicion: Suspicion): void {
+    const kind = kindOfSuspicion(suspicion);
+    if (!this.suspicions.has(kind)) this.suspicions.set(kind, suspicion);
+  }
+
+  private findingOf(owner: number, { rule, evidence = [], ...violation }: Violation): Finding {
     const { at, node, seq } = this.now;
     const nodes = new Set(evidence.length === 0 ? [node] : evidence.map((one) => one.node));
-    const finding: Finding = {
+    return {
       ...violation,
       property: (this.properties[owner] as Property).id,
       rule: rule === '' ? (this.shown?.kind ?? 'end') : rule,
@@ -205,9 +237,6 @@ export class Watchers {
       nodes: [...nodes].sort((a, b) => a - b),
       evidence: evidence.map((one) => this.withReference(one)).sort((a, b) => a.at - b.at),
     };
-    this.findings.push(finding);
-    this.leaveOutFailed();
-    this.onFinding(finding);
   }
 
   /** Evidence with the current time refers to the current observation. */

@@ -3,6 +3,7 @@
  * deciding step, or else at the check that failed, or else where the scenario is defined
  * (https://docs.github.com/actions/reference/workflow-commands-for-github-actions).
  */
+import { replayCommand } from '../words/commands.ts';
 import { counted, exact } from '../words/figures.ts';
 import { headingOf, isFailedAssertion } from '../words/heading.ts';
 import { commandsForCheckout, decidingStep, placeOfViolation, type InRepository } from './for-checkout.ts';
@@ -26,7 +27,7 @@ interface Annotation {
 
 /**
  * One line a command: an error for each kind of violation and each seed that cannot be trusted, a warning for
- * what is undecided, was never tried, or was not run. At most ten of each: the last one says how many more
+ * what is suspected, undecided, was never tried, or was not run. At most ten of each: the last one says how many more
  * there are. Empty where all held.
  */
 export function formatAnnotations(campaign: CampaignTally, inRepository: InRepository): string[] {
@@ -99,6 +100,17 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
       const { seed, message } = cell.searches[0]!;
       add('warning', `${name(cell.property)} undecided in ${own}, seed ${exact(seed)}`, message);
     }
+  }
+  for (const { finding, seed, seeds, toRule, toSilence } of tally.suspicions ?? []) {
+    const { name: scenario, file, test } = tally.about;
+    const said = [
+      cut(finding.message, maxMessage),
+      `Seen in ${exact(seeds)} of ${counted(tally.seeds, 'seed')}.`,
+      `Story: ${replayCommand({ scenario, file, test, seed, repro: null })}`,
+      `As a rule: ${toRule}`,
+      `Silence: ${toSilence}`,
+    ];
+    add('warning', `Suspicion: ${name(finding.property)} in ${own}, seed ${exact(seed)}`, said.join('\n'));
   }
   if (tally.seeds === 0) add('warning', `${own} was not run`, 'No seed was run.');
   const coverage = coverageOf(tally);

@@ -12,6 +12,8 @@ import type { Case, Outcome } from './junit-cases.ts';
 import { cellsOf, coverageOf, type Cell } from '../result/matrix.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble } from '../result/tally.ts';
+import { formatSuspicionKind } from '../terminal/suspicions.ts';
+import { style } from '../words/style.ts';
 import { cut } from '../words/visible-text.ts';
 import { element } from './xml.ts';
 
@@ -60,6 +62,7 @@ function casesOf(campaign: CampaignTally, tally: ScenarioTally, inRepository: In
   }));
   return [
     ...properties,
+    ...suspicionCases(tally),
     ...coverageCase(tally),
     ...determinismCase(tally, mine(campaign.nondeterminism)),
     ...troubleCase('run', 'internal-error', mine(campaign.failures)),
@@ -112,6 +115,14 @@ const first = (all: readonly string[]): string[] =>
   all.length <= listedMax
     ? [...all]
     : [...all.slice(0, listedMax), `… and ${exact(all.length - listedMax)} more`];
+
+/** A suspicion fails nothing, so it is the output of a case that passed. */
+function suspicionCases(tally: ScenarioTally): Case[] {
+  return (tally.suspicions ?? []).map((kind) => ({
+    name: ['suspicion', kind.finding.property, kind.finding.rule, kind.subject].filter(Boolean).join(': '),
+    outcome: { as: 'passed', note: lines(formatSuspicionKind(kind, tally, style(false))) },
+  }));
+}
 
 function coverageCase(tally: ScenarioTally): Case[] {
   const coverage = coverageOf(tally);

@@ -82,6 +82,8 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     elapsedMs: Math.round(tally.elapsedMs),
     hash,
     counts,
+    counters: tally.counters,
+    suspicions: tally.suspicions as Unwritten<ScenarioDocument>['suspicions'],
     unserved,
     measures,
     slowest,
@@ -193,6 +195,8 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     // Of schema 4 nothing else is known than that a fault fired, and that there was a run.
     touched: document.touched ?? { ...faults },
     counts: { ...document.counts, activeRuns: document.counts.activeRuns ?? seeds },
+    counters: document.counters,
+    suspicions: document.suspicions as ScenarioTally['suspicions'],
     measures: document.measures,
     switchedOff,
     slowest,

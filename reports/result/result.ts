@@ -115,12 +115,23 @@ const counts = z.strictObject({
 });
 
 /** Counts by names that people gave. Not a `z.record`: that passes over a name `__proto__`. */
-const byName = z
-  .preprocess(
-    (given) => (z.record(z.string(), z.unknown()).safeParse(given).success ? Object.entries(given!) : null),
-    z.array(z.tuple([z.string(), count]), 'must be counts by name'),
-  )
-  .transform((entries): { [name: string]: number } => Object.fromEntries(entries));
+const named = <T>(value: z.ZodType<T>) =>
+  z
+    .preprocess(
+      (given) => (z.record(z.string(), z.unknown()).safeParse(given).success ? Object.entries(given!) : null),
+      z.array(z.tuple([z.string(), value]), 'must be counts by name'),
+    )
+    .transform((entries): { [name: string]: T } => Object.fromEntries(entries));
+const byName = named(count);
+
+/** A kind of suspicion, as its lowest seed shows it. `seeds`: how many show it. */
+const suspicion = violationRun.pick({ seed: true, servers: true, hostNames: true, finding: true }).extend({
+  seeds: count,
+  subject: z.string().optional(),
+  /** Lines for the scenario. */
+  toRule: z.string(),
+  toSilence: z.string(),
+});
 
 /** Lengths of time in fixed bins (`histogram.ts`): those that count any, by number. */
 const histogram = z.strictObject({
@@ -171,6 +182,10 @@ const scenario = z.strictObject({
   elapsedMs: z.number().nonnegative(),
   hash,
   counts,
+  /** What runs have counted, by section and key. */
+  counters: named(byName).optional(),
+  /** They change no verdict. */
+  suspicions: z.array(suspicion).optional(),
   /** Why no operation succeeded, in the lowest seed that knows. */
   unserved: z.strictObject({ seed, why: z.string() }).optional(),
   /** In virtual time; what is measured says `measures.ts`. */

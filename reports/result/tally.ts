@@ -3,7 +3,7 @@
  * not matter. For each kind of violation (a property in a scenario), the details are those of the lowest
  * seed.
  */
-import type { Finding } from '../../properties/finding.ts';
+import type { Finding, Suspicion } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Explanation } from '../story/explanation.ts';
 import type { StoryCalls } from '../story/programs/calls-of-story.ts';
@@ -12,7 +12,9 @@ import type { FailingRun, ScenarioTest } from '../words/commands.ts';
 import { counted } from '../words/figures.ts';
 import type { ShrunkFrom } from '../words/shrunk-words.ts';
 import { addHashes, emptyHash } from './campaign-hash.ts';
+import { addCounters, type Counters } from './counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './measures.ts';
+import { addSuspicions, type SuspicionKind } from './suspicions.ts';
 
 /** A fault in force around a violation; `toUs` is Infinity while it lasts. */
 export interface FaultData {
@@ -64,6 +66,10 @@ export interface SeedOutcome extends Readonly<
   readonly hash: string | null;
   /** First finding of each property, in order of detection; empty: all held. */
   readonly findings: readonly Finding[];
+  /** The first of each kind, in order of detection. */
+  readonly suspicions?: readonly Suspicion[] | undefined;
+  /** What its properties and the run itself have counted. */
+  readonly counters?: Counters | undefined;
   /** Properties whose search ran out of budget, with the sentence. */
   readonly undecided: readonly { readonly property: string; readonly message: string }[];
   /** Properties switched off because the plan breaks an assumption. */
@@ -205,6 +211,8 @@ export interface ScenarioTally {
   /** Properties that were not watched in some seeds, whose plans break what they assume. */
   switchedOff: { readonly property: string; seeds: number }[];
   counts: typeof noCounts;
+  counters?: Counters | undefined;
+  suspicions?: readonly SuspicionKind[] | undefined;
   unserved?: Unserved | undefined;
   measures: Measures;
   /** Slowest first, `maxSlowest` at most. */
@@ -305,6 +313,7 @@ export function addSeed(
     troubled: 0,
     hash: outcome.hash ?? emptyHash,
     switchedOff: outcome.switchedOff.map((property) => ({ property, seeds: 1 })),
+    suspicions: outcome.suspicions?.map((one) => ({ ...one, ...hostsOf(run), seed, seeds: 1 })),
     unserved: why === undefined ? undefined : { seed, why },
     // Rounded before they are compared: a document holds tenths, and shards are to come to what one run comes
     // to.
@@ -345,6 +354,8 @@ export function addTally(
   for (const counts of ['faults', 'touched', 'reach'] as const) addCounts(into[counts], from[counts]);
   for (const name of Object.keys(noCounts) as (keyof CountData)[]) into.counts[name] += from.counts[name];
   into.measures = addMeasures(into.measures, from.measures);
+  into.counters = addCounters(into.counters, from.counters);
+  into.suspicions = addSuspicions(into.suspicions, from.suspicions);
   into.unserved = lowest(into.unserved, from.unserved);
   into.slowest = slowestOf(into.slowest, from.slowest);
   into.violations.push(...from.violations);

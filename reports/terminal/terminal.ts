@@ -19,6 +19,8 @@ import {
 import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../result/tally.ts';
 import { uncalledChecks, verdictOf, type Verdict } from '../result/verdict.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
+import { counterLines } from './counter-lines.ts';
+import { formatSuspicions } from './suspicions.ts';
 import { someSeeds, formatKind } from './why.ts';
 
 const maxReachesNamed = 8;
@@ -60,6 +62,7 @@ export function formatScenario(tally: ScenarioTally, style: Style): string[] {
   const notes = [
     ...tally.kinds.flatMap((kind) => formatSeedsOf(kind, tally)),
     ...(tally.undecided.length > 0 ? [`${counted(tally.undecided.length, 'verdict')} undecided`] : []),
+    ...(tally.suspicions === undefined ? [] : [counted(tally.suspicions.length, 'suspicion')]),
     ...(tally.troubled > 0 ? [`${counted(tally.troubled, 'seed')} not to be trusted`] : []),
   ];
   return [head, ...notes.map((note) => `      ${note}`)];
@@ -129,10 +132,11 @@ export function formatViolations(campaign: CampaignTally, style: Style, known?: 
   return kinds.flatMap(({ kind, runs }) => [...formatKind(kind, runs, style), '']);
 }
 
-/** What could not be trusted, then the summary. */
+/** Suspicions, what could not be trusted, then the summary. */
 export function formatEnd(campaign: CampaignTally, style: Style, traces = false): string[] {
   const rest = [...formatTroubles(campaign, style, traces), ...formatLostRepros(campaign)];
-  return [...rest, ...formatSummary(campaign, style)];
+  const suspicions = campaign.scenarios.flatMap((tally) => formatSuspicions(tally, style));
+  return [...suspicions, ...rest, ...formatSummary(campaign, style)];
 }
 
 /** The first seeds that differed when they were run again, and the first that could not be run. */
@@ -190,6 +194,8 @@ export function formatFigures(campaign: CampaignTally): string[] {
   return [
     ...hanging(label('properties'), propertiesSentence(campaign)),
     ...hanging(label('weather'), weatherSentence(campaign)),
+    ...counterLines(campaign),
+    ...suspectedLines(campaign),
     ...reachedLines(campaign),
     ...openSentences(campaign),
     ...verifiedLines(campaign),
@@ -295,6 +301,12 @@ function reachedLines(campaign: CampaignTally): string[] {
   const rest = reached.length > maxReachesNamed ? ', …' : '';
   const sentence = `${exact(reached.length)} of ${exact(all.length)}${named === '' ? '' : `   ${named}${rest}`}`;
   return hanging(label('reached'), sentence);
+}
+
+function suspectedLines(campaign: CampaignTally): string[] {
+  const kinds = sum(campaign, (s) => s.suspicions?.length ?? 0);
+  const sentence = `${counted(kinds, 'suspicion')}; suspicions can be wrong, and change no verdict`;
+  return kinds === 0 ? [] : hanging(label('suspected'), sentence);
 }
 
 function verifiedLines(campaign: CampaignTally): string[] {

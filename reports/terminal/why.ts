@@ -52,6 +52,17 @@ function format(
   more: readonly string[],
   next: NextSteps,
 ): string[] {
+  const { finding, shrunkFrom: from } = violation;
+  const head = `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${instant(finding.at)} (event ${exact(finding.seq)})`;
+  return [head, ...formatBody(violation, more, next(violation))];
+}
+
+/** All below the heading. @param more lines after the story @param next the last lines */
+export function formatBody(
+  violation: ExplainedViolation,
+  more: readonly string[],
+  next: readonly string[],
+): string[] {
   const { finding, explanation, shrunkFrom: from } = violation;
   const sections = [
     from === undefined ? [] : wrap(shrunkSentence(from), columns - 2).map((line) => `  ${line}`),
@@ -64,10 +75,9 @@ function format(
     ...(explanation === undefined
       ? [[...faults(violation), ...whatLed(violation), ...advice(violation), ...more]]
       : [whatLed(violation), ...formatExplanation(explanation, violation), [...advice(violation), ...more]]),
-    next(violation),
+    next,
   ];
-  const head = `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${instant(finding.at)} (event ${exact(finding.seq)})`;
-  return [head, ...sections.filter((lines) => lines.length > 0).flatMap((lines) => ['', ...lines])];
+  return sections.filter((lines) => lines.length > 0).flatMap((lines) => ['', ...lines]);
 }
 
 function replayHere(violation: ExplainedViolation): string[] {

@@ -4,10 +4,17 @@
  */
 import { evidence } from '../../properties/finding.ts';
 import type { Property } from '../../properties/property.ts';
+import { checkNames } from './check-names.ts';
 
 /** A property that a function of the clients' module checks. */
 export interface AtEndProperty extends Property {
   readonly calls: string;
+}
+
+/** Options of `atEnd()`. */
+export interface AtEndOptions {
+  /** How long the function may wait, in milliseconds of virtual time: up to a day. Default: half a minute. */
+  readonly settleMs?: number;
 }
 
 export function isAtEnd(property: Property): property is AtEndProperty {
@@ -17,12 +24,14 @@ export function isAtEnd(property: Property): property is AtEndProperty {
 /**
  * A property that is a plain assertion. A client calls the function after all faults are healed and all
  * calls have ended. If the function throws or rejects, that is a violation. It may wait or retry while the
- * services recover, for up to half a minute of virtual time. If it could not run, because a connection broke,
+ * services recover, for up to half a minute of virtual time, or `settleMs`. If it could not run, because a connection broke,
  * was refused or got no answer, it is called up to three times more. Then the run fails with the rule
  * `could-not-run`.
  * @param name a function that the clients' module exports; also the id of the property
  */
-export function atEnd(name: string): AtEndProperty {
+export function atEnd(name: string, options: AtEndOptions = {}): AtEndProperty {
+  checkNames('options of atEnd()', options, { settleMs: true });
+  const { settleMs } = options;
   return {
     id: name,
     sentence: `${name}() finds nothing wrong after all faults are healed and all calls have ended.`,
@@ -30,6 +39,7 @@ export function atEnd(name: string): AtEndProperty {
     needs: 'virtual-time',
     acrossGroups: true,
     calls: name,
+    ...(settleMs !== undefined && { settleMs }),
     watch(context) {
       let state: 'not called' | 'called' | 'ended' = 'not called';
       return {

@@ -406,7 +406,8 @@ class Campaign {
         const trouble = { scenario: ref.name, file: tally.about.file, seed };
         this.#tally.nondeterminism.push({ ...trouble, message: difference, trace: null });
       }
-      const path = plan === null ? null : this.#keep(tally, ref, result, plan, seedEpoch, arrival.ended);
+      const hasRepro = plan !== null && result.findings.length > 0;
+      const path = !hasRepro ? null : this.#keep(tally, ref, result, plan, seedEpoch, arrival.ended);
       addSeed(tally, arrival.ended ? result : { ...result, hash: null }, plan?.world ?? { servers: 0 }, path);
       const [finding] = result.findings;
       const hasStory = tally.kinds.some(({ told }) => told.seed === seed);

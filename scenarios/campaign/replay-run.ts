@@ -44,7 +44,10 @@ export interface ReplayOptions extends Pick<
 export interface Replayed
   extends
     RunHosts,
-    Pick<RanReply, 'result' | 'history' | 'exports' | 'page' | 'whatIf' | 'notPrinted' | 'uncalled'> {
+    Pick<
+      RanReply,
+      'result' | 'history' | 'exports' | 'page' | 'whatIf' | 'notPrinted' | 'uncalled' | 'suspected'
+    > {
   readonly ended: boolean;
   /** The plan of the run, and the epoch in which seeds draw such plans; null if no worker reported it. */
   readonly drawn: { readonly plan: ScenarioPlan; readonly seedEpoch: number } | null;
@@ -85,8 +88,8 @@ export async function replayRun(options: ReplayOptions, acquire: AcquireWorker):
 }
 
 function replayedOf(reply: RanReply, known: RunHosts & Pick<Replayed, 'drawn'>): Replayed {
-  const { result, history, exports, page, whatIf, notPrinted, uncalled } = reply;
-  return { ...known, result, ended: true, history, exports, page, whatIf, notPrinted, uncalled };
+  const { result, history, exports, page, whatIf, notPrinted, uncalled, suspected } = reply;
+  return { ...known, result, ended: true, history, exports, page, whatIf, notPrinted, uncalled, suspected };
 }
 
 /**

@@ -137,7 +137,7 @@ export type Request =
 
 export type Reply =
   | { readonly type: 'described'; readonly scenarios: readonly ScenarioDescription[] }
-  /** `plan`: only after a violation, for the repro. `difference`: between two runs in lockstep, in words. */
+  /** `plan`: only after a violation or a suspicion. `difference`: between two runs in lockstep, in words. */
   | {
       readonly type: 'ran';
       readonly result: SeedResult;
@@ -152,6 +152,8 @@ export type Reply =
       readonly whatIf?: WhatIfQuestion | undefined;
       /** Sentences about expressions of `print` that have no value. */
       readonly notPrinted?: readonly string[] | undefined;
+      /** Of a replay: what led to each of its first suspicions. */
+      readonly suspected?: readonly LedTo[] | undefined;
       /** The `atEnd()` functions that the plan does not call. */
       readonly uncalled?: readonly string[] | undefined;
     }

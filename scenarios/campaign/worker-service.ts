@@ -36,6 +36,8 @@ import { heartbeats, type Part, type Reply, type Request } from './worker-messag
 
 /** Events in one message of a trace. Sending them one by one would cost more than the run. */
 const eventsPerBatch = 512;
+/** Each story of a suspicion costs a run. */
+const suspicionsToldMax = 5;
 
 export class WorkerService {
   readonly #life: Int32Array;
@@ -186,13 +188,15 @@ export class WorkerService {
     this.#beat(result.virtualUs);
     // After a violation the judged run stopped early, so its hash cannot be compared.
     const judged = result.findings.length === 0 ? result.hash : null;
-    const verified = verify ? verifySeed(scenario, seed, judged, onProgress) : ({ same: true } as const);
+    const verified = verify
+      ? verifySeed(scenario, seed, judged, onProgress, result.events)
+      : ({ same: true } as const);
     const violated = result.findings.length > 0;
     return {
       type: 'ran',
       // Only a replay compares checkpoints, and only for violations.
       result: violated ? result : { ...result, checkpoints: [] },
-      plan: violated ? scenario.plan(seed) : null,
+      plan: violated || result.suspicions !== undefined ? scenario.plan(seed) : null,
       seedEpoch,
       difference: verified.same ? null : verified.message,
     };
@@ -265,6 +269,9 @@ export class WorkerService {
       seedEpoch,
       difference: null,
       ...(notPrinted !== undefined && { notPrinted }),
+      suspected: result.suspicions
+        ?.slice(0, suspicionsToldMax)
+        .map((one) => explainSeed(scenario, seed, one.finding, { ...options, findIsolation: false })),
       uncalled: scenario.properties
         .filter(isAtEnd)
         .map(({ id }) => id)

@@ -1,10 +1,12 @@
 /** `stormglass replay`: runs one seed again, from a repro file or from a scenario and a seed. */
 import { existsSync } from 'node:fs';
+import { hostsOf } from '../../properties/run/hosts.ts';
 import { goOnCommand, replayCommand } from '../../reports/words/commands.ts';
 import { columns, counted, duration, wrap } from '../../reports/words/figures.ts';
 import { replayAnswer, formatReplay } from '../../reports/terminal/replay-answer.ts';
 import { whyIdle } from '../../reports/result/tally.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
+import { formatSuspicion } from '../../reports/terminal/suspicions.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { formatUncalled } from '../../reports/words/uncalled-checks.ts';
 import { loadConfig } from '../project/config.ts';
@@ -124,6 +126,7 @@ function neededSeed({ what, seed }: ArgumentsOf<'replay'>): number {
  */
 function printSeed(replayed: Replayed, ref: ScenarioRef, repro: string | null, outlet: Outlet): number {
   const { result } = replayed;
+  printSuspicions(replayed, ref, outlet);
   if (result.findings.length > 0) {
     outlet.say(formatFindings(replayed, ref, repro, outlet, repro !== null));
     return exitCodes.violated;
@@ -145,6 +148,23 @@ function printSeed(replayed: Replayed, ref: ScenarioRef, repro: string | null, o
     ...(idle === null ? [] : [`This run does not test the answers of the system: ${idle}.`]),
   ]);
   return exitCodes.held;
+}
+
+function printSuspicions(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): void {
+  const { result, suspected = [] } = replayed;
+  for (const [i, suspicion] of (result.suspicions ?? []).entries()) {
+    const { story, lastEvents = [] } = suspected[i] ?? {};
+    const { finding } = suspicion;
+    const run = {
+      ...hostsOf(replayed),
+      scenario: ref.name,
+      seed: result.seed,
+      file: fileOf(ref),
+      repro: null,
+    };
+    const told = { ...run, finding, story, lastEvents, inForce: [] };
+    outlet.say([...formatSuspicion(suspicion, told, outlet.style), '']);
+  }
 }
 
 /** Prints whether the replay matches the repro. */

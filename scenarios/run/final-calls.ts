@@ -1,7 +1,7 @@
 /**
  * Calls the `atEnd` functions of a run one after another on the first client. That begins when all faults are
- * healed, clients start nothing more, and all their operations have ended. Then the run is over. A
- * function that could not run, such as over a connection that a fault had broken, is tried again.
+ * healed, clients start nothing more, and all their operations have ended. Then the run is over,
+ * unless it waits to settle. A function that could not run, such as over a connection that a fault had broken, is tried again.
  */
 import type { AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../core/observe.ts';
@@ -10,14 +10,13 @@ import { formatError, realStack, valuesOf } from '../../sim/guest/index.ts';
 import type { World } from '../../sim/world.ts';
 import type { ClientProcess, ScenarioPlan } from '../author/scenario.ts';
 import type { Load } from './load-driver.ts';
+import { BOOT_US } from './load-end.ts';
 import { whereThrown } from './thrown.ts';
 
 /** Timer key next to that of the load; clients use 0 … 59. */
 const TIMER = 62;
 /** How often to check whether the clients are done. */
 const LOOK_US = 50_000;
-/** Time for hosts that were down to boot after all is healed. */
-const SETTLE_US = 1_000_000;
 /** Pauses before the further tries of a function that could not run. */
 const PAUSES_US = [1_000_000, 2_000_000, 4_000_000];
 const LINES_MAX = 20;
@@ -36,8 +35,18 @@ export class FinalCalls {
   /** Latest time to wait for calls that hang. */
   readonly #latestUs: number;
   readonly #endUs: number;
+  readonly #loadIsOver: (() => boolean) | null;
+  haveEnded = false;
 
-  constructor(names: readonly string[], plan: ScenarioPlan, loads: readonly Load[], world: () => World) {
+  /** @param loadIsOver null unless the plan settles */
+  constructor(
+    names: readonly string[],
+    plan: ScenarioPlan,
+    loads: readonly Load[],
+    world: () => World,
+    loadIsOver: (() => boolean) | null,
+  ) {
+    this.#loadIsOver = loadIsOver;
     const { weatherUs, quorumUs, allUs } = plan.world.phases;
     this.#names = names;
     this.#loads = loads;
@@ -74,7 +83,8 @@ export class FinalCalls {
     const { nowUs } = this.#world();
     if (nowUs < this.#healedAtUs) return this.#healedAtUs - nowUs;
     for (const load of this.#loads) load.close();
-    if (nowUs < this.#healedAtUs + SETTLE_US) return this.#healedAtUs + SETTLE_US - nowUs;
+    if (nowUs < this.#healedAtUs + BOOT_US) return this.#healedAtUs + BOOT_US - nowUs;
+    if (this.#loadIsOver !== null) return this.#loadIsOver() ? 0 : LOOK_US;
     return this.#loads.some((load) => load.isBusy) && nowUs < this.#latestUs ? LOOK_US : 0;
   }
 
@@ -87,7 +97,8 @@ export class FinalCalls {
   ): void {
     const name = this.#names[i];
     if (name === undefined) {
-      this.#world().stop();
+      this.haveEnded = true;
+      if (this.#loadIsOver === null) this.#world().stop();
       return;
     }
     const beganUs = this.#world().nowUs;

@@ -64,7 +64,11 @@ export class Load {
   /** Null unless a fault has asked for one in this boot. */
   #repeats: Repeats | null = null;
 
-  constructor(plan: ClientPlan, client: number, clients: number) {
+  readonly #isClosed: () => boolean;
+
+  /** @param isClosed whether the time for planned operations is over */
+  constructor(plan: ClientPlan, client: number, clients: number, isClosed = (): boolean => false) {
+    this.#isClosed = isClosed;
     this.#plan = plan;
     this.#client = client;
     this.#clients = clients;
@@ -142,6 +146,7 @@ export class Load {
   }
 
   #invokeNext(ports: Ports, client: ClientProcess): void {
+    if (this.#isClosed()) this.close();
     const planned = this.#plan.operations[this.#next];
     if (planned === undefined) return;
     this.#next += 1;

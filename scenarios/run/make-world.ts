@@ -5,30 +5,49 @@ import { plainCodec } from '../../sim/digest.ts';
 import { selectorOf } from '../../sim/targets.ts';
 import { World } from '../../sim/world.ts';
 import type { ClientProcess, Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { settlesFromUs } from '../author/settle-plan.ts';
 import { leakDetector } from '../runtimes/leak-detector.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { FinalCalls } from './final-calls.ts';
 import { Load } from './load-driver.ts';
+import { isLoadOver } from './load-end.ts';
+import { requestTriggers } from './request-triggers.ts';
 import type { RunOptions } from './run-contract.ts';
 import type { RunRecorder } from './run-recorder.ts';
-import { requestTriggers } from './request-triggers.ts';
 
 type Observe = (observation: Observation, envelope: Envelope, kind: string) => void;
 
-export function makeWorld(
+/** A world, and how far its clients are. */
+export interface MadeWorld {
+  readonly world: World;
+  readonly finalCalls: FinalCalls | null;
+  /** Never in a plan that does not settle. */
+  readonly loadIsOver: () => boolean;
+}
+
+export function makeWorld(...parts: Parameters<typeof makeWorldAndLoad>): World {
+  return makeWorldAndLoad(...parts).world;
+}
+
+export function makeWorldAndLoad(
   scenario: Scenario,
   plan: ScenarioPlan,
   options: RunOptions,
   observe: Observe,
   recorder: RunRecorder | undefined = options.recorder,
   onEvent: RunOptions['onEvent'] = options.onEvent,
-): World {
+): MadeWorld {
   const { system } = scenario;
   const { servers, clients } = plan.world;
   const groups = plan.groups ?? [];
-  const loads = plan.clients.map((client, i) => new Load(client, i, clients));
+  const closedAtUs = settlesFromUs(plan);
+  const isClosed = (): boolean => closedAtUs !== null && world.nowUs >= closedAtUs;
+  const loads = plan.clients.map((client, i) => new Load(client, i, clients, isClosed));
+  const loadIsOver = (): boolean => closedAtUs !== null && isLoadOver(loads, closedAtUs, world.nowUs);
   const finalCalls =
-    plan.atEnd === undefined ? null : new FinalCalls(plan.atEnd, plan, loads, (): World => world);
+    plan.atEnd === undefined
+      ? null
+      : new FinalCalls(plan.atEnd, plan, loads, (): World => world, closedAtUs === null ? null : loadIsOver);
   const factory = (ports: Ports): Process => {
     if (ports.node < servers) return system.process(ports, plan.configuration, groups);
     const load = loads[ports.node - servers];
@@ -102,5 +121,5 @@ export function makeWorld(
       }),
     }),
   });
-  return world;
+  return { world, finalCalls, loadIsOver };
 }

@@ -6,6 +6,7 @@ import { isAtEnd } from '../author/at-end.ts';
 import { isMinority } from '../author/draw-plan.ts';
 import { startOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { settlesFromUs } from '../author/settle-plan.ts';
 import type { RunOptions } from './run-contract.ts';
 
 /** Whether the plan keeps every clock within ρ. */
@@ -63,15 +64,17 @@ export function propertiesFor(
     // Plans of old repros may not name the function.
     const isAsked = !isAtEnd(property) || plan.atEnd?.includes(property.calls) === true;
     const judgesHistory = property.id.startsWith('linearizable-');
+    const isCut =
+      property.settleMs !== undefined ? settlesFromUs(plan) === null : plan.world.schedule !== undefined;
     if (!isAsked || property.assumes.some((assumption) => broken.has(assumption))) off.push(property.id);
     else if (options.judgeHistory !== false || !judgesHistory)
-      on.push(plan.world.schedule === undefined || judgesHistory ? property : withoutEnd(property, off));
+      on.push(!isCut || judgesHistory ? property : withoutEnd(property, off));
   }
   return { on, off };
 }
 
 /**
- * A run that follows a schedule is cut off after some events. What must hold in the end need not hold yet.
+ * A run that follows a schedule is cut off after some events, and a shrunk one may have no time to settle. What must hold in the end need not hold yet.
  * @param off receives the property's id if it says something of the end
  */
 function withoutEnd(property: Property, off: string[]): Property {

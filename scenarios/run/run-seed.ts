@@ -11,13 +11,16 @@ import { planLengthUs } from '../../sim/plan.ts';
 import { streamOf } from '../../sim/random.ts';
 import type { World, WorldStats } from '../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { settlesFromUs } from '../author/settle-plan.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { countersOf } from './counting.ts';
 import { findData } from './dump-data.ts';
-import { makeWorld } from './make-world.ts';
+import { makeWorldAndLoad } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { RunMeasures } from './run-measures.ts';
 import { countsOf, faultsAround, Tally } from './run-tally.ts';
+import { Settling } from './settling.ts';
 import { describeThrown } from './thrown.ts';
 import { happenedAtUs, STEPS_PER_SIGN, whatLedTo, type LedTo } from './what-led-to.ts';
 
@@ -106,19 +109,24 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     },
     () => running?.stop(),
   );
-  watchers.alsoShow(listeners);
-  const world = makeWorld(scenario, plan, options, (observation, envelope, kind) =>
+  const counting = countersOf(scenario, plan, watchers.counters.count);
+  watchers.alsoShow([...listeners, ...counting.map((one) => one.on)]);
+  const made = makeWorldAndLoad(scenario, plan, options, (observation, envelope, kind) =>
     watchers.observe(observation, envelope, kind),
   );
+  const { world } = made;
   running = world;
   if (watchers.findings.length > 0) world.stop();
-  advance(world, Math.min(planLengthUs(worldPlan), options.untilUs ?? Infinity), watchers, options);
+  const runner = settlesFromUs(plan) === null ? world : new Settling(made, plan, watchers, on);
+  advance(world, runner, Math.min(planLengthUs(worldPlan), options.untilUs ?? Infinity), options);
   const judgedFrom = performance.now();
   options.onEntering?.(0, world.nowUs, 0);
   if (watchers.findings.length === 0 && options.until === undefined) {
     watchers.end({ at: world.nowUs, node: 0, group: 0, boot: 0, seq: world.events });
   }
   const judgeMs = performance.now() - judgedFrom;
+  for (const one of counting) one.end?.(world.nowUs);
+  const counters = watchers.counters.taken();
   const succeeded = tally.counts.ok;
   const { findings, undecided, unserved } = review.end({
     world,
@@ -145,6 +153,8 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     elapsedMs: performance.now() - startedAt,
     judgeMs,
     findings,
+    ...(watchers.suspicions.size > 0 && { suspicions: [...watchers.suspicions.values()] }),
+    ...(counters !== undefined && { counters }),
     undecided: [...watchers.undecided, ...undecided],
     switchedOff: off,
     faults,
@@ -179,16 +189,16 @@ function countReaches(
   return { reach, handlers };
 }
 
-/** Runs the world until `lengthUs`, or until the first violation. */
-function advance(world: World, lengthUs: number, watchers: Watchers, options: RunOptions): void {
+/** Runs the world until `lengthUs`, the first violation, or until it has settled. */
+function advance(world: World, runner: Pick<Settling, 'run'>, lengthUs: number, options: RunOptions): void {
   if (options.until !== undefined) runUntil(world, options.until, options);
-  else if (options.onProgress === undefined && options.eachSecond === undefined) world.run(lengthUs);
+  else if (options.onProgress === undefined && options.eachSecond === undefined) runner.run(lengthUs);
   else {
     const { eachSecond = eachSecondOfAllRuns.guard ?? ((run) => run()) } = options;
     for (let untilUs = 1_000_000; ; untilUs += 1_000_000) {
-      eachSecond(() => world.run(Math.min(untilUs, lengthUs)));
+      eachSecond(() => runner.run(Math.min(untilUs, lengthUs)));
       options.onProgress?.(world.nowUs);
-      if (untilUs >= lengthUs || watchers.findings.length > 0) break;
+      if (untilUs >= lengthUs || world.isStopped) break;
     }
   }
 }

@@ -3,6 +3,7 @@ import { heartbeat } from '../../sim/heartbeat.ts';
 import { lockstep, type Divergence } from '../../sim/lockstep.ts';
 import type { World } from '../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { settlesFromUs } from '../author/settle-plan.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import type { SystemRuntime } from '../runtimes/system-runtime.ts';
 import { makeWorld } from './make-world.ts';
@@ -25,17 +26,26 @@ export type RunChoices = Pick<RunOptions, 'decisions' | 'resolutions'> & { reado
  * the run that was judged.
  * @param onProgress called now and then with the virtual time, so that a worker can show that it is alive
  * @param judged hash of that run if it reached its end, else null
+ * @param events of that run. One that settles has ended there
  */
 export function verifyRun(
   scenario: Scenario,
   { plan, ...choices }: RunChoices,
   onProgress?: (virtualUs: number) => void,
   judged: string | null = null,
+  events = Infinity,
 ): Verification {
+  const last = settlesFromUs(plan) === null ? Infinity : events;
   let twin: World | null = null;
-  // `onProgress` comes only every few thousand events, which may take longer than one event is allowed to.
-  const options = { ...choices, onEntering: heartbeat };
-  const make = (): World => (twin = makeWorld(scenario, plan, options, () => {}));
+  const make = (): World => {
+    const onEntering = (seq: number): void => {
+      // `onProgress` comes only every few thousand events, which may take longer than one event is allowed to.
+      heartbeat();
+      if (seq >= last) world.stop();
+    };
+    const world: World = makeWorld(scenario, plan, { ...choices, onEntering }, () => {});
+    return (twin = world);
+  };
   const runtime = runtimeOf(scenario.system);
   const divergence = runtime.aroundRun(() => {
     const found = lockstep(make, make, onProgress);
@@ -69,6 +79,7 @@ export function verifySeed(
   seed: number,
   judged: string | null = null,
   onProgress?: (virtualUs: number) => void,
+  events?: number,
 ): Verification {
-  return verifyRun(scenario, { plan: scenario.plan(seed) }, onProgress, judged);
+  return verifyRun(scenario, { plan: scenario.plan(seed) }, onProgress, judged, events);
 }

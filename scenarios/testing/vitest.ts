@@ -4,8 +4,10 @@
  */
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
+import { formatSuspicions } from '../../reports/terminal/suspicions.ts';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
 import { counted } from '../../reports/words/figures.ts';
+import { style } from '../../reports/words/style.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { buildIdentity } from '../project/build-identity.ts';
@@ -58,7 +60,8 @@ export async function expectHolds(scenario: Scenario, options: ExpectHoldsOption
   for (let seed = first; seed < first + seeds; seed += 1) {
     const result = await inMacrotask(() => runGuarded(scenario, seed));
     const failed = result.findings.length + result.undecided.length > 0;
-    addSeed(tally, result, failed ? scenario.plan(seed).world : { servers: 0 }, null);
+    const isTold = failed || result.suspicions !== undefined;
+    addSeed(tally, result, isTold ? scenario.plan(seed).world : { servers: 0 }, null);
     if (failed) {
       // Loaded only here: a test that passes needs none of it.
       const { failureOf } = await import('./vitest-failure.ts');
@@ -71,6 +74,7 @@ export async function expectHolds(scenario: Scenario, options: ExpectHoldsOption
     // A runner that was stopped leaves its processes to themselves: seeds that nobody waits for are not run.
     if (process.connected === false) throw new Error('the test runner has gone');
   }
+  if (tally.suspicions !== undefined) console.warn(formatSuspicions(tally, style(false)).join('\n'));
   const failure = coverageMissed(tally) ? formatCoverage(tally) : null;
   handing?.report(campaign(), { failure, hash: null, page: null, pageProblem: null });
   if (failure !== null) throw new Error(failure);

@@ -1,0 +1,25 @@
+/** Counts of a run by section and key. */
+import { madeAt } from './map-entries.ts';
+
+/** See `WatchContext.count`. */
+export type Count = (section: string, key: string, by?: number) => void;
+
+export class RunCounters {
+  readonly #sections = new Map<string, Map<string, number>>();
+
+  /** @throws RangeError if a result document could not store the number */
+  readonly count: Count = (section, key, by = 1) => {
+    if (!Number.isSafeInteger(by) || by < 0)
+      throw new RangeError(`count() adds a whole number from 0 on; got ${by} for "${key}" of "${section}"`);
+    const counts = madeAt(this.#sections, section, () => new Map<string, number>());
+    counts.set(key, (counts.get(key) ?? 0) + by);
+  };
+
+  /** Undefined: nothing was counted. */
+  taken(): { [section: string]: { [key: string]: number } } | undefined {
+    if (this.#sections.size === 0) return undefined;
+    return Object.fromEntries(
+      [...this.#sections].map(([name, counts]) => [name, Object.fromEntries(counts)]),
+    );
+  }
+}

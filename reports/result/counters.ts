@@ -1,0 +1,26 @@
+/** What runs have counted, by section and key. `reports/terminal/counter-lines.ts` puts sections into words. */
+
+export interface Counts {
+  readonly [key: string]: number;
+}
+
+export interface Counters {
+  readonly [section: string]: Counts;
+}
+
+/** The sum. Keys with 0 stay. Names are sorted, so the order of seeds and shards does not show. */
+export function addCounters(a: Counters | undefined, b: Counters | undefined): Counters | undefined {
+  if (b === undefined) return a;
+  return merged(a ?? {}, b, (x = {}, y = {}) => merged(x, y, (m = 0, n = 0) => m + n));
+}
+
+function merged<T>(
+  a: { readonly [name: string]: T },
+  b: { readonly [name: string]: T },
+  add: (x: T | undefined, y: T | undefined) => T,
+): { [name: string]: T } {
+  // Maps, because `constructor` and `__proto__` are ordinary names here.
+  const [left, right] = [new Map(Object.entries(a)), new Map(Object.entries(b))];
+  const names = [...new Set([...left.keys(), ...right.keys()])].sort((x, y) => (x < y ? -1 : 1));
+  return Object.fromEntries(names.map((name) => [name, add(left.get(name), right.get(name))]));
+}

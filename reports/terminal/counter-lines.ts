@@ -1,0 +1,27 @@
+/** The lines of the summary for what runs have counted. A section without an entry here is only stored. */
+import type { Counts } from '../result/counters.ts';
+import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
+import { hanging, label } from '../words/figures.ts';
+
+/** A label of at most 11 characters, and a text of any length. */
+export type SummaryLine = readonly [label: string, text: string];
+
+/** Puts one section of one scenario into words. */
+type Format = (counts: Counts, tally: ScenarioTally) => readonly SummaryLine[];
+
+/** In the order of the summary. */
+const formats: { readonly [section: string]: Format } = {};
+
+export function counterLines({ scenarios }: CampaignTally): string[] {
+  return scenarios.flatMap((tally) => {
+    const whose = scenarios.length === 1 ? '' : `${tally.about.name}: `;
+    return summaryLinesOf(tally).flatMap(([name, text]) => hanging(label(name), whose + text));
+  });
+}
+
+function summaryLinesOf(tally: ScenarioTally): readonly SummaryLine[] {
+  return Object.entries(formats).flatMap(([section, format]) => {
+    const counts = tally.counters?.[section];
+    return counts === undefined ? [] : format(counts, tally);
+  });
+}

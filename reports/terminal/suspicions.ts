@@ -1,0 +1,34 @@
+/** Suspicions as text. They stand apart from violations, and say how to make them a rule or silence them. */
+import type { Suspicion } from '../../properties/finding.ts';
+import type { SuspicionKind } from '../result/suspicions.ts';
+import type { ExplainedViolation, ScenarioTally } from '../result/tally.ts';
+import { replayCommand } from '../words/commands.ts';
+import { counted, exact, label } from '../words/figures.ts';
+import type { Style } from '../words/style.ts';
+import { formatBody } from './why.ts';
+
+/** Each kind of suspicion of a scenario, with an empty line after it. */
+export function formatSuspicions(tally: ScenarioTally, style: Style): string[] {
+  return (tally.suspicions ?? []).flatMap((kind) => [...formatSuspicionKind(kind, tally, style), '']);
+}
+
+export function formatSuspicionKind(kind: SuspicionKind, tally: ScenarioTally, style: Style): string[] {
+  const { name: scenario, file, test } = tally.about;
+  const run = { ...kind, scenario, file, test, repro: null, inForce: [], lastEvents: [] };
+  return formatSuspicion(kind, run, style, [
+    `${label('seen in')}${exact(kind.seeds)} of ${counted(tally.seeds, 'seed')}`,
+    `${label('Story:')}${replayCommand(run)}`,
+  ]);
+}
+
+/** @param run the run that shows it, with its story if there is one */
+export function formatSuspicion(
+  { finding, toRule, toSilence }: Suspicion,
+  run: ExplainedViolation,
+  style: Style,
+  more: readonly string[] = [],
+): string[] {
+  const head = `${style.warn('?')} ${style.strong(`suspicion: ${finding.property}`)} — ${run.scenario}, seed ${exact(run.seed)}`;
+  const next = [...more, `${label('As a rule:')}${toRule}`, `${label('Silence:')}${toSilence}`];
+  return [head, ...formatBody(run, [], next)];
+}
