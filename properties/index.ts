@@ -39,6 +39,7 @@ export type {
   Finding,
   ObservationReference,
   Side,
+  SuspicionAdvice,
   Violation,
   WrongAnswer,
 } from './finding.ts';

@@ -26,6 +26,7 @@ export type { ToldDeviation } from '../sim/explore/witness.ts';
 export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index.ts';
 export type { ConnectedPorts, ConnectedProcess, Connection } from '../sim/streams/connected-process.ts';
 export { atEnd } from './author/at-end.ts';
+export type { AtEndOptions } from './author/at-end.ts';
 export type { AtEndProperty } from './author/at-end.ts';
 export { scenario } from './author/define.ts';
 export { exactly } from './author/exactly.ts';

@@ -106,6 +106,11 @@ export interface PhasePlan {
   readonly weatherUs: number;
   readonly quorumUs: number;
   readonly allUs: number;
+  /**
+   * Set if the last phase ends as soon as the system has settled: how long the usual load goes on in that
+   * phase. `allUs` is then only a limit.
+   */
+  readonly settlesAfterUs?: number;
   /** The hosts (servers and clients) that are healed first. */
   readonly quorum: readonly number[];
 }

@@ -15,6 +15,7 @@ import { flattenFaults } from './faults.ts';
 import { reachNamed } from './reach-named.ts';
 import type { Reach } from './reach.ts';
 import type { Range, Scenario, ScenarioPlan, ScenarioSpec, System, WrittenSpec } from './scenario.ts';
+import { settlingPlan } from './settle-plan.ts';
 
 const SERVERS_MAX = 64;
 /** Longest virtual time of a run: one day. */
@@ -250,6 +251,7 @@ export function scenario(written: WrittenSpec): Scenario {
       bad(name, `two properties are called "${property.id}".`, 'Give each property its own id.');
     }
     ids.add(property.id);
+    checkMs(name, `settleMs of ${property.id}`, property.settleMs ?? 0, 0);
   }
   const nemeses = spec.faults ?? [];
   const faults = flattenFaults(name, nemeses, heal.quorum > 0);
@@ -273,7 +275,11 @@ export function scenario(written: WrittenSpec): Scenario {
     rhoPpm,
     driftPpm: spec.rhoPpm ?? runtimeOf(system).conditions.driftPpm,
   };
-  const drawn = (seed: number): ScenarioPlan => inUtc(() => drawPlan(source, seed));
+  const drawn = (seed: number): ScenarioPlan =>
+    settlingPlan(
+      inUtc(() => drawPlan(source, seed)),
+      properties,
+    );
   const defined: Scenario = {
     name,
     summary: spec.summary ?? '',

@@ -25,6 +25,7 @@ import { drawClocks } from './conditions.ts';
 import { cutOffRest } from './draw-plan.ts';
 import { hostNamesOf } from './host-names.ts';
 import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
+import { settlingPlan } from './settle-plan.ts';
 
 /**
  * All that happens in a run. Hosts have the names that reports show: servers n0, n1 …, clients c0, c1 …, or
@@ -271,8 +272,15 @@ class Exactly {
         ...(decisions.length > 0 && { decisions }),
       };
     };
+    const settling = (seed: number): ScenarioPlan => settlingPlan(plan(seed), properties);
     const used = new Set([...faults.map(({ known }) => known), ...(quorumUs > 0 ? [restCutOff] : [])]);
-    return { ...this.#scenario, minSeeds: neverJudged, reach: [], faults: [...used], plan };
+    return {
+      ...this.#scenario,
+      minSeeds: neverJudged,
+      reach: [],
+      faults: [...used],
+      plan: allUs === 0 ? plan : settling,
+    };
   }
 
   #fault(entry: string, fault: ExactFault): { readonly known: Fault; readonly episode: Omit<Episode, 'id'> } {

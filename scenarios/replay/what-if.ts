@@ -134,7 +134,9 @@ export function askWhatIf(facts: WhatIfFacts, eventsMax: number = standardEvents
   const conflict = atEnd || ofHistory || isShownWhole ? reported : finding;
   const foundUs = ofHistory ? conflict.at : finding.at;
   // The functions at the end may run much later in another run.
-  const judgedLast = plan.atEnd?.includes(finding.property) === true;
+  const { weatherUs, settlesAfterUs } = plan.world.phases;
+  const hasSettled = settlesAfterUs !== undefined && finding.at > weatherUs;
+  const judgedLast = hasSettled || plan.atEnd?.includes(finding.property) === true;
   const usualUs = judgedLast ? lengthUs : graceUs;
   const ownUs = finding.property === 'progress' ? Math.max(graceUs, facts.progressBoundUs) : usualUs;
   const untilUs = atEnd ? lengthUs : Math.min(lengthUs, foundUs + ownUs);

@@ -221,7 +221,8 @@ class Shrinking {
   #endSooner(): void {
     const { finding, result } = this.#best;
     const { phases } = this.#plan.world;
-    if (this.#plan.atEnd !== undefined && finding.at > phases.weatherUs) return this.#healSooner();
+    const judgesLast = this.#plan.atEnd !== undefined || phases.settlesAfterUs !== undefined;
+    if (judgesLast && finding.at > phases.weatherUs) return this.#healSooner();
     const endUs = phases.weatherUs + phases.quorumUs + phases.allUs;
     // A finding made after the run is about its evidence.
     const happenedUs = finding.seq < result.events ? finding.at : (finding.evidence.at(-1)?.at ?? finding.at);
