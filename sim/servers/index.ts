@@ -1,5 +1,6 @@
 /** The entry point of this folder. Code outside imports nothing else from it. */
 export { attachServer, serverProgram } from './attach.ts';
+export type { BalancerSettings } from './balancer/settings.ts';
 export { prepare } from './postgres/package.ts';
 export { inTrial } from './trial.ts';
 export type { Trial } from './trial.ts';

@@ -1,0 +1,59 @@
+/** The program of an HTTP load balancer. It behaves as nginx and an Application Load Balancer do. */
+import type { IncomingMessage } from 'node:http';
+import { createServer, ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
+import process from 'node:process';
+import { simulator } from '../simulator.ts';
+import type { Exchange } from './forward.ts';
+import { forward } from './forward.ts';
+import { watch } from './health.ts';
+import { Replica } from './replica.ts';
+import type { BalancerSettings } from './settings.ts';
+
+const WAIT_MS = 100;
+
+const settings = JSON.parse(process.env['BALANCER']!) as BalancerSettings;
+const { to, clientIdleMs, timeoutMs } = settings;
+const { replicasOf, untraced } = simulator()!.balancer;
+const replicas = replicasOf(to).map((name) => new Replica(name, settings));
+let turn = 0;
+
+// Node's own limits are off: its keep-alive limit has a buffer that depends on its version.
+const server = createServer({ keepAliveTimeout: 0, requestTimeout: 0, headersTimeout: 0 });
+server.timeout = clientIdleMs;
+
+server.on('request', (request, response) => {
+  // While a request is under way, the time limit towards the replica counts.
+  request.socket.setTimeout(0);
+  response.on('finish', () => request.socket.setTimeout(clientIdleMs));
+  dispatch({ request, response, isUpgrade: false, timeoutMs });
+});
+
+server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
+  socket.setTimeout(0).unshift(head);
+  // Node no longer looks after this socket. 'close' follows an error.
+  socket.on('error', () => {}).on('end', () => socket.end());
+  // For any other answer than 101.
+  const response = new ServerResponse(request);
+  response.shouldKeepAlive = false;
+  response.assignSocket(socket);
+  response.on('finish', () => socket.destroySoon());
+  dispatch({ request, response, isUpgrade: true, timeoutMs });
+});
+
+/** A platform keeps an old replica until a new one is ready. Here the request waits for the new one. */
+function dispatch(exchange: Exchange, waitedMs = 0): void {
+  if (exchange.request.socket.destroyed) return;
+  const having = (health: string): Replica[] => replicas.filter((one) => one.currentHealth() === health);
+  const ready = having('healthy');
+  if (ready.length === 0 && having('starting').length > 0 && waitedMs < timeoutMs)
+    return void setTimeout(() => dispatch(exchange, waitedMs + WAIT_MS), WAIT_MS);
+  const first = turn++ % ready.length;
+  forward(exchange, [...ready.slice(first), ...ready.slice(0, first)]);
+}
+
+// Nobody sends traffic to a system that has never been ready. A 503 at the start would accuse the service.
+await new Promise<void>((ready) => {
+  for (const replica of replicas) void untraced(() => watch(replica, settings, ready));
+});
+server.listen(80);

@@ -1,0 +1,10 @@
+/** What `balancer()` passes to its program. `BalancerOptions` explains the fields. */
+export interface BalancerSettings {
+  readonly to: string;
+  readonly port: number;
+  readonly idleMs: number;
+  readonly clientIdleMs: number;
+  readonly timeoutMs: number;
+  readonly healthPath: string | null;
+  readonly healthEveryMs: number;
+}
