@@ -94,6 +94,8 @@ export { postgres } from './services/postgres.ts';
 export type { PostgresOptions } from './services/postgres.ts';
 export { redis } from './services/redis.ts';
 export type { RedisOptions } from './services/redis.ts';
+export { balancer } from './services/balancer.ts';
+export type { BalancerOptions } from './services/balancer.ts';
 export { sentinel } from './services/sentinel.ts';
 export type { SentinelOptions } from './services/sentinel.ts';
 export { services } from './services/services.ts';

@@ -57,6 +57,7 @@ describe('the fields of', () => {
   test.each<[string, string[], (wrong: never) => unknown]>([
     ['redis()', ['redis', 'sentinel'], stormglass.redis],
     ['sentinel()', ['sentinel'], stormglass.sentinel],
+    ['balancer()', ['balancer'], (wrong: object) => stormglass.balancer({ to: 'shop', ...wrong })],
     ['postgres()', ['postgres'], stormglass.postgres],
     ['stub()', ['http-stubs'], (wrong) => stormglass.stub('./bank.ts', wrong)],
   ])('%s', (name, pages, call) => {

@@ -45,6 +45,7 @@ export type { Tracer } from './trace/tracer.ts';
 export { makeTracer } from './trace/tracer.ts';
 export { currentRequest, workOn } from './trace/tracing.ts';
 export type { DataUse } from './trace/tracing.ts';
+export { untraced } from './trace/untraced.ts';
 export { watchingTimers } from './trace/timer-places.ts';
 export type { TimerRun } from './trace/timer-places.ts';
 

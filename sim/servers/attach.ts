@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { CannotRun } from '../cannot-run.ts';
 import type { Guest } from '../guest/index.ts';
 import { makeTracer, noteSimulatorError } from '../guest/index.ts';
+import { makeBalancerHost } from './balancer/host.ts';
 import { makePostgresHost } from './postgres/host.ts';
 import type { Simulator } from './simulator.ts';
 import { SIMULATOR } from './simulator.ts';
@@ -17,7 +18,9 @@ export function serverProgram(name: string): string {
 /** The `Program.prepare` of a built-in server. */
 export function attachServer(guest: Guest): void {
   const value: Simulator = {
-    tracer: makeTracer(guest),
+    // Stories follow a request through a balancer as through any program.
+    tracer: guest.program.entry === serverProgram('balancer') ? null : makeTracer(guest),
+    balancer: makeBalancerHost(guest),
     postgres: makePostgresHost(guest),
     stub: makeStubHost(guest),
     showData: (list) => void (guest.machine.listData = list),

@@ -1,12 +1,14 @@
 /** What the program of a built-in server may ask of the simulator. `attach.ts` is the other side. */
 import process from 'node:process';
 import type { Tracer } from '../guest/index.ts';
+import type { BalancerHost } from './balancer/host.ts';
 import type { Host } from './postgres/host.ts';
 import type { StubHost } from './stub/host.ts';
 
 export interface Simulator {
   /** Null if the run is not recorded. */
   readonly tracer: Tracer | null;
+  readonly balancer: BalancerHost;
   readonly postgres: Host;
   readonly stub: StubHost;
   /**
