@@ -10,6 +10,7 @@ import type { Outcome } from '../../core/observe.ts';
 import type { DiskError, Ports, Process } from '../../core/ports.ts';
 import { isError } from '../../core/text/realms.ts';
 import { IdTable } from '../../properties/history/id-table.ts';
+import { supervisorOf } from '../../sim/supervisor.ts';
 import { LastRead } from '../author/last-read.ts';
 import type { Ask, ClientPlan, ClientProcess, Done, Waits } from '../author/scenario.ts';
 import { LOAD_TIMER, REPEAT_TIMER } from '../runtimes/load-timer.ts';
@@ -23,6 +24,8 @@ const IN_FLIGHT_MAX = 120;
  */
 const ID_SPAN = 1_000_000;
 const FIRST_ASKED = 500_001;
+/** While a deployment keeps clients quiet, they look this often whether they may go on. */
+const QUIET_US = 50_000;
 
 /** The id of the planned operation of a client at this position. */
 export function plannedId(client: number, position: number): number {
@@ -149,6 +152,8 @@ export class Load {
     if (this.#isClosed()) this.close();
     const planned = this.#plan.operations[this.#next];
     if (planned === undefined) return;
+    if (supervisorOf(ports)?.fleet.isQuiet === true)
+      return ports.timers.set(LOAD_TIMER, ports.clock.monotonicUs() + QUIET_US);
     this.#next += 1;
     const id = this.#client * ID_SPAN + this.#next;
     const { group = 0 } = planned;

@@ -24,6 +24,7 @@ import { clientName } from '../author/host-names.ts';
 import type { Done, System } from '../author/scenario.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { programRuntime } from '../runtimes/programs.ts';
+import { problemOfBalancer } from './balancer.ts';
 import { callerFolder } from './caller-folder.ts';
 import { clientOf } from './client.ts';
 import { problemOfMaster } from './masters.ts';
@@ -42,6 +43,8 @@ export interface Service {
    * exited normally.
    */
   readonly restartMs?: number;
+  /** Files of later versions of the program, oldest first, which `deployments()` brings. Default: none. */
+  readonly versions?: readonly string[];
   /**
    * Stubs of the commands that it starts, by name: a function that answers, the file of a Node program that
    * runs in its place, or null for a command that is not installed. Other commands than `node` are refused.
@@ -94,6 +97,10 @@ export function services(
     const service = checkService(name, one);
     const { replicas = 1, env = {}, args = [], restartMs = null } = service;
     const entry = fileAt(from, service.run, `service "${name}"`);
+    const versions = [
+      entry,
+      ...(service.versions ?? []).map((one) => fileAt(from, one, `a version of "${name}"`)),
+    ];
     const commands = commandsOf(name, service, from);
     const prepare = isOwnCode(entry) ? attachServer : undefined;
     const hosts: number[] = [];
@@ -107,6 +114,7 @@ export function services(
       checkZone(own, environment);
       programs.push({
         entry,
+        versions,
         name: own,
         names,
         env: environment,
@@ -120,7 +128,7 @@ export function services(
     names.set(name, hosts);
   }
   for (const name of Object.keys(given)) {
-    const problem = problemOfMaster(name, programs, names);
+    const problem = problemOfMaster(name, programs, names) ?? problemOfBalancer(name, programs);
     if (problem !== null) refuse(problem.what, problem.next);
   }
   if (programs.length === 0) refuse('it has no service', EXAMPLE);
@@ -133,12 +141,14 @@ export function services(
     runsPrograms: true,
     servers: programs.length,
     hostNames: programs.map((program) => program.name),
-    services: Object.keys(given).map((name) => {
+    services: Object.entries(given).map(([name, one]) => {
       const hosts = names.get(name)!;
-      return { name, hosts, kind: kindOf(programs[hosts[0]!]!) };
+      const versions = typeof one === 'string' ? [one] : [one.run, ...(one.versions ?? [])];
+      return { name, hosts, kind: kindOf(programs[hosts[0]!]!), versions };
     }),
     codec: machineCodec,
-    process: (ports) => new Kernel(ports, knowing(ports, programs[ports.node]!)),
+    process: (ports, configuration) =>
+      new Kernel(ports, knowing(ports, configured(programs[ports.node]!, configuration))),
   };
   if (client === undefined) return system;
   const entry = fileAt(from, client, 'the client');
@@ -178,6 +188,16 @@ function knowing({ servers }: Ports, program: Program): Program {
   return { ...program, names };
 }
 
+/**
+ * The plan may restart the user's programs that have no `restartMs`. A script that has done its work, such as
+ * a migration, stays down.
+ */
+function configured(program: Program, configuration: unknown): Program {
+  const { restartMs } = (configuration ?? {}) as { readonly restartMs?: number };
+  if (restartMs === undefined || program.restartMs !== null || kindOf(program) !== 'program') return program;
+  return { ...program, restartMs, restartsOnlyOnFailure: true };
+}
+
 /** The program of a built-in server is in a folder with its name. */
 function kindOf({ entry, prepare }: Program): string {
   return prepare === undefined ? 'program' : basename(dirname(entry));
@@ -198,10 +218,17 @@ function checkService(name: string, given: string | Service): Service {
     env: true,
     args: true,
     restartMs: true,
+    versions: true,
     commands: true,
   } as const;
   checkNames(`service "${name}"`, service, names);
   if (typeof service.run !== 'string') refuse(`service "${name}" has no file to run`, EXAMPLE);
+  const { versions = [] } = service;
+  if (!Array.isArray(versions) || versions.some((one) => typeof one !== 'string'))
+    refuse(
+      `versions of "${name}" must be a list of files; got ${inspect(versions)}`,
+      "Write versions: ['./v2.ts'].",
+    );
   for (const [field, least, most] of [
     ['replicas', 1, HOSTS_MAX],
     ['restartMs', 1, 86_400_000],

@@ -4,7 +4,9 @@
  */
 import type { Nemesis } from '../faults.ts';
 import { hosts } from '../targets.ts';
-import { drawServer, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
+import { limitable } from './only.ts';
+import type { Only } from './only.ts';
+import { drawServer, onEachHost, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
 
 export const childKill = onEachHost(
@@ -17,11 +19,11 @@ export const childKill = onEachHost(
  * Kills single child processes of services with SIGKILL, such as workers of `cluster`. The seed chooses the
  * host and the process. A host without a child process stays as it is.
  * @param options.everyMs time between two attempts (default 0.2–1.5 s)
+ * @param options.only the services or replicas that it may hit (default: all)
  */
-export function childKills(options: { readonly everyMs?: Span } = {}): Nemesis {
-  return storm({
-    ...withDefaults('childKills()', options, { everyMs: [200, 1_500] }),
-    lastMs: [1, 1],
-    kinds: [startsAt(childKill, 1, (context) => ({ target: hosts(drawServer(context)) }))],
-  });
+export function childKills(options: { readonly everyMs?: Span; readonly only?: Only } = {}): Nemesis {
+  const kinds = [startsAt(childKill, 1, (context) => ({ target: hosts(drawServer(context)) }))];
+  return limitable('childKills()', options, { everyMs: [200, 1_500] }, ({ everyMs }) =>
+    storm({ everyMs, lastMs: [1, 1], kinds }),
+  );
 }

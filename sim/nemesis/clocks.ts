@@ -6,7 +6,9 @@
 import type { Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import { hosts } from '../targets.ts';
-import { drawServer, drawWhole, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
+import { limitable } from './only.ts';
+import type { Only } from './only.ts';
+import { drawServer, drawWhole, onEachHost, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
 
 function argument(episode: Episode, name: string): number {
@@ -49,37 +51,53 @@ export function driftOf(episode: Episode): number {
  * The clock of one server at a time changes its rate.
  * @param options.ppm the largest change in ppm, in both directions (default 5,000); the drift of the hosts
  *   themselves leaves room for it within ρ
+ * @param options.only the services or replicas that it may hit (default: all)
  */
 export function driftingClocks(
-  options: { readonly everyMs?: Span; readonly lastMs?: Span; readonly ppm?: number } = {},
+  options: {
+    readonly everyMs?: Span;
+    readonly lastMs?: Span;
+    readonly ppm?: number;
+    readonly only?: Only;
+  } = {},
 ): Nemesis {
   const defaults = { everyMs: [500, 2_000], lastMs: [500, 5_000], ppm: 5_000 } as const;
-  const { ppm, ...times } = withDefaults('driftingClocks()', options, defaults);
-  return storm({
-    ...times,
-    atOnceMax: 1,
-    kinds: [
-      startsAt(drift, 1, (context) => ({
-        target: hosts(drawServer(context)),
-        args: { deltaPpm: drawWhole([-ppm, ppm], context.random) },
-      })),
-    ],
-  });
+  return limitable('driftingClocks()', options, defaults, ({ ppm, ...times }) =>
+    storm({
+      ...times,
+      atOnceMax: 1,
+      kinds: [
+        startsAt(drift, 1, (context) => ({
+          target: hosts(drawServer(context)),
+          args: { deltaPpm: drawWhole([-ppm, ppm], context.random) },
+        })),
+      ],
+    }),
+  );
 }
 
-/** @param options.jumpMs how far wall clocks jump, in both directions (default up to an hour) */
+/**
+ * @param options.jumpMs how far wall clocks jump, in both directions (default up to an hour)
+ * @param options.only the services or replicas that it may hit (default: all)
+ */
 export function jumpingWallClocks(
-  options: { readonly everyMs?: Span; readonly lastMs?: Span; readonly jumpMs?: number } = {},
+  options: {
+    readonly everyMs?: Span;
+    readonly lastMs?: Span;
+    readonly jumpMs?: number;
+    readonly only?: Only;
+  } = {},
 ): Nemesis {
   const defaults = { everyMs: [500, 3_000], lastMs: [200, 5_000], jumpMs: 3_600_000 } as const;
-  const { jumpMs, ...times } = withDefaults('jumpingWallClocks()', options, defaults);
-  return storm({
-    ...times,
-    kinds: [
-      startsAt(wallJump, 1, (context) => ({
-        target: hosts(drawServer(context)),
-        args: { deltaUs: drawWhole([-jumpMs, jumpMs], context.random) * 1_000 },
-      })),
-    ],
-  });
+  return limitable('jumpingWallClocks()', options, defaults, ({ jumpMs, ...times }) =>
+    storm({
+      ...times,
+      kinds: [
+        startsAt(wallJump, 1, (context) => ({
+          target: hosts(drawServer(context)),
+          args: { deltaUs: drawWhole([-jumpMs, jumpMs], context.random) * 1_000 },
+        })),
+      ],
+    }),
+  );
 }

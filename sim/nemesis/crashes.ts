@@ -23,6 +23,8 @@ import {
 } from '../targets.ts';
 import type { Moment } from '../targets.ts';
 import type { Target } from '../plan.ts';
+import { limitable } from './only.ts';
+import type { Only } from './only.ts';
 import {
   BadFaultError,
   checkSpan,
@@ -32,7 +34,6 @@ import {
   onEachHost,
   startsAt,
   storm,
-  withDefaults,
 } from './storm.ts';
 import type { Span, StormKind } from './storm.ts';
 
@@ -120,6 +121,7 @@ export function aimedKind(fault: Fault, weight: number, moments: readonly Moment
  * @param options.leader share that hits the current leader (default 0)
  * @param options.downMax how many of these crashes may overlap (default: no limit), as planned. An aimed
  *   crash counts from when it is armed, so it may overlap the next one if its moment comes late.
+ * @param options.only the services or replicas that it may hit (default: all)
  */
 export function crashes(
   options: {
@@ -132,19 +134,10 @@ export function crashes(
     readonly aimedAtChange?: number;
     readonly leader?: number;
     readonly downMax?: number;
+    readonly only?: Only;
   } = {},
 ): Nemesis {
-  const {
-    everyMs,
-    downMs,
-    power,
-    aimedAtFsync,
-    aimedAtVote,
-    aimedAtElection,
-    aimedAtChange,
-    leader,
-    downMax,
-  } = withDefaults('crashes()', options, {
+  const defaults = {
     everyMs: [1_000, 4_000],
     downMs: [200, 2_000],
     power: 0.5,
@@ -154,31 +147,34 @@ export function crashes(
     aimedAtChange: 0,
     leader: 0,
     downMax: Infinity,
-  });
-  const inFsyncShare = share(aimedAtFsync);
-  const inVoteShare = share(aimedAtVote);
-  const atElectionShare = share(aimedAtElection);
-  const inChangeShare = share(aimedAtChange);
-  const leaderShare = share(leader);
+  } as const;
+  return limitable('crashes()', options, defaults, ({ everyMs, downMs, downMax, ...shares }) =>
+    storm({ everyMs, lastMs: downMs, atOnceMax: downMax, kinds: crashKinds(shares) }),
+  );
+}
+
+type Share = 'power' | 'aimedAtFsync' | 'aimedAtVote' | 'aimedAtElection' | 'aimedAtChange' | 'leader';
+
+function crashKinds(shares: Readonly<Record<Share, number>>): StormKind[] {
+  const inFsyncShare = share(shares.aimedAtFsync);
+  const inVoteShare = share(shares.aimedAtVote);
+  const atElectionShare = share(shares.aimedAtElection);
+  const inChangeShare = share(shares.aimedAtChange);
+  const leaderShare = share(shares.leader);
   const rest = Math.max(
     0,
     1_000 - inFsyncShare - inVoteShare - atElectionShare - inChangeShare - leaderShare,
   );
-  const cuts = Math.round((rest * share(power)) / 1_000);
-  return storm({
-    everyMs,
-    lastMs: downMs,
-    atOnceMax: downMax,
-    kinds: [
-      crashKind(crash, rest - cuts),
-      crashKind(powerCut, cuts),
-      aimedKind(powerCutInFsync, inFsyncShare, [inFsync]),
-      aimedKind(powerCutInVote, inVoteShare, [atTermChange, atVote]),
-      aimedKind(crashAtElection, atElectionShare, [atElection, afterElection]),
-      aimedKind(powerCutInChange, inChangeShare, [inChange]),
-      crashKind(leaderCrash, leaderShare, selected('leader')),
-    ],
-  });
+  const cuts = Math.round((rest * share(shares.power)) / 1_000);
+  return [
+    crashKind(crash, rest - cuts),
+    crashKind(powerCut, cuts),
+    aimedKind(powerCutInFsync, inFsyncShare, [inFsync]),
+    aimedKind(powerCutInVote, inVoteShare, [atTermChange, atVote]),
+    aimedKind(crashAtElection, atElectionShare, [atElection, afterElection]),
+    aimedKind(powerCutInChange, inChangeShare, [inChange]),
+    crashKind(leaderCrash, leaderShare, selected('leader')),
+  ];
 }
 
 /** Thousandths of a share of 0 … 1. */
@@ -212,15 +208,23 @@ function restarts(
 }
 
 /** A minority of the servers restarts together (default every 1.5–4 s, down 0.2–1.5 s). */
-export function minorityRestarts(options: { readonly everyMs?: Span; readonly downMs?: Span } = {}): Nemesis {
+export function minorityRestarts(
+  options: { readonly everyMs?: Span; readonly downMs?: Span; readonly only?: Only } = {},
+): Nemesis {
   const defaults = { everyMs: [1_500, 4_000], downMs: [200, 1_500] } as const;
-  return restarts(minorityRestart, withDefaults('minorityRestarts()', options, defaults), false);
+  return limitable('minorityRestarts()', options, defaults, (times) =>
+    restarts(minorityRestart, times, false),
+  );
 }
 
 /** A majority of the servers, sometimes all, loses power together (default every 2–5 s, down 0.1–1 s). */
-export function majorityRestarts(options: { readonly everyMs?: Span; readonly downMs?: Span } = {}): Nemesis {
+export function majorityRestarts(
+  options: { readonly everyMs?: Span; readonly downMs?: Span; readonly only?: Only } = {},
+): Nemesis {
   const defaults = { everyMs: [2_000, 5_000], downMs: [100, 1_000] } as const;
-  return restarts(majorityRestart, withDefaults('majorityRestarts()', options, defaults), true);
+  return limitable('majorityRestarts()', options, defaults, (times) =>
+    restarts(majorityRestart, times, true),
+  );
 }
 
 /**
@@ -229,15 +233,27 @@ export function majorityRestarts(options: { readonly everyMs?: Span; readonly do
  * @param options.perMs length of the period that holds one outage (default 100 s)
  * @param options.lastMs (default 25–35 s)
  * @param options.atMs when the outage starts within its period (default: anywhere in the first half)
+ * @param options.only the services or replicas that it may hit (default: all)
  */
 export function outages(
-  options: { readonly perMs?: number; readonly lastMs?: Span; readonly atMs?: Span } = {},
+  options: {
+    readonly perMs?: number;
+    readonly lastMs?: Span;
+    readonly atMs?: Span;
+    readonly only?: Only;
+  } = {},
 ): Nemesis {
-  const { perMs, lastMs, atMs } = withDefaults('outages()', options, {
+  const defaults = {
     perMs: 100_000,
     lastMs: [25_000, 35_000],
     atMs: [0, (options.perMs ?? 100_000) / 2],
-  });
+  } as const;
+  return limitable('outages()', options, defaults, ({ perMs, lastMs, atMs }) =>
+    outagesIn(perMs, lastMs, atMs),
+  );
+}
+
+function outagesIn(perMs: number, lastMs: Span, atMs: Span): Nemesis {
   checkSpan('lastMs', lastMs);
   checkSpan('atMs', atMs);
   if (!(perMs >= 1)) {

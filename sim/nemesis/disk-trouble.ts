@@ -10,6 +10,8 @@
 import type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Target } from '../plan.ts';
 import { hosts } from '../targets.ts';
+import { limitable } from './only.ts';
+import type { Only } from './only.ts';
 import { drawServer, drawWhole, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
 
@@ -66,34 +68,42 @@ export const snapshotRotted = onEachHost(
 /**
  * @param options.everyMs start to start (default 1.5–5 s)
  * @param options.lastMs until the server is started again (default 0.1–1.5 s)
+ * @param options.only the services or replicas that it may hit (default: all)
  */
-export function fsyncErrors(options: { readonly everyMs?: Span; readonly lastMs?: Span } = {}): Nemesis {
+export function fsyncErrors(
+  options: { readonly everyMs?: Span; readonly lastMs?: Span; readonly only?: Only } = {},
+): Nemesis {
   const defaults = { everyMs: [1_500, 5_000], lastMs: [100, 1_500] } as const;
-  return storm({
-    ...withDefaults('fsyncErrors()', options, defaults),
-    kinds: [startsAt(fsyncError, 1, (context) => ({ target: hosts(drawServer(context)) }))],
-  });
+  const kinds = [startsAt(fsyncError, 1, (context) => ({ target: hosts(drawServer(context)) }))];
+  return limitable('fsyncErrors()', options, defaults, (times) => storm({ ...times, kinds }));
 }
 
 /**
  * @param options.everyMs start to start (default 1.5–5 s)
  * @param options.lastMs until there is room, and the server is started again (default 0.3–2 s)
  * @param options.roomBytes how much still fits (default 0–20,000)
+ * @param options.only the services or replicas that it may hit (default: all)
  */
 export function fullDisks(
-  options: { readonly everyMs?: Span; readonly lastMs?: Span; readonly roomBytes?: Span } = {},
+  options: {
+    readonly everyMs?: Span;
+    readonly lastMs?: Span;
+    readonly roomBytes?: Span;
+    readonly only?: Only;
+  } = {},
 ): Nemesis {
   const defaults = { everyMs: [1_500, 5_000], lastMs: [300, 2_000], roomBytes: [0, 20_000] } as const;
-  const { roomBytes, ...times } = withDefaults('fullDisks()', options, defaults);
-  return storm({
-    ...times,
-    kinds: [
-      startsAt(diskFull, 1, (context) => ({
-        target: hosts(drawServer(context)),
-        args: { roomBytes: drawWhole(roomBytes, context.random) },
-      })),
-    ],
-  });
+  return limitable('fullDisks()', options, defaults, ({ roomBytes, ...times }) =>
+    storm({
+      ...times,
+      kinds: [
+        startsAt(diskFull, 1, (context) => ({
+          target: hosts(drawServer(context)),
+          args: { roomBytes: drawWhole(roomBytes, context.random) },
+        })),
+      ],
+    }),
+  );
 }
 
 /** One of the servers whose data may be damaged. A group of one or two has no minority, so it has none. */

@@ -7,6 +7,8 @@
 import type { Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import { atTermChange, drawTrigger, hosts, matched, selected } from '../targets.ts';
+import { limitable } from './only.ts';
+import type { Only } from './only.ts';
 import { inward, listOf, outward, someClients } from './partitions.ts';
 import { checkSpan, drawOrder, drawUs, startsAt, storm, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
@@ -93,6 +95,8 @@ export function isolatedStalledLeaders(
  * @param options.lastMs how long a stall lasts (default 0.2–5 s)
  * @param options.leader share that hits the current leader, 0 … 1 (default 0.3; needs the selector `leader`)
  * @param options.inVote share that begins with a change of term, 0 … 1 (default 0.2)
+ * @param options.only the services or replicas that it may hit (default: all). With it,
+ *   the two shares are 0 by default, because services have no leader and no terms
  */
 export function fsyncStalls(
   options: {
@@ -100,34 +104,37 @@ export function fsyncStalls(
     readonly lastMs?: Span;
     readonly leader?: number;
     readonly inVote?: number;
+    readonly only?: Only;
   } = {},
 ): Nemesis {
-  const defaults = { everyMs: [1_000, 4_000], lastMs: [200, 5_000], leader: 0.3, inVote: 0.2 } as const;
-  const { leader, inVote, ...times } = withDefaults('fsyncStalls()', options, defaults);
-  const leaderWeight = Math.round(leader * 1_000);
-  const inVoteWeight = Math.round(inVote * 1_000);
-  return storm({
-    ...times,
-    kinds: [
-      startsAt(fsyncStall, Math.max(0, 1_000 - leaderWeight - inVoteWeight), (context) => {
-        const order = drawOrder(context);
-        const count = context.random.between(1, Math.max(1, context.servers >>> 1));
-        return { target: hosts(...order.slice(0, count)), args: { untilUs: context.weatherUs } };
-      }),
-      startsAt(leaderFsyncStall, leaderWeight, (context) => ({
-        target: selected('leader'),
-        args: { untilUs: context.weatherUs },
-      })),
-      {
-        fault: fsyncStallInVote,
-        weight: inVoteWeight,
-        draft: (context, atUs, durationUs) => ({
-          when: drawTrigger(atTermChange, atUs, context.random),
-          durationUs,
-          target: matched,
-          args: { untilUs: context.weatherUs },
+  const shares = options.only === undefined ? { leader: 0.3, inVote: 0.2 } : { leader: 0, inVote: 0 };
+  const defaults = { everyMs: [1_000, 4_000], lastMs: [200, 5_000], ...shares } as const;
+  return limitable('fsyncStalls()', options, defaults, ({ leader, inVote, ...times }) => {
+    const leaderWeight = Math.round(leader * 1_000);
+    const inVoteWeight = Math.round(inVote * 1_000);
+    return storm({
+      ...times,
+      kinds: [
+        startsAt(fsyncStall, Math.max(0, 1_000 - leaderWeight - inVoteWeight), (context) => {
+          const order = drawOrder(context);
+          const count = context.random.between(1, Math.max(1, context.servers >>> 1));
+          return { target: hosts(...order.slice(0, count)), args: { untilUs: context.weatherUs } };
         }),
-      },
-    ],
+        startsAt(leaderFsyncStall, leaderWeight, (context) => ({
+          target: selected('leader'),
+          args: { untilUs: context.weatherUs },
+        })),
+        {
+          fault: fsyncStallInVote,
+          weight: inVoteWeight,
+          draft: (context, atUs, durationUs) => ({
+            when: drawTrigger(atTermChange, atUs, context.random),
+            durationUs,
+            target: matched,
+            args: { untilUs: context.weatherUs },
+          }),
+        },
+      ],
+    });
   });
 }

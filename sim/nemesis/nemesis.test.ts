@@ -124,6 +124,31 @@ describe.each(Object.entries(all))('%s', (_name, nemesis) => {
   });
 });
 
+test.each([
+  crashes,
+  minorityRestarts,
+  majorityRestarts,
+  outages,
+  pauses,
+  childKills,
+  driftingClocks,
+  jumpingWallClocks,
+  fsyncStalls,
+  fsyncErrors,
+  fullDisks,
+  (options: object) => crashes({ ...options, aimedAtFsync: 1 }),
+])('only limits a fault to the named services and replicas: %o', (make) => {
+  const services = [
+    { name: 'api', hosts: [0, 1, 2], kind: 'program' },
+    { name: 'worker', hosts: [3, 4], kind: 'program' },
+  ];
+  const context = { servers, clients, weatherUs: 2e9, random: streamOf(1, 'test'), atlas: [], services };
+  const hit = make({ only: ['worker', 'api-2'] })
+    .drawEpisodes(context)
+    .flatMap(({ target, when }) => ('match' in when ? when.match.host : 'hosts' in target && target.hosts));
+  expect(new Set(hit)).toEqual(new Set([1, 3, 4]));
+});
+
 test('no episode starts while the allowed number is in force', () => {
   const episodes = draw(crashes({ everyMs: 100, downMs: 1_000, downMax: 1 }));
   const starts = episodes.map(({ when }) => ('atUs' in when ? when.atUs : 0));
@@ -198,8 +223,8 @@ test.each([
   ['lossyLinks()', () => lossyLinks({ ppm: 1 } as object), 'lossPpm'],
   ['clientFaults()', () => clientFaults({ crashed: 1 } as object), 'crash'],
   ['outages()', () => outages({ last: 1 } as object), 'lastMs'],
-  ['pauses()', () => pauses({ downMs: 1 } as object), 'one of everyMs, lastMs, leader'],
-  ['pauses()', () => pauses(500 as unknown as object), '{ … } with any of everyMs, lastMs, leader'],
+  ['pauses()', () => pauses({ downMs: 1 } as object), 'one of everyMs, lastMs, leader, only'],
+  ['pauses()', () => pauses(500 as unknown as object), '{ … } with any of everyMs, lastMs, leader, only'],
 ])('an unknown option is refused with the nearest known name: %s', (what, make, next) => {
   expect(make).toThrow(what);
   expect(make).toThrow(expect.objectContaining({ code: 'BAD_SCENARIO', next: `Write ${next}.` }));

@@ -1,7 +1,7 @@
 /** Limits a fault to the hosts of named services. */
 import { nearest } from '../../core/text/nearest.ts';
-import type { DrawContext } from '../faults.ts';
-import { BadFaultError } from './storm.ts';
+import type { DrawContext, Nemesis } from '../faults.ts';
+import { BadFaultError, withDefaults } from './storm.ts';
 
 /** The name of a service or of one of its replicas, or several of them. */
 export type Only = string | readonly string[];
@@ -20,6 +20,39 @@ export function serversNamed({ servers, services = [] }: DrawContext, only: Only
   }
   const wanted = [only].flat().flatMap((name) => known.get(name) ?? refuse(name, [...known.keys()]));
   return all.filter((host) => wanted.includes(host));
+}
+
+/**
+ * Makes a nemesis that also takes the option `only`. It then draws as if the named servers were all that
+ * there are. So it must name hosts only in its targets, not in its `args`.
+ * @param make gets the other options, with their defaults
+ * @throws BadFaultError for an unknown option, or if `only` is an empty list
+ */
+export function limitable<O extends { readonly only?: Only }>(
+  what: string,
+  given: O,
+  defaults: Omit<Required<NoInfer<O>>, 'only'>,
+  make: (options: Omit<Required<O>, 'only'>) => Nemesis,
+): Nemesis {
+  const { only, ...options } = withDefaults(what, given, { ...defaults, only: undefined } as Required<O>);
+  const nemesis = make(options);
+  if (only === undefined) return nemesis;
+  if (Array.isArray(only) && only.length === 0)
+    throw new BadFaultError(`only of ${what} names no service.`, "only: 'worker', or leave it out");
+  return {
+    ...nemesis,
+    drawEpisodes(context) {
+      const named = serversNamed(context, only);
+      return nemesis.drawEpisodes({ ...context, servers: named.length }).map((draft) => {
+        const { when, target } = draft;
+        if ('hosts' in target) return { ...draft, target: { hosts: target.hosts.map((i) => named[i]!) } };
+        if ('atUs' in when) return draft;
+        // A trigger listens to one host, or to all.
+        const host = named[context.random.below(named.length)]!;
+        return { ...draft, when: { ...when, match: { ...when.match, host } } };
+      });
+    },
+  };
 }
 
 function refuse(name: string, known: readonly string[]): never {

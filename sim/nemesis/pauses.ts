@@ -6,7 +6,9 @@
  */
 import type { Fault, Nemesis } from '../faults.ts';
 import { hosts, selected } from '../targets.ts';
-import { drawServer, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
+import { limitable } from './only.ts';
+import type { Only } from './only.ts';
+import { drawServer, onEachHost, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
 
 /** Pauses the process of each host. */
@@ -30,18 +32,25 @@ export const leaderPause = pausing(
  * @param options.lastMs how long each lasts (default 0.2–2 s: longer than an election)
  * @param options.leader share of pauses that hit the current leader, 0 … 1 (default 0; needs the selector
  *   `leader`)
+ * @param options.only the services or replicas that it may hit (default: all)
  */
 export function pauses(
-  options: { readonly everyMs?: Span; readonly lastMs?: Span; readonly leader?: number } = {},
+  options: {
+    readonly everyMs?: Span;
+    readonly lastMs?: Span;
+    readonly leader?: number;
+    readonly only?: Only;
+  } = {},
 ): Nemesis {
   const defaults = { everyMs: [1_000, 4_000], lastMs: [200, 2_000], leader: 0 } as const;
-  const { leader, ...times } = withDefaults('pauses()', options, defaults);
-  const leaderWeight = Math.round(leader * 1_000);
-  return storm({
-    ...times,
-    kinds: [
-      startsAt(pause, 1_000 - leaderWeight, (context) => ({ target: hosts(drawServer(context)) })),
-      startsAt(leaderPause, leaderWeight, () => ({ target: selected('leader') })),
-    ],
+  return limitable('pauses()', options, defaults, ({ leader, ...times }) => {
+    const leaderWeight = Math.round(leader * 1_000);
+    return storm({
+      ...times,
+      kinds: [
+        startsAt(pause, 1_000 - leaderWeight, (context) => ({ target: hosts(drawServer(context)) })),
+        startsAt(leaderPause, leaderWeight, () => ({ target: selected('leader') })),
+      ],
+    });
   });
 }

@@ -5,6 +5,7 @@ import { CannotRun } from '../cannot-run.ts';
 import type { Guest } from '../guest/index.ts';
 import { makeTracer, noteSimulatorError } from '../guest/index.ts';
 import { makeBalancerHost } from './balancer/host.ts';
+import { supervisorOf } from '../supervisor.ts';
 import { makePostgresHost } from './postgres/host.ts';
 import type { Simulator } from './simulator.ts';
 import { SIMULATOR } from './simulator.ts';
@@ -17,6 +18,7 @@ export function serverProgram(name: string): string {
 
 /** The `Program.prepare` of a built-in server. */
 export function attachServer(guest: Guest): void {
+  const fleet = supervisorOf(guest.ports)?.fleet;
   const value: Simulator = {
     // Stories follow a request through a balancer as through any program.
     tracer: guest.program.entry === serverProgram('balancer') ? null : makeTracer(guest),
@@ -24,6 +26,7 @@ export function attachServer(guest: Guest): void {
     postgres: makePostgresHost(guest),
     stub: makeStubHost(guest),
     showData: (list) => void (guest.machine.listData = list),
+    isDraining: (address) => guest.hostsOf(address).some((host) => fleet?.isDraining(host)),
     noteRefusal(answer, instead) {
       const message = `${guest.program.name} answered: ${answer}.`;
       noteSimulatorError(answer, new CannotRun('UNSUPPORTED', message, instead));

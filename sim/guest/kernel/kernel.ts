@@ -9,10 +9,13 @@
  * Fault model: as for any host. If a program is killed, its machine closes its connections, and refuses new
  * ones until the program runs again. A machine without power is silent.
  */
+import { basename } from 'node:path';
 import type { DiskError, Ports, Process, Random } from '../../../core/ports.ts';
 import { CannotRun } from '../../cannot-run.ts';
 import type { Alarm } from '../../streams/connection.ts';
 import type { Endpoints } from '../../streams/endpoints.ts';
+import { Fleet, supervisorOf } from '../../supervisor.ts';
+import type { Supervisor } from '../../supervisor.ts';
 import { noHost } from '../blame/advice.ts';
 import { projectOf } from '../checkout/project.ts';
 import { interceptRealGlobals } from '../environment/real-globals.ts';
@@ -30,8 +33,10 @@ import type { Program } from '../program/program.ts';
 import { timingOf } from '../program/timing.ts';
 import { currentCause, workOn } from '../trace/tracing.ts';
 import { runWaiting } from './after-event.ts';
+import { exited } from './exited.ts';
 import { inProject, mainOf } from './placement.ts';
 import type { ProgramHost } from './program-host.ts';
+import { Replacement } from './replacement.ts';
 import { checkDrain } from './run-scope.ts';
 import { RunningProgram } from './running-program.ts';
 
@@ -39,6 +44,8 @@ import { RunningProgram } from './running-program.ts';
 const TIMER = 0;
 /** A program that a fault has restarted may need this long until it listens. */
 const STARTS_IN_US = 5_000_000;
+/** From the end of a program to the start of the one that a deployment brings. */
+const REPLACED_IN_US = 100_000;
 /** Process ids start here, and differ between boots. */
 const PIDS = 1_000;
 
@@ -65,14 +72,16 @@ export class Kernel implements Process, ProgramHost {
   readonly networkStack: MachineNetwork;
   readonly endpoints: Endpoints;
   readonly unknownHosts = new Set<string>();
-  /** The program of the service. */
-  readonly service: RunningProgram;
+  /** The program of the service. Only a deployment of another version replaces it. */
+  service: RunningProgram;
   machine: Machine;
   /** The processes and threads that it has started, and that have not ended. */
   #others: readonly RunningProgram[] = [];
   /** Programs that ended during this event. Promises of their last callback may still be running. */
   readonly #justEnded: RunningProgram[] = [];
-  readonly #main: string;
+  readonly #program: Program;
+  readonly #supervisor: Supervisor;
+  readonly #replacement: Replacement;
   #armedAt = Infinity;
   readonly #fsyncs = new Map<number, (error: DiskError | null) => void>();
   #lastToken = 0;
@@ -88,9 +97,11 @@ export class Kernel implements Process, ProgramHost {
     this.ports = ports;
     this.networkStack = MachineNetwork.of(ports, TIMER, timingOf(ports));
     this.endpoints = this.networkStack.endpoints;
-    this.#main = mainOf(program);
-    const own = inProject(program, projectOf(this.#main));
-    this.service = new RunningProgram(this, own, (end) => this.#serviceEnded(end));
+    this.#program = program;
+    this.#supervisor = supervisorOf(ports) ?? new Fleet(1).of(0);
+    this.#supervisor.wake = () => this.#arm(ports.clock.monotonicUs());
+    this.#replacement = new Replacement(this, this.#supervisor);
+    this.service = this.#newService();
     this.machine = this.#newMachine();
     interceptRealGlobals();
   }
@@ -105,6 +116,7 @@ export class Kernel implements Process, ProgramHost {
 
   receive(from: number, message: unknown): void {
     this.networkStack.receive(from, message);
+    this.#replacement.received(message);
     this.#endEvent();
   }
 
@@ -209,17 +221,40 @@ export class Kernel implements Process, ProgramHost {
     if (!(this.#failure instanceof CannotRun)) this.#failure = error;
   }
 
+  get willRestart(): boolean {
+    return this.#restart !== null;
+  }
+
   #boot(): void {
+    this.#restart = null;
     this.#cleanUp();
     closeLeaksOfHost(this.service);
+    if (this.service.program.entry !== this.#entry) {
+      this.service = this.#newService();
+      this.machine = this.#newMachine();
+    }
+    if (this.#supervisor.phase === 'starting')
+      this.ports.emit({ kind: 'deployed', file: basename(this.#entry) });
     this.#ending = null;
     this.networkStack.hasSent = false;
     this.endpoints.forgetMissed();
     this.service.boot();
   }
 
+  /** The file of the version that is deployed. */
+  get #entry(): string {
+    return this.#program.versions?.[this.#supervisor.version] ?? this.#program.entry;
+  }
+
+  #newService(): RunningProgram {
+    const program = { ...this.#program, entry: this.#entry };
+    const own = inProject(program, projectOf(mainOf(program)));
+    return new RunningProgram(this, own, (end) => this.#serviceEnded(end));
+  }
+
   #newMachine(): Machine {
     const { service, ports } = this;
+    const main = mainOf({ ...this.#program, entry: service.program.entry });
     const stops = this.#stops;
     const pid = PIDS + ports.boot;
     const process = {
@@ -231,8 +266,8 @@ export class Kernel implements Process, ProgramHost {
       signal: (name: string) => signalFirst(service, name),
     };
     return {
-      project: projectOf(this.#main),
-      main: this.#main,
+      project: projectOf(main),
+      main,
       processes: new ProcessTable(process, () => PIDS * (ports.boot + 1) + (this.#children += 1)),
       listData: null,
       socketPorts: new Map(),
@@ -241,23 +276,24 @@ export class Kernel implements Process, ProgramHost {
     };
   }
 
-  #serviceEnded({ code, failure, isClean }: ProgramEnd): void {
+  #serviceEnded(end: ProgramEnd): void {
+    const { failure, isClean } = end;
     if (failure !== null)
       this.#ending = [`${failure.name}: ${failure.message}`, ...framesIn(failure.stack).slice(0, 1)].join(
         ', ',
       );
-    this.ports.emit({ kind: 'exited', code, message: isClean ? '' : (failure?.message ?? '') });
+    const { isStopping } = this.#replacement;
+    const restartUs = restartUsAfter(end, this.service.program, isStopping);
+    this.ports.emit(exited(end, isStopping, restartUs !== null));
     this.#stop();
     this.#justEnded.push(this.service);
-    // A supervisor does not start a program again that has done its work.
-    if (failure === null) return;
-    const { restartMs } = this.service.program;
-    if (restartMs !== null) this.#restart = this.networkStack.alarm(restartMs * 1000, () => this.#boot());
+    if (restartUs !== null) this.#restart = this.networkStack.alarm(restartUs, () => this.#boot());
     else if (!isClean) this.#failure ??= failure;
   }
 
   #stop(): void {
     this.#restart?.cancel();
+    this.#replacement.ended();
     this.#killAll();
   }
 
@@ -290,6 +326,7 @@ export class Kernel implements Process, ProgramHost {
     this.service.turn();
     for (const other of this.#others) other.turn();
     if (this.#justEnded.length > 0) this.#cleanUp();
+    this.#replacement.look();
     this.endpoints.flush();
     let nextAt = Math.min(this.service.nextAtUs, this.networkStack.alarms.nextAtUs);
     for (const other of this.#others) nextAt = Math.min(nextAt, other.nextAtUs);
@@ -300,4 +337,18 @@ export class Kernel implements Process, ProgramHost {
     this.#failure = null;
     throw failure;
   }
+}
+
+/** When the program starts again; null: never. @param isStopping a deployment has sent it SIGTERM */
+function restartUsAfter(
+  { failure, isClean }: ProgramEnd,
+  program: Program,
+  isStopping: boolean,
+): number | null {
+  const { restartMs, restartsOnlyOnFailure = false } = program;
+  const hasThrown = failure !== null && failure.how !== 'exited';
+  if (isStopping && !hasThrown) return REPLACED_IN_US;
+  // A supervisor does not start a program again that has done its work.
+  if (failure === null || restartMs === null || (isClean && restartsOnlyOnFailure)) return null;
+  return restartMs * 1000;
 }

@@ -102,7 +102,7 @@ export class LifeCycle implements Life {
     this.#drop();
   }
 
-  exit(code: number): void {
+  exit(code: number, signal?: string): void {
     const state = this.#state;
     if (state.name === 'failing') return;
     const [port] = this.#guest.sockets.ownPorts;
@@ -111,7 +111,7 @@ export class LifeCycle implements Life {
     const served = port === undefined ? '' : ` while it listened on port ${port}`;
     const error = Object.assign(new Error(`exit code ${code}${served}`), { name: 'process.exit' });
     if (state.name === 'exiting') error.stack = state.call.stack!;
-    this.end({ code, failure: this.#owner.failureOf(error, 'exit'), isClean });
+    this.end({ code, failure: this.#owner.failureOf(error, 'exit'), isClean, signal });
   }
 
   /** The program has nothing left to do. @param isAwaiting whether its first module still awaits something */

@@ -11,11 +11,13 @@ export interface ProgramEnd {
   readonly failure: ProgramFailure | null;
   /** Whether this is a usual end for the program of a service. */
   readonly isClean: boolean;
+  /** The signal that ended it. */
+  readonly signal?: string | undefined;
 }
 
 export interface Life {
   /** The program calls `process.exit`, or gets a signal that ends it. */
-  exit(code: number): void;
+  exit(code: number, signal?: string): void;
   /** An error that nothing has handled ends the program. Its listeners of `exit` still run. */
   fail(error: unknown, kind?: Uncaught, code?: number): void;
   /** Ends it at once: nothing of it runs any more, and its sockets close. */

@@ -8,6 +8,8 @@ import type { SeenNode } from './seen-node.ts';
 export interface Program {
   /** The real path of the file to run. */
   readonly entry: string;
+  /** The files that deployments may bring in its place, by number. The first is `entry`. */
+  readonly versions?: readonly string[];
   readonly name: string;
   /** Hosts by name, as programs connect to them. A name may stand for several. */
   readonly names: ReadonlyMap<string, readonly number[]>;
@@ -23,6 +25,8 @@ export interface Program {
   readonly node?: SeenNode | undefined;
   /** The time after which an ended program is started again on the same machine; null: never. */
   readonly restartMs: number | null;
+  /** It stays down after `process.exit(0)`, unless it listened on a port. */
+  readonly restartsOnlyOnFailure?: boolean;
   /** Others call its functions, so it does not end when it has nothing left to do. */
   readonly staysAlive?: boolean;
   /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */

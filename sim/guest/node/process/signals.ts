@@ -62,6 +62,6 @@ export function signalFirst(guest: Guest, name: string): void {
   const number = numbers[name]!;
   guest.io(process, () => {
     const isHandled = name !== 'SIGKILL' && process.emit(name, name, number);
-    if (!isHandled && !isHarmless(name)) guest.life.exit(KILLED + number);
+    if (!isHandled && !isHarmless(name)) guest.life.exit(KILLED + number, name);
   });
 }

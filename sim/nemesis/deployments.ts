@@ -1,0 +1,149 @@
+/**
+ * Fault model: a platform replaces the replicas of a service, one after another. It takes a replica out of
+ * service, sends SIGTERM, and SIGKILL if the program still runs after its grace time. Then it starts the
+ * program again. It goes on when that one listens, if the one before did.
+ *
+ * Mistakes in a shutdown need a request in flight. Some also need that further requests come, and others
+ * that none does. So most signals wait for a request, and clients are quiet during half of the deployments.
+ */
+import type { DrawContext, EpisodeDraft, Fault, Nemesis, ServiceFacts } from '../faults.ts';
+import type { WorldPlan } from '../plan.ts';
+import { hosts } from '../targets.ts';
+import type { Only } from './only.ts';
+import { serversNamed } from './only.ts';
+import { BadFaultError, checkSpan, drawUs, withDefaults } from './storm.ts';
+import type { Span } from './storm.ts';
+
+/** Time for a replica besides drain and grace: to wait for a request, and to start. */
+const START_US = 10_000_000;
+/** Time between the end of a grace time and that of the run. It covers the drift of clocks. */
+const SLACK_US = 1_000_000;
+
+export const deployment: Fault = {
+  id: 'deployment',
+  sentence: 'The replicas of a service get SIGTERM and are replaced, one after another.',
+  start(control, targets, { args }) {
+    control.deploy?.(targets, {
+      drainUs: Number(args['drainUs'] ?? 0),
+      graceUs: Number(args['graceUs'] ?? 30_000_000),
+      version: args['version'] === undefined ? null : Number(args['version']),
+      meetsRequest: args['meetsRequest'] === 1,
+      isQuiet: args['quiet'] === 1,
+    });
+  },
+  stop: (control) => control.stopDeploying?.(),
+};
+
+/** Options of `deployments()`. */
+export interface DeploymentOptions {
+  /** The services or replicas that it may hit. Default: all that run your own programs. */
+  readonly only?: Only;
+  /** From the start of one deployment to that of the next (default 3–8 s). */
+  readonly everyMs?: Span;
+  /** From SIGTERM to SIGKILL (default 30 s, as in Kubernetes). */
+  readonly graceMs?: Span;
+  /** How long before SIGTERM `balancer()` stops sending requests to a replica (default 500 ms). */
+  readonly drainMs?: Span;
+  /**
+   * The file to deploy: `run` of the service, or one of its `versions`. Default: each deployment brings the
+   * next of its `versions`, and the last one stays.
+   */
+  readonly to?: string;
+}
+
+const defaults = { everyMs: [3_000, 8_000], graceMs: 30_000, drainMs: 500 } as const;
+
+/**
+ * Deploys services: SIGTERM, a grace time, then SIGKILL, replica after replica. The run is made long enough
+ * for the last grace time.
+ * @throws BadFaultError for an unknown option, service or version, or a wrong time
+ */
+export function deployments(options: DeploymentOptions = {}): Nemesis {
+  const { everyMs, graceMs, drainMs } = withDefaults('deployments()', options, {
+    only: [],
+    ...defaults,
+    to: '',
+  });
+  for (const [name, span] of Object.entries({ everyMs, graceMs, drainMs })) checkSpan(name, span);
+  const nemesis = {
+    faults: [deployment],
+    drawEpisodes(context: DrawContext) {
+      const { random, weatherUs } = context;
+      const services = deployable(context, options);
+      const counts = services.map(() => 0);
+      const drafts = [];
+      const nextUs = (): number => Math.max(1_000, drawUs(everyMs, random));
+      for (let atUs = nextUs(); atUs < weatherUs && services.length > 0; atUs += nextUs()) {
+        const i = random.below(services.length);
+        counts[i]! += 1;
+        const draft = draftDeployment(context, atUs, services[i]!, options, counts[i]);
+        drafts.push({ ...draft, fault: deployment.id });
+      }
+      return drafts;
+    },
+    amendPlan: withTimeForGrace,
+  };
+  return nemesis;
+}
+
+/** The services that a deployment may hit, each with those of its hosts that `only` names. */
+export function deployable(context: DrawContext, { only, to }: DeploymentOptions = {}): ServiceFacts[] {
+  if (context.services === undefined) {
+    throw new BadFaultError(
+      'deployments() sends signals to programs, but the system has no services.',
+      'process: services({ … })',
+    );
+  }
+  const named = serversNamed(context, only);
+  const services = context.services
+    .filter(({ kind }) => only !== undefined || kind === 'program')
+    .map((service) => ({ ...service, hosts: service.hosts.filter((host) => named.includes(host)) }))
+    .filter((service) => service.hosts.length > 0);
+  if (to === undefined) return services;
+  const having = services.filter(({ versions }) => versions?.includes(to) === true);
+  if (having.length > 0) return having;
+  throw new BadFaultError(
+    `deployments() goes to ${JSON.stringify(to)}, but no service that it may hit has this version.`,
+    `versions: [${JSON.stringify(to)}] in the service`,
+  );
+}
+
+/**
+ * One deployment. Its duration is a limit: it ends as soon as the last replica is ready.
+ * @param nth counts the deployments of this service, from 1
+ */
+export function draftDeployment(
+  { random }: DrawContext,
+  atUs: number,
+  service: ServiceFacts,
+  { graceMs = defaults.graceMs, drainMs = defaults.drainMs, to }: DeploymentOptions = {},
+  nth = 1,
+): EpisodeDraft {
+  const { versions = [] } = service;
+  const [graceUs, drainUs] = [drawUs(graceMs, random), drawUs(drainMs, random)];
+  const version = to === undefined ? Math.min(nth, versions.length - 1) : versions.indexOf(to);
+  return {
+    when: { atUs },
+    durationUs: service.hosts.length * (drainUs + graceUs + START_US),
+    target: hosts(...service.hosts),
+    args: {
+      graceUs,
+      drainUs,
+      meetsRequest: random.below(4) === 0 ? 0 : 1,
+      quiet: random.below(2),
+      ...(versions.length > 1 && { version }),
+    },
+  };
+}
+
+/** Lengthens the last phase, so that a grace time which begins just before the healing ends within the run. */
+export function withTimeForGrace<P extends { readonly world: WorldPlan }>(plan: P): P {
+  const { episodes, phases } = plan.world;
+  const neededUs = episodes
+    .filter(({ fault }) => fault === deployment.id)
+    .map(({ args }) => Number(args['graceUs']) + SLACK_US - phases.quorumUs);
+  return {
+    ...plan,
+    world: { ...plan.world, phases: { ...phases, allUs: Math.max(phases.allUs, ...neededUs) } },
+  };
+}
