@@ -408,7 +408,27 @@ export type DetailObservation =
 export type ProgramObservation =
   /** A line of its log. */
   | { kind: 'printed'; level: 'log' | 'warn' | 'error'; text: string }
-  | { kind: 'exited'; code: number; message: string }
+  /**
+   * The program of a service ended. `how`: it had nothing left to do (`done`), ended on purpose (`exit`), by
+   * a `signal`, or by an `error` that nothing caught. `afterSigterm`: of a deployment. `restarts`: it will be
+   * started again. Old recordings have only `code` and `message`.
+   */
+  | {
+      kind: 'exited';
+      code: number;
+      message: string;
+      how?: 'done' | 'exit' | 'signal' | 'threw' | 'unhandled-rejection' | 'failed-assertion';
+      signal?: string;
+      error?: { name: string; message: string; place: string; details: readonly string[] };
+      afterSigterm?: boolean;
+      restarts?: boolean;
+    }
+  /** A deployment sent SIGTERM. */
+  | { kind: 'sigterm'; graceUs: number }
+  /** The program still ran after its grace time, and is killed. `peers`: the hosts of its open connections. */
+  | { kind: 'graceOutlasted'; graceUs: number; listening: readonly number[]; peers: readonly number[] }
+  /** A deployment starts this file in place of the program that has ended. */
+  | { kind: 'deployed'; file: string }
   /** A fault killed one child process. `command`: such as `node worker.js`. */
   | { kind: 'childKilled'; pid: number; command: string }
   /**

@@ -123,6 +123,8 @@ export { childKills } from '../sim/nemesis/children.ts';
 export { clientFaults } from '../sim/nemesis/clients.ts';
 export { driftingClocks, jumpingWallClocks } from '../sim/nemesis/clocks.ts';
 export { crashes, majorityRestarts, minorityRestarts, outages } from '../sim/nemesis/crashes.ts';
+export { deployments } from '../sim/nemesis/deployments.ts';
+export type { DeploymentOptions } from '../sim/nemesis/deployments.ts';
 export { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../sim/nemesis/disk-trouble.ts';
 export { fsyncStalls, isolatedStalledLeaders } from '../sim/nemesis/disks.ts';
 export {

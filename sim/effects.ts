@@ -13,6 +13,8 @@ import type { Network } from './network.ts';
 import type { WorldPlan } from './plan.ts';
 import type { AnsweredRequest } from './request-match.ts';
 import { ConnectionFaults } from './streams/connection-faults.ts';
+import { Rollout } from './supervisor.ts';
+import type { Deployment } from './supervisor.ts';
 import type { Met } from './touches.ts';
 import { Touch } from './touches.ts';
 
@@ -116,6 +118,9 @@ export class EpisodeControl implements FaultControl {
   /** Whether the fault has used an effect. Some faults never do, because they work by other means. */
   hasActed = false;
   request: AnsweredRequest | null = null;
+  /** Ends the episode before its time. */
+  endEarly = (): void => {};
+  private rollout: Rollout | null = null;
   private readonly effects: Effects;
   private readonly touch: Touch;
   /** For faults that damage disks: the crash that belongs to the damage does not count as an effect. */
@@ -178,6 +183,15 @@ export class EpisodeControl implements FaultControl {
     this.effects.on(number, ({ process }) => {
       process?.repeatCall?.(which, () => void (this.touch.happened = true));
     });
+  }
+  deploy(numbers: readonly number[], deployment: Deployment): void {
+    this.hasActed = true;
+    const present = numbers.map((number) => this.effects.host(number)).filter(({ boot }) => boot > 0);
+    const supervisors = present.map(({ supervisor }) => supervisor);
+    this.rollout = new Rollout(supervisors, deployment, () => this.touches(), this.endEarly);
+  }
+  stopDeploying(): void {
+    this.rollout?.cancel();
   }
   pause(number: number): void {
     const paused = this.effects.on(number, (host) => {

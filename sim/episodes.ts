@@ -203,6 +203,7 @@ export class Episodes {
     const damages = fault.damages === true;
     const control = new EpisodeControl(this.effects, this.plan.servers, random, touch, damages);
     control.request = running.request;
+    control.endEarly = () => this.scheduler.schedule(control.nowUs(), FAULT_END, 0, place, 0, null);
     running.control = control;
     this.fired[fault.id] = (this.fired[fault.id] ?? 0) + 1;
     if ('match' in episode.when || 'select' in episode.target) {

@@ -8,6 +8,7 @@ import type { DamageKind } from './disk-damage.ts';
 import type { Episode, WorldPlan } from './plan.ts';
 import type { AnsweredRequest } from './request-match.ts';
 import type { ConnectionFacts } from './streams/connection-faults.ts';
+import type { Deployment } from './supervisor.ts';
 
 export type { ConnectionFacts };
 
@@ -21,6 +22,8 @@ export interface ServiceFacts {
   readonly hosts: readonly number[];
   /** `program`: the user's own. Else the name of a built-in server: `postgres`, `redis`, `stub` … */
   readonly kind: string;
+  /** Its `run` and its `versions`, as the scenario spells them. */
+  readonly versions?: readonly string[];
 }
 
 /** The facts and tools for drawing the episodes of a fault class. */
@@ -75,6 +78,13 @@ export interface FaultControl {
    * none.
    */
   killChild(host: number): void;
+  /**
+   * Replaces the programs of these hosts, one after another. The episode ends when the last one is ready.
+   * @internal
+   */
+  deploy?(hosts: readonly number[], deployment: Deployment): void;
+  /** No further program gets SIGTERM from this episode. @internal */
+  stopDeploying?(): void;
   /** Pauses the process, as a stop-the-world garbage collection does: inputs wait, clocks continue. */
   pause(host: number): void;
   resume(host: number): void;

@@ -8,11 +8,12 @@
  * clocks and its disk go on, and inputs wait in order. The process cannot notice. A process that throws is
  * stopped as if killed.
  */
-import type { Observation, Ports, Process } from '../core/ports.ts';
+import type { Observation, Process } from '../core/ports.ts';
 import type { HostClock } from './clocks.ts';
 import type { SimDisk } from './disk.ts';
 import { stateOf } from './random.ts';
 import type { Stream, Streams } from './random.ts';
+import type { SupervisedPorts, Supervisor } from './supervisor.ts';
 import type { HostTimers } from './timers.ts';
 import { HostTouches } from './touches.ts';
 
@@ -49,6 +50,7 @@ export class Host {
   readonly clock: HostClock;
   readonly timers: HostTimers;
   readonly disk: SimDisk;
+  readonly supervisor: Supervisor;
   /** The process's random numbers. They continue across boots. */
   readonly random: Stream;
   /** Boots so far. */
@@ -79,11 +81,19 @@ export class Host {
   /** The name of `random`, and the prefix of the other names. */
   #name: string;
 
-  constructor(id: number, clock: HostClock, timers: HostTimers, disk: SimDisk, streams: Streams) {
+  constructor(
+    id: number,
+    clock: HostClock,
+    timers: HostTimers,
+    disk: SimDisk,
+    streams: Streams,
+    supervisor: Supervisor,
+  ) {
     this.id = id;
     this.clock = clock;
     this.timers = timers;
     this.disk = disk;
+    this.supervisor = supervisor;
     this.#streams = streams;
     this.#name = `0/process/${id}`;
     this.random = streams.of(this.#name);
@@ -137,7 +147,7 @@ export class Host {
 }
 
 /** The ports of one boot. After the boot they do nothing. */
-export function portsOf(host: Host, around: Surroundings): Ports {
+export function portsOf(host: Host, around: Surroundings): SupervisedPorts {
   const { boot, clock, timers } = host;
   const { note } = around;
   return {
@@ -172,6 +182,7 @@ export function portsOf(host: Host, around: Surroundings): Ports {
     },
     note: note && ((observation) => note(host, observation)),
     isTold: around.isTold,
+    supervisor: host.supervisor,
     // Not a getter: V8 would keep it with the shape of this object, and so the whole world until the next
     // full collection.
     disk: host.disk.mount(),

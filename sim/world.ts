@@ -50,6 +50,7 @@ import { notSynchronous, ProcessFailure } from './runtime.ts';
 import type { Runtime } from './runtime.ts';
 import { Scheduler } from './scheduler.ts';
 import type { Entry } from './scheduler.ts';
+import { Fleet } from './supervisor.ts';
 import { HostTimers } from './timers.ts';
 import { Trace } from './trace.ts';
 import type { AnsweredRequest } from './request-match.ts';
@@ -250,7 +251,8 @@ export class World {
     const servers: number[] = [];
     for (let id = 0; id < plan.servers; id += 1) if (!this.isAbsent(id)) servers.push(id);
     this.servers = servers;
-    for (let id = 0; id < count; id += 1) this.hosts.push(this.makeHost(id));
+    const fleet = new Fleet(count);
+    for (let id = 0; id < count; id += 1) this.hosts.push(this.makeHost(id, fleet));
     this.effects = new Effects(plan, this.hosts, this.network, {
       nowUs: () => this.now,
       takeDown: (host, power) => this.takeDown(host, power),
@@ -462,7 +464,7 @@ export class World {
     return this.seq === other.seq && this.trace.equals(other.trace);
   }
 
-  private makeHost(id: number): Host {
+  private makeHost(id: number, fleet: Fleet): Host {
     const { plan, streams } = this;
     const clockPlan = plan.clocks[id] as WorldPlan['clocks'][number];
     const origin = streams.of(`0/clock/${id}`).below(ORIGIN_BOUND_US);
@@ -486,7 +488,7 @@ export class World {
       plan.atlas?.includes(id) === true ? (plan.disk.rotsAtOnce ?? '') : null,
       plan.disk.tears !== 'ends',
     );
-    return new Host(id, clock, timers, disk, streams);
+    return new Host(id, clock, timers, disk, streams, fleet.of(id));
   }
 
   /** Numbers the event and adds it to the hash. */

@@ -4,7 +4,7 @@
  */
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
-import { exact } from './figures.ts';
+import { exact, preciseDuration } from './figures.ts';
 
 /** Values and names are cut at this length. */
 const valueMax = 40;
@@ -147,8 +147,16 @@ const connectionChanges = {
 
 const programs = {
   printed: (o) => `${printedAs[o.level]}: ${oneLine(o.text).trim()}`,
-  exited: (o) =>
-    o.code === 0 ? 'ended' : `ended with code ${o.code}${o.message === '' ? '' : `: ${oneLine(o.message)}`}`,
+  exited: (o) => {
+    if (o.signal !== undefined) return `was ended by ${o.signal}`;
+    return o.code === 0
+      ? 'ended'
+      : `ended with code ${o.code}${o.message === '' ? '' : `: ${oneLine(o.message)}`}`;
+  },
+  sigterm: (o) => `got SIGTERM, with ${preciseDuration(o.graceUs)} to end`,
+  graceOutlasted: (o, name) =>
+    `still ran ${preciseDuration(o.graceUs)} after SIGTERM${o.peers.length === 0 ? '' : `, connected to ${o.peers.map(name).join(', ')}`}`,
+  deployed: (o) => `started anew with ${oneLine(o.file)}`,
   childKilled: (o) => `lost its child process ${o.pid} (${oneLine(o.command)}): it was killed`,
   timerRan: (o) => `ran the timer that it had set in ${oneLine(o.within ?? o.place)}`,
   connectionChanged: (o, name) => `${connectionChanges[o.change]} ${name(o.peer)}`,

@@ -5,6 +5,7 @@ import { childKill } from './children.ts';
 import { clientCrash, clientPause, holderCrash, holderPause, waiterCrash } from './clients.ts';
 import { drift, wallJump } from './clocks.ts';
 import * as crashes from './crashes.ts';
+import { deployment } from './deployments.ts';
 import { diskFull, fsyncError, misdirectedWrite, rotted, snapshotRotted } from './disk-trouble.ts';
 import { fsyncStall, fsyncStallInVote, isolatedStalledLeader, leaderFsyncStall } from './disks.ts';
 import { duplicating, flapping, lossy, reordering, slow } from './links.ts';
@@ -30,6 +31,7 @@ export const builtInFaults: { readonly [constructor: string]: readonly Fault[] }
   lateAnswers: [lateAnswer],
   repeatedCalls: [doubleCall, retriedCall],
   childKills: [childKill],
+  deployments: [deployment],
   minorityRestarts: [crashes.minorityRestart],
   majorityRestarts: [crashes.majorityRestart],
   outages: [crashes.outage],

@@ -103,6 +103,8 @@ function wordsFor(id: string, names: string, args: NonNullable<RecordedFault['ar
       return `fsyncs of ${names} failed`;
     case 'disk-full':
       return `the disk of ${names} had room for only ${exact(amount)} more bytes`;
+    case 'deployment':
+      return `a deployment of ${names}${args['quiet'] === 1 ? ', with no new calls during a shutdown,' : ''} went on`;
     case 'child-kill':
       return null;
     default: {

@@ -81,6 +81,10 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
       const isGreeting = atUs < greetingUs && /ready to accept connections/i.test(line);
       return { kind: 'printed', text: text(), isBad: level !== 'log', isRoutine: isGreeting };
     }
+    case 'deployed':
+      return { kind: 'host', text: text() };
+    case 'sigterm':
+    case 'graceOutlasted':
     case 'exited':
     case 'crashed':
       return { kind: 'host', text: text(), isBad: true };
