@@ -2,6 +2,7 @@
 import type { Counts } from '../result/counters.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { hanging, label } from '../words/figures.ts';
+import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
 
 /** A label of at most 11 characters, and a text of any length. */
 export type SummaryLine = readonly [label: string, text: string];
@@ -10,7 +11,11 @@ export type SummaryLine = readonly [label: string, text: string];
 type Format = (counts: Counts, tally: ScenarioTally) => readonly SummaryLine[];
 
 /** In the order of the summary. */
-const formats: { readonly [section: string]: Format } = {};
+const formats: { readonly [section: string]: Format } = {
+  notes: noteLines,
+  sometimes: sometimesLines,
+  judged: unjudgedLines,
+};
 
 export function counterLines({ scenarios }: CampaignTally): string[] {
   return scenarios.flatMap((tally) => {

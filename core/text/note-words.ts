@@ -1,0 +1,27 @@
+/** How reports and properties show a note of `record()`. */
+import { nearest } from './nearest.ts';
+
+const VALUE_MAX = 60;
+const NAMES_MAX = 12;
+
+/** `recorded done: job c1x7, tries 2`. */
+export function noteWords(name: string, fields: { readonly [name: string]: unknown }): string {
+  const values = Object.entries(fields).map(([field, value]) => `${field} ${valueWords(value)}`);
+  return `recorded ${name}${values.length === 0 ? '' : `: ${values.join(', ')}`}`;
+}
+
+function valueWords(value: unknown): string {
+  const text = typeof value === 'string' ? value : JSON.stringify(value);
+  if (text.length <= VALUE_MAX) return text;
+  return `${text.slice(0, VALUE_MAX)}…${Array.isArray(value) ? ` (${value.length} in all)` : ''}`;
+}
+
+/** Says that no note has one of the `wanted` names, and which may be meant. */
+export function missingNote(wanted: readonly string[], heard: readonly string[]): string {
+  const none = `No note '${wanted.join("' or '")}' came.`;
+  if (heard.length === 0) return `${none} No program called record() of stormglass/notes.`;
+  const names = [...heard].sort();
+  const [near] = wanted.flatMap((name) => nearest(name, names));
+  const listed = `${names.slice(0, NAMES_MAX).join(', ')}${names.length > NAMES_MAX ? ' …' : '.'}`;
+  return `${none} These did: ${listed}${near === undefined ? '' : ` Did you mean '${near}'?`}`;
+}

@@ -1,0 +1,83 @@
+/** A note of `record()` as properties get it, and the fields by which they tell notes apart. */
+import type { Envelope, ObservationOf } from '../../core/observe.ts';
+import { noteWords } from '../../core/text/note-words.ts';
+import type { About, Evidence } from '../finding.ts';
+
+/** What a program has said with `record(name, fields)`. */
+export interface Note {
+  readonly name: string;
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- only its author knows the types
+  readonly fields: { readonly [name: string]: any };
+  /** The name of the host: `worker-2`. */
+  readonly host: string;
+  /** The process or thread. No other one of the run has this value, not even after a restart. */
+  readonly process: string;
+  /** Virtual time of the world. */
+  readonly atMs: number;
+  /** Cites the note in a violation. */
+  readonly evidence: Evidence;
+}
+
+/** The name of a field, or of several that count together. */
+export type FieldNames = string | readonly string[];
+
+/** The value that names a job or a key. */
+export interface Named {
+  /** As text, so that the 7 of a program equals the '7' of a URL. */
+  readonly value: string;
+  /** `job 7`. */
+  readonly words: string;
+  readonly about: About;
+}
+
+const usualIds = ['job', 'id'];
+const usualKeys = ['key', 'group', 'lock'];
+/** In `About`, these are numbers of the run, by which stories find no value. */
+const reserved = new Set(['group', 'term', 'entry', 'session', 'request', 'operation']);
+
+/** The key of notes that have none. */
+export const noKey: Named = { value: '', words: '', about: {} };
+
+export function processOf({ node, boot }: Envelope, program: number): string {
+  return `${node}.${boot}.${program}`;
+}
+
+export function noteOf(observed: ObservationOf<'recorded'>, envelope: Envelope, host: string): Note {
+  const { name, fields, number, program } = observed;
+  const { at, node } = envelope;
+  const evidence = { at, node, text: noteWords(name, fields), observation: { kind: 'recorded', number } };
+  return { name, fields, host, process: processOf(envelope, program), atMs: at / 1_000, evidence };
+}
+
+/** Null: a field is missing. @param by default: `job`, else `id`, else the only field */
+export function idIn(fields: Note['fields'], by?: FieldNames): Named | null {
+  const all = Object.keys(fields);
+  const usual = usualIds.find((name) => all.includes(name)) ?? (all.length === 1 ? all[0]! : usualIds[0]!);
+  return namedBy(fields, by ?? usual);
+}
+
+/** Null: a field is missing. @param per default: `key`, else `group`, else `lock`, else none */
+export function keyIn(fields: Note['fields'], per?: FieldNames): Named | null {
+  const names = per ?? usualKeys.find((name) => Object.hasOwn(fields, name));
+  return names === undefined ? noKey : namedBy(fields, names);
+}
+
+/** ` of key a`; empty for notes without a key. */
+export function ofKey({ words }: Named): string {
+  return words === '' ? '' : ` of ${words}`;
+}
+
+export function textOf(value: unknown): string {
+  return typeof value === 'string' ? value : JSON.stringify(value);
+}
+
+function namedBy(fields: Note['fields'], given: FieldNames): Named | null {
+  const names = [given].flat();
+  if (names.some((name) => !Object.hasOwn(fields, name) || fields[name] === null)) return null;
+  const values = names.map((name) => textOf(fields[name]));
+  return {
+    value: values.join('\n'),
+    words: names.map((name, i) => `${name} ${values[i]}`).join(', '),
+    about: Object.fromEntries(names.map((name, i) => [reserved.has(name) ? `${name}Id` : name, values[i]])),
+  };
+}
