@@ -94,6 +94,7 @@ const layers = {
     ['engine'],
     ['errors'],
     ['names', 'trace'],
+    ['notes'],
     ['load', 'waits'],
     ['node'],
     ['environment'],
@@ -104,7 +105,7 @@ const layers = {
     ...basicSubjects,
     foldersIn('sim/guest/node').filter((subject) => !basicSubjects.flat().includes(subject)),
   ],
-  properties: [['data'], ['run', 'history', 'raft', 'services']],
+  properties: [['data'], ['run', 'history', 'raft', 'services', 'notes']],
   reports: [['words'], ['story'], ['result'], ['terminal', 'trace'], ['ci', 'page']],
   scenarios: [
     ['input'],

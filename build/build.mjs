@@ -165,4 +165,6 @@ const made = await Promise.all([
 for (const file of Object.keys(made[0].metafile.outputs).filter((name) => /\/chunk-\w+\.js$/.test(name)))
   writeFileSync(join(root, file), inOneFunction(readFileSync(join(root, file), 'utf8')));
 removeOld(new Set([...made.flatMap(({ metafile }) => Object.keys(metafile.outputs)), ...writeCommonJs()]));
+// Programs load this entry in production, on any Node, so it must not `require` an ES module.
+await bundle(['sim/notes'], { format: 'cjs', outExtension: { '.js': '.cjs' }, sourcemap: false });
 chmodSync(join(root, 'dist/scenarios/cli/main.js'), 0o755);

@@ -429,6 +429,22 @@ export type ProgramObservation =
   | { kind: 'graceOutlasted'; graceUs: number; listening: readonly number[]; peers: readonly number[] }
   /** A deployment starts this file in place of the program that has ended. */
   | { kind: 'deployed'; file: string }
+  /**
+   * A program called `record()`. `number` counts the notes of the host's boot. `program` names the process or
+   * thread within that boot. `origin`: only in runs that are recorded for people.
+   */
+  | {
+      kind: 'recorded';
+      name: string;
+      fields: { readonly [name: string]: unknown };
+      number: number;
+      program: number;
+      origin?: Origin;
+    }
+  /** A process or thread that had called `record()` has ended. After `exited` or `crashed`, all have. */
+  | { kind: 'recorderEnded'; program: number }
+  /** A program has reached a `sometimes()`, or only has one. */
+  | { kind: 'sometimes'; text: string; isReached: boolean; origin?: Origin }
   /** A fault killed one child process. `command`: such as `node worker.js`. */
   | { kind: 'childKilled'; pid: number; command: string }
   /**

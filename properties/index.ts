@@ -91,6 +91,15 @@ export {
 export * from './raft/coordination/merge-laws.ts';
 export * from './progress.ts';
 export { lostUpdates, type LostUpdatesOptions } from './services/lost-updates.ts';
+export { allDone, type AllDoneOptions } from './notes/all-done.ts';
+export { atMostHolders, type AtMostHoldersOptions } from './notes/at-most-holders.ts';
+export { atMostOnce, type AtMostOnceOptions } from './notes/at-most-once.ts';
+export { checkNotes, type FailNotes, type NotesCheck } from './notes/check-notes.ts';
+export { inOrder, type InOrderOptions } from './notes/in-order.ts';
+export { inSequence, type InSequenceOptions } from './notes/in-sequence.ts';
+export type { FieldNames, Note } from './notes/note.ts';
+export { nothingLost, type NothingLostOptions } from './notes/nothing-lost.ts';
+export type { NoteNames, NoteOptions } from './notes/options.ts';
 export { guessModel, type FittingModels } from './history/formats/guess-model.ts';
 export { HistoryError, type HistoryErrorCode, type TextPlace } from './history/formats/history-error.ts';
 export type {

@@ -810,6 +810,9 @@ export class World {
       case 'printed':
       case 'exited':
       case 'judged':
+      case 'recorded':
+      case 'recorderEnded':
+      case 'sometimes':
         return;
       default:
     }

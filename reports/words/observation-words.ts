@@ -3,6 +3,7 @@
  * (term 3)".
  */
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
+import { noteWords } from '../../core/text/note-words.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { exact, preciseDuration } from './figures.ts';
 
@@ -157,6 +158,9 @@ const programs = {
   graceOutlasted: (o, name) =>
     `still ran ${preciseDuration(o.graceUs)} after SIGTERM${o.peers.length === 0 ? '' : `, connected to ${o.peers.map(name).join(', ')}`}`,
   deployed: (o) => `started anew with ${oneLine(o.file)}`,
+  recorded: (o) => oneLine(noteWords(o.name, o.fields)),
+  recorderEnded: () => 'saw the end of a process or thread that had recorded notes',
+  sometimes: (o) => `${o.isReached ? 'reached' : 'may reach'}: ${oneLine(o.text)}`,
   childKilled: (o) => `lost its child process ${o.pid} (${oneLine(o.command)}): it was killed`,
   timerRan: (o) => `ran the timer that it had set in ${oneLine(o.within ?? o.place)}`,
   connectionChanged: (o, name) => `${connectionChanges[o.change]} ${name(o.peer)}`,

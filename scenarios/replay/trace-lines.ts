@@ -80,6 +80,8 @@ export class TraceLines {
     switch (o.kind) {
       case 'printed':
         return { kind: 'printed', text: o.text };
+      case 'recorded':
+        return { kind: 'note', text: `${o.name} ${JSON.stringify(o.fields)}` };
       case 'invoked':
         this.#calls.set(o.id, formatOperation(o.op));
         return { kind: 'call', text: this.#calls.get(o.id)! };

@@ -20,6 +20,7 @@ const ruleOf: { readonly [K in EntryKind]: StoryRule } = {
   connection: 'message',
   error: 'host',
   printed: 'object',
+  note: 'object',
   timer: 'host',
   detail: 'host',
   expiry: 'object',

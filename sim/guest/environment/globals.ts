@@ -9,6 +9,7 @@ import { makeProcess } from '../node/process/process.ts';
 import { makeAtomics } from '../node/threads/atomics.ts';
 import { channelsOf } from '../node/threads/channels.ts';
 import { webSocketClasses } from '../node/websocket/classes.ts';
+import { addNotesHook } from '../notes/hook.ts';
 import type { Globals, Guest } from '../program/guest.ts';
 import { seenBy } from '../program/seen-node.ts';
 import { makeGlobalObject } from './global-object.ts';
@@ -44,6 +45,7 @@ export function makeGlobals(guest: Guest): Globals {
     abortAfter: (ms: number) => abortAfter(guest, ms),
   };
   const global = makeGlobalObject(own, seen);
+  addNotesHook(guest, global);
   return Object.assign(own, { globalThis: global, global });
 }
 

@@ -8,6 +8,8 @@ import { Script } from 'node:vm';
 import { heartbeat } from '../../heartbeat.ts';
 import { readSource } from '../../platform/line-ends.ts';
 import { packageOf } from '../checkout/packages.ts';
+import { expectSometimes } from '../notes/hook.ts';
+import { textsOfSometimes } from '../notes/literal-calls.ts';
 import { currentGuest } from '../program/current.ts';
 import { caught } from '../trace/errors.ts';
 import { hasLines } from '../trace/tracing.ts';
@@ -149,7 +151,9 @@ export function keepVariables(of: (file: string) => boolean): void {
 /** In told runs, a file of the program's own has a second function, which reports its catch clauses. */
 function functionOf(file: string, text: string, kind: Kind, awaits: boolean): Code['make'] {
   const plain = scriptOf(file, text, kind, awaits);
-  if (file.includes('/node_modules/') || isInspected(file)) return plain;
+  if (file.includes('/node_modules/')) return plain;
+  const isPlain = isInspected(file);
+  const texts = textsOfSometimes(text);
   const reporting = (): Code['make'] => {
     const changed = withReportedCatches(text);
     try {
@@ -162,7 +166,9 @@ function functionOf(file: string, text: string, kind: Kind, awaits: boolean): Co
   let told: Code['make'] | undefined;
   return (...globals) => {
     const guest = currentGuest();
-    return guest !== null && hasLines(guest) ? (told ??= reporting())(...globals, caught) : plain(...globals);
+    if (guest !== null && texts.length > 0) expectSometimes(guest, texts);
+    if (guest === null || isPlain || !hasLines(guest)) return plain(...globals);
+    return (told ??= reporting())(...globals, caught);
   };
 }
 

@@ -18,6 +18,8 @@ export type EntryKind =
   /** An error was thrown. */
   | 'error'
   | 'printed'
+  /** A program called `record()`, or reached a `sometimes()`. */
+  | 'note'
   | 'timer'
   /** Inside a program: a read of its clock, a cancelled timer, a promise that never settles. */
   | 'detail'

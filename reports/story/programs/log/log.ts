@@ -14,6 +14,7 @@ import { inOrderOfRun, loopMin, timeless, type Draft, type Line, type Strand } f
 import { notesOf } from './notes.ts';
 import { withTellingLines } from './package-lines.ts';
 import { programEntries } from './programs.ts';
+import { recordedEntries } from './recorded.ts';
 import { requestEntries } from './requests.ts';
 import { strandsOf } from './strands.ts';
 import { trafficEntries } from './traffic.ts';
@@ -39,6 +40,7 @@ export function logOf(record: RunRecord, finding: Finding | null): readonly Line
     ...errorEntries(record),
     ...fileEntries(record),
     ...detailEntries(record),
+    ...recordedEntries(record),
   ];
   const polls = pollsIn(requests);
   const counts = new Map<string, number>();
