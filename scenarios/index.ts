@@ -88,6 +88,8 @@ export { RunRecorder } from './run/run-recorder.ts';
 export { runSeed } from './run/run-seed.ts';
 export { verifySeed } from './run/verify-run.ts';
 export type { Verification } from './run/verify-run.ts';
+export { production } from './production/production.ts';
+export type { ProductionOptions } from './production/production.ts';
 export { calls } from './services/calls.ts';
 export type { CallContext, CallFields, CallsOptions } from './services/calls.ts';
 export { postgres } from './services/postgres.ts';

@@ -167,6 +167,8 @@ const scenario = z.strictObject({
   families: z.array(z.strictObject({ property: z.string(), family: z.string() })).optional(),
   /** Set if its hosts run programs. */
   ofPrograms: z.literal(true).optional(),
+  /** Fault classes that coverage does not require. */
+  optionalFaults: z.array(z.string()).optional(),
   /** Bound of `progress`; null where that is not watched. */
   progressBoundUs: us.nullable(),
   /** What it means to have reached what it names, of those that say so. */

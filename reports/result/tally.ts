@@ -156,6 +156,8 @@ export interface ScenarioAbout {
   readonly families?: readonly { readonly property: string; readonly family: string }[] | undefined;
   /** Set if its hosts run programs. */
   readonly ofPrograms?: true | undefined;
+  /** Fault classes that coverage does not require. */
+  readonly optionalFaults?: readonly string[] | undefined;
   /**
    * Digest of the code that runs it, hex: shards of another one are not added up. Null where nobody will ask.
    */
@@ -399,8 +401,10 @@ export function campaignHash(tally: CampaignTally): string {
 }
 
 /** Faults that never fired or had no effect, and reaches that were never reached, each in a few words. */
-export function untriedIn({ faults, touched, reach }: ScenarioTally): readonly string[] {
-  const untouched = Object.keys(faults).filter((name) => faults[name] === 0 || touched[name] === 0);
+export function untriedIn({ about, faults, touched, reach }: ScenarioTally): readonly string[] {
+  const untouched = Object.keys(faults).filter(
+    (name) => (faults[name] === 0 || touched[name] === 0) && about.optionalFaults?.includes(name) !== true,
+  );
   return [
     ...untouched.map((name) => {
       const fired = faults[name] ?? 0;

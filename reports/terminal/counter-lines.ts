@@ -3,6 +3,7 @@ import type { Counts } from '../result/counters.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { hanging, label } from '../words/figures.ts';
 import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
+import { pairLines } from './sweep-lines.ts';
 
 /** A label of at most 11 characters, and a text of any length. */
 export type SummaryLine = readonly [label: string, text: string];
@@ -12,6 +13,7 @@ type Format = (counts: Counts, tally: ScenarioTally) => readonly SummaryLine[];
 
 /** In the order of the summary. */
 const formats: { readonly [section: string]: Format } = {
+  pairs: pairLines,
   notes: noteLines,
   sometimes: sometimesLines,
   judged: unjudgedLines,

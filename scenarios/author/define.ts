@@ -16,6 +16,7 @@ import { reachNamed } from './reach-named.ts';
 import type { Reach } from './reach.ts';
 import type { Range, Scenario, ScenarioPlan, ScenarioSpec, System, WrittenSpec } from './scenario.ts';
 import { settlingPlan } from './settle-plan.ts';
+import { mixedOf } from './fault-mix.ts';
 
 const SERVERS_MAX = 64;
 /** Longest virtual time of a run: one day. */
@@ -289,6 +290,7 @@ export function scenario(written: WrittenSpec): Scenario {
     system,
     properties,
     faults,
+    mixed: mixedOf(nemeses),
     reach,
     progressBoundUs: progressBoundMs * 1_000,
     rhoPpm,

@@ -16,7 +16,7 @@ import type {
   Target,
 } from '../../sim/plan.ts';
 import { streamOf } from '../../sim/random.ts';
-import { MATCHED } from '../../sim/targets.ts';
+import { MATCHED, REQUEST } from '../../sim/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { isAtEnd } from './at-end.ts';
@@ -69,13 +69,17 @@ export interface ExactFault {
   readonly atMs: number;
   /** Id of a fault class, as reports show it: `power-cut`. */
   readonly fault: string;
-  /** Names of hosts, or a selector such as `leader`. May be left out with `on`: the host of that event. */
+  /** Names of hosts, or a selector such as `leader`. May be left out with `on`: the host of that event, or both ends of a request. */
   readonly hosts?: readonly string[] | string;
   /** Default: until the end of the run. */
   readonly forMs?: number;
-  /** Wait from `atMs` on for an event: `fsync`, `send`, or an observation such as `voted`. */
+  /** Wait from `atMs` on for an event: `fsync`, `send`, `request` (its answer is sent), or an observation such as `voted`. */
   readonly on?: {
     readonly event: string;
+    /** Of a request, as in `Pattern`. */
+    readonly step?: string;
+    readonly text?: string;
+    readonly kind?: string;
     /** Default: any server. */
     readonly host?: string;
     /** Default: 1. */
@@ -279,6 +283,7 @@ class Exactly {
       minSeeds: neverJudged,
       reach: [],
       faults: [...used],
+      mixed: undefined,
       plan: allUs === 0 ? plan : settling,
     };
   }
@@ -305,7 +310,7 @@ class Exactly {
         fault: known.id,
         when: on === undefined ? { atUs } : this.#trigger(`${entry}.on`, on, atUs),
         durationUs: fault.forMs === undefined ? restUs : this.#us(`${entry}.forMs`, fault.forMs),
-        target: this.#target(entry, hosts, on !== undefined),
+        target: on?.event === 'request' && hosts === undefined ? { select: REQUEST } : this.#target(entry, hosts, on !== undefined),
         args: Object.fromEntries(
           Object.entries(args).map(([name, value]) => [
             name,
@@ -322,11 +327,11 @@ class Exactly {
 
   #trigger(
     entry: string,
-    { event, host, nth = 1, afterMs = 0 }: NonNullable<ExactFault['on']>,
+    { event, host, nth = 1, afterMs = 0, ...request }: NonNullable<ExactFault['on']>,
     afterUs: number,
   ): Episode['when'] {
     const match: Pattern =
-      event === 'fsync' || event === 'send' ? { on: event } : { on: 'observation', kind: event };
+      event === 'fsync' || event === 'send' || event === 'request' ? { on: event, ...request } : { on: 'observation', kind: event };
     return {
       match: { ...match, ...(host !== undefined && { host: this.#host(entry, host) }) },
       nth,

@@ -11,6 +11,7 @@ import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../sim/faults.t
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../sim/plan.ts';
 import type { SystemRuntime } from '../runtimes/system-runtime.ts';
 import type { Reach } from './reach.ts';
+import type { Mixed } from './fault-mix.ts';
 
 /** A fixed number, or a range [min, max] from which each seed draws. */
 export type Range = number | readonly [min: number, max: number];
@@ -208,6 +209,8 @@ export interface Scenario {
   readonly system: System;
   readonly properties: readonly Property[];
   readonly faults: readonly Fault[];
+  /** @internal */
+  readonly mixed?: Mixed | undefined;
   readonly reach: readonly Reach[];
   readonly progressBoundUs: number;
   /** Bound of the clocks' drift. A plan that exceeds it switches off properties that assume `drift<=rho`. */

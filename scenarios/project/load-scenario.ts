@@ -6,10 +6,10 @@ import { existsSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { slashed } from '../../sim/platform/real-paths.ts';
-import { importTypeScript } from './import-typescript.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
+import { importTypeScript } from './import-typescript.ts';
 import type { ScenarioDescription, ScenarioRef, Source } from './scenario-ref.ts';
 
 const endings = ['.js', '.mjs', '.cjs', '.ts', '.mts', '.cts'];
@@ -49,6 +49,7 @@ export async function loadRef(ref: ScenarioRef): Promise<Scenario> {
 /** Describes a scenario without running it. */
 export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 'ref'> {
   const { name, summary, minSeeds, properties, faults, reach, progressBoundUs } = scenario;
+  const { optional = [] } = scenario.mixed ?? {};
   return {
     name,
     summary,
@@ -61,6 +62,7 @@ export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 
       family === undefined ? [] : [{ property: id, family }],
     ),
     faults: [...new Set(faults.map(({ id }) => id))],
+    ...(optional.length > 0 && { optionalFaults: [...optional] }),
     reach: reach.map(({ name, sentence }) => ({ name, sentence })),
     progressBoundUs: properties.some(({ id }) => id === 'progress') ? progressBoundUs : null,
     ...(scenario.system.hostNames !== undefined && { ofPrograms: true }),

@@ -13,7 +13,6 @@ import type { World, WorldStats } from '../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
-import { countersOf } from './counting.ts';
 import { findData } from './dump-data.ts';
 import { makeWorldAndLoad } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
@@ -109,7 +108,9 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     },
     () => running?.stop(),
   );
-  const counting = countersOf(scenario, plan, watchers.counters.count);
+  const counting = (scenario.mixed?.mixes ?? []).map((mix) =>
+    mix.counter(scenario, plan, watchers.counters.count),
+  );
   watchers.alsoShow([...listeners, ...counting.map((one) => one.on)]);
   const made = makeWorldAndLoad(scenario, plan, options, (observation, envelope, kind) =>
     watchers.observe(observation, envelope, kind),

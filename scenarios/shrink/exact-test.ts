@@ -18,6 +18,7 @@ import { soughtOf } from '../run/same-violation.ts';
 import { operationsOf } from './smaller-plans.ts';
 import type { Shown } from './try-run.ts';
 import { isShown, tryRun, worldEvents } from './try-run.ts';
+import type { Pattern } from '../../sim/plan.ts';
 
 /** How many seeds a test runs: the first of these in which enough seeds show the violation. */
 const seedCounts = [20, 50, 100, 200, 500];
@@ -277,7 +278,7 @@ function faultOf(episode: Episode, nameOf: (host: number) => string): ExactFault
     fault,
     ...('match' in when && {
       on: {
-        event: when.match.kind ?? when.match.on,
+        ...eventOf(when.match),
         ...(when.match.host !== undefined && { host: nameOf(when.match.host) }),
         ...(when.nth > 1 && { nth: when.nth }),
         ...(when.delayUs > 0 && { afterMs: when.delayUs / 1_000 }),
@@ -288,6 +289,11 @@ function faultOf(episode: Episode, nameOf: (host: number) => string): ExactFault
     forMs: durationUs / 1_000,
     ...(named.length > 0 && { args: Object.fromEntries(named) as NonNullable<ExactFault['args']> }),
   };
+}
+
+function eventOf({ on, kind, step, text }: Pattern): NonNullable<ExactFault['on']> {
+  if (on !== 'request') return { event: kind ?? on };
+  return { event: on, ...(step !== undefined && { step }), ...(text !== undefined && { text }), ...(kind !== undefined && { kind }) };
 }
 
 function isSame(a: unknown, b: unknown): boolean {

@@ -1,0 +1,28 @@
+/** The lines of the summary that say what `production()` has tried, and what is left. */
+import type { Counts } from '../result/counters.ts';
+import { counted, exact } from '../words/figures.ts';
+
+type Line = readonly [label: string, text: string];
+
+const LEFT_MAX = 5;
+const TEXT_MAX = 125;
+
+export function pairLines(counts: Counts): readonly Line[] {
+  const all = Object.keys(counts);
+  const left = all.filter((pair) => counts[pair] === 0);
+  const tried = `${exact(all.length - left.length)} of ${counted(all.length, 'pair')} tried`;
+  if (left.length === 0) return [['sweep', `${tried}.`]];
+  const more = left.length - LEFT_MAX;
+  return [
+    ['sweep', `${tried}. Left:`],
+    ...left.slice(0, LEFT_MAX).map((pair): Line => ['', `· ${shortened(pair)}`]),
+    ...(more > 0
+      ? [['', `· and ${exact(more)} more, under counters.pairs in the JSON report`] as const]
+      : []),
+  ];
+}
+
+/** Its end has the line that sent it. */
+function shortened(pair: string): string {
+  return pair.length <= TEXT_MAX ? pair : `${pair.slice(0, TEXT_MAX - 42)} … ${pair.slice(-39)}`;
+}

@@ -1,0 +1,91 @@
+/** Lists the steps of a calm run: each distinct route, statement, command and script. */
+import { group } from 'd3-array';
+import type { KnownObservation } from '../../core/observe.ts';
+import { requestsOf, type Request } from '../../properties/run/requests.ts';
+import type { RunRecord } from '../../properties/run/run-record.ts';
+import type { StepTaken } from '../../properties/services/steps.ts';
+import { fileAndLine } from '../../reports/story/step.ts';
+import { wordsOfStep } from '../../sim/request-match.ts';
+import type { System } from '../author/scenario.ts';
+import { stepsOf } from '../run/request-triggers.ts';
+
+export interface CalmStep {
+  /** As in `Pattern.step`. */
+  readonly step: string;
+  /** The line that sent it: `shop.ts:14`; empty: unknown. */
+  readonly place: string;
+  /** The most that it ever did. A poll that finds no work only reads. */
+  readonly effect: 'commits' | 'writes' | 'reads';
+  readonly sender: number;
+  readonly server: number;
+  /** The mean time between two of them. Null: it only occurs at the start. */
+  readonly gapUs: number | null;
+  /** A handshake or other chatter of a driver. */
+  readonly isRoutine: boolean;
+}
+
+interface Seen {
+  readonly taken: StepTaken;
+  readonly request: Request;
+  readonly atUs: number;
+}
+
+/** If one line sends more shapes than this that differ in a word, that word is a value. */
+const SHAPES_MAX = 8;
+/** A step that no host sent more often than this belongs to its start. */
+const AT_START_MAX = 2;
+
+/** In the order in which they first occurred. */
+export function calmStepsOf(system: System, record: RunRecord): readonly CalmStep[] {
+  const seen = seenIn(system, record);
+  const general = generalSteps(seen);
+  return [...group(seen, ({ taken }) => general.get(taken.step) ?? taken.step)].map(([step, all]) =>
+    stepOf(step, all),
+  );
+}
+
+function seenIn(system: System, record: RunRecord): readonly Seen[] {
+  const steps = stepsOf(system);
+  const requests = new Map(requestsOf(record).map((one) => [one.id, one]));
+  return record.observations.flatMap(({ step, observation }) => {
+    const taken = steps.hear(observation as KnownObservation, { node: record.steps.host[step]! });
+    const request = requests.get(taken?.request ?? '');
+    if (taken === null || request === undefined) return [];
+    // What built-in servers do by themselves, such as replication, is not the user's work.
+    const { kind = 'program' } = system.services?.find(({ hosts }) => hosts.includes(taken.sender)) ?? {};
+    return kind !== 'program' && taken.call === null ? [] : [{ taken, request, atUs: record.steps.at[step]! }];
+  });
+}
+
+/** Finds ids that are plain words: `GET /users/ada` and its like become `GET /users/*`. */
+function generalSteps(seen: readonly Seen[]): ReadonlyMap<string, string> {
+  const general = new Map<string, string>();
+  const places = new Map(seen.flatMap(({ taken, request }) => (request.protocol === 'postgres' ? [] : [[taken.step, request.place] as const])));
+  const withoutOneWord = [...places].flatMap(([step, place]) => {
+    const words = wordsOfStep(step);
+    // The sender, the server and the method or command stay.
+    const first = wordsOfStep(/^.*?: \S+ /.exec(step)?.[0] ?? step).length - 1;
+    return words.slice(first).map((_, i) => ({ step, place, wanted: words.with(first + i, '*').join('') }));
+  });
+  for (const alike of group(withoutOneWord, ({ place, wanted }) => `${place} ${wanted}`).values())
+    if (alike.length > SHAPES_MAX) for (const { step, wanted } of alike) general.set(step, wanted);
+  return general;
+}
+
+function stepOf(step: string, all: readonly Seen[]): CalmStep {
+  const writes = all.filter(({ taken }) => taken.effect === 'writes');
+  const telling = writes.length > 0 ? writes : all;
+  const { taken, request, atUs } = telling[0]!;
+  const bySender = [...group(telling, (one) => one.taken.sender).values()];
+  const recurs = bySender.some(({ length }) => length > AT_START_MAX);
+  const place = request.within ?? request.place;
+  return {
+    step,
+    place: request.place === '' ? place : fileAndLine(request.place),
+    effect: taken.isCommit ? 'commits' : taken.effect,
+    sender: taken.sender,
+    server: taken.server,
+    gapUs: recurs ? Math.ceil((telling.at(-1)!.atUs - atUs) / (telling.length - 1)) : null,
+    isRoutine: all.every((one) => one.request.isRoutine === true),
+  };
+}

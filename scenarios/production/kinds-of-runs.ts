@@ -1,0 +1,80 @@
+/** Decides what the run of a seed tries: short delays only, pairs of the sweep, or a storm. */
+import type { DrawContext } from '../../sim/faults.ts';
+import { slow } from '../../sim/nemesis/links.ts';
+import { serversNamed } from '../../sim/nemesis/only.ts';
+import { hosts } from '../../sim/targets.ts';
+import { drawFrom } from '../author/faults.ts';
+import { burstsUs } from './idle-gaps.ts';
+import type { Draft } from './pairs.ts';
+import { storms, themes, type StormName } from './storms.ts';
+import type { Survey } from './survey.ts';
+import { sweepEpisodes } from './sweep.ts';
+
+export interface Choices {
+  readonly context: DrawContext;
+  readonly survey: Survey;
+  /** The hosts that faults may hit. */
+  readonly hosts: readonly number[];
+  readonly isUsed: (name: StormName | 'sweep') => boolean;
+}
+
+export interface Drawn {
+  readonly drafts: readonly Draft[];
+  /** When all clients make their first calls. */
+  readonly bursts?: readonly number[];
+}
+
+/** The seed alone decides, so workers and shards change nothing. */
+const cycle = ['gentle', 'sweep', 'storm', 'sweep', 'storm'] as const;
+
+export function drawRun(seed: number, choices: Choices): Drawn {
+  const { context, survey, isUsed } = choices;
+  const hasSweep = isUsed('sweep') && survey.pairs.length > 0;
+  const kinds = cycle.map((kind) => (kind === 'sweep' && !hasSweep ? 'storm' : kind));
+  const place = (seed - 1) % kinds.length;
+  const countIn = (some: readonly string[]): number => some.filter((one) => one === kinds[place]).length;
+  const turn = Math.floor((seed - 1) / kinds.length) * countIn(kinds) + countIn(kinds.slice(0, place));
+  if (kinds[place] === 'gentle') return gentleRun(turn, choices);
+  if (kinds[place] === 'storm') return { drafts: stormRun(turn, choices) };
+  return { drafts: sweepEpisodes(survey.pairs, turn, context.weatherUs, context.random) };
+}
+
+/** No request may fail in such a run. */
+function gentleRun(turn: number, choices: Choices): Drawn {
+  const { context, survey } = choices;
+  const { idleLimitsUs } = survey;
+  const delayUs = context.random.between(20_000, 60_000);
+  const limitUs = idleLimitsUs[turn % idleLimitsUs.length];
+  const bursts = limitUs === undefined ? [] : burstsUs(limitUs, delayUs, context.random);
+  const delayed: Draft = {
+    fault: slow.id,
+    when: { atUs: 1 },
+    durationUs: (bursts.at(-1) ?? 0) + (context.weatherUs >> 1),
+    target: hosts(...choices.hosts),
+    args: { amount: delayUs },
+  };
+  return { drafts: [delayed], bursts };
+}
+
+/** First each theme with short faults, then each with long ones, then two themes at a time. */
+function stormRun(turn: number, choices: Choices): readonly Draft[] {
+  const { random } = choices.context;
+  const usable = themes.map((theme) => theme.filter((name) => targetsOf(name, choices).length > 0)).filter(({ length }) => length > 0);
+  if (usable.length === 0) return [];
+  const round = Math.floor(turn / usable.length);
+  const second = round < 2 ? [] : usable[random.below(usable.length)]!;
+  const names = [...new Set([...usable[turn % usable.length]!, ...second])];
+  return names.flatMap((name) => {
+    const isLong = round < 2 ? round === 1 : random.below(3) === 0;
+    return drawFrom(storms[name].make(targetsOf(name, choices), isLong), choices.context);
+  });
+}
+
+/** The names of the hosts that a storm may hit. */
+function targetsOf(name: StormName, { context, survey, hosts: allowed, isUsed }: Choices): readonly string[] {
+  if (!isUsed(name) || (name === 'repeatedCalls' && !survey.mayRepeat)) return [];
+  return context
+    .services!.filter(storms[name].hits)
+    .flatMap((one) => (one.hosts.length === 1 ? [one.name] : one.hosts.map((_, i) => `${one.name}-${i + 1}`)))
+    .filter((host) => allowed.includes(serversNamed(context, host)[0]!));
+}

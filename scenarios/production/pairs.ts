@@ -1,0 +1,74 @@
+/** The pairs of a step and a fault that the sweep tries, and the episode of each. */
+import type { Fault } from '../../sim/faults.ts';
+import { lateAnswer, lostAnswer, overtakenAnswer } from '../../sim/nemesis/answers.ts';
+import { crash } from '../../sim/nemesis/crashes.ts';
+import type { Episode } from '../../sim/plan.ts';
+import { MATCHED, REQUEST, SERVER } from '../../sim/targets.ts';
+import type { CalmStep } from './calm-steps.ts';
+
+export type Draft = Omit<Episode, 'id'>;
+
+export interface Pair {
+  readonly step: CalmStep;
+  readonly how: 'lose' | 'hold' | 'crash';
+  readonly fault: Fault;
+  /** Whom it hits: `MATCHED`, `SERVER` or `REQUEST`. */
+  readonly select: string;
+}
+
+export interface Reach {
+  /** The hosts of the user's own programs that faults may hit. */
+  readonly programs: readonly number[];
+  /** All hosts that faults may hit. */
+  readonly hosts: readonly number[];
+  /** Whether a client may make two calls at once. */
+  readonly mayRepeat: boolean;
+}
+
+const lastsUs = { lose: 1_000, hold: 600_000, crash: 300_000 };
+/** From the end of a fault until the system works again. */
+const RECOVERS_US = { lose: 250_000, hold: 200_000, crash: 1_700_000 };
+
+/** Those that find most come first: the steps of the usual work, and of these the ones that write. */
+export function pairsOf(steps: readonly CalmStep[], reach: Reach): readonly Pair[] {
+  const rankOf = ({ step: { isRoutine, gapUs, effect }, how }: Pair): number =>
+    Number(isRoutine) * 100 + Number(gapUs === null) * 50 + { commits: 0, writes: 1, reads: 10 }[effect] + { lose: 0, hold: 2, crash: 2 }[how];
+  return steps.flatMap((step) => pairsWith(step, reach)).sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+function pairsWith(step: CalmStep, { programs, hosts, mayRepeat }: Reach): readonly Pair[] {
+  const { sender, server } = step;
+  if (!hosts.includes(sender) && !hosts.includes(server)) return [];
+  const lose: Pair = { step, how: 'lose', fault: lostAnswer, select: REQUEST };
+  if (step.isRoutine) return [lose];
+  const hold: Pair = { step, how: 'hold', fault: mayRepeat ? overtakenAnswer : lateAnswer, select: REQUEST };
+  // Clients and balancers do not crash. The program that has just answered them does.
+  const select = programs.includes(sender) ? MATCHED : programs.includes(server) ? SERVER : null;
+  return select === null ? [lose, hold] : [lose, hold, { step, how: 'crash', fault: crash, select }];
+}
+
+export function episodeOf({ step, how, fault, select }: Pair, afterUs: number, nth = 1): Draft {
+  const match = { on: 'request', step: step.step, ...(step.effect !== 'reads' && { kind: 'writes' }) } as const;
+  return {
+    fault: fault.id,
+    when: { match, nth, afterUs, delayUs: 0 },
+    durationUs: lastsUs[how],
+    target: { select },
+    args: {},
+  };
+}
+
+/** The time that a pair needs for itself, once its step has come. */
+export function slotUsOf({ how }: Pair): number {
+  return lastsUs[how] + RECOVERS_US[how];
+}
+
+export function isEpisodeOf({ step, fault }: Pair, { fault: id, when }: Draft): boolean {
+  return id === fault.id && 'match' in when && when.match.step === step.step;
+}
+
+/** For the summary: `lose the answer: shop → db: COMMIT after … (shop.ts:14)`. */
+export function nameOf({ step: { step, place }, how }: Pair): string {
+  const what = { lose: 'lose the answer', hold: 'hold the answer', crash: 'crash just after' }[how];
+  return `${what}: ${step}${place === '' ? '' : ` (${place})`}`;
+}

@@ -1,0 +1,63 @@
+/** The faults of `production()` that come at random times, and which of them share a run. */
+import type { DrawContext, Nemesis, ServiceFacts } from '../../sim/faults.ts';
+import { lateAnswers, lostAnswers } from '../../sim/nemesis/answers.ts';
+import { jumpingWallClocks } from '../../sim/nemesis/clocks.ts';
+import { crashes } from '../../sim/nemesis/crashes.ts';
+import { deployments } from '../../sim/nemesis/deployments.ts';
+import { serversNamed, type Only } from '../../sim/nemesis/only.ts';
+import { isolated } from '../../sim/nemesis/partitions.ts';
+import { pauses } from '../../sim/nemesis/pauses.ts';
+import { repeatedCalls } from '../../sim/nemesis/repeated-calls.ts';
+import { startsAt, storm, type Span } from '../../sim/nemesis/storm.ts';
+import { hosts } from '../../sim/targets.ts';
+
+export interface Storm {
+  /** The services that it hits. */
+  readonly hits: (service: ServiceFacts) => boolean;
+  /** @param isLong whether its faults last longer than usual time limits */
+  make(only: Only, isLong: boolean): Nemesis;
+}
+
+const own = ({ kind }: ServiceFacts): boolean => kind === 'program';
+/** Others keep stubs and balancers running. */
+const operated = ({ kind }: ServiceFacts): boolean => kind !== 'stub' && kind !== 'balancer';
+const any = (): boolean => true;
+
+/** One fault that outlasts limits of 5, 10, 30 or 60 s, or several short ones. */
+function times(isLong: boolean): { readonly everyMs: Span; readonly lastMs: Span } {
+  return isLong ? { everyMs: [6_000, 16_000], lastMs: [12_000, 70_000] } : { everyMs: [2_000, 6_000], lastMs: [200, 3_000] };
+}
+
+function isolations(only: Only, isLong: boolean): Nemesis {
+  const target = (context: DrawContext): number => {
+    const named = serversNamed(context, only);
+    return named[context.random.below(named.length)]!;
+  };
+  return storm({ ...times(isLong), kinds: [startsAt(isolated, 1, (context) => ({ target: hosts(target(context)) }))] });
+}
+
+/** By the name of the function that makes the same faults. */
+export const storms = {
+  deployments: { hits: own, make: (only) => deployments({ only, everyMs: [2_000, 5_000] }) },
+  lostAnswers: { hits: any, make: (only) => lostAnswers({ only, everyMs: [500, 2_500] }) },
+  lateAnswers: { hits: any, make: (only, isLong) => lateAnswers({ only, everyMs: times(isLong).everyMs, lateMs: times(isLong).lastMs }) },
+  repeatedCalls: { hits: any, make: () => repeatedCalls() },
+  crashes: {
+    hits: operated,
+    make: (only, isLong) => crashes({ only, everyMs: times(isLong).everyMs, downMs: times(isLong).lastMs, aimedAtFsync: 0 }),
+  },
+  pauses: { hits: operated, make: (only, isLong) => pauses({ only, ...times(isLong) }) },
+  partitions: { hits: operated, make: isolations },
+  jumpingWallClocks: { hits: own, make: (only) => jumpingWallClocks({ only }) },
+} satisfies { readonly [name: string]: Storm };
+
+export type StormName = keyof typeof storms;
+
+/** A restart heals much, so crashes and deployments stay apart from faults that leave something behind. */
+export const themes: readonly (readonly StormName[])[] = [
+  ['deployments'],
+  ['lateAnswers'],
+  ['crashes'],
+  ['lostAnswers', 'repeatedCalls', 'jumpingWallClocks'],
+  ['partitions', 'pauses'],
+];
