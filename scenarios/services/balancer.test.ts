@@ -4,7 +4,7 @@ import { requestsOf } from '../../properties/run/requests.ts';
 import { storySentence } from '../../reports/story/step.ts';
 import { folderWith } from '../../sim/guest/harness.test-support.ts';
 import type { BalancerOptions } from '../index.ts';
-import { balancer, calls, scenario, services, slowLinks } from '../index.ts';
+import { balancer, calls, deployments, scenario, services, slowLinks } from '../index.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { recorderOf } from '../run/what-led-to.ts';
@@ -13,6 +13,9 @@ const files = {
   'shop.mjs': `import { createServer } from 'node:http';
     const server = createServer((_, response) => response.end('ordered')).listen(80);
     server.keepAliveTimeout = Number(process.env.KEEP_MS);`,
+  // It ends at SIGTERM, and is not ready in its first second.
+  'warming.mjs': `import { createServer } from 'node:http';
+    createServer((_, response) => response.writeHead(process.uptime() < 1 ? 503 : 200).end()).listen(80);`,
   'client.mjs': `import assert from 'node:assert';
     export async function order({ id }) {
       const answer = await fetch('http://front/orders/' + id, { method: 'POST' });
@@ -67,6 +70,25 @@ test('a recorded run follows requests through the balancer', async () => {
   expect((await inMacrotask(() => runSeed(one, 1))).hash).toBe(hash);
 });
 
+test.each([1, 2])(
+  'a deployment of %i replicas fails no request, if they are drained and checked',
+  async (replicas) => {
+    const deployed = scenario({
+      name: 'deployed',
+      clients: 1,
+      durationMs: 15_000,
+      process: services(
+        { front: balancer({ to: 'shop', healthPath: '/health' }), shop: { run: './warming.mjs', replicas } },
+        { client: './client.mjs', from: folderWith(files) },
+      ),
+      workload: calls({ order: { id: 1 } }, { thinkMs: 200 }),
+      faults: [deployments()],
+      properties: [],
+    });
+    expect(await firstStory(deployed)).toBeNull();
+  },
+);
+
 test.each<[unknown, string]>([
   [undefined, 'the service behind it is missing'],
   [{ to: 'shop', idleMS: 1 }, 'has no "idleMS"'],
@@ -75,4 +97,8 @@ test.each<[unknown, string]>([
   [{ to: 'shop', healthPath: 'health' }, "healthPath must be a path; got 'health'"],
 ])('wrong options are refused: %j', (options, message) => {
   expect(() => balancer(options as BalancerOptions)).toThrow(message);
+});
+
+test.each(['shops', 'front'])('a balancer needs another service behind it: %s', (to) => {
+  expect(() => shop(1, { to })).toThrow(`the balancer "front" sends to "${to}", which is no other service`);
 });

@@ -39,7 +39,7 @@ export class Replica {
 
   /** Whether a deployment is about to stop it, or has stopped it. Its connections stay open. */
   get isDraining(): boolean {
-    return (simulator() as { isDraining?(name: string): boolean }).isDraining?.(this.name) ?? false;
+    return simulator()!.isDraining(this.name);
   }
 
   /** Only a healthy one gets requests. */
