@@ -10,12 +10,11 @@ let socket;
 
 /** Connects again whenever the server has been silent for a while. */
 function connect() {
-  const own = new WebSocket(`ws://chat/?after=${last}`, { handshakeTimeout: 1_000 });
+  const own = new WebSocket(`ws://chat/?after=${last}`, { handshakeTimeout: 3_000 });
   socket = own;
-  let silence = setTimeout(() => own.terminate(), 2_000);
+  const silence = setTimeout(() => own.terminate(), 5_000);
+  own.on('ping', () => silence.refresh());
   own.on('message', (data) => {
-    clearTimeout(silence);
-    silence = setTimeout(() => own.terminate(), 2_000);
     if (own !== socket) return;
     const { message, stored: key } = JSON.parse(data);
     if (key !== undefined) stored.add(key);
@@ -31,13 +30,16 @@ function connect() {
 }
 connect();
 
+/** Sends it again on each new connection, and after three seconds. */
 export async function say({ key, text }) {
-  for (let attempt = 0; attempt < 10; attempt += 1) {
-    if (socket.readyState === WebSocket.OPEN) socket.send(JSON.stringify({ key, text }));
-    for (let wait = 0; wait < 10; wait += 1) {
-      if (stored.has(key)) return;
-      await sleep(50);
+  let sentOn = null;
+  for (let wait = 0; wait < 300; wait += 1) {
+    if (socket.readyState === WebSocket.OPEN && (socket !== sentOn || wait % 60 === 0)) {
+      socket.send(JSON.stringify({ key, text }));
+      sentOn = socket;
     }
+    await sleep(50);
+    if (stored.has(key)) return;
   }
   throw new Error('the chat does not answer');
 }

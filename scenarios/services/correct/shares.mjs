@@ -1,164 +1,182 @@
-/** Adds numbers to shares in PostgreSQL, Redis and a file. Each way is guarded by something else. */
-import { createServer } from 'node:http';
+/**
+ * Adds numbers to shares in PostgreSQL, Redis and a file. Each way is guarded by something else, and records
+ * the key of the order in the same step, so that a repeated order counts once.
+ */
+import { randomUUID } from 'node:crypto';
+import { mkdir, open, readFile, rename } from 'node:fs/promises';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { randomUUID } from 'node:crypto';
-import { readFile, writeFile } from 'node:fs/promises';
 import { Redis } from 'ioredis';
-import pg from 'pg';
+import { inTransaction, poolOf } from './pg-pool.mjs';
+import { limits } from './redis-limits.mjs';
+import { drainOnSigterm, serveJson } from './serve.mjs';
 
-const options = { host: 'redis', commandTimeout: 2_000, connectTimeout: 1_000, keepAlive: 1_000 };
-const redis = new Redis(options);
+const redis = new Redis({ host: 'redis', ...limits });
 redis.on('error', () => undefined);
-const pool = new pg.Pool({
-  host: 'db',
-  user: 'desk',
-  max: 3,
-  connectionTimeoutMillis: 1_000,
-  query_timeout: 2_000,
-  keepAlive: true,
-});
-pool.on('connect', (client) => client.on('error', () => undefined));
-pool.on('error', () => undefined);
-
+const pool = poolOf('desk', 3);
 const lock = process.env.MISTAKE ? '' : 'FOR UPDATE';
+const FILE = '/data/desk/all.json';
 
-async function inTransaction(begin, work) {
-  const client = await pool.connect();
-  try {
-    await client.query(begin);
-    const result = await work(client);
-    await client.query('COMMIT');
-    client.release();
-    return result;
-  } catch (error) {
-    client.release(true);
-    throw error;
+/** Calls `attempt` again while others get in its way. */
+async function untilDone(attempt) {
+  for (let tries = 1; !(await attempt()); tries += 1) {
+    if (tries === 8) throw new Error('the share is busy');
+    await sleep(10 * 2 ** tries * (1 + Math.random()));
   }
+}
+
+/** Runs `work` in a transaction, unless the order is known. */
+function once({ key, id, n }, work, begin) {
+  const ifNew = async (client) => {
+    const added = await client.query('INSERT INTO added VALUES ($1, $2, $3) ON CONFLICT DO NOTHING', [
+      key,
+      id,
+      n,
+    ]);
+    if (added.rowCount === 1) await work(client);
+  };
+  return inTransaction(pool, ifNew, begin);
+}
+
+async function shareOf(client, id, clause = '') {
+  return (await client.query(`SELECT * FROM shares WHERE id = $1 ${clause}`, [id])).rows[0];
+}
+
+async function addInFile({ key, id, n }) {
+  const text = await readFile(FILE, 'utf8').catch((error) =>
+    error.code === 'ENOENT' ? '{}' : Promise.reject(error),
+  );
+  const { keys = [], ...sums } = JSON.parse(text);
+  if (keys.includes(key)) return;
+  await mkdir('/data/desk', { recursive: true });
+  const file = await open(`${FILE}.new`, 'w');
+  try {
+    await file.writeFile(
+      JSON.stringify({ ...sums, [id]: (sums[id] ?? 0) + n, keys: [...keys.slice(-99), key] }),
+    );
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+  await rename(`${FILE}.new`, FILE);
 }
 
 let queue = Promise.resolve();
 
 const ways = [
   // The row is locked.
-  ({ id, n }) =>
-    inTransaction('BEGIN', async (client) => {
-      const {
-        rows: [row],
-      } = await client.query(`SELECT * FROM shares WHERE id = $1 ${lock}`, [id]);
+  (order) =>
+    once(order, async (client) => {
+      const { id, n, version } = await shareOf(client, order.id, lock);
       await sleep(5);
       await client.query('UPDATE shares SET n = $2, version = $3 WHERE id = $1', [
         id,
-        row.n + n,
-        row.version + 1,
+        n + order.n,
+        version + 1,
       ]);
-      await client.query('INSERT INTO added VALUES ($1, $2)', [id, n]);
     }),
   // The update is atomic.
-  ({ id, n }) =>
-    inTransaction('BEGIN', async (client) => {
-      await client.query('SELECT * FROM shares WHERE id = $1', [id]);
+  (order) =>
+    once(order, async (client) => {
+      const { id } = await shareOf(client, order.id);
       await client.query('UPDATE shares SET n = n + $2, version = version + 1, seen = now() WHERE id = $1', [
         id,
-        n,
+        order.n,
       ]);
-      await client.query('INSERT INTO added VALUES ($1, $2)', [id, n]);
     }),
   // It compares a version.
-  async ({ id, n }) => {
-    for (;;) {
-      const {
-        rows: [row],
-      } = await pool.query('SELECT * FROM shares WHERE id = $1', [id]);
-      const done = await pool.query(
-        `WITH done AS (UPDATE shares SET n = $2, version = version + 1 WHERE id = $1 AND version = $3 RETURNING id)
-         INSERT INTO added SELECT id, $4::int FROM done`,
-        [id, row.n + n, row.version, n],
-      );
-      if (done.rowCount === 1) return;
-    }
-  },
-  // The database refuses one of two transactions.
-  async ({ id, n }) => {
-    for (;;) {
-      try {
-        return await inTransaction(
-          `BEGIN ISOLATION LEVEL ${n % 2 ? 'SERIALIZABLE' : 'REPEATABLE READ'}`,
-          async (client) => {
-            const {
-              rows: [row],
-            } = await client.query('SELECT n, version FROM shares WHERE id = $1', [id]);
-            await sleep(3);
-            await client.query('UPDATE shares SET n = $2, version = $3, seen = $4 WHERE id = $1', [
-              id,
-              row.n + n,
-              row.version + 1,
-              new Date(),
-            ]);
-            await client.query('INSERT INTO added VALUES ($1, $2)', [id, n]);
-          },
+  (order) =>
+    once(order, (client) =>
+      untilDone(async () => {
+        const { id, n, version } = await shareOf(client, order.id);
+        const done = await client.query(
+          'UPDATE shares SET n = $2, version = version + 1 WHERE id = $1 AND version = $3',
+          [id, n + order.n, version],
         );
-      } catch (error) {
-        if (error.code !== '40001') throw error;
-      }
-    }
+        return done.rowCount === 1;
+      }),
+    ),
+  // The database refuses one of two transactions.
+  (order) => {
+    const add = async (client) => {
+      const { id, n, version } = await shareOf(client, order.id);
+      await sleep(3);
+      await client.query('UPDATE shares SET n = $2, version = $3, seen = $4 WHERE id = $1', [
+        id,
+        n + order.n,
+        version + 1,
+        new Date(),
+      ]);
+    };
+    const begin = `BEGIN ISOLATION LEVEL ${order.n % 2 ? 'SERIALIZABLE' : 'REPEATABLE READ'}`;
+    return untilDone(() =>
+      once(order, add, begin).then(
+        () => true,
+        (error) => (error.code === '40001' ? false : Promise.reject(error)),
+      ),
+    );
   },
   // Redis refuses one of two transactions.
-  async ({ id, n }) => {
-    const own = new Redis({ ...options, retryStrategy: () => null });
+  async ({ key, id, n }) => {
+    const own = new Redis({ host: 'redis', ...limits, retryStrategy: () => null });
     own.on('error', () => undefined);
     try {
-      for (;;) {
+      await untilDone(async () => {
         await own.watch(`watched:${id}`);
-        const value = Number(await own.get(`watched:${id}`));
-        const done = await own
-          .multi()
-          .set(`watched:${id}`, value + n)
-          .set('last', id)
-          .exec();
-        if (done !== null) return;
-      }
+        const [value, isKnown] = await Promise.all([own.get(`watched:${id}`), own.sismember('orders', key)]);
+        return (
+          isKnown ||
+          own
+            .multi()
+            .set(`watched:${id}`, Number(value) + n)
+            .sadd('orders', key)
+            .set('last', id)
+            .exec()
+        );
+      });
     } finally {
       own.disconnect();
     }
   },
   // A script runs alone.
-  async ({ id, n }) => {
+  async ({ key, id, n }) => {
     await redis.get(`script:${id}`);
     await redis.eval(
-      "redis.call('set', KEYS[1], (tonumber(redis.call('get', KEYS[1])) or 0) + ARGV[1])",
-      1,
+      `if redis.call('sadd', KEYS[2], ARGV[2]) == 0 then return end
+       redis.call('set', KEYS[1], (tonumber(redis.call('get', KEYS[1])) or 0) + ARGV[1])`,
+      2,
       `script:${id}`,
+      'orders',
       n,
+      key,
     );
-    await redis.set('seen', Date.now());
   },
-  // Requests wait for one another.
-  ({ id, n }) => {
-    const done = queue.then(async () => {
-      const all = JSON.parse(await readFile('/data/desk/all.json', 'utf8').catch(() => '{}'));
-      all[id] = (all[id] ?? 0) + n;
-      await writeFile('/data/desk/all.json', JSON.stringify(all));
-    });
+  // Requests wait for one another. Each replica has its own sums.
+  (order) => {
+    const done = queue.then(() => addInFile(order));
     queue = done.catch(() => undefined);
     return done;
   },
-  // A lock in Redis lasts longer than the run.
-  async ({ id, n }) => {
+  // A lease in Redis. Only its holder can write.
+  async ({ key, id, n }) => {
     const token = randomUUID();
-    while (!(await redis.set(`lock:${id}`, token, 'PX', 600_000, 'NX'))) await sleep(20);
-    const cart = JSON.parse((await redis.get(`cart:${id}`)) ?? '{"sum":0}');
-    const {
-      rows: [row],
-    } = await pool.query('SELECT n FROM shares WHERE id = $1', [id]);
-    await redis.set(`cart:${id}`, JSON.stringify({ sum: cart.sum + n, row: row.n, at: new Date() }));
-    await redis.hset('hash', `field-${id}`, cart.sum);
-    await redis.eval(
-      "if redis.call('get', KEYS[1]) == ARGV[1] then redis.call('del', KEYS[1]) end",
-      1,
-      `lock:${id}`,
-      token,
+    await untilDone(
+      async () => ((await redis.set(`lock:${id}`, token, 'PX', 2_000, 'NX', 'GET')) ?? token) === token,
     );
+    const cart = JSON.parse((await redis.get(`cart:${id}`)) ?? '{"sum":0}');
+    const isHolder = await redis.eval(
+      `if redis.call('get', KEYS[1]) ~= ARGV[1] then return 0 end
+       if redis.call('sadd', KEYS[3], ARGV[2]) == 1 then redis.call('set', KEYS[2], ARGV[3]) end
+       return redis.call('del', KEYS[1])`,
+      3,
+      `lock:${id}`,
+      `cart:${id}`,
+      'orders',
+      token,
+      key,
+      JSON.stringify({ sum: cart.sum + n, at: new Date() }),
+    );
+    if (!isHolder) throw new Error('the lease has ended');
   },
 ];
 
@@ -174,9 +192,4 @@ async function answer(request) {
   return rows;
 }
 
-createServer((request, response) => {
-  answer(request).then(
-    (value) => response.end(JSON.stringify(value)),
-    (error) => response.writeHead(500).end(String(error)),
-  );
-}).listen(80);
+drainOnSigterm(serveJson(answer), () => pool.end());

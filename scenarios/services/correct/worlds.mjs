@@ -1,6 +1,7 @@
 /** The scenarios of this folder, right or with their mistakes. */
 import {
   atEnd,
+  balancer,
   calls,
   crashes,
   lossyLinks,
@@ -12,6 +13,7 @@ import {
   scenario,
   sentinel,
   services,
+  stub,
 } from 'stormglass';
 
 const durable = redis({ appendonly: true, appendfsync: 'always' });
@@ -19,7 +21,7 @@ const durable = redis({ appendonly: true, appendfsync: 'always' });
 const worlds = {
   transfers: {
     host: 'bank',
-    database: { db: postgres({ schema: './transfers.sql' }) },
+    others: { db: postgres({ schema: './transfers.sql' }) },
     check: 'moneyIsKept',
     workload: calls(
       {
@@ -33,19 +35,22 @@ const worlds = {
   },
   seats: {
     host: 'box',
-    database: { redis: durable },
+    others: { redis: durable },
     check: 'eachSeatIsSoldOnce',
-    workload: calls({ buy: ({ client, calls }) => ({ seat: calls, person: `person-${client}` }) }),
+    workload: calls(
+      { buy: ({ client, calls }) => ({ seat: calls, person: `person-${client}` }) },
+      { thinkMs: 100 },
+    ),
   },
   parcels: {
     host: 'post',
-    database: { redis: durable },
+    others: { redis: durable },
     check: 'eachParcelIsSentOnce',
     workload: calls({ order: ({ client, calls }) => ({ parcel: `${client}-${calls}` }) }),
   },
   reservations: {
     host: 'desk',
-    database: {
+    others: {
       redis: redis(),
       replica: redis({ replicaOf: 'redis' }),
       sentinel: sentinel({ master: 'redis', downAfterMilliseconds: 1_000, failoverTimeout: 5_000 }),
@@ -66,34 +71,85 @@ const worlds = {
   },
   shares: {
     host: 'desk',
-    database: { db: postgres({ schema: './shares.sql' }), redis: durable },
+    others: { db: postgres({ schema: './shares.sql' }), redis: durable },
     check: 'sharesAddUp',
     workload: calls(
-      { add: ({ random }) => ({ way: random.below(8), id: random.between(1, 2), n: random.between(1, 9) }) },
+      {
+        add: ({ random, unique }) => ({
+          key: unique(),
+          way: random.below(8),
+          id: random.between(1, 2),
+          n: random.between(1, 9),
+        }),
+      },
       { thinkMs: 30 },
     ),
   },
   chat: {
     host: 'chat',
-    database: { db: postgres({ schema: './chat.sql' }) },
+    others: { db: postgres({ schema: './chat.sql' }) },
     check: 'everybodyReadsAll',
     workload: calls({ say: ({ client, calls }) => ({ key: `${client}-${calls}`, text: 'hello' }) }),
   },
+  orders: {
+    host: 'shop',
+    others: {
+      db: postgres({ schema: './orders.sql' }),
+      payments: stub('./orders-payments.mjs'),
+      front: balancer({ to: 'shop', healthPath: '/health' }),
+    },
+    check: 'eachOrderIsChargedOnce',
+    workload: calls(
+      { order: ({ unique, random }) => ({ key: unique(), cents: random.between(1, 999) }) },
+      { thinkMs: 500 },
+    ),
+  },
+  prices: {
+    host: 'quotes',
+    others: { supplier: stub('./prices-supplier.mjs'), front: balancer({ to: 'quotes' }) },
+    check: 'pricesAreFreshAgain',
+    workload: calls({ quote: ({ random }) => ({ article: random.between(1, 8) }) }, { thinkMs: 300 }),
+  },
+  notes: {
+    host: 'notes',
+    settings: { replicas: 1, restartMs: 1_000 },
+    check: 'noNoteIsLost',
+    workload: calls(
+      {
+        save: ({ client, calls, random }) => ({
+          id: `note-${random.below(3)}`,
+          version: calls * 3 + client + 1,
+        }),
+        load: ({ random }) => ({ id: `note-${random.below(3)}` }),
+      },
+      { thinkMs: 300 },
+    ),
+  },
+  renders: {
+    host: 'api',
+    settings: { restartMs: 1_000 },
+    worker: './renders-worker.mjs',
+    others: { redis: durable, front: balancer({ to: 'api' }) },
+    check: 'eachJobIsReportedOnce',
+    workload: calls({ submit: ({ unique }) => ({ job: unique() }) }, { thinkMs: 500 }),
+  },
 };
 
+/** All of a scenario but its faults. */
+function partsOf(name, isMistaken) {
+  const { host, settings, worker, others, check, workload, durationMs = 15_000 } = worlds[name];
+  const program = (run) => ({ run, replicas: 2, env: { MISTAKE: isMistaken ? 'yes' : '' }, ...settings });
+  const own = { [host]: program(`./${name}.mjs`), ...(worker && { worker: program(worker) }) };
+  const process = services({ ...others, ...own }, { client: `./${name}-client.mjs` });
+  return { name, clients: 3, durationMs, process, workload, properties: [atEnd(check)] };
+}
+
 export function worldOf(name, isMistaken) {
-  const { host, database, check, workload, durationMs = 15_000 } = worlds[name];
-  const env = { MISTAKE: isMistaken ? 'yes' : '' };
+  const parts = partsOf(name, isMistaken);
   return scenario({
+    ...parts,
     name: isMistaken ? `${name}-mistaken` : name,
-    clients: 3,
-    durationMs,
-    process: services(
-      { ...database, [host]: { run: `./${name}.mjs`, replicas: 2, env } },
-      { client: `./${name}-client.mjs` },
-    ),
-    workload,
     faults: [crashes(), pauses(), partitions(), lossyLinks()],
-    properties: isMistaken ? [atEnd(check)] : [atEnd(check), lostUpdates()],
+    properties: isMistaken ? parts.properties : [...parts.properties, lostUpdates()],
   });
 }
