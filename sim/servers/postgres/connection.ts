@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { simulator } from '../simulator.ts';
 import { HigherIsolation } from './higher-isolation.ts';
 import type { Server } from './host.ts';
+import { IdleLimits } from './idle-limits.ts';
 import { conditionOf, FIRST_PID, refusalOf, waitIn } from './lock-errors.ts';
 import type { LockWaits, Outcome } from './locks.ts';
 import type { Message } from './protocol.ts';
@@ -50,6 +51,7 @@ export class Connection {
   #listens = false;
   readonly #trace: Trace | null;
   readonly #isolation: HigherIsolation;
+  readonly #idleLimits: IdleLimits;
 
   /** @param release called when its backend is free again */
   constructor(state: ServerState, socket: Socket, backend: number, release: () => void) {
@@ -58,12 +60,14 @@ export class Connection {
     this.#backend = backend;
     this.#trace = Trace.here(socket);
     this.#isolation = new HigherIsolation(state.server.trial, (bytes) => void this.#run(bytes));
+    this.#idleLimits = new IdleLimits(socket);
     state.connections.add(this);
     socket.setNoDelay(true);
     socket.on('data', (data) => this.#onData(data));
     socket.on('error', () => undefined);
     socket.on('close', () => {
       this.#isGone = true;
+      this.#idleLimits.stop();
       state.locks.forget(backend);
       if (!this.#isAnswering) this.#end();
     });
@@ -96,6 +100,7 @@ export class Connection {
 
   async #answerAll(): Promise<void> {
     this.#isAnswering = true;
+    this.#idleLimits.stop();
     for (
       let batch = this.#batches.shift();
       batch !== undefined && !this.#isGone;
@@ -104,6 +109,7 @@ export class Connection {
       this.#socket.write(batch[0]!.type === '' ? this.#start(batch[0]!.bytes) : await this.#traced(batch));
     this.#isAnswering = false;
     if (this.#isGone) this.#end();
+    else this.#idleLimits.start(this.#state);
   }
 
   #start(start: Buffer): Uint8Array {
@@ -112,6 +118,7 @@ export class Connection {
       this.#socket.end(protocol.refusal('28000', 'no PostgreSQL user name specified in startup packet'));
       return new Uint8Array();
     }
+    this.#idleLimits.settings = settings;
     const { bytes } = this.#server.server.run(this.#backend, start);
     for (const [name, value] of settings)
       if (!fixed.includes(name))
