@@ -2,11 +2,16 @@
 import { lookup } from 'node:dns/promises';
 import { get } from 'node:http';
 import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Replica } from './replica.ts';
 import type { BalancerSettings } from './settings.ts';
 
 /** As long as an Application Load Balancer waits. */
 const TIMEOUT_MS = 5_000;
+/** No deployment is over sooner. */
+const LOOK_MS = 100;
+/** The longest time between checks. A short run has no time to lose. */
+const pausesMs = { starting: LOOK_MS, healthy: Infinity, unhealthy: 1_000 };
 
 /** Checks the replica for ever. @param passed called after each check that it has passed */
 export async function watch(
@@ -14,7 +19,7 @@ export async function watch(
   settings: BalancerSettings,
   passed: () => void,
 ): Promise<never> {
-  for (; ; await replica.pause(settings.healthEveryMs)) {
+  for (; ; await pause(replica, settings.healthEveryMs)) {
     if (replica.isDraining) continue;
     // While the name server fails, the last address stays.
     const found = await lookup(replica.name, 4).catch(() => null);
@@ -28,6 +33,12 @@ export async function watch(
       passed();
     }
   }
+}
+
+/** Waits until the next check is due. A deployment makes that sooner. */
+async function pause(replica: Replica, everyMs: number): Promise<void> {
+  for (let ms = 0; ms < Math.min(everyMs, pausesMs[replica.currentHealth()]); ms += LOOK_MS)
+    await sleep(Math.min(LOOK_MS, everyMs - ms));
 }
 
 /** @returns why it has failed; null: it has passed */

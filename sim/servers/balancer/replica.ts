@@ -8,11 +8,9 @@ import type { BalancerSettings } from './settings.ts';
 
 /** Failed health checks in a row that take a replica out. */
 const failuresMax = { starting: 50, healthy: 2, unhealthy: Infinity };
-/** The longest time between checks. A short run has no time to lose. */
-const pausesMs = { starting: 100, healthy: Infinity, unhealthy: 1_000 };
 
 /** `starting`: its newest process has not passed a health check yet. */
-type Health = keyof typeof pausesMs;
+type Health = keyof typeof failuresMax;
 
 export class Replica {
   readonly name: string;
@@ -22,7 +20,6 @@ export class Replica {
   address: string | null = null;
   #health: Health = 'starting';
   #failures = 0;
-  #endPause = (): void => {};
 
   constructor(name: string, { port, idleMs }: BalancerSettings) {
     this.name = name;
@@ -44,19 +41,8 @@ export class Replica {
 
   /** Only a healthy one gets requests. */
   currentHealth(): Health {
-    if (this.#health !== 'starting' && this.isDraining) {
-      [this.#health, this.#failures] = ['starting', 0];
-      this.#endPause();
-    }
+    if (this.isDraining) [this.#health, this.#failures] = ['starting', 0];
     return this.#health;
-  }
-
-  /** Resolves when the next health check is due. */
-  async pause(everyMs: number): Promise<void> {
-    const ms = Math.min(everyMs, pausesMs[this.currentHealth()]);
-    let timer: NodeJS.Timeout | undefined;
-    await new Promise<void>((end) => (timer = setTimeout((this.#endPause = end), ms)));
-    clearTimeout(timer);
   }
 
   isAt(address: string): void {
