@@ -7,7 +7,9 @@
 import type { DrawContext, Fault, FaultControl, LinkWeather, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import { hosts } from '../targets.ts';
-import { drawOrder, drawWhole, startsAt, storm, withDefaults } from './storm.ts';
+import type { Only } from './only.ts';
+import { limitable } from './only.ts';
+import { drawOrder, drawWhole, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
 
 /** Every one-way link from or to a target, without duplicates. */
@@ -102,9 +104,11 @@ export interface LinkOptions {
   readonly everyMs?: Span;
   /** The length of each (default 0.5–3 s). */
   readonly lastMs?: Span;
+  /** The services whose links are hit (default: all servers). */
+  readonly only?: Only;
 }
 
-function linkStorm(fault: Fault, times: Required<LinkOptions>, amount: Span): Nemesis {
+function linkStorm(fault: Fault, times: Required<Omit<LinkOptions, 'only'>>, amount: Span): Nemesis {
   return storm({
     ...times,
     kinds: [
@@ -120,35 +124,39 @@ const usual = { everyMs: [1_000, 4_000], lastMs: [500, 3_000] } as const;
 
 /** The links of one server, of several or of all fail and recover every 40 ms. */
 export function flappingLinks(options: LinkOptions = {}): Nemesis {
-  return linkStorm(flapping, withDefaults('flappingLinks()', options, usual), 0);
+  return limitable('flappingLinks()', options, usual, (times) => linkStorm(flapping, times, 0));
 }
 
 /** @param options.lossPpm added loss in ppm (default 5–40 %) */
 export function lossyLinks(options: LinkOptions & { readonly lossPpm?: Span } = {}): Nemesis {
-  const { lossPpm, ...times } = withDefaults('lossyLinks()', options, {
-    ...usual,
-    lossPpm: [50_000, 400_000],
-  });
-  return linkStorm(lossy, times, lossPpm);
+  return limitable(
+    'lossyLinks()',
+    options,
+    { ...usual, lossPpm: [50_000, 400_000] },
+    ({ lossPpm, ...times }) => linkStorm(lossy, times, lossPpm),
+  );
 }
 
 /** @param options.delayUs added delay in µs (default 1–80 ms) */
 export function slowLinks(options: LinkOptions & { readonly delayUs?: Span } = {}): Nemesis {
-  const { delayUs, ...times } = withDefaults('slowLinks()', options, { ...usual, delayUs: [1_000, 80_000] });
-  return linkStorm(slow, times, delayUs);
+  return limitable('slowLinks()', options, { ...usual, delayUs: [1_000, 80_000] }, ({ delayUs, ...times }) =>
+    linkStorm(slow, times, delayUs),
+  );
 }
 
 /** @param options.ppm added copies in ppm (default 10–60 %) */
 export function duplicatingLinks(options: LinkOptions & { readonly ppm?: Span } = {}): Nemesis {
-  const { ppm, ...times } = withDefaults('duplicatingLinks()', options, {
-    ...usual,
-    ppm: [100_000, 600_000],
-  });
-  return linkStorm(duplicating, times, ppm);
+  return limitable(
+    'duplicatingLinks()',
+    options,
+    { ...usual, ppm: [100_000, 600_000] },
+    ({ ppm, ...times }) => linkStorm(duplicating, times, ppm),
+  );
 }
 
 /** @param options.ppm share of messages that later ones overtake, in ppm (default 10–60 %) */
 export function reorderingLinks(options: LinkOptions & { readonly ppm?: Span } = {}): Nemesis {
-  const { ppm, ...times } = withDefaults('reorderingLinks()', options, { ...usual, ppm: [100_000, 600_000] });
-  return linkStorm(reordering, times, ppm);
+  return limitable('reorderingLinks()', options, { ...usual, ppm: [100_000, 600_000] }, ({ ppm, ...times }) =>
+    linkStorm(reordering, times, ppm),
+  );
 }

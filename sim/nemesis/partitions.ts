@@ -17,7 +17,9 @@ import {
   selected,
 } from '../targets.ts';
 import type { Moment } from '../targets.ts';
-import { drawOrder, drawServer, startsAt, storm, withDefaults } from './storm.ts';
+import type { Only } from './only.ts';
+import { serversNamed } from './only.ts';
+import { BadFaultError, drawOrder, startsAt, storm, withDefaults } from './storm.ts';
 import type { Span, StormKind } from './storm.ts';
 
 /** A list in an episode's arguments; empty if it is missing. */
@@ -204,19 +206,25 @@ export function someClients(context: DrawContext): number[] {
 }
 
 /** At least one server but not all, and some clients. */
-function drawSide(context: DrawContext): number[] {
-  const order = drawOrder(context);
-  const count = context.random.between(1, Math.max(1, context.servers - 1));
+function drawSide(context: DrawContext, only: Only | undefined): number[] {
+  const named = serversNamed(context, only);
+  const order = drawOrder(context).filter((host) => named.includes(host));
+  const count = context.random.between(1, Math.max(1, Math.min(order.length, context.servers - 1)));
   return [...order.slice(0, count), ...someClients(context)];
 }
 
-export function partitionKind(weight: number): StormKind {
-  return startsAt(partition, weight, (context) => ({ target: hosts(...drawSide(context)) }));
+function drawOne(context: DrawContext, only: Only | undefined): number {
+  const named = serversNamed(context, only);
+  return named[context.random.below(named.length)]!;
 }
 
-export function isolatedKind(weight: number): StormKind {
+export function partitionKind(weight: number, only?: Only): StormKind {
+  return startsAt(partition, weight, (context) => ({ target: hosts(...drawSide(context, only)) }));
+}
+
+export function isolatedKind(weight: number, only?: Only): StormKind {
   return startsAt(isolated, weight, (context) => ({
-    target: hosts(drawServer(context)),
+    target: hosts(drawOne(context, only)),
     args: { spared: someClients(context) },
   }));
 }
@@ -255,17 +263,25 @@ export interface PartitionKinds {
  * @param options.kinds default: splits and isolated servers, equally often
  * @param options.everyMs start to start (default 1–3 s)
  * @param options.lastMs how long each lasts (default 0.3–1.5 s)
- * @throws BadFaultError if every frequency is 0
+ * @param options.only the services that are cut off, by the kinds `split`, `isolated` and `oneWay` (default:
+ *   all servers)
+ * @throws BadFaultError if every frequency is 0, or if `only` comes with another kind
  */
 export function partitions(
-  options: { readonly everyMs?: Span; readonly lastMs?: Span; readonly kinds?: PartitionKinds } = {},
+  options: {
+    readonly everyMs?: Span;
+    readonly lastMs?: Span;
+    readonly kinds?: PartitionKinds;
+    readonly only?: Only | undefined;
+  } = {},
 ): Nemesis {
   const defaults = {
     everyMs: [1_000, 3_000],
     lastMs: [300, 1_500],
     kinds: { split: 1, isolated: 1 },
+    only: undefined,
   } as const;
-  const { kinds, ...times } = withDefaults('partitions()', options, defaults);
+  const { kinds, only, ...times } = withDefaults('partitions()', options, defaults);
   const weights = withDefaults<PartitionKinds>('partitions({ kinds })', kinds, {
     split: 0,
     isolated: 0,
@@ -277,11 +293,20 @@ export function partitions(
     bridge: 0,
     ring: 0,
   });
+  const [unaimed] =
+    Object.entries(weights).find(([kind, weight]) => weight > 0 && !/^(split|isolated|oneWay)$/.test(kind)) ??
+    [];
+  if (only !== undefined && unaimed !== undefined) {
+    throw new BadFaultError(
+      `partitions() has only, but the kind ${unaimed} chooses its own hosts.`,
+      'leave out only, or use the kinds split, isolated and oneWay',
+    );
+  }
   return storm({
     ...times,
     kinds: [
-      partitionKind(weights.split),
-      isolatedKind(weights.isolated),
+      partitionKind(weights.split, only),
+      isolatedKind(weights.isolated, only),
       startsAt(isolatedLeader, weights.isolatedLeader, (context) => ({
         target: selected('leader'),
         args: { spared: someClients(context) },
@@ -303,7 +328,8 @@ export function partitions(
       startsAt(partitionOneWay, weights.oneWay, (context) => {
         const outwards = context.random.below(2);
         // Half of them hit the leader, because that is the hard case.
-        const target = context.random.below(2) === 0 ? selected('leader') : hosts(drawServer(context));
+        const isLeader = only === undefined && context.random.below(2) === 0;
+        const target = isLeader ? selected('leader') : hosts(drawOne(context, only));
         return { target, args: { outward: outwards, spared: someClients(context) } };
       }),
       startsAt(bridge, weights.bridge, (context) => {

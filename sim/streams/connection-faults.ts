@@ -1,5 +1,5 @@
 /** What faults do to single connections of programs. They act on both ends at the same instant. */
-import type { Observation } from '../../core/ports.ts';
+import type { Observation, ObservationOf } from '../../core/observe.ts';
 import type { Host } from '../host.ts';
 import type { Connection } from './connection.ts';
 import { NetworkStack } from './network-stack.ts';
@@ -32,13 +32,13 @@ export class ConnectionFaults {
   /** The established connections of a host, the oldest first. */
   of(host: Host): ConnectionFacts[] {
     return endsOn(host)
-      .filter(({ connection }) => connection.isInUse && !connection.isCutOff)
+      .filter(({ connection }) => connection.isInUse && !connection.isSilent)
       .map(factsOf);
   }
 
   /** @returns whether there was such a connection */
   reset(name: string): boolean {
-    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isCutOff);
+    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isSilent);
     for (const { stack, connection } of ends) {
       connection.silence(() => {});
       stack.soon(() => connection.breaks('reset'));
@@ -48,22 +48,41 @@ export class ConnectionFaults {
 
   /** @param met is called whenever something has to wait */
   hold(name: string, met: () => void): boolean {
-    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isCutOff);
+    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isSilent);
     for (const { connection } of ends) connection.hold(met);
     return this.#report(ends, 'held');
   }
 
   release(name: string): boolean {
-    const ends = this.#endsOf(name).filter(({ connection }) => connection.isHeld);
+    const ends = this.#endsOf(name).filter(({ connection }) => connection.isHeld && !connection.isSilent);
     for (const { stack, connection } of ends) stack.soon(() => connection.release());
     return this.#report(ends, 'released');
   }
 
-  /** @param met is called whenever a segment is lost */
-  silence(name: string, met: () => void): boolean {
-    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isCutOff);
-    for (const { connection } of ends) connection.silence(met);
+  /** @param met is called whenever something is lost */
+  silence(name: string, acknowledges: boolean, met: () => void): boolean {
+    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isSilent);
+    for (const { connection } of ends) {
+      if (acknowledges) connection.hold(met, Infinity);
+      else connection.silence(met);
+    }
     return this.#report(ends, 'silenced');
+  }
+
+  /** A host has got a new address, so no segment of its connections arrives any more. */
+  leave({ id }: Host): void {
+    for (const end of this.#hosts.flatMap(endsOn)) {
+      const { host, stack, connection } = end;
+      if (host !== id && connection.address.peer !== id) continue;
+      if (host !== id && connection.isInUse && !connection.isSilent) this.#report([end], 'silenced');
+      connection.silence(() => {});
+      if (connection.isConnecting) stack.soon(() => connection.breaks('unreachable'));
+    }
+  }
+
+  /** Its server has closed a connection because of a fault. */
+  closed(name: string): void {
+    this.#report(this.#endsOf(name), 'closed');
   }
 
   /** An end is missing if its host has lost power, or if it is over there. */
@@ -71,7 +90,7 @@ export class ConnectionFaults {
     return this.#hosts.flatMap(endsOn).filter(({ connection }) => connection.name === name);
   }
 
-  #report([end]: readonly End[], how: 'reset' | 'held' | 'released' | 'silenced'): boolean {
+  #report([end]: readonly End[], how: ObservationOf<'connectionHit'>['how']): boolean {
     if (end === undefined) return false;
     const { name, client, server, port } = factsOf(end);
     this.#observe(this.#hosts[client]!, {

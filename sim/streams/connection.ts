@@ -8,7 +8,7 @@
  * connection, or has died.
  *
  * Everything that is written during one event is sent at its end, as one segment. So the number of write
- * calls does not affect a run.
+ * calls does not affect a run, unless a fault splits large writes.
  */
 import { Hold } from './hold.ts';
 import { Incoming } from './incoming.ts';
@@ -29,9 +29,11 @@ const GREETING_RESENDS_MAX = 6;
 const ACK_DELAY_US = 40_000;
 /** This many equal acknowledgements indicate a lost segment. */
 const DUPLICATE_ACKS = 3;
+/** The rest of a split write follows its first part after about a round trip. */
+const REST_AFTER_US = 1_000;
 
 /** Why a connection broke. */
-export type Broken = 'refused' | 'reset' | 'timed-out';
+export type Broken = 'refused' | 'reset' | 'timed-out' | 'unreachable';
 
 /** Called when the state of a connection changes. */
 export interface ConnectionEvents<D extends Data = Uint8Array> {
@@ -52,6 +54,11 @@ export interface Alarm {
 }
 
 export interface Wire<D extends Data> {
+  /** See `WorldPlan.tcpVersion`. */
+  readonly isFirstVersion: boolean;
+  nowUs(): number;
+  /** How much of a write of this length travels in one segment. */
+  firstPartOf(length: number, to: number): number;
   send(to: number, segment: Segment<D>): void;
   later(us: number, callback: () => void): Alarm;
   /** The connection has something to send at the end of this event. */
@@ -97,6 +104,8 @@ export class Connection<D extends Data = Uint8Array> {
   #resendAlarm: Alarm | null = null;
   #sameAcks = 0;
   #willFlush = false;
+  /** The rest of a split write waits. */
+  #isPausing = false;
   #awaitsReply = false;
 
   #incoming = new Incoming<D>(0);
@@ -128,6 +137,10 @@ export class Connection<D extends Data = Uint8Array> {
 
   get name(): string {
     return connectionName(this.address, this.isClient);
+  }
+
+  get isConnecting(): boolean {
+    return this.#state === 'greeting' && this.isClient;
   }
 
   /** Whether it is established, and the program has not closed it. */
@@ -196,15 +209,16 @@ export class Connection<D extends Data = Uint8Array> {
   /** Probes a peer that has been silent for this long; null: never. */
   keepAlive(idleUs: number | null): void {
     this.#keepAlive?.stop();
-    this.#keepAlive =
-      idleUs === null || !this.isOpen
-        ? null
-        : new KeepAlive(
-            (us, callback) => this.#wire.later(us, callback),
-            idleUs,
-            () => this.#send('probe'),
-            () => this.#finish('timed-out'),
-          );
+    const { isFirstVersion, nowUs, later } = this.#wire;
+    const probed = {
+      isFirstVersion,
+      nowUs,
+      later,
+      isSending: () => this.hasUnsent,
+      ask: () => this.#send('probe'),
+      giveUp: () => this.#finish('timed-out'),
+    };
+    this.#keepAlive = idleUs === null || !this.isOpen ? null : new KeepAlive(probed, idleUs);
   }
 
   /** The program has read this much data. */
@@ -217,8 +231,11 @@ export class Connection<D extends Data = Uint8Array> {
     this.#willFlush = false;
     if (this.#state === 'greeting' || this.#state === 'broken') return;
     const { missed } = this.#outgoing;
-    for (let piece = this.#outgoing.next(); piece !== null; piece = this.#outgoing.next())
+    while (!this.#isPausing) {
+      const piece = this.#outgoing.next(this.#firstPartOf);
+      if (piece === null) break;
       this.#send('data', piece);
+    }
     if (this.#owedAcks >= 2) this.#send('data');
     else if (this.#owedAcks === 1)
       this.#ackAlarm ??= this.#wire.later(ACK_DELAY_US, () => this.#send('data'));
@@ -234,8 +251,7 @@ export class Connection<D extends Data = Uint8Array> {
     this.#keepAlive?.heard();
     if (type === 'reset' && this.#hold !== null) this.#hold.keep('reset');
     else if (type === 'reset') {
-      const isRefusal = this.#state === 'greeting' && this.isClient;
-      this.#finish(isRefusal ? 'refused' : 'reset');
+      this.#finish(this.isConnecting ? 'refused' : 'reset');
     } else if (this.#state === 'greeting') this.#greeted(segment);
     else if (type === 'data') this.#take(segment);
     // Our answer was lost, or the peer asks for free space.
@@ -248,14 +264,14 @@ export class Connection<D extends Data = Uint8Array> {
     return this.#hold !== null;
   }
 
-  /** Whether no segment leaves or reaches this end any more. */
-  get isCutOff(): boolean {
-    return this.#dropped !== null;
+  /** Whether nothing will reach the program any more. */
+  get isSilent(): boolean {
+    return this.#dropped !== null || this.#hold?.count === Infinity;
   }
 
-  /** Keeps what arrives from the program, until `release` was called as often. */
-  hold(met: () => void): void {
-    (this.#hold ??= new Hold()).add(met);
+  /** Keeps what arrives from the program, until `release` was called `times` more often. */
+  hold(met: () => void, times = 1): void {
+    (this.#hold ??= new Hold()).add(met, times);
   }
 
   release(): void {
@@ -263,7 +279,7 @@ export class Connection<D extends Data = Uint8Array> {
     if (hold === null || (hold.count -= 1) > 0) return;
     this.#hold = null;
     for (const what of hold.waiting) {
-      if (this.isCutOff) return;
+      if (this.isSilent) return;
       if (what === 'reset') this.#finish('reset');
       else this.#give(what);
     }
@@ -279,6 +295,19 @@ export class Connection<D extends Data = Uint8Array> {
   breaks(why: Broken): void {
     this.#finish(why);
   }
+
+  readonly #firstPartOf = (length: number): number => {
+    const part = this.#wire.firstPartOf(length, this.address.peer);
+    // Only at the start of a transfer, so that a long one keeps its speed.
+    if (part < length && this.unacknowledged === 0) {
+      this.#isPausing = true;
+      this.#wire.later(REST_AFTER_US, () => {
+        this.#isPausing = false;
+        this.#flushLater();
+      });
+    }
+    return part;
+  };
 
   #greeted(segment: Segment<D>): void {
     const { type, seq, ack } = segment;

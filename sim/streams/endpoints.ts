@@ -4,7 +4,8 @@
  */
 import type { Random } from '../../core/ports.ts';
 import { Connection, unheard } from './connection.ts';
-import type { Address, Alarm, ConnectionEvents } from './connection.ts';
+import type { Address, Alarm, ConnectionEvents, Wire } from './connection.ts';
+import type { Lan } from './lan.ts';
 import type { Data, Segment } from './segment.ts';
 
 /** The first port for sockets without a port of their own, as on Linux. */
@@ -15,9 +16,14 @@ const FREE_PORTS = 28_232;
  * (TIME_WAIT).
  */
 const ENDED_MAX = 1_000;
+/** Linux asks three times for the owner of an address (ARP), and then gives up. */
+const UNREACHABLE_US = 3_000_000;
 
 export interface StreamHost<D extends Data> {
+  readonly node: number;
+  readonly lan: Lan;
   readonly random: Random;
+  nowUs(): number;
   send(to: number, segment: Segment<D>): void;
   later(us: number, callback: () => void): Alarm;
 }
@@ -31,9 +37,19 @@ export interface SegmentWatcher<D extends Data = Uint8Array> {
 /** Accepts a new connection, and returns its handlers. */
 export type Accept<D extends Data = Uint8Array> = (connection: Connection<D>) => ConnectionEvents<D>;
 
+export interface ConnectOptions {
+  /** Default: any free one. */
+  readonly ownPort?: number | undefined;
+  /** The program asks for an address that the peer no longer has. */
+  readonly hasLeft?: boolean;
+}
+
 export class Endpoints<D extends Data = Uint8Array> {
   readonly #host: StreamHost<D>;
   readonly #listeners = new Map<number, Accept<D>>();
+  /** Ports whose listener is bound to a loopback address. */
+  readonly #loopback = new Set<number>();
+  readonly #wire: Wire<D>;
   readonly #connections = new Map<string, Connection<D>>();
   readonly #ended = new Set<string>();
   /** Ports at which connections were refused. */
@@ -47,6 +63,7 @@ export class Endpoints<D extends Data = Uint8Array> {
 
   constructor(host: StreamHost<D>) {
     this.#host = host;
+    this.#wire = this.#makeWire();
     this.#lastPort = host.random.below(FREE_PORTS);
     this.#lastId = host.random.below(1 << 30);
   }
@@ -64,9 +81,9 @@ export class Endpoints<D extends Data = Uint8Array> {
     return [...this.#listeners.keys()];
   }
 
-  /** Ports without a listener that a peer tried to connect to. */
+  /** Ports that a peer tried to connect to, without a listener that other hosts reach. */
   get missed(): readonly number[] {
-    return [...this.#refused].filter((port) => !this.#listeners.has(port));
+    return [...this.#refused].filter((port) => !this.#listeners.has(port) || this.#loopback.has(port));
   }
 
   /** Another program has started. */
@@ -80,17 +97,29 @@ export class Endpoints<D extends Data = Uint8Array> {
     return FIRST_FREE_PORT + this.#lastPort;
   }
 
-  /** @param ownPort undefined: any free one */
-  connect(peer: number, peerPort: number, events: ConnectionEvents<D>, ownPort?: number): Connection<D> {
+  connect(
+    peer: number,
+    peerPort: number,
+    events: ConnectionEvents<D>,
+    { ownPort, hasLeft = false }: ConnectOptions = {},
+  ): Connection<D> {
     let port = ownPort ?? this.freePort();
     while (this.#connections.get(keyOf(peer, peerPort, port))?.isOpen === true) port = this.freePort();
-    return this.#add(new Connection(this.#wire, { peer, peerPort, port, id: this.#newId() }, events));
+    const wire = hasLeft ? { ...this.#wire, send() {} } : this.#wire;
+    const connection = new Connection(wire, { peer, peerPort, port, id: this.#newId() }, events);
+    if (hasLeft) wire.later(UNREACHABLE_US, () => connection.breaks('unreachable'));
+    return this.#add(connection);
   }
 
-  /** @returns whether the port was free */
-  listen(port: number, accept: Accept<D>): boolean {
+  /**
+   * @param isLoopback whether other hosts are refused
+   * @returns whether the port was free
+   */
+  listen(port: number, accept: Accept<D>, isLoopback = false): boolean {
     if (this.#listeners.has(port)) return false;
     this.#listeners.set(port, accept);
+    if (isLoopback) this.#loopback.add(port);
+    else this.#loopback.delete(port);
     return true;
   }
 
@@ -102,14 +131,20 @@ export class Endpoints<D extends Data = Uint8Array> {
     this.watcher?.received(from, segment);
     const known = this.#connections.get(keyOf(from, segment.from, segment.to));
     if (known?.address.id === segment.connection) known.receive(segment);
-    else if (segment.type === 'connect' && this.#listeners.has(segment.to)) {
+    else if (segment.type === 'connect' && this.#admits(from, segment.to)) {
       // The peer has restarted since.
       known?.receive({ ...segment, type: 'reset' });
       this.#greet(from, segment);
-    } else if (segment.type !== 'reset') {
-      if (segment.type === 'connect') this.#refused.add(segment.to);
-      this.#refuse(from, segment);
-    }
+    } else if (segment.type !== 'reset') this.#refuse(from, segment);
+  }
+
+  /** Notes the port if the program is the reason for a refusal. */
+  #admits(peer: number, port: number): boolean {
+    const { node, lan } = this.#host;
+    if (this.#listeners.has(port) && (peer === node || !this.#loopback.has(port)))
+      return peer === node || !lan.refuses(node);
+    this.#refused.add(port);
+    return false;
   }
 
   /** At the end of each event. */
@@ -127,21 +162,27 @@ export class Endpoints<D extends Data = Uint8Array> {
     for (const connection of this.connections) connection.close();
   }
 
-  readonly #wire = {
-    send: (to: number, segment: Segment<D>): void => {
-      if (segment.data !== null) this.sentData += 1;
-      this.watcher?.sent(to, segment);
-      this.#host.send(to, segment);
-    },
-    later: (us: number, callback: () => void): Alarm => this.#host.later(us, callback),
-    flushAtEnd: (connection: Connection<D>): void => void this.#toFlush.push(connection),
-    forget: ({ address: { peer, peerPort, port } }: Connection<D>, broken: boolean): void => {
-      const key = keyOf(peer, peerPort, port);
-      if (broken) this.#connections.delete(key);
-      else this.#ended.add(key);
-      if (this.#ended.size > ENDED_MAX) this.#forgetOldest();
-    },
-  };
+  #makeWire(): Wire<D> {
+    const { node, lan, nowUs } = this.#host;
+    return {
+      isFirstVersion: lan.isFirstVersion,
+      nowUs,
+      firstPartOf: (length, to) => lan.firstPartOf(length, node, to),
+      send: (to: number, segment: Segment<D>): void => {
+        if (segment.data !== null) this.sentData += 1;
+        this.watcher?.sent(to, segment);
+        this.#host.send(to, segment);
+      },
+      later: (us: number, callback: () => void): Alarm => this.#host.later(us, callback),
+      flushAtEnd: (connection: Connection<D>): void => void this.#toFlush.push(connection),
+      forget: ({ address: { peer, peerPort, port } }: Connection<D>, broken: boolean): void => {
+        const key = keyOf(peer, peerPort, port);
+        if (broken) this.#connections.delete(key);
+        else this.#ended.add(key);
+        if (this.#ended.size > ENDED_MAX) this.#forgetOldest();
+      },
+    };
+  }
 
   #add(connection: Connection<D>): Connection<D> {
     const { peer, peerPort, port } = connection.address;
@@ -162,7 +203,9 @@ export class Endpoints<D extends Data = Uint8Array> {
     const address: Address = { peer, peerPort, port, id };
     const connected = (): void => {
       const accept = this.#listeners.get(port);
+      const { node, lan } = this.#host;
       if (accept === undefined) connection.reset();
+      else if (peer !== node && lan.closes(node, connection.name)) connection.close();
       else connection.events = accept(connection);
     };
     const connection = new Connection<D>(this.#wire, address, { ...unheard, connected }, this.#newId());

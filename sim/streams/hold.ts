@@ -8,13 +8,13 @@ export class Hold<D extends Data> {
   readonly waiting: (Piece<D> | 'reset')[] = [];
   /** The amount of data that waits. */
   length = 0;
-  /** The number of faults that hold the connection. */
+  /** The number of faults that hold the connection; Infinity: it is held for good. */
   count = 0;
   readonly #told: (() => void)[] = [];
 
   /** @param met is called whenever something has to wait */
-  add(met: () => void): void {
-    this.count += 1;
+  add(met: () => void, count: number): void {
+    this.count += count;
     this.#told.push(met);
   }
 

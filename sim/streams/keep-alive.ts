@@ -8,30 +8,34 @@ import type { Alarm } from './connection.ts';
 const QUESTIONS_MAX = 10;
 const QUESTION_US = 1_000_000;
 
+/** The connection that is kept alive. */
+export interface Probed {
+  /** See `WorldPlan.tcpVersion`. */
+  readonly isFirstVersion: boolean;
+  nowUs(): number;
+  later(us: number, callback: () => void): Alarm;
+  /** Whether it has data that the peer has not acknowledged. */
+  isSending(): boolean;
+  ask(): void;
+  giveUp(): void;
+}
+
 export class KeepAlive {
-  readonly #later: (us: number, callback: () => void) => Alarm;
+  readonly #connection: Probed;
   readonly #idleUs: number;
-  readonly #ask: () => void;
-  readonly #giveUp: () => void;
   #alarm: Alarm;
-  #hasReceived = false;
+  /** When something last arrived, if that was after the last look. */
+  #heardAtUs: number | null = null;
   #asked = 0;
 
-  constructor(
-    later: (us: number, callback: () => void) => Alarm,
-    idleUs: number,
-    ask: () => void,
-    giveUp: () => void,
-  ) {
-    this.#later = later;
+  constructor(connection: Probed, idleUs: number) {
+    this.#connection = connection;
     this.#idleUs = idleUs;
-    this.#ask = ask;
-    this.#giveUp = giveUp;
-    this.#alarm = this.#later(idleUs, () => this.#look());
+    this.#alarm = connection.later(idleUs, () => this.#look());
   }
 
   heard(): void {
-    this.#hasReceived = true;
+    this.#heardAtUs = this.#connection.nowUs();
     this.#asked = 0;
   }
 
@@ -40,13 +44,22 @@ export class KeepAlive {
   }
 
   #look(): void {
-    if (this.#asked === QUESTIONS_MAX) return this.#giveUp();
-    const wasIdle = !this.#hasReceived;
-    this.#hasReceived = false;
-    if (wasIdle) {
+    const waitUs = this.#waitUs();
+    this.#heardAtUs = null;
+    if (waitUs <= 0) {
+      if (this.#asked === QUESTIONS_MAX) return this.#connection.giveUp();
       this.#asked += 1;
-      this.#ask();
+      this.#connection.ask();
     }
-    this.#alarm = this.#later(wasIdle ? QUESTION_US : this.#idleUs, () => this.#look());
+    this.#alarm = this.#connection.later(waitUs > 0 ? waitUs : QUESTION_US, () => this.#look());
+  }
+
+  /** Until the next probe. */
+  #waitUs(): number {
+    const connection = this.#connection;
+    if (connection.isFirstVersion) return this.#heardAtUs === null ? 0 : this.#idleUs;
+    // Retransmission decides when such a connection ends (tcp_keepalive_timer in Linux).
+    if (connection.isSending()) return this.#idleUs;
+    return this.#heardAtUs === null ? 0 : this.#heardAtUs + this.#idleUs - connection.nowUs();
   }
 }

@@ -7,6 +7,7 @@ import type { Ports, Process, Random } from '../../core/ports.ts';
 import { Alarms } from './alarms.ts';
 import type { Alarm } from './connection.ts';
 import { Endpoints } from './endpoints.ts';
+import { lanOf } from './lan.ts';
 import { isSegment } from './segment.ts';
 import type { Data, Segment } from './segment.ts';
 
@@ -26,7 +27,10 @@ export class NetworkStack<D extends Data = Uint8Array> implements Process {
     this.ports = ports;
     this.#timer = timer;
     this.endpoints = new Endpoints({
+      node: ports.node,
+      lan: lanOf(ports),
       random,
+      nowUs: () => this.ports.clock.monotonicUs(),
       send: (to, segment) => this.send(to, segment),
       later: (us, callback) => this.alarm(us, callback),
     });

@@ -54,12 +54,15 @@ export class Outgoing<D extends Data> {
     this.#ends = true;
   }
 
-  /** The next piece to send; null: there is none, or no space for it. */
-  next(): Piece<D> | null {
+  /**
+   * The next piece to send; null: there is none, or no space for it.
+   * @param firstPartOf how much of a write of this length may travel in one piece
+   */
+  next(firstPartOf: (length: number) => number): Piece<D> | null {
     const hasData = this.#writtenLength > 0;
     if (hasData ? this.unacknowledged >= Math.min(WINDOW, this.#peerRoom) : !this.#ends || this.#endSent)
       return null;
-    const data = hasData ? this.#take() : null;
+    const data = hasData ? this.#take(firstPartOf) : null;
     const fin = this.#ends && this.#writtenLength === 0;
     const piece = { seq: this.seq, data, fin };
     this.seq = endOf(piece);
@@ -88,17 +91,19 @@ export class Outgoing<D extends Data> {
   }
 
   /** Cuts a piece off the written data. */
-  #take(): D {
+  #take(firstPartOf: (length: number) => number): D {
     const parts: D[] = [];
     let room = PIECE_MAX;
     while (room > 0 && this.#written.length > 0) {
       const first = this.#written[0] as D;
-      if (first.length <= room) parts.push(this.#written.shift() as D);
+      const length = firstPartOf(Math.min(room, first.length));
+      room -= length;
+      if (length === first.length) parts.push(this.#written.shift() as D);
       else {
-        parts.push(partOf(first, 0, room));
-        this.#written[0] = partOf(first, room);
+        parts.push(partOf(first, 0, length));
+        this.#written[0] = partOf(first, length);
+        break;
       }
-      room -= Math.min(room, first.length);
     }
     this.#writtenLength -= PIECE_MAX - room;
     return joined(parts);

@@ -1,6 +1,6 @@
 /** The ports and connections of one program, among those of its machine. They close when it ends. */
 import type { Connection, ConnectionEvents } from '../../streams/connection.ts';
-import type { Accept } from '../../streams/endpoints.ts';
+import type { Accept, ConnectOptions } from '../../streams/endpoints.ts';
 import type { Datagram, MachineNetwork, ReceiveDatagram } from './machine-network.ts';
 
 export class OwnSockets {
@@ -26,19 +26,22 @@ export class OwnSockets {
     return this.#networkStack.endpoints.freePort();
   }
 
-  /** @param ownPort undefined: any free one */
-  connect(peer: number, peerPort: number, events: ConnectionEvents, ownPort?: number): Connection {
-    const connection = this.#networkStack.endpoints.connect(peer, peerPort, events, ownPort);
+  connect(peer: number, peerPort: number, events: ConnectionEvents, options: ConnectOptions): Connection {
+    const connection = this.#networkStack.endpoints.connect(peer, peerPort, events, options);
     this.#connections.add(connection);
     return connection;
   }
 
-  /** @returns whether the port was free */
-  listen(port: number, accept: Accept): boolean {
-    const isFree = this.#networkStack.endpoints.listen(port, (connection) => {
+  /**
+   * @param isLoopback whether other hosts are refused
+   * @returns whether the port was free
+   */
+  listen(port: number, accept: Accept, isLoopback: boolean): boolean {
+    const own: Accept = (connection) => {
       this.#connections.add(connection);
       return accept(connection);
-    });
+    };
+    const isFree = this.#networkStack.endpoints.listen(port, own, isLoopback);
     if (isFree) this.#listeners.add(port);
     return isFree;
   }

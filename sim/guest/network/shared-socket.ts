@@ -120,6 +120,7 @@ export const brokenCodes = {
   refused: 'ECONNREFUSED',
   reset: 'ECONNRESET',
   'timed-out': 'ETIMEDOUT',
+  unreachable: 'EHOSTUNREACH',
 } as const;
 
 export class SharedConnection extends SharedSocket {

@@ -66,7 +66,9 @@ function failure({ record, stops }: Run, { changes, client, server, port }: Conn
         ? `could not connect to ${to}: the connection was refused`
         : end.change === 'timed-out'
           ? `could not connect to ${to}: the attempt timed out`
-          : `gave up connecting to ${to}${reasonOf(end)}`;
+          : end.change === 'unreachable'
+            ? `could not connect to ${to}: it used an address that ${hostName(server, record)} no longer had`
+            : `gave up connecting to ${to}${reasonOf(end)}`;
   const about = { ...whenAndWho(record, end ?? attempt), ...whyAndWhere(attempt) };
   return [{ kind: 'connection', ...about, peer: server, text, isBad: true }];
 }

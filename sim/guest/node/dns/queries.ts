@@ -3,16 +3,15 @@
  * that the scenario gives its hosts.
  */
 import { isIP, isIPv4 } from 'node:net';
+import { lanOf } from '../../../streams/lan.ts';
 import type { Binding } from '../../engine/binding.ts';
 import { framesIn, withStackOf } from '../../errors/stack.ts';
-import { addressOf, isLocal } from '../../network/addresses.ts';
+import { isLocal } from '../../network/addresses.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Surroundings } from '../handles/handle.ts';
 import type { Found, Patience, Server, Wanted } from './name-server.ts';
 import { askServers } from './name-server.ts';
 
-/** How long an answer stays valid, as from Docker's name server. */
-const TTL_S = 600;
 /** The server that Docker gives its containers. */
 const OWN_SERVER: Server = { address: '127.0.0.11', port: 53 };
 /** The defaults of Node's resolver. */
@@ -36,12 +35,15 @@ export function makeNameQueries({ guest, code }: Surroundings): Binding {
   class QueryReqWrap {}
 
   const getaddrinfo = (request: Query, name: string, family: number): number => {
-    const addresses = family === 6 ? [] : addressesOf(guest, name);
-    if (addresses.length > 0) completes(guest, request, null, addresses);
-    else {
+    const answer = (hasFailed: boolean): void => {
+      const addresses = family === 6 || hasFailed ? [] : addressesOf(guest, name);
+      if (addresses.length > 0) return completes(guest, request, null, addresses);
       nameCaller(request);
-      completes(guest, request, code('EAI_NONAME'));
-    }
+      completes(guest, request, code(hasFailed ? 'EAI_AGAIN' : 'EAI_NONAME'));
+    };
+    // These two are in /etc/hosts.
+    if (isLocal(name) || name === guest.program.name) answer(false);
+    else whenAnswered(guest, answer);
     return 0;
   };
   const getnameinfo = (request: Query, address: string, port: number): number => {
@@ -79,10 +81,12 @@ export function makeNameQueries({ guest, code }: Surroundings): Binding {
         this.#open.set(request, askServers(guest, this.#servers, this.#patience, type, name, later));
         return 0;
       }
-      const answer = known();
-      const error = guest.hostsOf(name).length > 0 ? 'ENODATA' : 'ENOTFOUND';
       this.#open.set(request, () => {});
-      guest.io(request, () => notify(answer === undefined ? { error } : { answer }));
+      whenAnswered(guest, (hasFailed) => {
+        const answer = hasFailed ? undefined : known();
+        const error = hasFailed ? 'ESERVFAIL' : guest.hostsOf(name).length > 0 ? 'ENODATA' : 'ENOTFOUND';
+        guest.io(request, () => notify(answer === undefined ? { error } : { answer }));
+      });
       return 0;
     }
     getHostByAddr(request: Query, address: string): number {
@@ -128,12 +132,26 @@ export function makeNameQueries({ guest, code }: Surroundings): Binding {
       value(this: ChannelWrap, request: Query, name: string): number {
         return this.query(request, kind.toUpperCase() as Wanted, name, () => {
           const addresses = kind === 'A' ? addressesOf(guest, name) : [];
-          return addresses.length === 0 ? undefined : [addresses, addresses.map(() => TTL_S)];
+          return addresses.length === 0
+            ? undefined
+            : [addresses, addresses.map(() => lanOf(guest.ports).ttlS)];
         });
       },
     });
   const wraps = { GetAddrInfoReqWrap, GetNameInfoReqWrap, QueryReqWrap, ChannelWrap };
   return { ...wraps, getaddrinfo, getnameinfo };
+}
+
+/** Calls back when the name server of the scenario answers: at once, unless a fault delays it. */
+function whenAnswered(guest: Guest, answer: (hasFailed: boolean) => void): void {
+  const lan = lanOf(guest.ports);
+  const { node } = guest.ports;
+  const waitUs = lan.lookupWaitUs(node);
+  if (waitUs === 0) return answer(lan.failsLookup(node));
+  guest.work(
+    waitUs,
+    guest.bound(() => whenAnswered(guest, answer)),
+  );
 }
 
 /** Gives Node's library the result, in the context of the query. */
@@ -176,7 +194,7 @@ function addressesOf(guest: Guest, name: string): string[] {
   // Not a part of the timing: under other delays, a fault must still hit the replica that has the request.
   const random = guest.ports.randomFor?.('replica') ?? guest.ports.random;
   const first = hosts.length > 1 ? random.below(hosts.length) : 0;
-  return [...hosts.slice(first), ...hosts.slice(0, first)].map(addressOf);
+  return [...hosts.slice(first), ...hosts.slice(0, first)].map((host) => lanOf(guest.ports).lookUp(host));
 }
 
 function namesOf(guest: Guest, address: string): string[] {

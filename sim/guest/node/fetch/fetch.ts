@@ -3,14 +3,17 @@
  * `Request`, `Response` and streams are used.
  */
 import type * as Http from 'node:http';
-import type { Agent, AgentOptions, ClientRequest, IncomingMessage } from 'node:http';
+import type { ClientRequest, IncomingMessage } from 'node:http';
+import { lanOf } from '../../../streams/lan.ts';
 import type { Guest } from '../../program/guest.ts';
 import { perBoot } from '../../program/per-boot.ts';
 import { sends } from '../../trace/tracing.ts';
 import { objectUrlsOf } from '../url/object-urls.ts';
+import { agentOf } from './agent.ts';
 import { publishRequest } from './channels.ts';
 import { inputOf } from './input.ts';
 import { otherSideClosed, responseOf } from './response.ts';
+import { CONNECT_MS, limitTime } from './time-limits.ts';
 
 const REDIRECTS_MAX = 20;
 const redirects = new Set([301, 302, 303, 307, 308]);
@@ -118,7 +121,10 @@ function ask(
     for (const [name, value] of defaults) all[name] ??= value;
     Object.assign(all, lengthOf(method, body));
     const notify = publishRequest(guest, url, method, all);
-    const request = http.request(url, { method, headers: all, agent: agentOf(http) });
+    const { isFirstVersion } = lanOf(guest.ports);
+    const options = { method, headers: all, agent: agentOf(http, isFirstVersion) };
+    const request = http.request(url, isFirstVersion ? options : { ...options, timeout: CONNECT_MS });
+    if (!isFirstVersion) limitTime(request);
     notify(request);
     const abort = (): void => {
       request.destroy(signal!.reason as Error);
@@ -136,17 +142,6 @@ function ask(
     if (body instanceof ReadableStream) void send(body, request);
     else request.end(body ?? undefined);
   });
-}
-
-/** Connections of `fetch` are not those of `node:http`. */
-const agents = new WeakMap<object, Agent>();
-function agentOf(http: typeof Http): Agent {
-  let agent = agents.get(http);
-  if (agent === undefined) {
-    const { options } = http.globalAgent as Agent & { readonly options: AgentOptions };
-    agents.set(http, (agent = new http.Agent(options)));
-  }
-  return agent;
 }
 
 function lengthOf(method: string, body: Body): object {

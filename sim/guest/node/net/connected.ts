@@ -2,6 +2,8 @@
 import { Buffer } from 'node:buffer';
 import { getSystemErrorName } from 'node:util';
 import type { Connection, ConnectionEvents } from '../../../streams/connection.ts';
+import type { ConnectOptions } from '../../../streams/endpoints.ts';
+import { lanOf } from '../../../streams/lan.ts';
 import { unsupported } from '../../errors/errors.ts';
 import type { Parcel, Passed } from '../../network/shared-socket.ts';
 import { brokenCodes as broken, SharedConnection, SharedSocket } from '../../network/shared-socket.ts';
@@ -33,24 +35,37 @@ export abstract class Connected extends Stream implements ActiveHandle {
   /** Set for a pipe, and for a connection that other processes may hold, too. */
   #transfer: Transfer | null = null;
 
-  /** @param accept makes the handle of a new connection */
-  protected listenOn(port: number, accept: (connection: Connection) => Connected): number {
+  protected override readonly joinsData = !lanOf(this.around.guest.ports).isFirstVersion;
+
+  /**
+   * @param accept makes the handle of a new connection
+   * @param isLoopback whether other hosts are refused
+   */
+  protected listenOn(
+    port: number,
+    accept: (connection: Connection) => Connected,
+    isLoopback = false,
+  ): number {
     const { guest, code } = this.around;
-    const isFree = guest.sockets.listen(port, (connection) => {
+    const accepted = (connection: Connection): ConnectionEvents => {
       const client = accept(connection);
       client.#uses(connection, true);
       // As on Linux, a server that closes resets the connections that it has not accepted.
       client.soon(() => void (this.isClosed ? client.reset() : this.onconnection?.(0, client)));
       return client.#events;
-    });
-    if (!isFree) return code('EADDRINUSE');
+    };
+    if (!guest.sockets.listen(port, accepted, isLoopback)) return code('EADDRINUSE');
     this.#listensOn = port;
     guest.activeResources.handles.add(this);
     return 0;
   }
 
-  /** @param ownPort undefined: any free one */
-  protected connectTo(request: Request, host: number, port: number, ownPort?: number): Connection {
+  protected connectTo(
+    request: Request,
+    host: number,
+    port: number,
+    options: ConnectOptions = {},
+  ): Connection {
     const { guest, code } = this.around;
     const events: ConnectionEvents = {
       ...this.#events,
@@ -64,7 +79,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
         this.complete(request, code(broken[why!]));
       },
     };
-    const connection = guest.sockets.connect(host, port, events, ownPort);
+    const connection = guest.sockets.connect(host, port, events, options);
     this.#uses(connection, false);
     this.#isConnecting = true;
     watching.connections?.connects(this, host);
@@ -97,7 +112,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
   };
   #soonArrives(what: Arrival): void {
     this.#coming.push(what);
-    this.soon(() => this.#coming.length > 0 && this.receive(this.#coming.shift()!));
+    this.soon(() => this.#coming.length > 0 && this.receive(this.takeNext(this.#coming)));
   }
   protected receive(what: Arrival): void {
     if (typeof what !== 'number') watching.connections?.reads(this);

@@ -1,8 +1,9 @@
 /** TCP and Unix sockets, as Node's library asks the operating system for them. */
 import { isIPv4, isIPv6 } from 'node:net';
 import type { Connection } from '../../../streams/connection.ts';
+import { lanOf } from '../../../streams/lan.ts';
 import type { Binding } from '../../engine/binding.ts';
-import { addressOf, hostOfAddress, isLocal } from '../../network/addresses.ts';
+import { isLoopback, isOwn, stateOfAddress } from '../../network/addresses.ts';
 import type { Parcel, Passed } from '../../network/shared-socket.ts';
 import type { SocketFiles } from '../fs/socket-files.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
@@ -23,7 +24,8 @@ interface Ends {
 export function makeTcp(around: Surroundings): Binding {
   const { guest, code } = around;
   const { node } = guest.ports;
-  const ownAddressFor = (peer: number): string => (peer === node ? '127.0.0.1' : addressOf(node));
+  const lan = lanOf(guest.ports);
+  const ownAddressFor = (peer: number): string => (peer === node ? '127.0.0.1' : lan.addressOf(node));
 
   const { addresses } = guest.machine;
 
@@ -55,7 +57,7 @@ export function makeTcp(around: Surroundings): Binding {
       return this.#bind(address, port, 'IPv6');
     }
     #bind(address: string, wanted: number, family: string): number {
-      if (!isLocal(address) && hostOfAddress(address) !== node) return code('EADDRNOTAVAIL');
+      if (!isOwn(guest.ports, address)) return code('EADDRNOTAVAIL');
       const port = wanted === 0 ? guest.sockets.freePort() : wanted;
       if (guest.sockets.listening.includes(port)) return code('EADDRINUSE');
       this.#local = { address, family, port };
@@ -64,7 +66,8 @@ export function makeTcp(around: Surroundings): Binding {
     listen(): number {
       const { address, family, port } = this.#local!;
       addresses.set(port, address);
-      return this.listenOn(port, (connection) => new TCP().#accepts(connection, family === 'IPv6'));
+      const accept = (connection: Connection): TCP => new TCP().#accepts(connection, family === 'IPv6');
+      return this.listenOn(port, accept, isLoopback(guest.ports, address));
     }
     /** @param isMapped whether the server also listens for IPv6 */
     #accepts({ address: { peer, peerPort, port } }: Connection, isMapped: boolean): this {
@@ -72,7 +75,7 @@ export function makeTcp(around: Surroundings): Binding {
       const chosen = peer === node ? addresses.get(peerPort) : undefined;
       const [family, prefix] = isMapped ? ['IPv6', '::ffff:'] : ['IPv4', ''];
       this.#remote = {
-        address: `${prefix}${chosen ?? (peer === node ? own : addressOf(peer))}`,
+        address: `${prefix}${chosen ?? (peer === node ? own : lan.addressOf(peer))}`,
         family,
         port: peerPort,
       };
@@ -88,13 +91,15 @@ export function makeTcp(around: Surroundings): Binding {
     }
     #connect(request: Request, to: Endpoint): number {
       const [host] = guest.hostsOf(to.address);
-      if (host === undefined) this.complete(request, code('EHOSTUNREACH'));
+      const state = stateOfAddress(guest.ports, to.address);
+      if (host === undefined || state === 'unknown') this.complete(request, code('EHOSTUNREACH'));
       // A server for one family of addresses is not found by the other.
       else if (host === node && isIPv6(to.address) && isIPv4(addresses.get(to.port) ?? ''))
         this.complete(request, code('ECONNREFUSED'));
       else {
         const chosen = this.#local;
-        const { port } = this.connectTo(request, host, to.port, chosen?.port).address;
+        const options = { ownPort: chosen?.port, hasLeft: state === 'left' };
+        const { port } = this.connectTo(request, host, to.port, options).address;
         this.#remote = to;
         this.#local = { address: ownAddressFor(host), family: 'IPv4', port, ...chosen };
         if (chosen !== null) addresses.set(port, chosen.address);

@@ -1,0 +1,166 @@
+/**
+ * The network as programs see it, beyond the links: the addresses of hosts, the name server, and what faults
+ * do to the connections of a host. It belongs to the world, so it outlives processes and power cuts.
+ */
+import type { Ports, Random } from '../../core/ports.ts';
+import type { WorldPlan } from '../plan.ts';
+
+/** How long an answer of the name server stays valid: as from Docker's, and as from that of Kubernetes. */
+const TTL_S = 600;
+const TTL_WITH_MOVES_S = 5;
+const MOVES_MAX = 255;
+
+/** The id of the fault that gives hosts new addresses. */
+export const NEW_ADDRESS = 'new-address';
+
+/** What a fault does to a host for a while. */
+export type Trouble =
+  /** Writes from and to it arrive in multiples of so many bytes. */
+  | { readonly kind: 'splits-writes'; readonly bytes: number }
+  /** Other hosts cannot connect to it. */
+  | { readonly kind: 'refuses-connections' }
+  /** It closes so many connections of other hosts as soon as it has accepted them. */
+  | { readonly kind: 'closes-connections'; readonly count: number }
+  /** Its lookups of names fail, or get no answer for so long. */
+  | { readonly kind: 'lookups-fail' }
+  | { readonly kind: 'lookups-wait'; readonly durationUs: number }
+  /** The name server keeps the address that it has now. */
+  | { readonly kind: 'name-is-stale' };
+
+/** The episode behind a trouble. */
+export interface Cause {
+  readonly random: Random;
+  /** The trouble has had an effect. @param connection the one that it closed */
+  met(connection?: string): void;
+}
+
+interface Active<T extends Trouble = Trouble> {
+  readonly host: number;
+  readonly trouble: T;
+  readonly cause: Cause;
+  readonly sinceUs: number;
+  /** The address of its host at its start. */
+  readonly address: string;
+  closed: number;
+}
+
+/** @param moves how often the host has got a new address */
+export function addressOf(host: number, moves = 0): string {
+  return `10.${moves === 0 ? 0 : ((moves - 1) % MOVES_MAX) + 1}.${host >> 8}.${(host & 255) + 1}`;
+}
+
+export class Lan {
+  /** Whether the plan is of `tcpVersion` 1. */
+  readonly isFirstVersion: boolean;
+  readonly ttlS: number;
+  readonly #hasFaultAtStart: boolean;
+  readonly #nowUs: () => number;
+  readonly #moves = new Map<number, number>();
+  #active: readonly Active[] = [];
+
+  constructor({ tcpVersion = 1, episodes }: Pick<WorldPlan, 'tcpVersion' | 'episodes'>, nowUs: () => number) {
+    this.isFirstVersion = tcpVersion === 1;
+    // A program may keep an answer for as long as it is valid.
+    this.ttlS = episodes.some(({ fault }) => fault === NEW_ADDRESS) ? TTL_WITH_MOVES_S : TTL_S;
+    this.#hasFaultAtStart = tcpVersion > 1 && episodes.some(({ when }) => 'atUs' in when && when.atUs === 0);
+    this.#nowUs = nowUs;
+  }
+
+  /* Called by faults. */
+
+  begin(host: number, trouble: Trouble, cause: Cause): void {
+    const since = { sinceUs: this.#nowUs(), address: this.#published(host) };
+    this.#active = [...this.#active, { host, trouble, cause, ...since, closed: 0 }];
+  }
+
+  end(host: number, cause: Cause): void {
+    this.#active = this.#active.filter((one) => one.host !== host || one.cause !== cause);
+  }
+
+  heal(host: number): void {
+    this.#active = this.#active.filter((one) => one.host !== host);
+  }
+
+  move(host: number): void {
+    this.#moves.set(host, (this.#moves.get(host) ?? 0) + 1);
+  }
+
+  /* Called by machines. */
+
+  addressOf(host: number): string {
+    return addressOf(host, this.#moves.get(host));
+  }
+
+  /** All that a host has had, the current one last. */
+  addressesOf(host: number): string[] {
+    return Array.from({ length: (this.#moves.get(host) ?? 0) + 1 }, (_, moves) => addressOf(host, moves));
+  }
+
+  /** The address that the name server gives for a host. */
+  lookUp(host: number): string {
+    const address = this.#published(host);
+    if (address !== this.addressOf(host)) this.#on(host, 'name-is-stale')!.cause.met();
+    return address;
+  }
+
+  /** How long a lookup of this host has to wait, before it asks again. */
+  lookupWaitUs(host: number): number {
+    const nowUs = this.#nowUs();
+    // Programs start before the faults of the first instant, which their first lookups must not escape.
+    if (nowUs === 0 && this.#hasFaultAtStart) return 1;
+    const active = this.#on(host, 'lookups-wait');
+    if (active === undefined) return 0;
+    active.cause.met();
+    return Math.max(1, active.sinceUs + active.trouble.durationUs - nowUs);
+  }
+
+  failsLookup(host: number): boolean {
+    return this.#meets(host, 'lookups-fail');
+  }
+
+  refuses(host: number): boolean {
+    return this.#meets(host, 'refuses-connections');
+  }
+
+  /** Whether a host closes this connection, which it has just accepted. */
+  closes(host: number, connection: string): boolean {
+    const active = this.#on(host, 'closes-connections');
+    if (active === undefined || active.closed === active.trouble.count) return false;
+    active.closed += 1;
+    active.cause.met(connection);
+    return true;
+  }
+
+  /** How many bytes of a write travel together. */
+  firstPartOf(length: number, from: number, to: number): number {
+    if (this.#active.length === 0 || from === to) return length;
+    const active = this.#on(from, 'splits-writes') ?? this.#on(to, 'splits-writes');
+    if (active === undefined || length <= active.trouble.bytes) return length;
+    const { trouble, cause } = active;
+    cause.met();
+    return trouble.bytes * cause.random.between(1, Math.ceil(length / trouble.bytes) - 1);
+  }
+
+  #published(host: number): string {
+    return this.#on(host, 'name-is-stale')?.address ?? this.addressOf(host);
+  }
+
+  #meets(host: number, kind: Trouble['kind']): boolean {
+    const active = this.#on(host, kind);
+    active?.cause.met();
+    return active !== undefined;
+  }
+
+  /** Of several, the oldest counts. */
+  #on<K extends Trouble['kind']>(host: number, kind: K): Active<Trouble & { kind: K }> | undefined {
+    const found = this.#active.find((one) => one.host === host && one.trouble.kind === kind);
+    return found as Active<Trouble & { kind: K }> | undefined;
+  }
+}
+
+/** For ports that no world has made. Nothing changes it. */
+const undisturbed = new Lan({ tcpVersion: 2, episodes: [] }, () => 0);
+
+export function lanOf({ lan }: Ports): Lan {
+  return lan instanceof Lan ? lan : undisturbed;
+}
