@@ -344,7 +344,7 @@ export type DetailObservation =
         kind: 'connectionChanged';
         change:
           | ('connects' | 'ends' | 'closes' | 'resets' | 'exits')
-          | ('connected' | 'peer-ended' | 'refused' | 'reset' | 'timed-out');
+          | ('connected' | 'peer-ended' | 'refused' | 'reset' | 'timed-out' | 'unreachable');
         peer: number;
         port: number;
         error?: string;
@@ -569,16 +569,19 @@ export type WorldObservation =
   | { kind: 'diskRefused'; file: string; code: string }
   /**
    * A fault hit one TCP connection, which `client` had made to `port` of `server`. It was `reset`, `silenced`
-   * for good, or `held` until it is `released`. `connection`: as in `OfConnection`.
+   * for good, `held` until it is `released`, or `closed` by the server's machine before its program saw it.
+   * `connection`: as in `OfConnection`.
    */
   | {
       kind: 'connectionHit';
-      how: 'reset' | 'silenced' | 'held' | 'released';
+      how: 'reset' | 'silenced' | 'held' | 'released' | 'closed';
       connection: string;
       client: number;
       server: number;
       port: number;
     }
+  /** A fault gave the host another IP address. */
+  | { kind: 'addressChanged'; from: string; to: string }
   /** A fault of the plan began on these hosts; `episode` is its number in the plan. */
   | { kind: 'faultStarted'; episode: number; fault: string; targets: readonly number[] }
   /** The fault has ended on all hosts. */

@@ -188,6 +188,8 @@ export interface Ports {
    * @internal
    */
   readonly randomFor?: ((purpose: 'timing' | 'stub' | 'replica') => Random) | undefined;
+  /** The addresses and names of a simulated world (sim/streams/lan.ts). @internal */
+  readonly lan?: object | undefined;
   /** What the machine has kept of the last process: see `Process.killed`. Absent after a power cut. */
   readonly left?: Process | undefined;
   /**

@@ -34,6 +34,7 @@ const ofTheWorld: { readonly [K in WorldObservation['kind']]: '' | 'file' | 'fol
   damaged: 'file',
   diskRefused: 'file',
   connectionHit: '',
+  addressChanged: '',
   faultStarted: '',
   faultEnded: '',
   healed: '',

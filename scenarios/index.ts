@@ -121,6 +121,8 @@ export type { RepeatOptions } from '../sim/nemesis/repeated-calls.ts';
 export type { Only } from '../sim/nemesis/only.ts';
 export type { AnsweredRequest } from '../sim/request-match.ts';
 export type { CallToRepeat } from '../core/ports.ts';
+export { resets, silentConnections, splitWrites, startTrouble } from '../sim/nemesis/connections.ts';
+export { dnsFailures, newAddresses } from '../sim/nemesis/names.ts';
 export { childKills } from '../sim/nemesis/children.ts';
 export { clientFaults } from '../sim/nemesis/clients.ts';
 export { driftingClocks, jumpingWallClocks } from '../sim/nemesis/clocks.ts';

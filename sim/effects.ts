@@ -7,7 +7,7 @@
  */
 import type { CallToRepeat, Observation, Random } from '../core/ports.ts';
 import type { Damage, DamageKind } from './disk-damage.ts';
-import type { ConnectionFacts, FaultControl, LinkWeather } from './faults.ts';
+import type { ConnectionFacts, FaultControl, LinkWeather, Trouble } from './faults.ts';
 import type { Host } from './host.ts';
 import type { Network } from './network.ts';
 import type { WorldPlan } from './plan.ts';
@@ -15,6 +15,7 @@ import type { AnsweredRequest } from './request-match.ts';
 import { ConnectionFaults } from './streams/connection-faults.ts';
 import { Rollout } from './supervisor.ts';
 import type { Deployment } from './supervisor.ts';
+import type { Cause, Lan } from './streams/lan.ts';
 import type { Met } from './touches.ts';
 import { Touch } from './touches.ts';
 
@@ -32,16 +33,18 @@ export interface HostLife {
 export class Effects {
   readonly hosts: readonly Host[];
   readonly network: Network;
+  readonly lan: Lan;
   readonly life: HostLife;
   readonly connections: ConnectionFaults;
   private readonly plan: WorldPlan;
   /** The hosts that effects reach; `null`: all. */
   private within: readonly number[] | null = null;
 
-  constructor(plan: WorldPlan, hosts: readonly Host[], network: Network, life: HostLife) {
+  constructor(plan: WorldPlan, hosts: readonly Host[], network: Network, lan: Lan, life: HostLife) {
     this.plan = plan;
     this.hosts = hosts;
     this.network = network;
+    this.lan = lan;
     this.life = life;
     this.connections = new ConnectionFaults(hosts, life.observe);
   }
@@ -87,6 +90,7 @@ export class Effects {
     for (const from of numbers) for (const to of numbers) this.network.heal(from, to);
     for (const number of numbers) {
       const host = this.host(number);
+      this.lan.heal(number);
       host.downs = 0;
       const planned = this.plan.clocks[number]?.driftPpm ?? 0;
       if (host.clock.driftPpm !== planned) this.setDrift(host, planned);
@@ -125,6 +129,7 @@ export class EpisodeControl implements FaultControl {
   private readonly touch: Touch;
   /** For faults that damage disks: the crash that belongs to the damage does not count as an effect. */
   private readonly besides: Touch;
+  private readonly cause: Cause;
 
   constructor(effects: Effects, servers: number, random: Random, touch: Touch, damages: boolean) {
     this.effects = effects;
@@ -133,6 +138,13 @@ export class EpisodeControl implements FaultControl {
     this.random = random;
     this.touch = touch;
     this.besides = damages ? new Touch() : touch;
+    this.cause = {
+      random,
+      met: (closed) => {
+        this.touches();
+        if (closed !== undefined) effects.connections.closed(closed);
+      },
+    };
   }
 
   nowUs(): number {
@@ -260,10 +272,27 @@ export class EpisodeControl implements FaultControl {
     const { connections } = this.effects;
     return on ? connections.hold(name, () => this.touches()) : connections.release(name);
   }
-  silenceConnection(name: string): boolean {
+  silenceConnection(name: string, acknowledges = false): boolean {
     this.hasActed = true;
     // The silence outlasts its episode.
-    return this.effects.connections.silence(name, () => void (this.touch.happened = true));
+    return this.effects.connections.silence(name, acknowledges, () => void (this.touch.happened = true));
+  }
+  disturb(number: number, trouble: Trouble | null): void {
+    this.hasActed = true;
+    const { lan } = this.effects;
+    this.effects.on(number, () =>
+      trouble === null ? lan.end(number, this.cause) : lan.begin(number, trouble, this.cause),
+    );
+  }
+  changeAddress(number: number): void {
+    this.hasActed = true;
+    const { lan, connections, life } = this.effects;
+    this.effects.on(number, (host) => {
+      const from = lan.addressOf(number);
+      lan.move(number);
+      life.observe(host, { kind: 'addressChanged', from, to: lan.addressOf(number) });
+      connections.leave(host);
+    });
   }
 
   private touches(): void {

@@ -10,7 +10,9 @@ import type { AnsweredRequest } from './request-match.ts';
 import type { ConnectionFacts } from './streams/connection-faults.ts';
 import type { Deployment } from './supervisor.ts';
 
-export type { ConnectionFacts };
+import type { Trouble } from './streams/lan.ts';
+
+export type { ConnectionFacts, Trouble };
 
 /** An episode before it has a number. */
 export type EpisodeDraft = Omit<Episode, 'id' | 'fault'>;
@@ -116,8 +118,15 @@ export interface FaultControl {
    * release. Each call with `true` needs one with `false`.
    */
   holdConnection(name: string, on: boolean): boolean;
-  /** All its segments are lost for good, also after healing, as when a NAT has forgotten it. */
-  silenceConnection(name: string): boolean;
+  /**
+   * It carries nothing for good, also after healing, as when a NAT has forgotten it.
+   * @param acknowledges TCP still gets acknowledgements, as from a stuck proxy, and so never gives up
+   */
+  silenceConnection(name: string, acknowledges?: boolean): boolean;
+  /** Disturbs the connections or lookups of a host's programs. Null ends what this episode has begun there. */
+  disturb(host: number, trouble: Trouble | null): void;
+  /** Gives a host that is down another IP address. Nobody answers at the old one. */
+  changeAddress(host: number): void;
 }
 
 /** Changes to the weather of a one-way link. Missing fields stay unchanged. */

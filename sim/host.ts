@@ -31,6 +31,7 @@ export class NoSuchNodeError extends Error {
 export interface Surroundings {
   readonly servers: readonly number[];
   readonly nowUs: number;
+  readonly lan: object;
   send(from: Host, to: number, message: unknown): void;
   observe(host: Host, observation: Observation, group: number): void;
   readonly note?: ((host: Host, observation: Observation) => void) | undefined;
@@ -157,6 +158,7 @@ export function portsOf(host: Host, around: Surroundings): SupervisedPorts {
     servers: around.servers,
     random: host.random,
     randomFor: (purpose) => host.randomFor(purpose),
+    lan: around.lan,
     left: host.process ?? undefined,
     clock: {
       monotonicUs: () => clock.monotonicAt(around.nowUs),

@@ -135,6 +135,12 @@ export interface WorldPlan {
   /** Whether messages are sent as objects or as bytes. Both give the same hash. */
   readonly wire: 'structured' | 'bytes';
   readonly network: NetworkPlan;
+  /**
+   * How the sockets of programs behave, so that a stored plan replays as it ran. In version 1, keep-alive
+   * also probes while data is unacknowledged, `fetch` probes after a second and has no time limits, a server
+   * on 127.0.0.1 accepts other hosts, and a read never joins two segments. Default: 1.
+   */
+  readonly tcpVersion?: 1 | 2;
   readonly disk: DiskPlan;
   /** One for each host, servers first. */
   readonly clocks: readonly ClockPlan[];

@@ -51,6 +51,7 @@ import type { Runtime } from './runtime.ts';
 import { Scheduler } from './scheduler.ts';
 import type { Entry } from './scheduler.ts';
 import { Fleet } from './supervisor.ts';
+import { Lan } from './streams/lan.ts';
 import { HostTimers } from './timers.ts';
 import { Trace } from './trace.ts';
 import type { AnsweredRequest } from './request-match.ts';
@@ -191,6 +192,8 @@ export class World {
   /** @internal */
   readonly note: ((host: Host, observation: Observation) => void) | undefined;
   readonly isTold: boolean;
+  /** @internal */
+  readonly lan: Lan;
 
   private readonly spec: WorldSpec;
   private readonly codec: Codec;
@@ -246,6 +249,7 @@ export class World {
     this.reseedSeq = spec.reseedAt?.seq ?? 0;
     this.streams = new Streams(plan.seed, plan.delaySeed);
     this.network = new Network(count, plan.network, this.streams, spec.decisions ?? []);
+    this.lan = new Lan(plan, () => this.now);
     this.holder = spec.heldBack === undefined ? null : new MessageHolder(spec.heldBack, codec);
     this.members = new Members(plan, () => this.streams.of('0/members'));
     const servers: number[] = [];
@@ -253,7 +257,7 @@ export class World {
     this.servers = servers;
     const fleet = new Fleet(count);
     for (let id = 0; id < count; id += 1) this.hosts.push(this.makeHost(id, fleet));
-    this.effects = new Effects(plan, this.hosts, this.network, {
+    this.effects = new Effects(plan, this.hosts, this.network, this.lan, {
       nowUs: () => this.now,
       takeDown: (host, power) => this.takeDown(host, power),
       bringUp: (host) => this.bringUp(host),

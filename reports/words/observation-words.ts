@@ -144,6 +144,7 @@ const connectionChanges = {
   refused: 'was refused by',
   reset: 'saw a reset of its connection with',
   'timed-out': 'saw a timeout of its connection with',
+  unreachable: 'found nobody at the old address of',
 } as const;
 
 const programs = {
@@ -205,6 +206,7 @@ const world = {
   damaged: (o) => `had bytes ${exact(o.from)}–${exact(o.to - 1)} of ${shortValue(o.file)} damaged`,
   diskRefused: (o) => `was refused by its disk (${shortValue(o.code)})`,
   connectionHit: (o, name) => `had its connection to ${name(o.server)}:${o.port} ${o.how}`,
+  addressChanged: (o) => `moved from ${shortValue(o.from)} to ${shortValue(o.to)}`,
   faultStarted: (o) => `saw ${shortValue(o.fault)} begin`,
   faultEnded: (o) => `saw ${shortValue(o.fault)} end`,
   healed: (o) => `saw ${o.phase === 'all' ? 'everything' : 'a quorum'} healed`,

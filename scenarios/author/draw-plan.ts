@@ -262,6 +262,7 @@ export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
       }),
       wire: bytes && canTravel ? 'bytes' : 'structured',
       network: drawNetwork(source.network, conditions, streamOf(seed, 'plan/network')),
+      ...(system.services !== undefined && { tcpVersion: 2 as const }),
       disk: {
         fsync: source.fsync ?? usualFsync,
         ...(conditions.tears !== undefined && { tears: conditions.tears }),

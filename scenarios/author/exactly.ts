@@ -259,6 +259,7 @@ class Exactly {
           wire: 'structured',
           ...(system.hostNames !== undefined && { hostNames: this.#names.slice(0, hosts) }),
           network: { ...calmNetwork(usual.network), delay, ...this.#run.network },
+          ...(usual.tcpVersion !== undefined && { tcpVersion: usual.tcpVersion }),
           disk: {
             fsync: this.#run.fsync ?? fsync,
             ...(usual.disk.tears !== undefined && { tears: usual.disk.tears }),

@@ -13,7 +13,7 @@ import { dirname, join, resolve } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Observation } from '../../core/ports.ts';
 import type { Fault } from '../faults.ts';
-import type { WorldPlan } from '../plan.ts';
+import type { Episode, WorldPlan } from '../plan.ts';
 import { ProcessFailure } from '../runtime.ts';
 import { World } from '../world.ts';
 import { inUtc, Kernel, machineCodec, takeSimulatorError, withPrograms } from './index.ts';
@@ -36,6 +36,7 @@ export interface PlannedFault {
   readonly hosts: readonly string[];
   readonly atMs: number;
   readonly forMs: number;
+  readonly args?: Episode['args'];
 }
 
 export interface RunOptions {
@@ -44,6 +45,8 @@ export interface RunOptions {
   /** In virtual time. Default: 20 s. */
   readonly durationMs?: number;
   readonly faults?: readonly PlannedFault[];
+  /** Default: 2. */
+  readonly tcpVersion?: 1 | 2;
   /** A program may fail, or catch a refusal of the simulator. The run then returns that as its `error`. */
   readonly mayFail?: boolean;
   /** Called during the event in which a program prints. */
@@ -165,7 +168,7 @@ function runWorld(programs: readonly Program[], options: RunOptions): Run {
 /** The delays of a data centre. Only planned faults lose messages, and all clocks are right. */
 function planOf(
   hosts: readonly string[],
-  { seed = 1, durationMs = 20_000, faults = [] }: RunOptions,
+  { seed = 1, durationMs = 20_000, faults = [], tcpVersion = 2 }: RunOptions,
 ): WorldPlan {
   const numberOf = (host: string): number => {
     if (!hosts.includes(host))
@@ -185,6 +188,7 @@ function planOf(
       reorderPpm: 0,
       reorderMaxUs: 0,
     },
+    tcpVersion,
     disk: { fsync: { minUs: 100, maxUs: 1_000, tailPpm: 5_000, tailMaxUs: 20_000 }, tears: 'ends' },
     clocks: hosts.map(() => ({ driftPpm: 0, wallOffsetUs: 1_700_000_000_000_000 })),
     episodes: faults.map((planned, i) => ({
@@ -193,7 +197,7 @@ function planOf(
       when: { atUs: planned.atMs * 1_000 },
       durationUs: planned.forMs * 1_000,
       target: { hosts: planned.hosts.map(numberOf) },
-      args: {},
+      args: planned.args ?? {},
     })),
     phases: { weatherUs: durationMs * 1_000, quorumUs: 0, allUs: 0, quorum: [] },
   };

@@ -4,11 +4,13 @@ import { lateAnswer, lostAnswer } from './answers.ts';
 import { childKill } from './children.ts';
 import { clientCrash, clientPause, holderCrash, holderPause, waiterCrash } from './clients.ts';
 import { drift, wallJump } from './clocks.ts';
+import * as connections from './connections.ts';
 import * as crashes from './crashes.ts';
 import { deployment } from './deployments.ts';
 import { diskFull, fsyncError, misdirectedWrite, rotted, snapshotRotted } from './disk-trouble.ts';
 import { fsyncStall, fsyncStallInVote, isolatedStalledLeader, leaderFsyncStall } from './disks.ts';
 import { duplicating, flapping, lossy, reordering, slow } from './links.ts';
+import * as names from './names.ts';
 import * as partitions from './partitions.ts';
 import { leaderPause, pause } from './pauses.ts';
 import { doubleCall, retriedCall } from './repeated-calls.ts';
@@ -44,6 +46,12 @@ export const builtInFaults: { readonly [constructor: string]: readonly Fault[] }
   slowLinks: [slow],
   duplicatingLinks: [duplicating],
   reorderingLinks: [reordering],
+  resets: [connections.connectionReset],
+  silentConnections: [connections.connectionSilent, connections.connectionStuck],
+  splitWrites: [connections.writesSplit],
+  startTrouble: [connections.lateStart, connections.firstConnectionsClosed],
+  newAddresses: [names.newAddress, names.dnsStale],
+  dnsFailures: [names.dnsFailure, names.dnsSlow],
   clientFaults: [clientCrash, clientPause, holderCrash, holderPause, waiterCrash],
   pauses: [pause, leaderPause],
   driftingClocks: [drift],

@@ -52,6 +52,8 @@ class Counting implements FaultControl {
   resetConnection = (): boolean => false;
   holdConnection = (): boolean => false;
   silenceConnection = (): boolean => false;
+  disturb = (): void => {};
+  changeAddress = (): void => {};
 }
 
 function draw(nemesis: Nemesis, seed = 7, weatherUs = 60_000_000): Episode[] {

@@ -6,6 +6,7 @@ import { exact, instant, preciseDuration } from '../../../words/figures.ts';
 import { formatObservation } from '../../../words/observation-words.ts';
 import { aimedWords } from './aimed-faults.ts';
 import type { Draft } from './line.ts';
+import { addressEntries, networkWords } from './network-faults.ts';
 
 /** What a fault did: `[subject, what]`. Without a host, the subject is a part of the text. */
 interface Effect {
@@ -31,7 +32,7 @@ export function faultEntries(record: RunRecord): readonly Draft[] {
       text: lasts === null ? what : `${what}${lasts} ${lengthOf(fault)}`,
       fault: { episode: fault.episode ?? i, clause, kills },
     };
-    return [begins, ...jumpBack(record, fault)];
+    return [begins, ...jumpBack(record, fault), ...addressEntries(record, fault)];
   });
 }
 
@@ -75,6 +76,8 @@ function onSurroundings(record: RunRecord, fault: RecordedFault): Effect | null 
   const aimed = aimedWords(record, fault);
   if (aimed !== null) return { host: null, what: aimed.what, lasts: aimed.lasts ? '' : null };
   const names = listOf(fault.hosts.map((host) => hostName(host, record)));
+  const ofNetwork = networkWords(record, fault, names, observedIn(record, fault.seq));
+  if (ofNetwork !== undefined) return ofNetwork && { host: null, ...ofNetwork };
   const what = cut === null ? wordsFor(id, names, args) : cutInWords(record, cut);
   return what === null ? null : { host: null, what, lasts: '' };
 }

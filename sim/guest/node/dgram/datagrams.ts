@@ -5,7 +5,8 @@
 import { Buffer } from 'node:buffer';
 import type { Binding } from '../../engine/binding.ts';
 import { unsupported } from '../../errors/errors.ts';
-import { addressOf, hostOfAddress, isLocal } from '../../network/addresses.ts';
+import { isLoopback, isOwn, stateOfAddress } from '../../network/addresses.ts';
+import { lanOf } from '../../../streams/lan.ts';
 import type { Datagram } from '../../network/machine-network.ts';
 import type { ActiveHandle } from '../../program/active-resources.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
@@ -53,7 +54,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
     }
     #bind(address: string, wanted: number, flags: number, family: string): number {
       if (this.#local !== null) return code('EINVAL');
-      if (!isLocal(address) && hostOfAddress(address) !== node) return code('EADDRNOTAVAIL');
+      if (!isOwn(guest.ports, address)) return code('EADDRNOTAVAIL');
       // Programs may give anything here, such as a callback.
       const port = Number(wanted) >>> 0 || guest.sockets.freePort();
       const others = bound.get(port) ?? [];
@@ -110,7 +111,7 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
       const error = this.#mustBeBound();
       if (error !== 0) return error;
       const [host] = guest.hostsOf(address);
-      if (host !== undefined) {
+      if (host !== undefined && stateOfAddress(guest.ports, address) === 'current') {
         const bytes = new Uint8Array(data);
         guest.sockets.send(host, { udp: true, from: this.#local!.port, to: port, data: bytes });
       }
@@ -120,7 +121,8 @@ export function makeUdp(around: Surroundings, real: Binding): Binding {
     }
     #receive(host: number, { from, data, isRefusal }: Datagram): void {
       if (this.isClosed || !this.#isReceiving) return;
-      const address = host === node ? '127.0.0.1' : addressOf(host);
+      if (host !== node && isLoopback(guest.ports, this.#local!.address)) return;
+      const address = host === node ? '127.0.0.1' : lanOf(guest.ports).addressOf(host);
       const peer = this.#peer;
       const isPeer = peer !== null && peer.port === from && guest.hostsOf(peer.address).includes(host);
       if (peer !== null && !isPeer) return;

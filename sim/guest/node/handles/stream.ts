@@ -7,6 +7,7 @@ import { nodeError } from '../../errors/errors.ts';
 import type { Trail } from '../../trace/trail.ts';
 import type { Request } from './handle.ts';
 import { Handle } from './handle.ts';
+import { takeJoined } from './joined.ts';
 
 /** Data, or a number: the end of the stream, or an error. */
 export type Arrival = Uint8Array | number;
@@ -27,6 +28,8 @@ export abstract class Stream extends Handle {
   bytesWritten = 0;
   readonly isStreamBase = true;
   protected isReading = false;
+  /** Whether one read may take the data of several arrivals. */
+  protected readonly joinsData: boolean = false;
   /** What has arrived and was not read. */
   #arrived: Arrival[] = [];
   /** The program's own buffer (`onread`), if it gave one. */
@@ -91,11 +94,14 @@ export abstract class Stream extends Handle {
       else this.trail.reads(what, () => this.#give(what));
     }
   }
+  protected takeNext(arrivals: Arrival[]): Arrival {
+    return this.joinsData ? takeJoined(arrivals) : arrivals.shift()!;
+  }
   /** A program with a buffer of its own gets no more than fits into it. */
   #next(): Arrival {
     const room = this.#buffer?.length ?? Infinity;
     if (room === 0) return this.around.code('ENOBUFS');
-    const what = this.#arrived.shift()!;
+    const what = this.takeNext(this.#arrived);
     if (typeof what === 'number' || what.length <= room) return what;
     this.#arrived.unshift(what.subarray(room));
     return what.subarray(0, room);

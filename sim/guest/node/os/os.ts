@@ -1,11 +1,11 @@
 /** `node:os` for programs: a small machine with Linux. */
 import os from 'node:os';
+import { lanOf } from '../../../streams/lan.ts';
 import { osConstants } from '../../linux/numbers.ts';
-import { addressOf } from '../../network/addresses.ts';
 import type { Guest } from '../../program/guest.ts';
 
 export function makeOs(guest: Guest): object {
-  const address = addressOf(guest.ports.node);
+  const address = lanOf(guest.ports).addressOf(guest.ports.node);
   const eth0 = {
     address,
     family: 'IPv4',
