@@ -1,8 +1,16 @@
 /** Counts of a run by section and key. */
 import { madeAt } from './map-entries.ts';
+import type { Handlers } from './property.ts';
 
 /** See `WatchContext.count`. */
 export type Count = (section: string, key: string, by?: number) => void;
+
+/** Counts in one run, and judges nothing. */
+export interface Counter {
+  readonly on: Handlers;
+  /** Called after every run, also after a violation. */
+  end?(nowUs: number, isViolated: boolean): void;
+}
 
 export class RunCounters {
   readonly #sections = new Map<string, Map<string, number>>();

@@ -9,11 +9,14 @@
  * - An operation that was already waiting ends within the bound, in any way.
  * - Every healed server learns within the bound what was committed at the healing.
  *
+ * A call of programs may fail over a connection that a fault had broken, if later calls succeed.
+ *
  * Faults may have ended a session. Its client learns that after the healing, and that answer is accepted for
  * operations invoked within the bound after it. A server that lost its term and vote to disk damage
  * (IDENTITY_LOST) stays away for good, and nothing is expected of it. The message of a violation says what
  * stood still: no leader, a leader that commits nothing, or a server left behind.
  */
+import { BrokenConnections } from './broken-connections.ts';
 import { side, type Violation } from './finding.ts';
 import type { Envelope } from '../core/observe.ts';
 import { namesOf, seconds } from './words.ts';
@@ -77,6 +80,7 @@ function watchProgress(context: WatchContext): Watch {
   const nameOf = namesOf(context);
   const book = LogBook.of(context);
   const members = Members.of(context);
+  const broken = context.programs === undefined ? null : new BrokenConnections(boundUs);
   /** Operations in flight, oldest first. */
   const waiting = new Map<number, Waiting>();
   /** The earliest time at which something is overdue. */
@@ -177,6 +181,8 @@ function watchProgress(context: WatchContext): Watch {
       if (!isWhole(operation.node) || at <= dueOf(operation)) continue;
       const { invokedAt } = operation;
       const since = wholeSince[operation.node]!;
+      // The run goes on if the finding is ignored.
+      waiting.delete(id);
       failOperation(id, operation, at, {
         rule: 'no-answer',
         how: 'has not ended',
@@ -318,7 +324,9 @@ function watchProgress(context: WatchContext): Watch {
         const since = wholeSince[e.node] ?? Infinity;
         // Its client could ask nothing else meanwhile, and the answer shows that the system works.
         if (o.outcome === 'ok' && operation.patienceUs > 0 && since !== Infinity) askedSince += 1;
+        if (o.outcome === 'ok') broken?.succeeded(`${e.node} ${String(f)}`);
         if (o.outcome === 'ok' || excused || invokedAt < since) return;
+        if (broken?.excuses(`${e.node} ${String(f)}`, invokedAt, e.at) === true) return;
         if (o.outcome === 'info' && mayBeGivenUp.has(f)) return;
         // A lease may end before its renewal can be sent: then the renewal has certainly failed.
         if (f === 'renew' && e.at - invokedAt < boundUs) return;
@@ -336,6 +344,7 @@ function watchProgress(context: WatchContext): Watch {
           waited: `${seconds(e.at - invokedAt)}${error === '' ? '' : ` (${error})`}`,
         });
       },
+      faultStarted: () => broken?.faultStarted(),
       campaigned(o, e) {
         look(e.at);
         candidaciesSince += 1;

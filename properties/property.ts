@@ -29,6 +29,23 @@ export interface ThrownError {
   readonly about?: About | undefined;
 }
 
+/** What was planned for a run of programs. @internal */
+export interface ProgramsPlan {
+  readonly services: readonly {
+    readonly name: string;
+    readonly hosts: readonly number[];
+    readonly kind: string;
+  }[];
+  readonly episodes: readonly {
+    readonly id: number;
+    readonly durationUs: number;
+    readonly args: { readonly [name: string]: unknown };
+  }[];
+  readonly network: { readonly lossPpm: number; readonly delay: { readonly maxUs: number } };
+  /** The functions of clients that are known to work without faults. */
+  readonly working: readonly string[];
+}
+
 /** The facts about the watched run. */
 export interface WatchContext {
   /** Voters, ascending. */
@@ -52,6 +69,8 @@ export interface WatchContext {
   readonly maxStates: number;
   /** Whether to search even if a witness was found (true for 1 of 16 seeds). */
   readonly searchAnyway: boolean;
+  /** Absent unless the system runs programs. @internal */
+  readonly programs?: ProgramsPlan | undefined;
   /** The error of the process that `threw` just now. Absent for recordings. */
   readonly thrown?: (() => ThrownError) | undefined;
   /** Long computations must call this regularly. Otherwise they count as events that do not end. */
@@ -136,6 +155,8 @@ export interface Property {
    * this time.
    */
   readonly settleMs?: number;
+  /** A scenario leaves it out if it has another property with this id. @internal */
+  readonly isDefault?: boolean;
   watch(context: WatchContext): Watch;
 }
 

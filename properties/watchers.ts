@@ -15,7 +15,13 @@ import {
 } from './property.ts';
 
 /** The facts about the watched run. */
-export type RunFacts = Omit<WatchContext, 'shared' | 'fail' | 'suspect' | 'count' | 'undecided' | 'judged'>;
+export interface RunFacts extends Omit<
+  WatchContext,
+  'shared' | 'fail' | 'suspect' | 'count' | 'undecided' | 'judged'
+> {
+  /** Findings with one of these texts are only counted. */
+  readonly ignore?: readonly string[] | undefined;
+}
 
 /**
  * The subscribers of a kind: the owners of all handlers ever added (−1: shared), and the handlers that are
@@ -78,6 +84,7 @@ export class Watchers {
     this.facts = facts;
     this.onFinding = onFinding;
     this.failed = properties.map(() => false);
+    for (const text of facts.ignore ?? []) this.counters.count('ignored', text, 0);
     const ids = new Set<string>();
     properties.forEach((one, owner) => {
       if (ids.has(one.id))
@@ -191,6 +198,7 @@ export class Watchers {
       searchAnyway: facts.searchAnyway,
       onProgress: facts.onProgress,
       thrown: facts.thrown,
+      programs: facts.programs,
       shared: <T>(key: string, make: () => T): T => {
         if (!this.shared.has(key)) {
           const made = make();
@@ -214,6 +222,7 @@ export class Watchers {
   private report(owner: number, violation: Violation): void {
     if (this.failed[owner] === true) return;
     const finding = this.findingOf(owner, violation);
+    if (this.ignores(finding)) return;
     this.failed[owner] = true;
     this.findings.push(finding);
     this.leaveOutFailed();
@@ -222,7 +231,15 @@ export class Watchers {
 
   private suspect(suspicion: Suspicion): void {
     const kind = kindOfSuspicion(suspicion);
-    if (!this.suspicions.has(kind)) this.suspicions.set(kind, suspicion);
+    if (!this.suspicions.has(kind) && !this.ignores(suspicion.finding)) this.suspicions.set(kind, suspicion);
+  }
+
+  /** Counts the texts that a finding has in its property, its rule or its message. */
+  private ignores({ property, rule = '', message }: Finding): boolean {
+    const words = `${property}: ${rule}: ${message}`;
+    const found = this.facts.ignore?.filter((text) => words.includes(text)) ?? [];
+    for (const text of found) this.counters.count('ignored', text);
+    return found.length > 0;
   }
 
   private findingOf(owner: number, { rule, evidence = [], ...violation }: Violation): Finding {

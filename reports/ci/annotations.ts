@@ -8,6 +8,7 @@ import { counted, exact } from '../words/figures.ts';
 import { headingOf, isFailedAssertion } from '../words/heading.ts';
 import { commandsForCheckout, decidingStep, placeOfViolation, type InRepository } from './for-checkout.ts';
 import { shrunkSentence } from '../words/shrunk-words.ts';
+import { ignoredIn } from '../result/counters.ts';
 import { cellsOf, coverageOf } from '../result/matrix.ts';
 import { shownRun, type CampaignTally, type ScenarioTally, type Trouble } from '../result/tally.ts';
 import { cut, oneLine, visible } from '../words/visible-text.ts';
@@ -106,7 +107,7 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
     const said = [
       cut(finding.message, maxMessage),
       `Seen in ${exact(seeds)} of ${counted(tally.seeds, 'seed')}.`,
-      `Story: ${replayCommand({ scenario, file, test, seed, repro: null })}`,
+      `Story: ${replayCommand({ scenario, file, test, seed, repro: null, ...ignoredIn(tally.counters) })}`,
       `As a rule: ${toRule}`,
       `Silence: ${toSilence}`,
     ];

@@ -97,6 +97,7 @@ function propertyOutcome(
       return { as: 'error', type: 'undecided', message, body: lines(first(said)) };
     }
     case 'switched-off':
+      if (cell.why !== undefined) return { as: 'skipped', why: `It judged nothing. ${cell.why}` };
       return { as: 'skipped', why: `Switched off: every plan breaks what it assumes${named(cell.assumes)}.` };
     case 'held': {
       const { offIn, assumes } = cell;

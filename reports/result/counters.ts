@@ -8,6 +8,12 @@ export interface Counters {
   readonly [section: string]: Counts;
 }
 
+/** The texts of findings that runs went on past. */
+export function ignoredIn(counters: Counters | undefined): { readonly ignore?: readonly string[] } {
+  const counts = counters?.['ignored'];
+  return counts === undefined ? {} : { ignore: Object.keys(counts).sort() };
+}
+
 /** The sum. Keys with 0 stay. Names are sorted, so the order of seeds and shards does not show. */
 export function addCounters(a: Counters | undefined, b: Counters | undefined): Counters | undefined {
   if (b === undefined) return a;

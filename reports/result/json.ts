@@ -1,5 +1,6 @@
 /** A campaign as the document of `run --json` and `run --out`, and back. */
 import type { Finding } from '../../properties/finding.ts';
+import { ignoredIn } from './counters.ts';
 import { isConsistent } from './histogram.ts';
 import { measures } from './measures.ts';
 import type { RunDocument, Unwritten } from './result.ts';
@@ -223,13 +224,14 @@ function fromKindDocument(
 
 function fromViolationRun(
   reported: Omit<ViolationRunDocument, 'smallest'>,
-  { name, file, test }: ScenarioDocument,
+  { name, file, test, counters }: ScenarioDocument,
 ): ExplainedViolation {
   return {
     ...reported,
     scenario: name,
     file,
     test,
+    ...ignoredIn(counters),
     // What JSON does not hold is absent, never undefined.
     finding: reported.finding as Finding,
     inForce: reported.inForce.map((fault) => ({ ...fault, toUs: fault.toUs ?? Infinity })),

@@ -3,14 +3,15 @@
  * and of Markdown's table.
  */
 import { coverageJudged, missedIn, untriedIn, type ScenarioTally, type ViolationKind } from './tally.ts';
+import { unjudgedIn } from './unjudged.ts';
 
 /** The result of a property in a scenario. An undecided or disabled property never counts as held. */
 export type Cell = { readonly property: string } & (
   | { readonly state: 'violated'; readonly kind: ViolationKind }
   /** Searches that ran out of budget; none where no seed was run at all. */
   | { readonly state: 'undecided'; readonly searches: readonly { seed: number; message: string }[] }
-  /** In every seed. */
-  | { readonly state: 'switched-off'; readonly assumes: readonly string[] }
+  /** In every seed. `why`: it was on, but had nothing to judge. */
+  | { readonly state: 'switched-off'; readonly assumes: readonly string[]; readonly why?: string }
   /** `offIn`: seeds in which it was switched off; it held in the others. */
   | { readonly state: 'held'; readonly offIn: number; readonly assumes: readonly string[] }
 );
@@ -30,6 +31,8 @@ function cellOf(tally: ScenarioTally, property: string): Cell {
   if (kind !== undefined) return { property, state: 'violated', kind };
   const searches = tally.undecided.filter((one) => one.property === property);
   if (searches.length > 0 || tally.seeds === 0) return { property, state: 'undecided', searches };
+  const unjudged = unjudgedIn(tally).find((one) => one.property === property);
+  if (unjudged !== undefined) return { property, state: 'switched-off', assumes: [], why: unjudged.why };
   const offIn = tally.switchedOff.find((off) => off.property === property)?.seeds ?? 0;
   const assumes = tally.about.assumptions.find((one) => one.property === property)?.assumes ?? [];
   return offIn === tally.seeds

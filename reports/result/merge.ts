@@ -4,6 +4,7 @@
  * would be a verdict on nothing.
  */
 import { exact } from '../words/figures.ts';
+import { ignoredIn } from './counters.ts';
 import { fromRunDocument } from './json.ts';
 import type { RunDocument } from './result.ts';
 import { addTally, campaignHash, emptyTally, type CampaignTally, type ScenarioTally } from './tally.ts';
@@ -119,6 +120,9 @@ function configurationDifference(a: RunDocument, b: RunDocument): string | null 
     const other = b.scenarios[i]!;
     if (mine.digest !== other.digest)
       return `the code of ${mine.name} differs (${mine.digest}, ${other.digest})`;
+    const [ignores, othersIgnore] = [mine, other].map(({ counters }) => JSON.stringify(ignoredIn(counters)));
+    if (mine.seeds > 0 && other.seeds > 0 && ignores !== othersIgnore)
+      return 'they ignore different findings';
     if (demands(mine) !== demands(other)) return `${mine.name} was to watch or to reach something else`;
   }
   return null;

@@ -75,9 +75,18 @@ const worldPlan = z.looseObject({
     .optional(),
 });
 
+const operations = z.array(z.looseObject({ waitUs: count, op: z.unknown() }));
+
 const clientPlan = z.looseObject({
   mode: z.enum(['closed', 'open']),
-  operations: z.array(z.looseObject({ waitUs: count, op: z.unknown() })),
+  operations,
+  afterwards: z
+    .looseObject({
+      withinUs: count,
+      functions: z.array(z.looseObject({ name: z.string(), works: z.boolean(), operations })),
+      hasRounds: z.boolean(),
+    })
+    .optional(),
 });
 
 const violation = z.looseObject({
@@ -119,6 +128,8 @@ export const repro = z.looseObject({
     groups: z.array(z.looseObject({ id: count, voters: z.array(count) })).optional(),
     /** Functions that judged the outcome. */
     atEnd: z.array(z.string()).optional(),
+    /** Texts of findings that the run went on past. */
+    ignore: z.array(z.string()).optional(),
   }),
   decisions: z.array(
     z.looseObject({

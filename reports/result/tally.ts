@@ -12,7 +12,7 @@ import type { FailingRun, ScenarioTest } from '../words/commands.ts';
 import { counted } from '../words/figures.ts';
 import type { ShrunkFrom } from '../words/shrunk-words.ts';
 import { addHashes, emptyHash } from './campaign-hash.ts';
-import { addCounters, type Counters } from './counters.ts';
+import { addCounters, ignoredIn, type Counters } from './counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './measures.ts';
 import { addSuspicions, type SuspicionKind } from './suspicions.ts';
 
@@ -302,6 +302,7 @@ export function addSeed(
     repro,
     file,
     test,
+    ...ignoredIn(outcome.counters),
     ...(finding === findings[0] && {
       story: outcome.story,
       calls: outcome.calls,

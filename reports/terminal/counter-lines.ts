@@ -3,6 +3,7 @@ import type { Counts } from '../result/counters.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { hanging, label } from '../words/figures.ts';
 import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
+import { callLines, crashLines, excusedLines, ignoredLines } from './service-lines.ts';
 import { pairLines } from './sweep-lines.ts';
 
 /** A label of at most 11 characters, and a text of any length. */
@@ -14,9 +15,13 @@ type Format = (counts: Counts, tally: ScenarioTally) => readonly SummaryLine[];
 /** In the order of the summary. */
 const formats: { readonly [section: string]: Format } = {
   pairs: pairLines,
+  calls: callLines,
+  crashes: crashLines,
   notes: noteLines,
   sometimes: sometimesLines,
   judged: unjudgedLines,
+  excused: excusedLines,
+  ignored: ignoredLines,
 };
 
 export function counterLines({ scenarios }: CampaignTally): string[] {
@@ -24,6 +29,12 @@ export function counterLines({ scenarios }: CampaignTally): string[] {
     const whose = scenarios.length === 1 ? '' : `${tally.about.name}: `;
     return summaryLinesOf(tally).flatMap(([name, text]) => hanging(label(name), whose + text));
   });
+}
+
+/** Only the warnings, for a test that passes. */
+export function warningLines(tally: ScenarioTally): string[] {
+  const warnings = summaryLinesOf(tally).filter(([name]) => name === 'warning');
+  return warnings.flatMap(([name, text]) => hanging(label(name), `${tally.about.name}: ${text}`));
 }
 
 function summaryLinesOf(tally: ScenarioTally): readonly SummaryLine[] {

@@ -1,5 +1,6 @@
 /** Suspicions as text. They stand apart from violations, and say how to make them a rule or silence them. */
 import type { Suspicion } from '../../properties/finding.ts';
+import { ignoredIn } from '../result/counters.ts';
 import type { SuspicionKind } from '../result/suspicions.ts';
 import type { ExplainedViolation, ScenarioTally } from '../result/tally.ts';
 import { replayCommand } from '../words/commands.ts';
@@ -14,7 +15,16 @@ export function formatSuspicions(tally: ScenarioTally, style: Style): string[] {
 
 export function formatSuspicionKind(kind: SuspicionKind, tally: ScenarioTally, style: Style): string[] {
   const { name: scenario, file, test } = tally.about;
-  const run = { ...kind, scenario, file, test, repro: null, inForce: [], lastEvents: [] };
+  const run = {
+    ...kind,
+    ...ignoredIn(tally.counters),
+    scenario,
+    file,
+    test,
+    repro: null,
+    inForce: [],
+    lastEvents: [],
+  };
   return formatSuspicion(kind, run, style, [
     `${label('seen in')}${exact(kind.seeds)} of ${counted(tally.seeds, 'seed')}`,
     `${label('Story:')}${replayCommand(run)}`,

@@ -17,6 +17,7 @@ import {
   untriedIn,
 } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../result/tally.ts';
+import { unjudgedIn } from '../result/unjudged.ts';
 import { uncalledChecks, verdictOf, type Verdict } from '../result/verdict.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
 import { counterLines } from './counter-lines.ts';
@@ -224,6 +225,9 @@ export function verdictSentence(campaign: CampaignTally): string {
   switch (verdictOf(campaign)) {
     case 'held': {
       const uncalled = uncalledChecks(campaign);
+      const unjudged = [...new Set(campaign.scenarios.flatMap(unjudgedIn).map(({ property }) => property))];
+      if (unjudged.length > 0)
+        return `Not all was checked: nothing was violated in ${did}${cut} But ${unjudged.join(', ')} judged nothing.`;
       if (uncalled.length === 0) return `All held: ${did}${cut}`;
       return `Not all was checked: nothing was violated in ${did}${cut} ${formatUncalled(uncalled)}`;
     }
@@ -253,7 +257,7 @@ function propertiesSentence(campaign: CampaignTally): string {
   const watched = new Set(campaign.scenarios.flatMap((s) => s.about.properties));
   const switchedOff = new Set(campaign.scenarios.flatMap((s) => s.switchedOff.map((off) => off.property)));
   const broken = campaign.scenarios.some(
-    (s) => s.kinds.length + s.undecided.length > 0 || idleIn(s) !== null,
+    (s) => s.kinds.length + s.undecided.length + unjudgedIn(s).length > 0 || idleIn(s) !== null,
   );
   // Models judge ends of sessions besides, and one operation may be known to several.
   const judged = sum(campaign, (s) => Math.min(s.counts.operationsJudged, endedOperations(s)));

@@ -18,6 +18,20 @@ export function settlingPlan(plan: ScenarioPlan, properties: readonly Property[]
   return withWorld(plan, { phases: { ...phases, allUs, settlesAfterUs } });
 }
 
+/** Gives a written run the calls that the clients of a drawn one make after the healing, and time for them. */
+export function withAfterwardsOf(drawn: ScenarioPlan, plan: ScenarioPlan): ScenarioPlan {
+  if (drawn.clients.every(({ afterwards }) => afterwards === undefined)) return plan;
+  const clients = plan.clients.map((client, i) => {
+    const afterwards = drawn.clients[i]?.afterwards;
+    return afterwards === undefined ? client : { ...client, afterwards };
+  });
+  const { phases } = plan.world;
+  return withWorld(
+    { ...plan, clients },
+    { phases: { ...phases, allUs: phases.allUs + drawn.world.phases.allUs } },
+  );
+}
+
 /** When the usual load ends, in a plan that settles. Null: it does not settle, or was cut before that. */
 export function settlesFromUs({ world: { phases } }: ScenarioPlan): number | null {
   const { weatherUs, quorumUs, allUs, settlesAfterUs } = phases;

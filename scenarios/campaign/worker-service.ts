@@ -23,6 +23,7 @@ import type { Printing } from '../replay/print/printing.ts';
 import { misfit, type Pinned } from '../replay/repro-fit.ts';
 import { TraceLines, type TraceLine } from '../replay/trace-lines.ts';
 import { runWhatIf } from '../replay/what-if.ts';
+import { ignoring } from '../run/ignoring.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import type { RunOptions, SeedResult } from '../run/run-contract.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
@@ -95,7 +96,7 @@ export class WorkerService {
         scenarios: loaded.map(({ ref, scenario }) => ({ ref, ...describeScenario(scenario) })),
       });
     }
-    const scenario = await this.#scenario(request.ref);
+    const scenario = ignoring(await this.#scenario(request.ref), request.ref.ignore);
     if ('pinned' in request && request.pinned !== null) checkFit(scenario, request.pinned);
     const onProgress = (us = 0): void => this.#beat(us);
     switch (request.type) {

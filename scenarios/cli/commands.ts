@@ -41,6 +41,7 @@ const reporter = text('report formats, separated by commas: terminal, junit, mar
 const experiments = text(
   'limit of runs that look for the cause of a failure of services (up to 72; 0: none)',
 );
+const ignore = repeated('go on past findings whose message or property contains this text; may be repeated');
 const whatIf = usual(
   'show on report pages what happens without each fault; needs some hundred extra runs a page (--no-what-if: off)',
 );
@@ -91,6 +92,7 @@ export const commands = {
       out: folder('folder for repro files, the result and reports (stormglass-out)'),
       scenario: text('run the scenarios of this file: .js, .mjs, .ts'),
       json,
+      ignore,
       'fail-fast': flag('stop at the first seed that violates a property'),
     },
     example: [
@@ -107,6 +109,7 @@ export const commands = {
       'other-seeds': text(
         'if a repro holds now, try its faults and operations with up to this many other seeds (200; 0: none)',
       ),
+      ignore: { ...ignore, describe: 'with the name of a scenario: go on past these findings, as in run' },
       trace: flag('print the events, and what programs printed'),
       grep: text("print only lines of the trace that contain this text: 'order 7'"),
       from: text('print the trace from the event with this number on'),

@@ -27,7 +27,7 @@ import { exportTargets, writeExports } from './export-file.ts';
 import { historyFile, writeHistoryFile } from './history-file.ts';
 import { inspectRun, looksInside } from './inspect.ts';
 import { Outlet } from '../output/outlet.ts';
-import { selectScenarios } from './select.ts';
+import { selectScenarios, withIgnored } from './select.ts';
 
 export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
   const outlet = new Outlet(args.color, false);
@@ -66,11 +66,22 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
     const watchdogMs = eventLimitOf(args['event-limit'], eventLimitMs);
     const [found] = await selectScenarios([args.what], args.scenario, config, acquireWorker, watchdogMs);
     if (found === undefined) throw new Error('a scenario that was selected is not there');
-    const { ref } = found;
-    const command = replayCommand({ scenario: ref.name, seed, repro: null, file: fileOf(ref) });
+    const { ref } = withIgnored(found, args.ignore, config);
+    const command = replayCommand({
+      scenario: ref.name,
+      seed,
+      repro: null,
+      file: fileOf(ref),
+      ignore: ref.ignore,
+    });
     return perform({ ref, seed, repro: null, watchdogMs }, command, (replayed) =>
       printSeed(replayed, ref, null, outlet),
     );
+  }
+  if (args.ignore !== undefined) {
+    throw new InputError('BAD_IGNORE', 'a repro ignores what its run ignored, and nothing else.', [
+      'try: npx stormglass replay NAME --seed N --ignore TEXT',
+    ]);
   }
   const otherSeeds = otherSeedsCount(args['other-seeds']);
   const { openRepro } = await import('../replay/open-repro.ts');
@@ -200,7 +211,13 @@ function formatFindings(
 ): string[] {
   const { result } = replayed;
   return result.findings.flatMap((finding, i) => {
-    const reported = { ...violationOf(result, replayed, finding), repro, isOtherSeed, file: fileOf(ref) };
+    const reported = {
+      ...violationOf(result, replayed, finding),
+      repro,
+      isOtherSeed,
+      file: fileOf(ref),
+      ignore: ref.ignore,
+    };
     return [...(i === 0 ? [] : ['']), ...formatViolation(reported, outlet.style)];
   });
 }

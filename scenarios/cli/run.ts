@@ -43,7 +43,7 @@ import {
 import type { ArgumentsOf } from './commands.ts';
 import { eventLimitOf, withEventLimit } from './event-limit.ts';
 import { Progress } from './progress.ts';
-import { selectScenarios } from './select.ts';
+import { selectScenarios, withIgnored } from './select.ts';
 
 /** Seeds for each scenario if no command is given, so that it takes less than a minute. */
 const mainJobSeeds = 10;
@@ -151,7 +151,8 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<{ options: CampaignOpt
   const watchdogMs = eventLimitOf(args['event-limit'], config.config.eventLimitMs);
   const out = args.out ?? config.config.out ?? standardOut;
   checkWritable(out);
-  const scenarios = await selectScenarios(args.names ?? [], args.scenario, config, acquireWorker, watchdogMs);
+  const selected = await selectScenarios(args.names ?? [], args.scenario, config, acquireWorker, watchdogMs);
+  const scenarios = selected.map((one) => withIgnored(one, args.ignore, config));
   const workers = givenWorkers ?? config.config.workers ?? Math.min(maxWorkers, availableParallelism());
   const { index, of } = asked.shard;
   const resultName = of === 1 ? 'result.json' : `result-${index}of${of}.json`;

@@ -28,6 +28,24 @@ export async function selectScenarios(
 }
 
 /**
+ * The scenario, with the texts of `--ignore` and of the configuration.
+ * @throws InputError BAD_IGNORE
+ */
+export function withIgnored(
+  scenario: ScenarioDescription,
+  given: readonly string[] = [],
+  { config }: LoadedConfig,
+): ScenarioDescription {
+  const ignore = [...(config.ignore ?? []), ...given];
+  if (ignore.some((text) => text.trim() === '')) {
+    throw new InputError('BAD_IGNORE', 'an empty text would ignore every finding.', [
+      "try: … --ignore 'was charged twice', with a part of the message or the name of the property",
+    ]);
+  }
+  return ignore.length === 0 ? scenario : { ...scenario, ref: { ...scenario.ref, ignore } };
+}
+
+/**
  * Returns the scenarios with these names, in this order; all without names. A user's scenario takes
  * precedence over one of the catalogue.
  */

@@ -7,16 +7,20 @@ import type { AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../core/observe.ts';
 import type { Ports, Process } from '../../core/ports.ts';
 import { formatError, realStack, valuesOf } from '../../sim/guest/index.ts';
+import { supervisorOf } from '../../sim/supervisor.ts';
 import type { World } from '../../sim/world.ts';
 import type { ClientProcess, ScenarioPlan } from '../author/scenario.ts';
 import type { Load } from './load-driver.ts';
-import { BOOT_US } from './load-end.ts';
 import { whereThrown } from './thrown.ts';
 
 /** Timer key next to that of the load; clients use 0 … 59. */
 const TIMER = 62;
 /** How often to check whether the clients are done. */
 const LOOK_US = 50_000;
+/** The same in a plan that settles, where that may take minutes. */
+const SETTLING_LOOK_US = 500_000;
+/** Time for hosts that were down to boot after all is healed. */
+export const BOOT_US = 1_000_000;
 /** Pauses before the further tries of a function that could not run. */
 const PAUSES_US = [1_000_000, 2_000_000, 4_000_000];
 const LINES_MAX = 20;
@@ -64,7 +68,8 @@ export class FinalCalls {
       ports.timers.set(TIMER, ports.clock.monotonicUs() + inUs);
     };
     const look = (): void => {
-      const waitUs = this.#waitUs();
+      // The run must not end within a grace time.
+      const waitUs = this.#waitUs() || (supervisorOf(ports)?.fleet.isDeploying === true ? LOOK_US : 0);
       if (waitUs > 0) later(next, waitUs);
       else this.#call(ports, client, next, later);
     };
@@ -84,7 +89,7 @@ export class FinalCalls {
     if (nowUs < this.#healedAtUs) return this.#healedAtUs - nowUs;
     for (const load of this.#loads) load.close();
     if (nowUs < this.#healedAtUs + BOOT_US) return this.#healedAtUs + BOOT_US - nowUs;
-    if (this.#loadIsOver !== null) return this.#loadIsOver() ? 0 : LOOK_US;
+    if (this.#loadIsOver !== null) return this.#loadIsOver() ? 0 : SETTLING_LOOK_US;
     return this.#loads.some((load) => load.isBusy) && nowUs < this.#latestUs ? LOOK_US : 0;
   }
 

@@ -178,22 +178,28 @@ export class Load {
       const { group = 0 } = planned;
       const op = this.#lastRead(group).fill(planned.op);
       onRepeated();
-      client.invoke(this.#beginExtra(ports, op, group), op, group);
+      client.invoke(this.#beginExtra(ports, op, group, first), op, group);
     }
   }
 
-  #beginExtra(ports: Ports, op: unknown, group: number): number {
+  #beginExtra(ports: Ports, op: unknown, group: number, repeats?: number): number {
     const id = this.#client * ID_SPAN + this.#asked;
     this.#asked += 1;
-    this.#begin(ports, id, op, group, true);
+    this.#begin(ports, id, op, group, true, repeats);
     return id;
   }
 
-  #begin(ports: Ports, id: number, op: unknown, group: number, asked: boolean): void {
+  #begin(ports: Ports, id: number, op: unknown, group: number, asked: boolean, repeats?: number): void {
     const slot = this.#freeSlots.pop() ?? this.#slots++;
     this.#inFlight.set(id, { slot, group, op, asked });
     if (!asked) this.#planned += 1;
-    ports.emit({ kind: 'invoked', process: this.#processOf(slot), id, op }, group);
+    const process = this.#processOf(slot);
+    ports.emit(
+      repeats === undefined
+        ? { kind: 'invoked', process, id, op }
+        : { kind: 'invoked', process, id, op, repeats },
+      group,
+    );
   }
 
   #completed(

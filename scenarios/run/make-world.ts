@@ -4,13 +4,11 @@ import type { Ports, Process } from '../../core/ports.ts';
 import { plainCodec } from '../../sim/digest.ts';
 import { selectorOf } from '../../sim/targets.ts';
 import { World } from '../../sim/world.ts';
-import type { ClientProcess, Scenario, ScenarioPlan } from '../author/scenario.ts';
-import { settlesFromUs } from '../author/settle-plan.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { leakDetector } from '../runtimes/leak-detector.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
-import { FinalCalls } from './final-calls.ts';
-import { Load } from './load-driver.ts';
-import { isLoadOver } from './load-end.ts';
+import { Clients } from './clients.ts';
+import { Revival } from './ignoring.ts';
 import { requestTriggers } from './request-triggers.ts';
 import type { RunOptions } from './run-contract.ts';
 import type { RunRecorder } from './run-recorder.ts';
@@ -20,9 +18,7 @@ type Observe = (observation: Observation, envelope: Envelope, kind: string) => v
 /** A world, and how far its clients are. */
 export interface MadeWorld {
   readonly world: World;
-  readonly finalCalls: FinalCalls | null;
-  /** Never in a plan that does not settle. */
-  readonly loadIsOver: () => boolean;
+  readonly clients: Clients;
 }
 
 export function makeWorld(...parts: Parameters<typeof makeWorldAndLoad>): World {
@@ -38,28 +34,15 @@ export function makeWorldAndLoad(
   onEvent: RunOptions['onEvent'] = options.onEvent,
 ): MadeWorld {
   const { system } = scenario;
-  const { servers, clients } = plan.world;
   const groups = plan.groups ?? [];
-  const closedAtUs = settlesFromUs(plan);
-  const isClosed = (): boolean => closedAtUs !== null && world.nowUs >= closedAtUs;
-  const loads = plan.clients.map((client, i) => new Load(client, i, clients, isClosed));
-  const loadIsOver = (): boolean => closedAtUs !== null && isLoadOver(loads, closedAtUs, world.nowUs);
-  const finalCalls =
-    plan.atEnd === undefined
-      ? null
-      : new FinalCalls(plan.atEnd, plan, loads, (): World => world, closedAtUs === null ? null : loadIsOver);
+  const clients = new Clients(system, plan, () => world);
+  const { afterwards } = clients;
+  const revival = plan.ignore === undefined ? null : new Revival();
   const factory = (ports: Ports): Process => {
-    if (ports.node < servers) return system.process(ports, plan.configuration, groups);
-    const load = loads[ports.node - servers];
-    if (load === undefined) throw new Error(`the plan has no load for host ${ports.node}`);
-    let client!: ClientProcess;
-    const driven = load.boot(ports, (done, waits, ask) => {
-      if (system.client === undefined) throw new Error(`the system "${system.name}" has no client`);
-      return (client = system.client(ports, plan.configuration, done, waits, ask, groups));
-    });
-    return finalCalls !== null && ports.node === servers
-      ? finalCalls.drivenBy(ports, client, driven)
-      : driven;
+    clients.meet(ports);
+    return ports.node < plan.world.servers
+      ? system.process(ports, plan.configuration, groups)
+      : clients.boot(ports);
   };
   // Selectors read every observation, which only pays if an episode uses them.
   const selectors = plan.world.episodes.some((episode) => selectorOf(episode.target) !== null)
@@ -68,11 +51,13 @@ export function makeWorldAndLoad(
   const listener = recorder ?? options.scout;
   const { onObservation } = options;
   const watch: Observe =
-    listener === undefined && onObservation === undefined
+    listener === undefined && onObservation === undefined && afterwards === null && revival === null
       ? observe
       : (observation, envelope, kind) => {
           listener?.observe(observation, envelope);
           onObservation?.(observation, envelope);
+          afterwards?.observe(observation, envelope);
+          revival?.observe(observation, envelope);
           observe(observation, envelope, kind);
         };
   const { observer } = runtimeOf(system);
@@ -86,7 +71,13 @@ export function makeWorldAndLoad(
     faults: scenario.faults,
     runtime: leakDetector,
     scout: options.scout,
-    onBegin: options.onEntering,
+    onBegin:
+      revival === null
+        ? options.onEntering
+        : (...event) => {
+            revival.look(world);
+            options.onEntering?.(...event);
+          },
     ...(selectors === undefined ? {} : { selectors }),
     observe: observer(
       selectors === undefined
@@ -113,13 +104,14 @@ export function makeWorldAndLoad(
           },
         }),
     isTold: recorder !== undefined,
-    ...((recorder !== undefined || hearsNotes || triggers !== null) && {
+    ...((recorder !== undefined || hearsNotes || triggers !== null || afterwards !== null) && {
       onNote: observer((observation, envelope) => {
         recorder?.observe(observation, envelope);
         triggers?.(observation, envelope);
+        afterwards?.observe(observation, envelope);
         if (hearsNotes) observe(observation, envelope, observation.kind);
       }),
     }),
   });
-  return { world, finalCalls, loadIsOver };
+  return { world, clients };
 }

@@ -49,6 +49,15 @@ function damageStaysWithin(scenario: Scenario, { world: plan, groups }: Scenario
   );
 }
 
+/** A property that judges by something in the plan. */
+export interface PlanReader {
+  forPlan(plan: ScenarioPlan): Property;
+}
+
+function readsPlan(property: Property): property is Property & PlanReader {
+  return 'forPlan' in property;
+}
+
 /** Separates the properties that apply to this plan from those whose assumptions it violates. */
 export function propertiesFor(
   scenario: Scenario,
@@ -60,7 +69,7 @@ export function propertiesFor(
   if (!damageStaysWithin(scenario, plan)) broken.add('damage<=f');
   const on: Property[] = [];
   const off: string[] = [];
-  for (const property of scenario.properties) {
+  for (const property of scenario.properties.map((one) => (readsPlan(one) ? one.forPlan(plan) : one))) {
     // Plans of old repros may not name the function.
     const isAsked = !isAtEnd(property) || plan.atEnd?.includes(property.calls) === true;
     const judgesHistory = property.id.startsWith('linearizable-');

@@ -2,9 +2,10 @@
  * Runs one seed from its plan to a verdict: builds the world, checks the scenario's properties, stops at the
  * first violation, and counts.
  */
+import type { Counter } from '../../properties/counters.ts';
 import type { Finding } from '../../properties/finding.ts';
 import { perGroup, routed } from '../../properties/per-group.ts';
-import type { Handlers } from '../../properties/property.ts';
+import type { Handlers, ProgramsPlan } from '../../properties/property.ts';
 import { Watchers } from '../../properties/watchers.ts';
 import { heartbeat } from '../../sim/heartbeat.ts';
 import { planLengthUs } from '../../sim/plan.ts';
@@ -13,12 +14,15 @@ import type { World, WorldStats } from '../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { aroundPlan } from './around-plan.ts';
 import { findData } from './dump-data.ts';
 import { makeWorldAndLoad } from './make-world.ts';
+import { noteCounter } from './note-counter.ts';
 import { propertiesFor } from './properties-for.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { RunMeasures } from './run-measures.ts';
 import { countsOf, faultsAround, Tally } from './run-tally.ts';
+import { serviceCounters } from './service-counters.ts';
 import { Settling } from './settling.ts';
 import { describeThrown } from './thrown.ts';
 import { happenedAtUs, STEPS_PER_SIGN, whatLedTo, type LedTo } from './what-led-to.ts';
@@ -40,7 +44,7 @@ export const eachSecondOfAllRuns: { guard?: RunOptions['eachSecond'] } = {};
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
   // Drawing a plan may take a run of its own.
   const plan = options.plan ?? scenario.plan(seed);
-  return runtimeOf(scenario.system).aroundRun(() => runAndJudge(scenario, seed, plan, options));
+  return aroundPlan(scenario, plan, () => runAndJudge(scenario, seed, plan, options));
 }
 
 /**
@@ -54,7 +58,7 @@ export function explainSeed(
   options: RunOptions = {},
 ): LedTo {
   const plan = options.plan ?? scenario.plan(seed);
-  return runtimeOf(scenario.system).aroundRun(() => ledTo(scenario, plan, options, finding));
+  return aroundPlan(scenario, plan, () => ledTo(scenario, plan, options, finding));
 }
 
 function ledTo(scenario: Scenario, plan: ScenarioPlan, options: RunOptions, finding: Finding): LedTo {
@@ -105,12 +109,17 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
       searchAnyway: streamOf(seed, 'judge/search').below(16) === 0,
       onProgress: () => options.onProgress?.(running?.nowUs ?? 0),
       thrown: () => describeThrown(running?.thrown),
+      programs: programsPlanOf(scenario, plan),
+      ignore: plan.ignore,
     },
     () => running?.stop(),
   );
-  const counting = (scenario.mixed?.mixes ?? []).map((mix) =>
-    mix.counter(scenario, plan, watchers.counters.count),
-  );
+  const { count } = watchers.counters;
+  const counting: readonly Counter[] = [
+    ...(scenario.mixed?.mixes ?? []).map((mix) => mix.counter(scenario, plan, count)),
+    ...serviceCounters(scenario.system.services, count),
+    noteCounter(count),
+  ];
   watchers.alsoShow([...listeners, ...counting.map((one) => one.on)]);
   const made = makeWorldAndLoad(scenario, plan, options, (observation, envelope, kind) =>
     watchers.observe(observation, envelope, kind),
@@ -126,7 +135,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     watchers.end({ at: world.nowUs, node: 0, group: 0, boot: 0, seq: world.events });
   }
   const judgeMs = performance.now() - judgedFrom;
-  for (const one of counting) one.end?.(world.nowUs);
+  for (const one of counting) one.end?.(world.nowUs, watchers.findings.length > 0);
   const counters = watchers.counters.taken();
   const succeeded = tally.counts.ok;
   const { findings, undecided, unserved } = review.end({
@@ -171,6 +180,18 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     ...(led?.isolation !== undefined && { isolation: led.isolation }),
     ...(options.dump !== undefined && { views: options.dump.map((host) => world.inspect(host)) }),
     ...(options.dumpData !== undefined && { data: options.dumpData.map((one) => findData(one, world)) }),
+  };
+}
+
+function programsPlanOf({ system: { services } }: Scenario, plan: ScenarioPlan): ProgramsPlan | undefined {
+  if (services === undefined) return undefined;
+  const { episodes, network } = plan.world;
+  const functions = plan.clients.flatMap(({ afterwards }) => afterwards?.functions ?? []);
+  return {
+    services,
+    episodes,
+    network,
+    working: functions.flatMap(({ name, works }) => (works ? [name] : [])),
   };
 }
 

@@ -39,8 +39,8 @@ export class Settling {
   }
 
   #hasSettled({ nowUs: at, events: seq }: World): boolean {
-    const { loadIsOver, finalCalls } = this.#made;
-    if (this.#restsSinceUs === Infinity && loadIsOver()) this.#restsSinceUs = at;
+    const { loadIsOver, finalCalls } = this.#made.clients;
+    if (this.#restsSinceUs === Infinity && loadIsOver) this.#restsSinceUs = at;
     const restedUs = at - this.#restsSinceUs;
     const waits = this.#watchers.waits({ at, node: 0, group: 0, boot: 0, seq }, Math.max(0, restedUs));
     const judges = finalCalls?.haveEnded === false && restedUs < this.#atEndUs;

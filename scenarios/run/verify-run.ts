@@ -6,7 +6,8 @@ import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import type { SystemRuntime } from '../runtimes/system-runtime.ts';
-import { makeWorld } from './make-world.ts';
+import { aroundPlan } from './around-plan.ts';
+import { makeWorldAndLoad } from './make-world.ts';
 import type { RunOptions } from './run-contract.ts';
 
 /**
@@ -26,28 +27,28 @@ export type RunChoices = Pick<RunOptions, 'decisions' | 'resolutions'> & { reado
  * the run that was judged.
  * @param onProgress called now and then with the virtual time, so that a worker can show that it is alive
  * @param judged hash of that run if it reached its end, else null
- * @param events of that run. One that settles has ended there
+ * @param events of that run. One that settles has ended there; by default, it ends with its load
  */
 export function verifyRun(
   scenario: Scenario,
   { plan, ...choices }: RunChoices,
   onProgress?: (virtualUs: number) => void,
   judged: string | null = null,
-  events = Infinity,
+  events?: number,
 ): Verification {
-  const last = settlesFromUs(plan) === null ? Infinity : events;
+  const settles = settlesFromUs(plan) !== null;
   let twin: World | null = null;
   const make = (): World => {
     const onEntering = (seq: number): void => {
       // `onProgress` comes only every few thousand events, which may take longer than one event is allowed to.
       heartbeat();
-      if (seq >= last) world.stop();
+      if (settles && (events === undefined ? clients.loadIsOver : seq >= events)) world.stop();
     };
-    const world: World = makeWorld(scenario, plan, { ...choices, onEntering }, () => {});
+    const { world, clients } = makeWorldAndLoad(scenario, plan, { ...choices, onEntering }, () => {});
     return (twin = world);
   };
   const runtime = runtimeOf(scenario.system);
-  const divergence = runtime.aroundRun(() => {
+  const divergence = aroundPlan(scenario, plan, () => {
     const found = lockstep(make, make, onProgress);
     // Two worlds at once disturb one another if they leave state in the thread. One after the other, they do
     // not.

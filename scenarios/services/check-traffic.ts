@@ -6,6 +6,7 @@ import type { Segment } from '../../sim/streams/segment.ts';
 import type { SegmentWatcher } from '../../sim/streams/endpoints.ts';
 import { isError } from '../../core/text/realms.ts';
 import { framesIn, isAssertion, withCauses } from '../../sim/guest/index.ts';
+import { isFromPackage } from './error-signs.ts';
 
 /** A request that has waited for less may just be on its way. */
 const SILENT_US = 100_000;
@@ -103,10 +104,6 @@ export class CheckTraffic implements SegmentWatcher {
 /** Stacks of programs have no frames of Node, but its errors have a code. */
 function isOwnError(error: unknown): boolean {
   return !isError(error) || (!('code' in error) && framesIn(error.stack).length > 0 && !isFromPackage(error));
-}
-
-function isFromPackage(error: unknown): boolean {
-  return isError(error) && framesIn(error.stack)[0]?.includes('/node_modules/') === true;
 }
 
 /** The two errors of an `AbortSignal`. */

@@ -17,6 +17,7 @@ import type { Program } from '../../sim/guest/index.ts';
 import {
   adviceForCauses,
   blameSimulatorFor,
+  errorText,
   formatError,
   isAssertion,
   Kernel,
@@ -24,6 +25,7 @@ import {
 } from '../../sim/guest/index.ts';
 import type { ClientProcess, Done } from '../author/scenario.ts';
 import { CheckTraffic } from './check-traffic.ts';
+import { signOf } from './error-signs.ts';
 
 /** How long a check's own requests may last after it has ended. */
 const LOOK_US = 10_000;
@@ -61,6 +63,7 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
             }
             blameSimulatorFor(client, error);
             const hasSent = kernel.endpoints.sentData > sentData || kernel.endpoints.hasUnsent;
+            ports.note?.({ kind: 'callRejected', id, error: errorText(error), sign: signOf(error) });
             warn(called, error);
             done(id, outcomeOf(error, hasSent), null);
           },

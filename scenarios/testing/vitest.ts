@@ -4,6 +4,7 @@
  */
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
+import { warningLines } from '../../reports/terminal/counter-lines.ts';
 import { formatSuspicions } from '../../reports/terminal/suspicions.ts';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
 import { counted } from '../../reports/words/figures.ts';
@@ -14,6 +15,7 @@ import { buildIdentity } from '../project/build-identity.ts';
 import { testLine } from '../project/definition-line.ts';
 import { describeScenario } from '../project/load-scenario.ts';
 import { orSayWhere } from '../run/endless.ts';
+import { ignoring } from '../run/ignoring.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { runSeed } from '../run/run-seed.ts';
@@ -32,6 +34,8 @@ export interface ExpectHoldsOptions {
    * and at most two seconds for a protocol.
    */
   readonly shrinkMs?: number;
+  /** Runs go on past findings whose message or property contains one of these texts. */
+  readonly ignore?: readonly string[];
 }
 
 /**
@@ -43,8 +47,11 @@ export interface ExpectHoldsOptions {
  * @throws Error with the property, the seed, what happened and what led to it, for services its condition,
  *   and the command that replays it
  */
-export async function expectHolds(scenario: Scenario, options: ExpectHoldsOptions): Promise<void> {
-  const { shrinkMs } = options;
+export async function expectHolds(given: Scenario, options: ExpectHoldsOptions): Promise<void> {
+  const { shrinkMs, ignore = [] } = options;
+  if (!Array.isArray(ignore) || ignore.some((text) => typeof text !== 'string' || text.trim() === ''))
+    throw new RangeError(`ignore takes a list of texts that are not empty; got ${JSON.stringify(ignore)}`);
+  const scenario = ignoring(given, ignore);
   if (shrinkMs !== undefined && !(shrinkMs >= 0))
     throw new RangeError(`shrinkMs takes a number of milliseconds from 0; got ${shrinkMs}`);
   const deadline = testDeadline();
@@ -74,7 +81,8 @@ export async function expectHolds(scenario: Scenario, options: ExpectHoldsOption
     // A runner that was stopped leaves its processes to themselves: seeds that nobody waits for are not run.
     if (process.connected === false) throw new Error('the test runner has gone');
   }
-  if (tally.suspicions !== undefined) console.warn(formatSuspicions(tally, style(false)).join('\n'));
+  const warnings = [...formatSuspicions(tally, style(false)), ...warningLines(tally)];
+  if (warnings.length > 0) console.warn(warnings.join('\n'));
   const failure = coverageMissed(tally) ? formatCoverage(tally) : null;
   handing?.report(campaign(), { failure, hash: null, page: null, pageProblem: null });
   if (failure !== null) throw new Error(failure);

@@ -53,6 +53,10 @@ export class Conversation {
   /** Whether answers have settled promises of the client. */
   usesPromises = false;
   isBegun = false;
+  /** Whether its latest SQL statement left a transaction open. */
+  isInTransaction = false;
+  /** Neither end follows it. */
+  isUntraced = false;
 
   constructor(name: string) {
     this.name = name;

@@ -1,4 +1,5 @@
 /** In a recorded run, notes the requests that servers take. */
+import type { IncomingMessage } from 'node:http';
 import { formatBytes } from '../../wire/format.ts';
 import type { Guest } from '../program/guest.ts';
 import type { Mark } from './conversation.ts';
@@ -13,6 +14,9 @@ export type Asked = Omit<Note<'requestTaken'>, 'kind' | 'request' | 'cause' | 'f
 
 /** Reports compare whole requests, and show them. */
 const REQUEST_MAX = 2_000;
+/** The headers by which services recognise a request that they have had before. */
+const KEY_HEADER =
+  /idempoten|dedup|^(webhook|svix|ce|message|event|paypal-request|repeatability-request)-id$/i;
 
 /** @param mark of the write that sent it. @returns its id */
 export function noteRequest(guest: Guest, trail: Trail, mark: Mark | undefined, asked: Asked): string {
@@ -25,13 +29,19 @@ export function noteRequest(guest: Guest, trail: Trail, mark: Mark | undefined, 
 }
 
 /** A server has taken an HTTP request from a socket. Runs `work` as a part of it. */
-export function serve<T>(guest: Guest, socket: object, work: () => T): T {
-  const trail = trailOf(socket);
+export function serve<T>(guest: Guest, message: IncomingMessage, work: () => T): T {
+  const trail = trailOf(message.socket);
   if (trail?.conversation == null) return work();
+  const line = `${message.method} ${message.url}`;
+  const text = formatBytes(trail.data, true, REQUEST_MAX);
+  const { rawHeaders } = message;
+  const keyAt = rawHeaders.findIndex((name, i) => i % 2 === 0 && KEY_HEADER.test(name));
   const request = noteRequest(guest, trail, trail.peers.markAt(trail.read - 1), {
     protocol: 'http',
-    text: formatBytes(trail.data, true, REQUEST_MAX),
+    // The head may have come in several chunks.
+    text: text.startsWith(`${message.method} `) ? text : line.slice(0, REQUEST_MAX),
     values: [],
+    ...(keyAt >= 0 && { idempotencyKey: rawHeaders[keyAt + 1]! }),
     ...(trail.isTold && { connection: trail.conversation.name }),
   });
   trail.answers = trail.exchange = request;

@@ -1,6 +1,7 @@
 /** What the program of a built-in server reports of its work in a recorded run. */
 import type { Result } from '../../wire/postgres.ts';
 import type { Guest } from '../program/guest.ts';
+import type { Conversation } from './conversation.ts';
 import { openPromises } from './made.ts';
 import { guessOrigin } from './origins.ts';
 import type { Asked } from './requests.ts';
@@ -32,11 +33,21 @@ export interface Tracer {
 export function makeTracer(guest: Guest): Tracer | null {
   if (!isTraced(guest)) return null;
   markAsBuiltIn(guest);
+  /** Of the SQL statements that have not run yet. */
+  const conversations = new Map<string, Conversation>();
   return {
-    take: (socket, asked, left) => take(guest, socket, asked, left),
+    take(socket, asked, left) {
+      const request = take(guest, socket, asked, left);
+      if (asked.protocol === 'postgres') conversations.set(request, trailOf(socket)!.conversation!);
+      return request;
+    },
     use: (request, use) => noteUse(guest, request, use),
-    ran: (request, session, { done, rows }, inTransaction) =>
-      note(guest, { kind: 'statementRan', request, session, done, rows, inTransaction }),
+    ran(request, session, { done, rows }, inTransaction) {
+      const conversation = conversations.get(request);
+      conversations.delete(request);
+      if (conversation !== undefined) conversation.isInTransaction = inTransaction;
+      note(guest, { kind: 'statementRan', request, session, done, rows, inTransaction });
+    },
     waits(request, sockets) {
       const holders = sockets.map((socket) => trailOf(socket)!.conversation!.name);
       note(guest, { kind: 'statementWaited', request, holders });

@@ -118,8 +118,8 @@ export function note({ ports }: Guest, observation: Observation): void {
   ports.note!(observation);
 }
 
-export function noteAnswer(guest: Guest, request: string): void {
-  note(guest, { kind: 'requestAnswered', request });
+export function noteAnswer(guest: Guest, request: string, status?: number): void {
+  note(guest, { kind: 'requestAnswered', request, ...(status !== undefined && { status }) });
 }
 
 export function noteUse(guest: Guest, request: string, use: DataUse): void {

@@ -3,6 +3,7 @@ import type { Address } from '../../streams/connection.ts';
 import type { Part } from '../../wire/part.ts';
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
+import { censusOf, type CountedSocket } from './census.ts';
 import type { Conversation, Flow, Mark } from './conversation.ts';
 import { conversationNamed } from './conversation.ts';
 import { errorText } from './errors.ts';
@@ -11,6 +12,7 @@ import type { Note, Origin } from './notes.ts';
 import type { Writer } from './origins.ts';
 import { currentWriter, guessOrigin, plainOrigin } from './origins.ts';
 import { workOfReader } from './reading.ts';
+import { statusOfHead } from './status.ts';
 import { currentTimer, type RunningTimer } from './timers.ts';
 import {
   bootOf,
@@ -22,6 +24,7 @@ import {
   note,
   noteAnswer,
 } from './tracing.ts';
+import { isUntraced } from './untraced.ts';
 
 type Method = (...args: unknown[]) => unknown;
 type Change = Note<'connectionChanged'>['change'];
@@ -31,6 +34,7 @@ interface Followed {
   readonly bytesRead: number;
   readonly bytesWritten: number;
   readonly errored?: unknown;
+  readonly destroyed: boolean;
 }
 
 const trails = new WeakMap<object, Trail>();
@@ -51,7 +55,7 @@ export function follow(guest: Guest, socket: object): Trail | null {
     // The program may have replaced it meanwhile, for all sockets.
     const plain = (): Method => (Object.getPrototypeOf(socket) as Record<typeof method, Method>)[method];
     const traced: Method = (...args) => {
-      trail.calls(method);
+      trail.calls(method, args[0]);
       return Reflect.apply(plain(), socket, args);
     };
     let value = traced;
@@ -79,6 +83,7 @@ export class Trail {
   exchange: string | null = null;
   readonly #guest: Guest;
   readonly #socket: Followed;
+  readonly #isUntraced = isUntraced();
   #isClient = false;
   #port = 0;
   /** The bytes before this socket: TLS may begin in the middle of a connection. */
@@ -91,11 +96,13 @@ export class Trail {
   #ender: Writer | null = null;
   #timer: RunningTimer | undefined;
   #isOver = false;
+  readonly #counted: CountedSocket | undefined;
 
   constructor(guest: Guest, socket: Followed) {
     this.#guest = guest;
     this.#socket = socket;
     this.#opener = isTold(guest) ? currentWriter(guest) : null;
+    this.#counted = censusOf(guest)?.socket(guest, socket);
   }
 
   get own(): Flow {
@@ -121,6 +128,8 @@ export class Trail {
   uses({ peer, peerPort, port, id }: Address, isClient: boolean): void {
     if (this.conversation !== null) return;
     const conversation = conversationNamed(`${isClient ? port : peerPort} ${id}`);
+    conversation.isUntraced ||= isClient && this.#isUntraced;
+    if (conversation.isUntraced) return;
     this.conversation = conversation;
     this.peer = peer;
     this.#isClient = isClient;
@@ -128,6 +137,7 @@ export class Trail {
     this.#writtenBefore = this.own.written;
     this.#readBefore = this.peers.read;
     this.own.marks.push(...this.#early);
+    this.#counted?.uses(conversation, isClient ? peer : null, this.#port);
     if (this.#opener === null) return;
     openTrails(this.#guest).add(this);
     if (!isClient || conversation.isBegun) return;
@@ -138,14 +148,15 @@ export class Trail {
   }
 
   /** The program calls a method of the socket. */
-  calls(method: 'write' | 'end'): void {
+  calls(method: 'write' | 'end', data: unknown): void {
     const guest = this.#guest;
     const writer = isTold(guest) ? currentWriter(guest) : null;
     if (method === 'end' && this.#ender === null) [this.#ender, this.#timer] = [writer, currentTimer()];
     const marks = this.conversation === null ? this.#early : this.own.marks;
     marks.push({ from: this.written, request: currentRequest(guest), writer });
+    if (this.conversation?.isWithDatabase === true) this.#counted?.writes();
     if (method === 'end' || this.answers === null) return;
-    noteAnswer(guest, this.answers);
+    noteAnswer(guest, this.answers, statusOfHead(data));
     this.answers = null;
   }
 

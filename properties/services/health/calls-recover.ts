@@ -1,0 +1,75 @@
+/** Finds a function of the clients that never works again after the faults are over. */
+import { side, type Evidence } from '../../finding.ts';
+import type { Property } from '../../property.ts';
+import { namesOf, seconds } from '../../words.ts';
+import { Calls, type EndedCall } from './calls.ts';
+import { exceptedBy, healthCheck, howToAllow, judgedBy, wholeSeconds, type Exceptions } from './check.ts';
+import { Streaks } from './streaks.ts';
+
+const id = 'calls-recover';
+
+/** @param withinUs how long the calls of a function may fail after the healing */
+export function callsRecover(options: Exceptions, withinUs: number): Property {
+  const isExcepted = exceptedBy(options);
+  return {
+    ...healthCheck,
+    id,
+    sentence: `Once the faults are over, every function that worked works again within ${wholeSeconds(withinUs)}.`,
+    settleMs: 0,
+    watch(context) {
+      const calls = Calls.of(context);
+      const streaks = new Streaks(withinUs);
+      const judged = judgedBy(context, id, 'calls after the faults, of a function that works');
+      let healedUs = Infinity;
+      let hasHadFaults = false;
+      /** Null: it may never have worked. */
+      const proofOfWork = (name: string): string | null => {
+        const workedUs = calls.firstWorkedUs.get(name);
+        if (workedUs !== undefined) return `It worked at ${seconds(workedUs)}.`;
+        const isKnown = hasHadFaults && context.programs?.working.includes(name) === true;
+        return isKnown ? 'It works in a run without faults.' : null;
+      };
+      const report = (streak: readonly EndedCall[], proof: string): void => {
+        const [first, last] = [streak[0]!, streak.at(-1)!];
+        const { name, client } = last;
+        const tried = `${namesOf(context)(client)} tried it ${streak.length} times in ${wholeSeconds(last.toUs - first.fromUs)}`;
+        context.fail({
+          rule: 'never-works-again',
+          message:
+            `${name}() never works again. ${hasHadFaults ? 'After the faults were over' : 'Without any fault'}, ${tried}. The last call ${last.trouble!.text}`.replace(
+              /\.?$/,
+              '.',
+            ),
+          expected: side('it works again', proof),
+          observed: side(
+            `${streak.length} failures in a row`,
+            `The first of these calls began at ${seconds(first.fromUs)}.`,
+          ),
+          evidence: [first, last].map(failureOf),
+          details: howToAllow('recovery', name),
+        });
+      };
+      return {
+        on: {
+          ...streaks.on,
+          faultStarted: () => (hasHadFaults = true),
+          healed: ({ phase }, { at }) => {
+            if (phase === 'all') healedUs = at;
+          },
+          completed: () => {
+            const call = calls.ended;
+            if (call === null || call.fromUs < healedUs || isExcepted(call.name)) return;
+            const [streak, proof] = [streaks.add(call), proofOfWork(call.name)];
+            if (call.result !== 'broken' || proof !== null) judged(1);
+            if (streak !== null && proof !== null) report(streak, proof);
+          },
+        },
+        end: () => judged(0),
+      };
+    },
+  };
+}
+
+function failureOf({ id: operation, name, client: node, toUs: at, trouble }: EndedCall): Evidence {
+  return { at, node, text: `called ${name}(), which ${trouble!.text}`, operation };
+}

@@ -1,0 +1,49 @@
+/** Decides from what programs hold after rounds of calls whether something grows without a limit. */
+import type { Holding, ObservationOf } from '../../../core/observe.ts';
+
+export type Rest = Pick<ObservationOf<'rested'>, 'calls' | 'held'>;
+
+/** The calls of each function in each round. Rounds double, so that they soon outgrow a pool. */
+export const ROUNDS = [8, 12, 24, 48, 96];
+/** So much growth needs no further round. */
+const PLENTY = 30;
+/** After the last round, less is enough. */
+const ENOUGH = 12;
+/** No pool is meant to hold open transactions, and a leak ends at its size. */
+const ENOUGH_TRANSACTIONS = 3;
+/** What fills up, such as a timer for each of 50 keys, grows slower and slower. A leak keeps its rate. */
+const RATE_KEPT = 0.75;
+
+/** What a host held of one kind at each rest. */
+export interface Series {
+  readonly held: Holding;
+  readonly counts: readonly number[];
+}
+
+export function keyOf({ host, resource, what, place, within }: Holding): string {
+  return JSON.stringify([host, resource, what, place, within]);
+}
+
+/** @param rests the first is before any round */
+export function seriesOf(rests: readonly Rest[]): readonly Series[] {
+  const counts = rests.map(({ held }) => new Map(held.map((one) => [keyOf(one), one.count])));
+  return (rests.at(-1)?.held ?? []).map((held) => ({
+    held,
+    counts: counts.map((at) => at.get(keyOf(held)) ?? 0),
+  }));
+}
+
+/** Whether another round may show a leak. */
+export function mayGrow({ counts }: Series): boolean {
+  return counts.length < 3 || (counts.at(-1)! > counts.at(-2)! && counts.at(-1)! - counts[0]! >= 2);
+}
+
+export function growsSteadily({ held, counts }: Series, rests: readonly Rest[]): boolean {
+  const [first, before, last] = [counts[0]!, counts.at(-2) ?? 0, counts.at(-1)!];
+  if (counts.length < 3 || before <= first || last <= before) return false;
+  if (held.resource === 'transactions') return last - first >= ENOUGH_TRANSACTIONS;
+  const [earlierCalls, allCalls] = [rests.at(-2)!.calls, rests.at(-1)!.calls];
+  const keepsRate =
+    (last - before) * earlierCalls >= RATE_KEPT * (before - first) * (allCalls - earlierCalls);
+  return counts.length > 3 && keepsRate && last - first >= (counts.length > ROUNDS.length ? ENOUGH : PLENTY);
+}

@@ -1,0 +1,38 @@
+/** Finds crashes that a restart hides. Without a restart, `process-alive` reports them. */
+import { evidence, side } from '../../finding.ts';
+import type { Property } from '../../property.ts';
+import { namesOf } from '../../words.ts';
+import { exceptedBy, healthCheck, howToAllow, serviceOf, type Exceptions } from './check.ts';
+
+/** Exceptions are services, errors (`Error: no route*`), or lines (`shop.ts:14`). */
+export function noCrashes(options: Exceptions): Property {
+  const isExcepted = exceptedBy(options);
+  return {
+    ...healthCheck,
+    id: 'no-crashes',
+    sentence: 'No program dies of an uncaught error, also if it is restarted.',
+    watch: (context) => ({
+      on: {
+        exited(o, e) {
+          if (o.error === undefined || o.restarts !== true) return;
+          const { name, message, place, details } = o.error;
+          const [host, service, error] = [
+            namesOf(context)(e.node),
+            serviceOf(context, e.node),
+            `${name}: ${message}`,
+          ];
+          if (isExcepted(service, error, place)) return;
+          const of = o.how === 'unhandled-rejection' ? 'an unhandled rejection' : 'an uncaught error';
+          context.fail({
+            rule: o.how ?? 'threw',
+            message: `${host} died of ${of}: ${error}`,
+            expected: side('no crash', 'A program handles its errors, or exits on purpose.'),
+            observed: side('it died', 'It is restarted, but all work that it had begun is cut off.'),
+            evidence: [evidence(o, e, `died of ${error}`)],
+            details: [...details, ...howToAllow('crashes', place || service)],
+          });
+        },
+      },
+    }),
+  };
+}

@@ -1,0 +1,97 @@
+/**
+ * Finds a 5xx, a reset or a time-out that no fault explains. Only what reaches a client counts: between
+ * services, a retry may put it right.
+ */
+import { shapeOf } from '../../data/step.ts';
+import { side, type Evidence } from '../../finding.ts';
+import type { Property, WatchContext } from '../../property.ts';
+import { namesOf } from '../../words.ts';
+import { Calls, type EndedCall, type Trouble } from './calls.ts';
+import { exceptedBy, healthCheck, howToAllow, judgedBy, type Exceptions } from './check.ts';
+import { Weather } from './weather.ts';
+
+const id = 'no-errors';
+/** The start-up lasts until a function has worked and other replicas have had this long, … */
+const REPLICAS_US = 2_000_000;
+/** … and no longer than this. */
+const START_US = 65_000_000;
+/** One lost packet can exceed a shorter time limit. */
+const LIMIT_LEAST_US = 2_000_000;
+/** An error that comes sooner is not taken for the end of a time limit. */
+const SOON_US = 1_000_000;
+
+/** Exceptions are functions, routes (`POST /orders/*`) or statuses (`503`). */
+export function noErrors(options: Exceptions): Property {
+  const isExcepted = exceptedBy(options);
+  return {
+    ...healthCheck,
+    id,
+    sentence: 'No call gets a 5xx, a reset or a time-out while only short delays are in force.',
+    watch(context) {
+      const calls = Calls.of(context);
+      const weather = Weather.of(context);
+      const judged = judgedBy(context, id, 'calls after the start-up with only short delays in force');
+      const stubs =
+        context.programs?.services.flatMap(({ kind, hosts }) => (kind === 'stub' ? hosts : [])) ?? [];
+      /** When servers took requests. */
+      const takenUs: number[] = [];
+      const isStarting = ({ name, fromUs }: EndedCall): boolean =>
+        fromUs < Math.min(START_US, (calls.firstWorkedUs.get(name) ?? Infinity) + REPLICAS_US);
+      /** Short delays add up, over the round trips of a call and of those that it queues behind. */
+      const isByDelays = (call: EndedCall, { kind }: Trouble): boolean => {
+        const { fromUs, toUs } = call.serverError ?? call;
+        if (kind === 'time-out' && toUs - fromUs < LIMIT_LEAST_US) return true;
+        const requests = takenUs.length - takenUs.findLastIndex((us) => us < fromUs);
+        return toUs - fromUs >= SOON_US && 2 * weather.delayUsSince(fromUs, 2 * requests) >= toUs - fromUs;
+      };
+      return {
+        on: {
+          requestTaken: (_, { at }) => takenUs.push(at),
+          requestAnswered({ status = 0 }, { node, at }) {
+            if (status >= 500 && stubs.includes(node)) weather.upset(at);
+          },
+          completed() {
+            const call = calls.ended;
+            if (call === null || isStarting(call) || isExcepted(call.name)) return;
+            const { serverError: answer } = call;
+            const trouble = answer === null ? call.trouble : calls.troubleOf(answer);
+            const isMild = weather.isMildSince(call.fromUs);
+            if (isMild) judged(1);
+            if (trouble === null || trouble.kind === 'other') return;
+            if (answer !== null && isExcepted(shapeOf('http', answer.line), String(answer.status))) return;
+            if (isMild && !isByDelays(call, trouble)) report(context, call, trouble, weather);
+            else weather.upset(call.toUs);
+          },
+        },
+        end: () => judged(0),
+      };
+    },
+  };
+}
+
+function report(context: WatchContext, call: EndedCall, { kind, text }: Trouble, weather: Weather): void {
+  const { id: operation, name, client: node, toUs: at, serverError: answer } = call;
+  const faults = weather.delayUsSince(call.fromUs, 1) > 0 ? 'only short delays were' : 'no fault was';
+  const answered: Evidence[] =
+    answer === null
+      ? []
+      : [
+          {
+            at: answer.toUs,
+            node: answer.server,
+            text: `answered ${answer.status}`,
+            observation: { kind: 'requestAnswered', request: answer.request },
+          },
+        ];
+  context.fail({
+    rule: kind,
+    message: `Although ${faults} in force, ${name}() of ${namesOf(context)(node)} ${text}`.replace(
+      /\.?$/,
+      '.',
+    ),
+    about: { operation },
+    expected: side('it is served', 'No host was down, and no fault had broken a connection.'),
+    evidence: [...answered, { at, node, text: `called ${name}(), which ${text}`, operation }],
+    details: howToAllow('errors', name),
+  });
+}

@@ -1,0 +1,118 @@
+/** Finds connections, timers, listeners and open transactions that grow over rounds of calls and rest. */
+import type { Holding, ObservationOf } from '../../../core/observe.ts';
+import { side, type Violation } from '../../finding.ts';
+import type { Property, WatchContext } from '../../property.ts';
+import { namesOf } from '../../words.ts';
+import {
+  exceptedBy,
+  healthCheck,
+  howToAllow,
+  judgedBy,
+  serviceOf,
+  wholeSeconds,
+  type Exceptions,
+} from './check.ts';
+import { growsSteadily, keyOf, seriesOf, type Series } from './growth.ts';
+
+type Rest = ObservationOf<'rested'> & { readonly at: number };
+
+const id = 'no-leaks';
+/** Less than this share is left of something that ends by itself. */
+const LEFT = 0.9;
+
+/** The earlier ones often bring the later ones along. */
+const words: {
+  readonly [R in Holding['resource']]: (what: string) => readonly [things: string, made: string];
+} = {
+  transactions: (peer) => [`open transactions on ${peer}`, 'begun'],
+  connections: (peer) => [`connections to ${peer}`, 'opened'],
+  accepted: (port) => [`connections on port ${port}`, 'accepted'],
+  listeners: (event) => [`listeners of '${event}' on one emitter`, 'added'],
+  timers: () => ['timers that repeat', 'set'],
+};
+const order = Object.keys(words);
+
+/** Exceptions are services, lines (`shop.ts:14`, `ioredis/*`), or `timers`, `listeners` and the like. */
+export function noLeaks(options: Exceptions): Property {
+  const isExcepted = exceptedBy(options);
+  return {
+    ...healthCheck,
+    id,
+    sentence: 'No connections, timers, listeners or open transactions grow over rounds of calls and rest.',
+    settleMs: 0,
+    watch(context) {
+      const judged = judgedBy(
+        context,
+        id,
+        'rounds of calls and rest with clients that disconnect; seeds 1, 5, 9 … have rounds',
+      );
+      const rests: Rest[] = [];
+      const isClient = ({ host }: Holding): boolean => host >= context.servers.length;
+      const judge = (last: Rest): void => {
+        const rounds = rests.filter((rest, i) => rest.calls !== rests[i - 1]?.calls);
+        const left = new Map(last.held.map((one) => [keyOf(one), one.count]));
+        const leaks = seriesOf(rounds)
+          .filter(
+            (one) =>
+              growsSteadily(one, rounds) && (left.get(keyOf(one.held)) ?? 0) >= LEFT * one.counts.at(-1)!,
+          )
+          .sort((a, b) => order.indexOf(a.held.resource) - order.indexOf(b.held.resource));
+        // Clients that stay connected, such as subscribers, need more and more of the services.
+        if (leaks.some(({ held }) => isClient(held) && held.resource === 'connections')) return;
+        judged(1);
+        const hasOpener = leaks.some(({ held }) => held.resource === 'connections');
+        for (const leak of leaks) {
+          const { host, resource, place, within } = leak.held;
+          // What the clients' own module keeps is part of the test.
+          if ((isClient(leak.held) && within === '') || (resource === 'accepted' && hasOpener)) continue;
+          const names = [
+            serviceOf(context, host),
+            resource === 'accepted' ? 'connections' : resource,
+            place,
+            within,
+          ];
+          if (!isExcepted(...names)) context.fail(reported(leak, rounds, last, context));
+        }
+      };
+      return {
+        on: {
+          rested(o, { at }) {
+            rests.push({ ...o, at });
+            if (o.isLast) judge(rests.at(-1)!);
+          },
+        },
+        end: () => judged(0),
+      };
+    },
+  };
+}
+
+function reported(
+  { held, counts }: Series,
+  rounds: readonly Rest[],
+  last: Rest,
+  context: WatchContext,
+): Violation {
+  const { host: node, resource, what, place, within } = held;
+  const [things, made] = words[resource](what);
+  const lines = [place, within].filter((line) => line !== '');
+  const where = lines.length === 0 ? '' : ` They are ${made} at ${lines.join(', through ')}.`;
+  const left = last.held.find((one) => keyOf(one) === keyOf(held))!.count;
+  return {
+    rule: resource,
+    message: `${namesOf(context)(node)} leaks ${things}: ${counts.at(-1)! - counts[0]!} more after ${last.calls} calls of each function.${where}`,
+    expected: side('they level off', 'A pool stops at its size, and what is idle ends.'),
+    observed: side(
+      counts.join(', '),
+      `So many were there after ${rounds.map(({ calls }) => calls).join(', ')} calls, each time at rest.`,
+    ),
+    evidence: [
+      {
+        at: last.at,
+        node,
+        text: `still had ${left} ${things}, after ${wholeSeconds(last.restUs)} without a call`,
+      },
+    ],
+    details: howToAllow('leaks', lines[0] ?? serviceOf(context, node)),
+  };
+}

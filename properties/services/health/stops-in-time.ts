@@ -1,0 +1,55 @@
+/** Finds programs that outlast their grace time after SIGTERM. */
+import type { ObservationOf } from '../../../core/observe.ts';
+import { evidence, side, type Evidence } from '../../finding.ts';
+import type { Property, WatchContext } from '../../property.ts';
+import { namesOf } from '../../words.ts';
+import { exceptedBy, healthCheck, howToAllow, serviceOf, wholeSeconds, type Exceptions } from './check.ts';
+import { Weather } from './weather.ts';
+
+/** Exceptions are services. */
+export function stopsInTime(options: Exceptions): Property {
+  const isExcepted = exceptedBy(options);
+  return {
+    ...healthCheck,
+    id: 'stops-in-time',
+    sentence: 'After SIGTERM, every program ends within its grace time.',
+    settleMs: 0,
+    watch(context) {
+      const weather = Weather.of(context);
+      /** By host. */
+      const sigterms = new Map<number, Evidence>();
+      return {
+        on: {
+          sigterm: (o, e) => sigterms.set(e.node, evidence(o, e, 'got SIGTERM')),
+          graceOutlasted(o, e) {
+            const [sigterm, service] = [sigterms.get(e.node), serviceOf(context, e.node)];
+            if (sigterm === undefined || isExcepted(service)) return;
+            if (weather.hasHeldUp(sigterm.at, e.node, o.peers)) return context.count('excused', service);
+            const grace = wholeSeconds(o.graceUs);
+            context.fail({
+              rule: 'outlasts-grace',
+              message: `${namesOf(context)(e.node)} still ran ${grace} after SIGTERM, and was killed.`,
+              expected: side(`it ends within ${grace}`, 'No other fault held it up.'),
+              observed: side('it went on', whatIsOpen(o, context)),
+              evidence: [sigterm, evidence(o, e, `still ran after ${grace}, and was killed`)],
+              details: [
+                'try: close idle connections, clear intervals, and exit after a time limit',
+                ...howToAllow('shutdown', service),
+              ],
+            });
+          },
+        },
+      };
+    },
+  };
+}
+
+function whatIsOpen({ listening, peers }: ObservationOf<'graceOutlasted'>, context: WatchContext): string {
+  const open = [
+    ...(listening.length > 0 ? [`listened on port ${listening.join(', ')}`] : []),
+    ...(peers.length > 0
+      ? [`had connections with ${[...new Set(peers)].map(namesOf(context)).join(', ')}`]
+      : []),
+  ];
+  return open.length === 0 ? 'It had no port or connection open.' : `It still ${open.join(', and ')}.`;
+}

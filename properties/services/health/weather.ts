@@ -1,0 +1,114 @@
+/** Decides what the faults of a run excuse. It goes by their ids and amounts. An unknown one excuses all. */
+import type { Handlers, ProgramsPlan, Watch, WatchContext } from '../../property.ts';
+
+/** The longest delay that is short. */
+export const SHORT_US = 500_000;
+/** After a long delay, backlogs, locks and open circuit breakers may last this long. */
+const AFTER_US = 65_000_000;
+/** A network that always loses more is a fault of its own. */
+const USUAL_LOSS_PPM = 1_000;
+
+/**
+ * - `harmless`: a correct program does not notice it.
+ * - `slow`, `stop`: it delays each message by its `amount`, or a host for its duration.
+ * - `passing`: it may fail calls, but breaks no connection.
+ * - `breaking`: a connection that it broke may fail at any later time.
+ */
+type Kind = 'harmless' | 'slow' | 'stop' | 'passing' | 'breaking';
+
+const kinds = new Map<string, Kind>([
+  ['split-writes', 'harmless'],
+  ['duplicating', 'harmless'],
+  ['reordering', 'harmless'],
+  ['slow', 'slow'],
+  ['pause', 'stop'],
+  ['client-pause', 'stop'],
+  ['fsync-stall', 'stop'],
+  ['double-call', 'passing'],
+  ['retried-call', 'passing'],
+]);
+
+interface Spell {
+  readonly fault: string;
+  readonly kind: Kind;
+  /** Of `slow` and `stop`. */
+  readonly delayUs: number;
+  readonly fromUs: number;
+  toUs: number;
+}
+
+export class Weather implements Watch {
+  readonly #plan: ProgramsPlan | undefined;
+  /** By episode. */
+  readonly #spells = new Map<number, Spell>();
+  /** The two hosts of each connection that is silent for good. */
+  readonly #silenced: (readonly number[])[] = [];
+  #hasBroken: boolean;
+  #upsetUntilUs = -Infinity;
+
+  constructor(plan: ProgramsPlan | undefined) {
+    this.#plan = plan;
+    this.#hasBroken =
+      plan === undefined || plan.network.lossPpm > USUAL_LOSS_PPM || plan.network.delay.maxUs > SHORT_US;
+  }
+
+  static of(context: WatchContext): Weather {
+    return context.shared('weather', () => new Weather(context.programs));
+  }
+
+  readonly on: Handlers = {
+    faultStarted: ({ episode, fault }, { at }) => {
+      const spell = { ...this.#classify(episode, fault), fault, fromUs: at, toUs: Infinity };
+      this.#spells.set(episode, spell);
+      this.#hasBroken ||= spell.kind === 'breaking';
+    },
+    faultEnded: ({ episode }, { at }) => {
+      const spell = this.#spells.get(episode);
+      if (spell !== undefined) spell.toUs = at;
+    },
+    connectionHit: ({ how, client, server }) => {
+      if (how === 'silenced') this.#silenced.push([client, server]);
+    },
+    // A program that ends closes its connections, as in a crash. A script that has done its work does not.
+    exited: ({ code, restarts }) => (this.#hasBroken ||= code !== 0 || restarts === true),
+    stubFailed: (_, { at }) => this.upset(at),
+  };
+
+  /** Something has happened that may fail calls for a while. */
+  upset(atUs: number): void {
+    this.#upsetUntilUs = atUs + AFTER_US;
+  }
+
+  /** Whether only short delays can have touched what began at this time and ends now. */
+  isMildSince(fromUs: number): boolean {
+    if (this.#hasBroken || fromUs <= this.#upsetUntilUs) return false;
+    return this.#since(fromUs - AFTER_US).every(({ kind }) => kind !== 'passing');
+  }
+
+  /** The most that short delays have cost since then. @param messages sent one after another */
+  delayUsSince(fromUs: number, messages: number): number {
+    const costs = this.#since(fromUs).map(({ kind, delayUs }) => (kind === 'slow' ? messages : 1) * delayUs);
+    return costs.reduce((sum, us) => sum + us, 0);
+  }
+
+  /** Whether another fault than a deployment may have kept this host from ending since then. */
+  hasHeldUp(fromUs: number, host: number, peers: readonly number[]): boolean {
+    const isSilent = (ends: readonly number[]): boolean =>
+      ends.includes(host) && ends.some((end) => end !== host && peers.includes(end));
+    const isHard = ({ kind, fault }: Spell): boolean =>
+      kind === 'breaking' ? fault !== 'deployment' : kind === 'passing' && kinds.get(fault) !== 'passing';
+    return this.#silenced.some(isSilent) || this.#since(fromUs).some(isHard);
+  }
+
+  #since(fromUs: number): readonly Spell[] {
+    return [...this.#spells.values()].filter(({ toUs }) => toUs >= fromUs);
+  }
+
+  #classify(id: number, fault: string): Pick<Spell, 'kind' | 'delayUs'> {
+    const kind = kinds.get(fault) ?? 'breaking';
+    if (kind !== 'slow' && kind !== 'stop') return { kind, delayUs: 0 };
+    const episode = this.#plan?.episodes.find((one) => one.id === id);
+    const delayUs = Number(kind === 'slow' ? episode?.args['amount'] : episode?.durationUs);
+    return delayUs <= SHORT_US ? { kind, delayUs } : { kind: 'passing', delayUs: 0 };
+  }
+}

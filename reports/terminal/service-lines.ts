@@ -1,0 +1,75 @@
+/** The lines of the summary about calls, hidden crashes, grace times and ignored findings. */
+import type { Counts } from '../result/counters.ts';
+import type { ScenarioTally } from '../result/tally.ts';
+import { counted, exact } from '../words/figures.ts';
+import { oneLine } from '../words/visible-text.ts';
+
+type Lines = readonly (readonly [label: string, text: string])[];
+
+const namedMax = 20;
+const nameMax = 120;
+
+/** @param counts by outcome and function: `ok pay` */
+export function callLines(counts: Counts): Lines {
+  const names = [...new Set(Object.keys(counts).map((key) => key.slice(key.indexOf(' ') + 1)))].sort();
+  const functions = names.map((name) => {
+    const [ok = 0, fail = 0, info = 0, open = 0] = ['ok', 'fail', 'info', 'open'].map(
+      (how) => counts[`${how} ${name}`],
+    );
+    return { name: `${oneLine(name, nameMax)}()`, ok, fail, info, open };
+  });
+  const figures = functions.map(
+    ({ name, ok, fail, info }) => `${name} ${exact(ok)} done, ${exact(fail)} failed, ${exact(info)} unknown`,
+  );
+  return [
+    ...some(figures).map((text, i) => [i === 0 ? 'calls' : '', text] as const),
+    ...warnings(
+      functions
+        .filter(({ ok }) => ok === 0)
+        .map(({ name }) => `${name} never succeeded, so what it does was not tested`),
+    ),
+    ...warnings(
+      functions
+        .filter(({ open }) => open > 0)
+        .map(
+          ({ name, open }) =>
+            `${counted(open, 'call')} of ${name} never ended: ${open === 1 ? 'it' : 'they'} still hung at the end of a run`,
+        ),
+    ),
+  ];
+}
+
+/** With `no-crashes`, they are violations or exceptions. */
+export function crashLines(counts: Counts, { about }: ScenarioTally): Lines {
+  if (about.properties.includes('no-crashes')) return [];
+  return warnings(
+    Object.entries(counts).map(
+      ([what, times]) => `${oneLine(what, nameMax)} (${counted(times, 'time')}), and a restart hid it`,
+    ),
+  );
+}
+
+/** @param counts by service */
+export function excusedLines(counts: Counts): Lines {
+  return Object.entries(counts).map(([service, times]) => [
+    'not judged',
+    `${service} outlasted its grace time ${counted(times, 'time')} while other faults were in force`,
+  ]);
+}
+
+export function ignoredLines(counts: Counts): Lines {
+  return Object.entries(counts).map(([text, times]) =>
+    times === 0
+      ? ['warning', `no finding had the text "${oneLine(text, nameMax)}", which is to be ignored`]
+      : ['ignored', `"${oneLine(text, nameMax)}" ${counted(times, 'time')}`],
+  );
+}
+
+function warnings(texts: readonly string[]): Lines {
+  return some(texts).map((text) => ['warning', text]);
+}
+
+function some(texts: readonly string[]): readonly string[] {
+  if (texts.length <= namedMax) return texts;
+  return [...texts.slice(0, namedMax), `… and ${exact(texts.length - namedMax)} more`];
+}

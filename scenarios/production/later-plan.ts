@@ -1,0 +1,99 @@
+/** Plans the calls that clients make after the healing: tries of each function, and rounds that show leaks. */
+import type { CustomObservation } from '../../core/observe.ts';
+import { madeAt } from '../../properties/map-entries.ts';
+import type { RunRecord } from '../../properties/run/run-record.ts';
+import { Calls, functionOf } from '../../properties/services/health/calls.ts';
+import { ROUNDS } from '../../properties/services/health/growth.ts';
+import { TRIES_MAX } from '../../properties/services/health/streaks.ts';
+import { inUtc } from '../../sim/guest/index.ts';
+import { streamOf } from '../../sim/random.ts';
+import type { AmendContext } from '../author/amend-plan.ts';
+import { withWorld } from '../author/plan-parts.ts';
+import type { PlannedOperation, ScenarioPlan, Workload } from '../author/scenario.ts';
+import { calmRunOf } from './calm-run.ts';
+
+/** Rounds cost time, so only the seeds 1, 5, 9 … have them. */
+const ROUNDS_EVERY = 4;
+const ROUND_CALLS = ROUNDS.reduce((sum, calls) => sum + calls);
+/** The run ends as soon as the calls are over, so this is only a limit: in multiples of `withinUs`. */
+const LIMIT = 30;
+/** A workload is drawn for twice the time, at most so often, until it has enough calls of each function. */
+const DOUBLINGS_MAX = 9;
+
+export interface LaterOptions {
+  readonly withinUs: number;
+  readonly findsLeaks: boolean;
+}
+
+export function withLaterCalls(
+  plan: ScenarioPlan,
+  context: AmendContext,
+  options: LaterOptions,
+): ScenarioPlan {
+  const { workload } = context.scenario;
+  const { phases, seed } = plan.world;
+  if (workload === undefined || plan.clients.length === 0) return plan;
+  const { withinUs, findsLeaks } = options;
+  const working = workingIn(calmRunOf(context));
+  const drawn = context.drawn(seed);
+  const clients = plan.clients.map((client, i) => {
+    const hasRounds = findsLeaks && i === 0 && seed % ROUNDS_EVERY === 1;
+    const fresh = freshCalls(workload, drawn, i, TRIES_MAX + (hasRounds ? ROUND_CALLS : 0));
+    const functions = [...fresh].map(([name, operations]) => ({
+      name,
+      works: working.has(name),
+      operations,
+    }));
+    return { ...client, afterwards: { withinUs, functions, hasRounds } };
+  });
+  return withWorld({ ...plan, clients }, { phases: { ...phases, allUs: phases.allUs + LIMIT * withinUs } });
+}
+
+/**
+ * Calls by function, whose ids no other call has. A longer draw of the same workload begins with the calls of
+ * the plan, and its counters go on. Faults may use those that come next, so these are its last ones.
+ */
+function freshCalls(
+  workload: Workload,
+  plan: ScenarioPlan,
+  client: number,
+  count: number,
+): Map<string, PlannedOperation[]> {
+  const { seed, servers, clients, phases } = plan.world;
+  const used = plan.clients[client]?.operations.length ?? 0;
+  const byName = new Map<string, PlannedOperation[]>();
+  for (let doublings = 2; doublings <= DOUBLINGS_MAX; doublings += 1) {
+    const totalUs = (phases.weatherUs + phases.quorumUs + (phases.settlesAfterUs ?? 0)) * (1 << doublings);
+    const [random, common] = [streamOf(seed, `plan/clients/${client}`), streamOf(seed, 'plan/load')];
+    const { operations } = inUtc(() =>
+      workload.draw({ servers, client, clients, weatherUs: phases.weatherUs, totalUs, random, common }),
+    );
+    byName.clear();
+    for (const { waitUs, op } of operations.slice(used))
+      madeAt(byName, functionOf(op), () => []).push({ waitUs, op });
+    const names = workload.functions ?? [...byName.keys()];
+    if (names.length > 0 && names.every((name) => (byName.get(name)?.length ?? 0) >= 2 * count)) break;
+  }
+  return new Map([...byName].map(([name, all]) => [name, all.slice(-count)]));
+}
+
+const known = new WeakMap<RunRecord, ReadonlySet<string>>();
+
+/** The functions that work in a run. */
+function workingIn(record: RunRecord): ReadonlySet<string> {
+  if (!known.has(record)) {
+    const calls = new Calls(String);
+    for (const { step, observation } of record.observations) {
+      const envelope = {
+        at: record.steps.at[step]!,
+        node: record.steps.host[step]!,
+        group: 0,
+        boot: 0,
+        seq: 0,
+      };
+      calls.on[observation.kind as string]?.(observation as CustomObservation, envelope);
+    }
+    known.set(record, new Set(calls.firstWorkedUs.keys()));
+  }
+  return known.get(record)!;
+}
