@@ -294,7 +294,8 @@ export type MachineObservation =
  * flight is k processes.
  */
 export type ClientObservation =
-  | { kind: 'invoked'; process: number; id: number; op: unknown }
+  /** `repeats`: a fault has sent the call with this id again. */
+  | { kind: 'invoked'; process: number; id: number; op: unknown; repeats?: number }
   /**
    * The client was told that the operation waits (for a lock or at a barrier) since the entry at `place`; it
    * ends later.
@@ -404,6 +405,14 @@ export type DetailObservation =
       thrown: { text: string; place: string; within: string; isLoading: boolean };
     });
 
+/** Things of one kind that a host keeps open. `what`: the peer of connections, the event of listeners. */
+export type Holding = Pick<Origin, 'place' | 'within'> & {
+  host: number;
+  resource: 'transactions' | 'connections' | 'accepted' | 'timers' | 'listeners';
+  what: string;
+  count: number;
+};
+
 /** Observations of programs that run as they would on Node. */
 export type ProgramObservation =
   /** A line of its log. */
@@ -480,6 +489,8 @@ export type ProgramObservation =
       values: readonly string[];
       /** The name of its connection, in every traced run. */
       via?: string;
+      /** Of HTTP/1: the value of a header such as `Idempotency-Key`. */
+      idempotencyKey?: string;
       /** Names its stream of HTTP/2 within the run. */
       stream?: string;
       /** As in `dataSent`. `at`: of a request to a database, its first byte in the asker's stream. */
@@ -490,8 +501,23 @@ export type ProgramObservation =
     }
   /** The host has cancelled a request of HTTP/2, as gRPC does at a deadline. The server may take it later. */
   | { kind: 'requestCancelled'; stream: string }
-  /** `text` is missing if the message says it. `to`: the byte of the server's stream at which it ends. */
-  | { kind: 'requestAnswered'; request: string; text?: string; to?: number }
+  /**
+   * `text` is missing if the message says it. `to`: the byte of the server's stream at which it ends.
+   * `status`: of HTTP.
+   */
+  | { kind: 'requestAnswered'; request: string; text?: string; to?: number; status?: number }
+  /**
+   * A client's call rejected. `sign`: what its error says; `server-error` is a status of gRPC that stands for
+   * a 5xx. Without such a sign, it came from a `package`, or is the client's `own`.
+   */
+  | {
+      kind: 'callRejected';
+      id: number;
+      error: string;
+      sign: 'refused' | 'reset' | 'time-out' | 'server-error' | 'package' | 'own';
+    }
+  /** What programs held after a round of calls and a rest. `calls`: of each function, in all rounds so far. */
+  | { kind: 'rested'; calls: number; restUs: number; held: readonly Holding[]; isLast: boolean }
   /**
    * The request read a key or a file, and changed it if `after` is another value. Null: it does not exist.
    * `how`: the program only got the value (`read`), or replaced it whatever it was (`replaced`). Missing:

@@ -27,6 +27,8 @@ export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index
 export type { ConnectedPorts, ConnectedProcess, Connection } from '../sim/streams/connected-process.ts';
 export { atEnd } from './author/at-end.ts';
 export type { AtEndOptions } from './author/at-end.ts';
+export { healthy } from './production/healthy.ts';
+export type { HealthCheckOption, HealthyOptions } from './production/healthy.ts';
 export type { AtEndProperty } from './author/at-end.ts';
 export { scenario } from './author/define.ts';
 export { exactly } from './author/exactly.ts';

@@ -38,6 +38,8 @@ export interface FailingRun {
   /** The user's file that holds the scenario; null for the catalogue's. */
   readonly file: string | null;
   readonly test?: ScenarioTest | undefined;
+  /** The texts of findings that the run went on past. */
+  readonly ignore?: readonly string[] | undefined;
   /** The seed is not the one of the repro. */
   readonly isOtherSeed?: boolean | undefined;
 }
@@ -61,7 +63,8 @@ export function replayCommands(
  */
 export function replayCommand(run: FailingRun): string {
   if (run.test !== undefined) return testCommand(run.test, run.seed);
-  if (run.repro === null) return `${seedCommand('replay', run.scenario, run.file)} --seed ${run.seed}`;
+  if (run.repro === null)
+    return `${seedCommand('replay', run.scenario, run.file)} --seed ${run.seed}${ignoreOptions(run)}`;
   const replay = `npx stormglass replay ${shellWord(run.repro)}`;
   return run.isOtherSeed === true ? `${replay} --seed ${run.seed}` : replay;
 }
@@ -77,7 +80,11 @@ export function rerunCommand(
   const { seed } = run.shrunkFrom ?? run;
   if (run.test !== undefined) return testCommand(run.test, seed);
   const limit = eventLimitMs === undefined ? '' : ` --event-limit ${eventLimitMs}ms`;
-  return `${seedCommand('run', run.scenario, run.file)} --seed ${seed}${limit}`;
+  return `${seedCommand('run', run.scenario, run.file)} --seed ${seed}${limit}${ignoreOptions(run)}`;
+}
+
+function ignoreOptions({ ignore = [] }: FailingRun): string {
+  return ignore.map((text) => ` --ignore${text.startsWith('-') ? '=' : ' '}${shellWord(text)}`).join('');
 }
 
 /** Runs the seed of a test again, with more time for shrinking and experiments than the `spentMs` it had. */

@@ -243,9 +243,10 @@ export function scenario(written: WrittenSpec): Scenario {
   if (network.delay !== undefined) checkDelay(name, 'network.delay', network.delay);
   if (spec.fsync !== undefined) checkDelay(name, 'fsync', spec.fsync);
 
-  const properties = spec.properties.includes(processAlive)
-    ? spec.properties
-    : [...spec.properties, processAlive];
+  const listed = spec.properties.filter(
+    (one, _, all) => one.isDefault !== true || !all.some(({ id, isDefault }) => id === one.id && !isDefault),
+  );
+  const properties = listed.includes(processAlive) ? listed : [...listed, processAlive];
   const ids = new Set<string>();
   for (const property of properties) {
     if (ids.has(property.id)) {
@@ -294,6 +295,7 @@ export function scenario(written: WrittenSpec): Scenario {
     reach,
     progressBoundUs: progressBoundMs * 1_000,
     rhoPpm,
+    workload: spec.workload,
     plan: (seed) => amendedPlan(seed, [...nemeses, ...properties], { scenario: defined, drawn }),
   };
   return defined;

@@ -25,7 +25,7 @@ import { drawClocks } from './conditions.ts';
 import { cutOffRest } from './draw-plan.ts';
 import { hostNamesOf } from './host-names.ts';
 import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
-import { settlingPlan } from './settle-plan.ts';
+import { settlingPlan, withAfterwardsOf } from './settle-plan.ts';
 
 /**
  * All that happens in a run. Hosts have the names that reports show: servers n0, n1 …, clients c0, c1 …, or
@@ -231,13 +231,18 @@ class Exactly {
     const atlas = [...new Set(damaged.flatMap(({ episode: { target } }) => hostsIn(target) ?? all))]
       .filter((host) => host < servers)
       .sort((a, b) => a - b);
-    const usual = this.#scenario.plan(1).world;
     const { messageMs, fsyncMs } = this.#run;
-    const delay =
-      messageMs === undefined ? constant(usual.network.delay) : always(this.#us('messageMs', messageMs));
-    const fsync = fsyncMs === undefined ? constant(usual.disk.fsync) : always(this.#us('fsyncMs', fsyncMs));
+    const givenDelay = messageMs === undefined ? undefined : always(this.#us('messageMs', messageMs));
+    const givenFsync = fsyncMs === undefined ? undefined : always(this.#us('fsyncMs', fsyncMs));
+    // Not at once: a plan may need a calm run, which cannot be made inside a promise.
+    let first: ScenarioPlan | undefined;
+    const usualPlan = (): ScenarioPlan => (first ??= this.#scenario.plan(1));
 
     const plan = (seed: number): ScenarioPlan => {
+      const usual = usualPlan().world;
+      const { mode = 'closed' } = usualPlan().clients[0] ?? {};
+      const delay = givenDelay ?? constant(usual.network.delay);
+      const fsync = givenFsync ?? constant(usual.disk.fsync);
       const episodes = faults.map(({ episode }, i) => ({ id: i + 1, ...episode }));
       if (quorumUs > 0 && phases.quorum.length < hosts) {
         const random = streamOf(seed, 'plan/phases');
@@ -272,12 +277,15 @@ class Exactly {
         },
         configuration: configuration === undefined ? drawn : { ...(drawn as object), ...configuration },
         ...(grouped !== undefined && { groups: grouped }),
-        clients: Array.from({ length: this.#clients }, (_, i) => clients[i] ?? idle),
+        clients: Array.from({ length: this.#clients }, (_, i) =>
+          clients[i] === undefined ? idle : { mode, operations: clients[i] },
+        ),
         ...(atEnd.length > 0 && allUs > 0 && { atEnd }),
         ...(decisions.length > 0 && { decisions }),
       };
     };
-    const settling = (seed: number): ScenarioPlan => settlingPlan(plan(seed), properties);
+    const settling = (seed: number): ScenarioPlan =>
+      withAfterwardsOf(usualPlan(), settlingPlan(plan(seed), properties));
     const used = new Set([...faults.map(({ known }) => known), ...(quorumUs > 0 ? [restCutOff] : [])]);
     return {
       ...this.#scenario,
@@ -311,7 +319,10 @@ class Exactly {
         fault: known.id,
         when: on === undefined ? { atUs } : this.#trigger(`${entry}.on`, on, atUs),
         durationUs: fault.forMs === undefined ? restUs : this.#us(`${entry}.forMs`, fault.forMs),
-        target: on?.event === 'request' && hosts === undefined ? { select: REQUEST } : this.#target(entry, hosts, on !== undefined),
+        target:
+          on?.event === 'request' && hosts === undefined
+            ? { select: REQUEST }
+            : this.#target(entry, hosts, on !== undefined),
         args: Object.fromEntries(
           Object.entries(args).map(([name, value]) => [
             name,
@@ -332,7 +343,9 @@ class Exactly {
     afterUs: number,
   ): Episode['when'] {
     const match: Pattern =
-      event === 'fsync' || event === 'send' || event === 'request' ? { on: event, ...request } : { on: 'observation', kind: event };
+      event === 'fsync' || event === 'send' || event === 'request'
+        ? { on: event, ...request }
+        : { on: 'observation', kind: event };
     return {
       match: { ...match, ...(host !== undefined && { host: this.#host(entry, host) }) },
       nth,
@@ -359,10 +372,10 @@ class Exactly {
     return { hosts: hosts.map((host: string) => this.#host(entry, host)) };
   }
 
-  #loads(): readonly ClientPlan[] {
+  /** By client. */
+  #loads(): readonly (readonly PlannedOperation[] | undefined)[] {
     const { client } = this.#scenario.system;
-    const { mode = 'closed' } = this.#scenario.plan(1).clients[0] ?? {};
-    const loads: { mode: ClientPlan['mode']; operations: PlannedOperation[] }[] = [];
+    const loads: PlannedOperation[][] = [];
     const all = (this.#run.operations ?? []).map((operation, i) => {
       const entry = `operations[${i}]`;
       checkNames(`exactly(): ${entry}`, operation, operationFields);
@@ -376,7 +389,7 @@ class Exactly {
       if (i < 0) this.#refuse(entry, `"${name}" is a server`, this.#names[this.#run.servers]!);
       if (op === undefined) this.#refuse(entry, 'it has no op', "op: { f: 'get', key: 'a' }");
       const more = { ...(ifHeld !== undefined && { ifHeld }), ...(group !== undefined && { group }) };
-      (loads[i] ??= { mode, operations: [] }).operations.push({
+      (loads[i] ??= []).push({
         waitUs: 0,
         notBeforeUs: atUs,
         op,

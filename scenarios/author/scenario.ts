@@ -131,6 +131,22 @@ export interface PlannedOperation {
 export interface ClientPlan {
   readonly mode: 'closed' | 'open';
   readonly operations: readonly PlannedOperation[];
+  /** Its calls after the healing, in a plan that settles. */
+  readonly afterwards?: Afterwards;
+}
+
+/** A client calls each function until it works. It needs only a few of these calls if all is well. */
+export interface Afterwards {
+  /** How long a call may hang, and a function may fail. */
+  readonly withinUs: number;
+  readonly functions: readonly {
+    readonly name: string;
+    /** Whether it works in a run without faults. */
+    readonly works: boolean;
+    readonly operations: readonly PlannedOperation[];
+  }[];
+  /** Whether rounds of calls and rest follow, which show leaks. */
+  readonly hasRounds: boolean;
 }
 
 /** Draws the operations of one client. */
@@ -215,6 +231,8 @@ export interface Scenario {
   readonly progressBoundUs: number;
   /** Bound of the clocks' drift. A plan that exceeds it switches off properties that assume `drift<=rho`. */
   readonly rhoPpm: number;
+  /** @internal */
+  readonly workload?: Workload | undefined;
   /** Returns the whole plan of a seed: always the same for the same seed. */
   plan(seed: number): ScenarioPlan;
 }
@@ -228,6 +246,8 @@ export interface ScenarioPlan {
   readonly clients: readonly ClientPlan[];
   /** Functions that the first client calls after all faults are healed and all calls have ended. */
   readonly atEnd?: readonly string[];
+  /** Findings with one of these texts do not end the run. */
+  readonly ignore?: readonly string[];
   /** Outcomes of single messages. A repro keeps them beside its plan. */
   readonly decisions?: readonly Decision[];
 }

@@ -1,5 +1,5 @@
 /** `production()`: all faults that a backend meets, for those who do not know where their bug is. */
-import type { Count } from '../../properties/counters.ts';
+import type { Count, Counter } from '../../properties/counters.ts';
 import type { DrawContext, Nemesis } from '../../sim/faults.ts';
 import { lateAnswer, lostAnswer, overtakenAnswer } from '../../sim/nemesis/answers.ts';
 import { crash } from '../../sim/nemesis/crashes.ts';
@@ -10,7 +10,7 @@ import { BadFaultError, withDefaults } from '../../sim/nemesis/storm.ts';
 import { streamOf } from '../../sim/random.ts';
 import { earliestUs } from '../../sim/targets.ts';
 import type { AmendContext } from '../author/amend-plan.ts';
-import type { Counter, Mix } from '../author/fault-mix.ts';
+import type { Mix } from '../author/fault-mix.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { withBursts } from './idle-gaps.ts';
 import { drawRun, type Drawn } from './kinds-of-runs.ts';
@@ -40,7 +40,9 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
   const { only, without, restartMs } = withDefaults<ProductionOptions>('production()', options, defaults);
   check(without, restartMs);
   const isUsed = (name: StormName | 'sweep'): boolean => !without.includes(name);
-  const ofStorms = Object.entries(storms).flatMap(([name, one]) => (isUsed(name as StormName) ? one.make('any', false).faults : []));
+  const ofStorms = Object.entries(storms).flatMap(([name, one]) =>
+    isUsed(name as StormName) ? one.make('any', false).faults : [],
+  );
   const ofSweep = isUsed('sweep') ? [lostAnswer, lateAnswer, overtakenAnswer, crash] : [];
   // Scenarios may share these faults. Copies of a scenario keep its `plan`.
   const surveys = new WeakMap<Scenario['plan'], Survey>();
@@ -50,12 +52,14 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
     amendPlan(plan, amending) {
       const context = drawContextOf(plan, amending);
       const hosts = serversNamed(context, only);
-      const survey = surveys.get(amending.scenario.plan) ?? surveyOf(amending, hosts, isUsed('repeatedCalls'));
+      const survey =
+        surveys.get(amending.scenario.plan) ?? surveyOf(amending, hosts, isUsed('repeatedCalls'));
       surveys.set(amending.scenario.plan, survey);
       const drawn = drawRun(plan.world.seed, { context, survey, hosts, isUsed });
       return { ...withDrawn(plan, drawn), configuration: { restartMs } };
     },
-    counter: (scenario, plan, count) => pairCounter(isUsed('sweep') ? surveys.get(scenario.plan) : undefined, plan, count),
+    counter: (scenario, plan, count) =>
+      pairCounter(isUsed('sweep') ? surveys.get(scenario.plan) : undefined, plan, count),
   };
   return [mix];
 }
@@ -69,7 +73,10 @@ function check(without: readonly string[], restartMs: number): void {
     );
   }
   if (!Number.isInteger(restartMs) || restartMs < 1) {
-    throw new BadFaultError(`restartMs of production() is ${restartMs}; it takes a whole number from 1.`, 'restartMs: 1_000');
+    throw new BadFaultError(
+      `restartMs of production() is ${restartMs}; it takes a whole number from 1.`,
+      'restartMs: 1_000',
+    );
   }
 }
 
@@ -82,14 +89,23 @@ function drawContextOf({ world }: ScenarioPlan, { scenario }: AmendContext): Dra
     );
   }
   const { servers, clients, phases, seed } = world;
-  return { servers, clients, services, weatherUs: phases.weatherUs, atlas: [], random: streamOf(seed, 'plan/production') };
+  return {
+    servers,
+    clients,
+    services,
+    weatherUs: phases.weatherUs,
+    atlas: [],
+    random: streamOf(seed, 'plan/production'),
+  };
 }
 
 function withDrawn(plan: ScenarioPlan, { drafts, bursts = [] }: Drawn): ScenarioPlan {
   const { episodes, phases } = plan.world;
   const added = drafts.map((draft, i) => ({ id: episodes.length + i + 1, ...draft }));
   // The length of a deployment is only a limit.
-  const endsUs = drafts.map(({ fault, when, durationUs }) => earliestUs(when) + (fault === deployment.id ? 0 : durationUs));
+  const endsUs = drafts.map(
+    ({ fault, when, durationUs }) => earliestUs(when) + (fault === deployment.id ? 0 : durationUs),
+  );
   const weatherUs = Math.max(phases.weatherUs + (bursts.at(-1) ?? 0), ...endsUs);
   return withTimeForGrace({
     ...plan,

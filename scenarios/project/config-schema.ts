@@ -6,6 +6,8 @@ export const configSchema = z.strictObject({
   scenarios: z.union([z.string(), z.array(z.string())]).optional(),
   /** Folder for repro files. */
   out: z.string().min(1).optional(),
+  /** Runs go on past findings that contain one of these texts. */
+  ignore: z.array(z.string().min(1)).optional(),
   workers: z.int().min(1).max(256).optional(),
   /** Processor time after which an event counts as endless, in ms. */
   eventLimitMs: z.int().min(100).optional(),

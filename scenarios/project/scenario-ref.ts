@@ -6,6 +6,8 @@ export interface ScenarioRef {
   readonly name: string;
   readonly file: string;
   readonly exportName: string;
+  /** Texts of findings that the runs of its seeds go on past. */
+  readonly ignore?: readonly string[];
 }
 
 export type Source = { readonly from: 'catalogue' } | { readonly from: 'file'; readonly file: string };

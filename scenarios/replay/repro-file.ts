@@ -48,6 +48,7 @@ export function makeRepro(
       clients: plan.clients,
       ...(plan.groups && { groups: plan.groups }),
       ...(plan.atEnd && { atEnd: plan.atEnd }),
+      ...(plan.ignore && { ignore: plan.ignore }),
     },
     decisions: plan.decisions ?? [],
     resolutions: result.resolutions,

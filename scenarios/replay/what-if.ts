@@ -152,7 +152,10 @@ export function askWhatIf(facts: WhatIfFacts, eventsMax: number = standardEvents
     violation: violationOf(finding),
   };
   // Runs of the same length have about the same number of events.
-  const events = Math.max(1, (result.events * untilUs) / Math.max(1, result.virtualUs));
+  const events = Math.max(
+    1,
+    hasSettled ? result.events : (result.events * untilUs) / Math.max(1, result.virtualUs),
+  );
   const without = faultsBefore(subject).slice(0, Math.min(withoutMax, Math.floor(eventsMax / 4 / events)));
   const runsMax = Math.floor((eventsMax - without.length * events) / events);
   const many = Math.min(instantsMax, Math.floor(runsMax / runsPerInstantStep));

@@ -260,7 +260,10 @@ function wholeRun(scenario: Scenario, shown: Shown): ExactRun {
     ...(messages.length > 0 && { messages }),
     untilMs,
     ...(heals && {
-      healMs: { quorum: phases.quorumUs / 1_000, all: phases.allUs / 1_000 },
+      healMs: {
+        quorum: phases.quorumUs / 1_000,
+        all: Math.max(phases.settlesAfterUs ?? phases.allUs, Math.min(phases.allUs, 1_000)) / 1_000,
+      },
       quorum: phases.quorum.map(nameOf),
     }),
   };
@@ -293,7 +296,12 @@ function faultOf(episode: Episode, nameOf: (host: number) => string): ExactFault
 
 function eventOf({ on, kind, step, text }: Pattern): NonNullable<ExactFault['on']> {
   if (on !== 'request') return { event: kind ?? on };
-  return { event: on, ...(step !== undefined && { step }), ...(text !== undefined && { text }), ...(kind !== undefined && { kind }) };
+  return {
+    event: on,
+    ...(step !== undefined && { step }),
+    ...(text !== undefined && { text }),
+    ...(kind !== undefined && { kind }),
+  };
 }
 
 function isSame(a: unknown, b: unknown): boolean {

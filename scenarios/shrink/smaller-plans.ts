@@ -194,7 +194,7 @@ export function withOperations(
       freeUs = idleFrom(taken[i]!.get(position)!);
       return { ...client.operations[position]!, waitUs };
     });
-    return { mode: client.mode, operations };
+    return { ...client, operations };
   });
   return { ...plan, clients };
 }

@@ -41,6 +41,9 @@ export { internalError, noteSimulatorError, takeSimulatorError } from './errors/
 export { framesIn, realStack } from './errors/stack.ts';
 
 /* Follow requests in a recorded run. */
+export { Census } from './trace/census.ts';
+export { countingListeners } from './trace/counted-listeners.ts';
+export { errorText } from './trace/errors.ts';
 export type { Tracer } from './trace/tracer.ts';
 export { makeTracer } from './trace/tracer.ts';
 export { currentRequest, workOn } from './trace/tracing.ts';

@@ -1,5 +1,6 @@
 /** A stream of HTTP/2, as Node's library sees it: a handle like that of a socket. */
 import { blockOf } from '../../../wire/http2-message.ts';
+import { statusOfBlock } from '../../trace/status.ts';
 import type { Request, Surroundings } from '../handles/handle.ts';
 import { Stream } from '../handles/stream.ts';
 import { CANCEL } from './codes.ts';
@@ -147,7 +148,7 @@ export class Http2Stream extends Stream {
 
   respond(headers: Block, options: number): number {
     if ((options & GET_TRAILERS) !== 0) this.#hasTrailers = true;
-    if (this.request !== null) this.#transport.answers(this.request);
+    if (this.request !== null) this.#transport.answers(this.request, statusOfBlock(headers[0]));
     const isEmpty = (options & EMPTY_PAYLOAD) !== 0 || !this.#isWritable;
     this.#transport.sender.headers(this.#id, blockOf(headers), isEmpty ? 'nothing' : this.source);
     this.#transport.schedule();

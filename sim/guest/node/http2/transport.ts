@@ -46,7 +46,7 @@ export class Transport {
    * What the current write completes: writes of streams, and, in a recorded run, requests that it answers.
    */
   #completed: (readonly [Request, Http2Stream])[] = [];
-  #answered: string[] = [];
+  #answered: (readonly [request: string, status: number | undefined])[] = [];
   /** Streams to reset after it. */
   #resets: Http2Stream[] = [];
 
@@ -126,7 +126,7 @@ export class Transport {
     return true;
   }
   #write(socket: Stream, chunks: readonly Uint8Array[]): void {
-    for (const request of this.#answered.splice(0)) noteAnswer(this.#owner.guest, request);
+    for (const answer of this.#answered.splice(0)) noteAnswer(this.#owner.guest, ...answer);
     this.#writes += 1;
     this.#isWriting = true;
     socket.bytesWritten += chunks.reduce((sum, { length }) => sum + length, 0);
@@ -161,8 +161,8 @@ export class Transport {
     this.#completed.push([request, stream]);
   }
   /** In a recorded run: the next write answers this request. */
-  answers(request: string): void {
-    this.#answered.push(request);
+  answers(request: string, status: number | undefined): void {
+    this.#answered.push([request, status]);
   }
   /** Resets a stream. What it has written is sent first, if the socket takes it. */
   resets(stream: Http2Stream): void {
