@@ -22,7 +22,9 @@
  *
  * **Disks of ordinary programs are kinder** (`DiskPlan.tears`): of appended data only the end is lost, so a
  * file has no holes. Linux's usual file systems write data before the new length of its file (ext4 with
- * `data=ordered`), and many programs rely on it.
+ * `data=ordered`), and many programs rely on it. They also write back by themselves (`DiskPlan.writeBackUs`):
+ * all of a file is durable that long after its oldest change that no fsync covered, and so is a name. Only a
+ * power cut can tell, so write-back needs no event.
  *
  * **Overwritten durable bytes** are the old or the new ones after a power cut: disk-overwrites.ts.
  *
@@ -36,7 +38,8 @@
  * written again can become durable.
  *
  * **The disk may be full** (ENOSPC): an append writes what fits, and fails; nothing new can be created. Space
- * returns when the fault ends.
+ * returns when the fault ends. With `DiskPlan.freesSpace` it is as on Linux: an empty file needs no room,
+ * and a file gives its room back when it is truncated, or has neither a name nor a handle any more.
  *
  * **Durable data may be damaged** on hosts that the plan names: disk-damage.ts. Elsewhere durable bytes never
  * change, and a name never leads to another file's bytes. Using a handle of an earlier boot throws an error,
@@ -52,7 +55,7 @@ import { digestOfData } from './digest.ts';
 import { delayTable, drawFrom } from './distributions.ts';
 import type { DelayTable, Words } from './distributions.ts';
 import type { FileView } from './inspect.ts';
-import type { DelaySpec } from './plan.ts';
+import type { DelaySpec, DiskPlan } from './plan.ts';
 
 /** Files start small, because many stay small. The first growth is large enough for a log of some seconds. */
 const BYTES_AT_FIRST = 1024;
@@ -114,6 +117,8 @@ class FileNode implements FolderNode {
   overwrites: Overwrites | null = null;
   /** The newest fsync that has completed, by its number. */
   syncedBy = 0;
+  /** When write-back makes it durable; Infinity: it has no change that waits for that. */
+  writtenBackAtUs = Infinity;
 
   constructor(id: number) {
     this.id = id;
@@ -123,6 +128,7 @@ class FileNode implements FolderNode {
 /** A change to names that is not durable yet. */
 interface NameChange {
   readonly number: number;
+  readonly atUs: number;
   /** The folder whose sync makes it durable. */
   readonly folder: string;
   readonly kind: 'folder' | 'link' | 'unlink' | 'rename' | 'move-folder' | 'remove-folder';
@@ -231,11 +237,17 @@ export class SimDisk {
   private failing = 0;
   private room = Infinity;
   private fillings = 0;
+  /** Whether a fault that has filled the disk expects its process to stop. */
+  private isFillingFatal = false;
+  /** With `freesSpace`: how many bytes all files together may have. */
+  private capacity = Infinity;
   /**
    * Part of the paths that may rot at once. Null: this disk is never damaged, so nothing is kept for that.
    */
   private readonly rotsAtOnce: string | null;
   private readonly leavesHoles: boolean;
+  private readonly writeBackUs: number | undefined;
+  readonly freesSpace: boolean;
 
   /**
    * @param fsync how long an fsync takes
@@ -253,6 +265,7 @@ export class SimDisk {
     hooks: DiskHooks,
     rotsAtOnce: string | null = null,
     leavesHoles = true,
+    { writeBackUs, freesSpace = false }: Pick<DiskPlan, 'writeBackUs' | 'freesSpace'> = {},
   ) {
     this.fsyncDelay = delayTable(fsync);
     this.random = random;
@@ -260,6 +273,8 @@ export class SimDisk {
     this.hooks = hooks;
     this.rotsAtOnce = rotsAtOnce;
     this.leavesHoles = leavesHoles;
+    this.writeBackUs = writeBackUs;
+    this.freesSpace = freesSpace;
   }
 
   get fsyncsInFlight(): number {
@@ -268,6 +283,7 @@ export class SimDisk {
 
   /** The files as readers see them, by path in code unit order. */
   view(): FileView[] {
+    for (const node of this.cached.files.values()) this.writeBack(node);
     return [...this.cached.files]
       .map(([path, { length, durable }]) => ({ path, bytes: length, durable }))
       .sort((a, b) => byCodeUnit(a.path, b.path));
@@ -317,6 +333,9 @@ export class SimDisk {
     }
     if (this.rotsAtOnce !== null) this.settle(done.path, done.node);
     makeBytesDurable(done.node, done);
+    const coversAll =
+      done.since === null && done.truncations === done.node.truncations && done.length === done.node.length;
+    if (coversAll) done.node.writtenBackAtUs = Infinity;
     return done.node.lostFrom === null ? done : { ...done, length: done.node.durable };
   }
 
@@ -364,32 +383,53 @@ export class SimDisk {
   }
 
   /** Limits the free space to this many bytes. Each call needs one of `freeSpace`. */
-  fill(roomBytes: number): void {
+  fill(roomBytes: number, isFatal = true): void {
     this.fillings += 1;
+    this.isFillingFatal ||= isFatal;
     this.room = Math.min(this.room, roomBytes);
+    if (this.freesSpace) this.capacity = Math.min(this.capacity, this.usedBytes() + roomBytes);
   }
 
   freeSpace(): void {
     this.fillings -= 1;
-    if (this.fillings === 0) this.room = Infinity;
+    if (this.fillings === 0) this.endFillings();
+  }
+
+  private endFillings(): void {
+    this.fillings = 0;
+    this.isFillingFatal = false;
+    this.room = Infinity;
+    this.capacity = Infinity;
+  }
+
+  /** For the mounted disk. A disk that frees no space does not tell. */
+  freeBytes(): number {
+    return this.capacity === Infinity ? Infinity : Math.max(0, this.capacity - this.usedBytes());
+  }
+
+  private usedBytes(): number {
+    let used = 0;
+    for (const node of new Set([...this.cached.files.values(), ...(this.mounted?.nodes ?? [])]))
+      used += node?.length ?? 0;
+    return used;
   }
 
   /** Whether fsyncs fail or there is no room. A process that met this has stopped. */
   get inTrouble(): boolean {
-    return this.failing > 0 || this.fillings > 0;
+    return this.failing > 0 || this.isFillingFatal;
   }
 
   /** Ends stalls, failing fsyncs and lack of room. Damage stays. */
   heal(): void {
     this.endStall();
     this.failing = 0;
-    this.fillings = 0;
-    this.room = Infinity;
+    this.endFillings();
   }
 
   /** For the mounted disk: reserves as much of `length` bytes as is free. @returns how many */
   take(length: number): number {
     if (this.fillings === 0) return length;
+    if (this.freesSpace) return Math.min(length, this.freeBytes());
     const taken = Math.min(length, this.room);
     this.room -= taken;
     return taken;
@@ -446,7 +486,8 @@ export class SimDisk {
     isShared = false,
   ): void {
     this.changesMade += 1;
-    const change = { number: this.changesMade, folder: folderOf(path), kind, path, to, node };
+    const atUs = this.hooks.nowUs();
+    const change = { number: this.changesMade, atUs, folder: folderOf(path), kind, path, to, node };
     applyChange(this.cached, change);
     this.changes.push(change);
     if (isShared) this.lastShared = this.changesMade;
@@ -509,8 +550,23 @@ export class SimDisk {
     };
   }
 
+  /** For the mounted disk: the content of a file is about to change. */
+  willChange(node: FileNode): void {
+    if (this.writeBackUs === undefined) return;
+    this.writeBack(node);
+    node.writtenBackAtUs = Math.min(node.writtenBackAtUs, this.hooks.nowUs() + this.writeBackUs);
+  }
+
+  /** Catches up on a write-back that was due. The file has not changed since, so it covers everything. */
+  private writeBack(node: FileNode): void {
+    if (node.writtenBackAtUs > this.hooks.nowUs()) return;
+    makeBytesDurable(node, this.request('', node, 0, node.writtenBackAtUs));
+    node.writtenBackAtUs = Infinity;
+  }
+
   /** For the mounted disk: replaces bytes at `offset`, within the file's length. */
   overwrite(node: FileNode, offset: number, bytes: Uint8Array): void {
+    this.willChange(node);
     const end = offset + bytes.length;
     if (offset < node.durable) {
       node.overwrites ??= new Overwrites();
@@ -534,6 +590,7 @@ export class SimDisk {
    */
   truncate(node: FileNode, length: number): void {
     if (length >= node.length) return;
+    this.willChange(node);
     for (const request of this.inFlight) {
       if (request.node !== node || request.kept <= length) continue;
       request.content ??= contentAtStart(node, request);
@@ -566,7 +623,9 @@ export class SimDisk {
   }
 
   private cutPower(): void {
-    const survivors = this.tears.below(this.changes.length + 1);
+    const writtenUntilUs = this.hooks.nowUs() - (this.writeBackUs ?? Infinity);
+    const written = this.changes.filter(({ atUs }) => atUs <= writtenUntilUs).length;
+    const survivors = written + this.tears.below(this.changes.length - written + 1);
     for (let i = 0; i < survivors; i += 1) applyChange(this.platter, this.changes[i] as NameChange);
     this.changes = [];
     dropUnreachable(this.platter);
@@ -574,6 +633,7 @@ export class SimDisk {
     this.cached.folders.clear();
     for (const [path, folder] of this.platter.folders) this.cached.folders.set(path, folder);
     for (const [path, node] of this.platter.files) {
+      this.writeBack(node);
       this.tear(node);
       this.cached.files.set(path, node);
     }
@@ -594,6 +654,7 @@ export class SimDisk {
     node.durable = node.length;
     node.lostFrom = null;
     node.overwrites = null;
+    node.writtenBackAtUs = Infinity;
   }
 
   /** Applies a power cut to appended bytes that are not durable. */
@@ -672,7 +733,8 @@ function makeBytesDurable(node: FileNode, done: Request): void {
 class MountedDisk implements Disk {
   private readonly disk: SimDisk;
   private readonly names: Names;
-  private readonly nodes: (FileNode | null)[] = [];
+  /** By handle; null: closed. */
+  readonly nodes: (FileNode | null)[] = [];
   private readonly paths: string[] = [];
   private alive = true;
 
@@ -705,7 +767,7 @@ class MountedDisk implements Disk {
     this.check();
     if (!this.names.folders.has(folderOf(path))) throw new DiskError('ENOENT', `no folder for ${path}`);
     if (this.names.files.has(path)) throw new DiskError('EEXIST', path);
-    if (this.disk.take(1) === 0) this.disk.refuse(path);
+    if (!this.disk.freesSpace && this.disk.take(1) === 0) this.disk.refuse(path);
     const node = new FileNode(this.disk.nextId);
     this.disk.change('link', path, path, node);
     return this.handle(path, node);
@@ -736,6 +798,7 @@ class MountedDisk implements Disk {
     if (!(length >= 0 && length <= bytes.length)) {
       throw new RangeError(`append of ${length} bytes from an array of ${bytes.length}`);
     }
+    this.disk.willChange(node);
     const taken = this.disk.take(length);
     const start = node.length;
     const end = start + taken;
@@ -842,6 +905,10 @@ class MountedDisk implements Disk {
     this.check();
     if (!this.names.folders.has(folder)) throw new DiskError('ENOENT', folder);
     return this.disk.syncNow(folder, null);
+  }
+
+  freeBytes(): number {
+    return this.disk.freeBytes();
   }
 
   private find(path: string): FileNode {

@@ -110,12 +110,7 @@ export class Fleet {
   }
 }
 
-/** The ports of a simulated host. */
-export interface SupervisedPorts extends Ports {
-  readonly supervisor?: Supervisor;
-}
-
 /** Undefined outside a simulated world. */
-export function supervisorOf(ports: SupervisedPorts): Supervisor | undefined {
+export function supervisorOf(ports: Ports & { readonly supervisor?: Supervisor }): Supervisor | undefined {
   return ports.supervisor;
 }

@@ -2,6 +2,7 @@
 import type { Counts } from '../result/counters.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { hanging, label } from '../words/figures.ts';
+import { computedLines } from './computed-lines.ts';
 import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
 import { callLines, crashLines, excusedLines, ignoredLines } from './service-lines.ts';
 import { pairLines } from './sweep-lines.ts';
@@ -22,6 +23,7 @@ const formats: { readonly [section: string]: Format } = {
   judged: unjudgedLines,
   excused: excusedLines,
   ignored: ignoredLines,
+  computed: computedLines,
 };
 
 export function counterLines({ scenarios }: CampaignTally): string[] {

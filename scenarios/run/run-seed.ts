@@ -16,6 +16,7 @@ import { settlesFromUs } from '../author/settle-plan.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { aroundPlan } from './around-plan.ts';
 import { findData } from './dump-data.ts';
+import { countLongComputations } from './long-computations.ts';
 import { makeWorldAndLoad } from './make-world.ts';
 import { noteCounter } from './note-counter.ts';
 import { propertiesFor } from './properties-for.ts';
@@ -127,8 +128,10 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
   const { world } = made;
   running = world;
   if (watchers.findings.length > 0) world.stop();
+  const stopTiming = countLongComputations(worldPlan, watchers.counters.count);
   const runner = settlesFromUs(plan) === null ? world : new Settling(made, plan, watchers, on);
   advance(world, runner, Math.min(planLengthUs(worldPlan), options.untilUs ?? Infinity), options);
+  stopTiming();
   const judgedFrom = performance.now();
   options.onEntering?.(0, world.nowUs, 0);
   if (watchers.findings.length === 0 && options.until === undefined) {

@@ -16,7 +16,12 @@ const WORK_PER_EVENT = 300;
 export const programRuntime: SystemRuntime = {
   // Their timeouts are right in a data centre whose clocks follow NTP. Only faults may break what they rely
   // on.
-  conditions: { ratePpm: 100, offsetUs: 2_000, driftPpm: 1, tears: 'ends' },
+  conditions: {
+    ratePpm: 100,
+    offsetUs: 2_000,
+    driftPpm: 1,
+    disk: { tears: 'ends', writeBackUs: 30_000_000, freesSpace: true },
+  },
   isAsynchronous: true,
   tracesRequests: true,
   isSlow: true,

@@ -39,8 +39,8 @@ export interface Conditions {
   readonly offsetUs: number;
   /** How wrong the rate of a clock is, if the scenario does not say. */
   readonly driftPpm: number;
-  /** What a power cut loses. Default: any sectors that no fsync has covered. */
-  readonly tears?: DiskPlan['tears'];
+  /** How its disks differ from the strictest ones. */
+  readonly disk?: Pick<DiskPlan, 'tears' | 'writeBackUs' | 'freesSpace'>;
 }
 
 export interface WorldReview {

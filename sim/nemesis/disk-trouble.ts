@@ -3,7 +3,7 @@
  * sim/disk-damage.ts).
  *
  * Fault model: a process whose disk has failed must stop, and its operator starts it again when the disk
- * works. So each of these faults ends with a restart. Only a minority of the hosts, the plan’s fault atlas,
+ * works. So these faults end with a restart, unless the program is meant to live on. Only a minority of the hosts, the plan’s fault atlas,
  * gets damage to durable data. Damage shows at the next boot, so the host goes down with it. A snapshot may
  * be read earlier, so it also rots while the host runs. The other hosts lose only what was not durable.
  */
@@ -39,6 +39,15 @@ export const diskFull = onEachHost(
     control.freeSpace(host);
     restart(control, host);
   },
+);
+
+export const diskFullForAWhile = onEachHost(
+  {
+    id: 'disk-full-for-a-while',
+    sentence: "A server's disk has room for a few more bytes only. Its program goes on.",
+  },
+  (control, host, episode) => control.fillDisk(host, Number(episode.args['roomBytes'] ?? 0), false),
+  (control, host) => control.freeSpace(host),
 );
 
 function damaging(id: 'rot' | 'misdirected-write', sentence: string): Fault {
@@ -78,32 +87,52 @@ export function fsyncErrors(
   return limitable('fsyncErrors()', options, defaults, (times) => storm({ ...times, kinds }));
 }
 
+/** So little that a write soon fails, and often in its middle. */
+const LITTLE_ROOM = [0, 300] as const;
+
 /**
  * @param options.everyMs start to start (default 1.5–5 s)
- * @param options.lastMs until there is room, and the server is started again (default 0.3–2 s)
- * @param options.roomBytes how much still fits (default 0–20,000)
+ * @param options.lastMs until there is room again (default 0.3–2 s)
+ * @param options.restart whether the server is started again when there is room (default true)
+ * @param options.roomBytes how much still fits (default 0–20,000; without a restart 0–300)
  * @param options.only the services or replicas that it may hit (default: all)
  */
 export function fullDisks(
   options: {
     readonly everyMs?: Span;
     readonly lastMs?: Span;
+    readonly restart?: boolean;
     readonly roomBytes?: Span;
     readonly only?: Only;
   } = {},
 ): Nemesis {
-  const defaults = { everyMs: [1_500, 5_000], lastMs: [300, 2_000], roomBytes: [0, 20_000] } as const;
-  return limitable('fullDisks()', options, defaults, ({ roomBytes, ...times }) =>
-    storm({
-      ...times,
-      kinds: [
-        startsAt(diskFull, 1, (context) => ({
-          target: hosts(drawServer(context)),
-          args: { roomBytes: drawWhole(roomBytes, context.random) },
-        })),
-      ],
-    }),
-  );
+  const roomBytes = options.restart === false ? LITTLE_ROOM : ([0, 20_000] as const);
+  const defaults = { everyMs: [1_500, 5_000], lastMs: [300, 2_000], restart: true, roomBytes } as const;
+  return limitable('fullDisks()', options, defaults, ({ everyMs, lastMs, ...chosen }) => {
+    const draft = (context: DrawContext, atUs: number, durationUs: number): EpisodeDraft =>
+      draftFullDisk(context, atUs, durationUs, drawServer(context), chosen.roomBytes);
+    return storm({
+      everyMs,
+      lastMs,
+      kinds: [{ fault: chosen.restart ? diskFull : diskFullForAWhile, weight: 1, draft }],
+    });
+  });
+}
+
+/** An episode of `diskFull` or `diskFullForAWhile`. */
+export function draftFullDisk(
+  { random }: DrawContext,
+  atUs: number,
+  durationUs: number,
+  host: number,
+  roomBytes: Span = LITTLE_ROOM,
+): EpisodeDraft {
+  return {
+    when: { atUs },
+    durationUs,
+    target: hosts(host),
+    args: { roomBytes: drawWhole(roomBytes, random) },
+  };
 }
 
 /** One of the servers whose data may be damaged. A group of one or two has no minority, so it has none. */

@@ -8,11 +8,13 @@ export type Only = string | readonly string[];
 
 /**
  * The servers that a fault may hit, in ascending order. Without names, all.
- * @throws BadFaultError if a name is unknown
+ * @throws BadFaultError if a name is unknown, or the list is empty
  */
 export function serversNamed({ servers, services = [] }: DrawContext, only: Only | undefined): number[] {
   const all = [...Array(servers).keys()];
   if (only === undefined) return all;
+  if (Array.isArray(only) && only.length === 0)
+    throw new BadFaultError('only names no service.', "only: 'worker', or leave it out");
   const known = new Map<string, readonly number[]>();
   for (const { name, hosts } of services) {
     known.set(name, hosts);
@@ -26,7 +28,7 @@ export function serversNamed({ servers, services = [] }: DrawContext, only: Only
  * Makes a nemesis that also takes the option `only`. It then draws as if the named servers were all that
  * there are. So it must name hosts only in its targets, not in its `args`.
  * @param make gets the other options, with their defaults
- * @throws BadFaultError for an unknown option, or if `only` is an empty list
+ * @throws BadFaultError for an unknown option
  */
 export function limitable<O extends { readonly only?: Only }>(
   what: string,
@@ -37,8 +39,6 @@ export function limitable<O extends { readonly only?: Only }>(
   const { only, ...options } = withDefaults(what, given, { ...defaults, only: undefined } as Required<O>);
   const nemesis = make(options);
   if (only === undefined) return nemesis;
-  if (Array.isArray(only) && only.length === 0)
-    throw new BadFaultError(`only of ${what} names no service.`, "only: 'worker', or leave it out");
   return {
     ...nemesis,
     drawEpisodes(context) {

@@ -12,15 +12,17 @@
 import { basename } from 'node:path';
 import type { DiskError, Ports, Process, Random } from '../../../core/ports.ts';
 import { CannotRun } from '../../cannot-run.ts';
+import { Hiccups } from '../../hiccups.ts';
+import type { HostPorts } from '../../host.ts';
 import type { Alarm } from '../../streams/connection.ts';
 import type { Endpoints } from '../../streams/endpoints.ts';
-import { Fleet, supervisorOf } from '../../supervisor.ts';
+import { lanOf } from '../../streams/lan.ts';
+import { Fleet } from '../../supervisor.ts';
 import type { Supervisor } from '../../supervisor.ts';
 import { noHost } from '../blame/advice.ts';
 import { projectOf } from '../checkout/project.ts';
 import { interceptRealGlobals } from '../environment/real-globals.ts';
 import { framesIn } from '../errors/stack.ts';
-import { addressOf } from '../network/addresses.ts';
 import { MachineNetwork } from '../network/machine-network.ts';
 import { signalFirst } from '../node/process/signals.ts';
 import { Descriptors, nullDevice } from '../program/descriptors.ts';
@@ -69,6 +71,7 @@ export interface MachineState {
 
 export class Kernel implements Process, ProgramHost {
   readonly ports: Ports;
+  readonly hiccups: Hiccups;
   readonly networkStack: MachineNetwork;
   readonly endpoints: Endpoints;
   readonly unknownHosts = new Set<string>();
@@ -93,12 +96,13 @@ export class Kernel implements Process, ProgramHost {
   /** Starts the program again after it has ended. */
   #restart: Alarm | null = null;
 
-  constructor(ports: Ports, program: Program) {
+  constructor(ports: HostPorts, program: Program) {
     this.ports = ports;
+    this.hiccups = ports.hiccups ?? new Hiccups();
     this.networkStack = MachineNetwork.of(ports, TIMER, timingOf(ports));
     this.endpoints = this.networkStack.endpoints;
     this.#program = program;
-    this.#supervisor = supervisorOf(ports) ?? new Fleet(1).of(0);
+    this.#supervisor = ports.supervisor ?? new Fleet(1).of(0);
     this.#supervisor.wake = () => this.#arm(ports.clock.monotonicUs());
     this.#replacement = new Replacement(this, this.#supervisor);
     this.service = this.#newService();
@@ -153,7 +157,7 @@ export class Kernel implements Process, ProgramHost {
     const connections = this.endpoints.connections.map(
       ({ address: { peer, peerPort, port }, unacknowledged }) => ({
         from: port,
-        to: `${addressOf(peer)}:${peerPort}`,
+        to: `${lanOf(this.ports).addressOf(peer)}:${peerPort}`,
         ...(unacknowledged > 0 && { unacknowledgedBytes: unacknowledged }),
       }),
     );
@@ -315,6 +319,10 @@ export class Kernel implements Process, ProgramHost {
     }
   }
 
+  get #standsStill(): boolean {
+    return this.hiccups.untilUs > 0 && this.hiccups.untilUs > this.ports.clock.monotonicUs();
+  }
+
   #arm(atUs: number): void {
     if (atUs >= this.#armedAt) return;
     this.#armedAt = atUs;
@@ -323,14 +331,14 @@ export class Kernel implements Process, ProgramHost {
 
   /** Gives each program a turn, sends what was written, and sets the timer for the next event. */
   #endEvent(): void {
-    this.service.turn();
-    for (const other of this.#others) other.turn();
+    if (!this.#standsStill) this.service.turn();
+    for (const other of this.#others) if (!this.#standsStill) other.turn();
     if (this.#justEnded.length > 0) this.#cleanUp();
     this.#replacement.look();
     this.endpoints.flush();
     let nextAt = Math.min(this.service.nextAtUs, this.networkStack.alarms.nextAtUs);
     for (const other of this.#others) nextAt = Math.min(nextAt, other.nextAtUs);
-    this.#arm(nextAt);
+    this.#arm(Math.max(nextAt, this.hiccups.untilUs));
     runWaiting();
     if (this.#failure === null) return;
     const failure = this.#failure;

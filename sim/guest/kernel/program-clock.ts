@@ -3,6 +3,7 @@
  * busy-wait until time has passed.
  */
 import type { Ports } from '../../../core/ports.ts';
+import type { Hiccups } from '../../hiccups.ts';
 
 /**
  * Time does not pass during an event. If a program polls the clock in a loop, it advances after this many
@@ -13,16 +14,20 @@ const BUSY_WAIT_US = 1_000;
 
 export class ProgramClock {
   readonly #clock: Ports['clock'];
+  readonly #hiccups: Hiccups;
   readonly #blocks: (untilUs: number) => void;
   #startedAtUs = 0;
   /** How often the program has read the clock in this callback. */
   #reads = 0;
+  /** Whether its own code has looked at the clock in this callback. */
+  #hasLooked = false;
   /** Until then, the program is blocked. */
   #waitsUntilUs = 0;
 
   /** @param blocks gets the time until which the program is blocked */
-  constructor(clock: Ports['clock'], blocks: (untilUs: number) => void) {
+  constructor(clock: Ports['clock'], hiccups: Hiccups, blocks: (untilUs: number) => void) {
     this.#clock = clock;
+    this.#hiccups = hiccups;
     this.#blocks = blocks;
   }
   begin(): void {
@@ -30,6 +35,13 @@ export class ProgramClock {
   }
   beginCallback(): void {
     this.#reads = 0;
+    this.#hasLooked = false;
+  }
+  /** @returns how long a hiccup has just taken */
+  beforeLook(): number {
+    const us = this.#hasLooked ? this.#hiccups.beforeLook(this.us) : 0;
+    this.#hasLooked = true;
+    return us;
   }
 
   /** Local monotonic time, for the machine itself. */
@@ -61,6 +73,6 @@ export class ProgramClock {
     if (this.#reads > READS_MAX) this.spend(BUSY_WAIT_US);
   }
   #aheadUs(): number {
-    return Math.max(0, this.#waitsUntilUs - this.#clock.monotonicUs());
+    return Math.max(0, Math.max(this.#waitsUntilUs, this.#hiccups.untilUs) - this.#clock.monotonicUs());
   }
 }

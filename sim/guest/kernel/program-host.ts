@@ -1,6 +1,7 @@
 /** What a running program needs of the kernel. */
 import type { DiskError, Ports } from '../../../core/ports.ts';
 import type { CannotRun } from '../../cannot-run.ts';
+import type { Hiccups } from '../../hiccups.ts';
 import type { MachineNetwork } from '../network/machine-network.ts';
 import type { ChildGuest } from '../program/guest.ts';
 import type { ProgramEnd } from '../program/life.ts';
@@ -9,6 +10,7 @@ import type { Program } from '../program/program.ts';
 
 export interface ProgramHost {
   readonly ports: Ports;
+  readonly hiccups: Hiccups;
   readonly networkStack: MachineNetwork;
   /** Names that programs looked up, and that no host has. */
   readonly unknownHosts: Set<string>;

@@ -37,8 +37,10 @@ import type { Machine } from '../program/machine.ts';
 import type { ProgramFailure } from '../program/program-failure.ts';
 import type { Program } from '../program/program.ts';
 import { seenBy } from '../program/seen-node.ts';
+import { noteHiccup } from '../trace/hiccups.ts';
 import { beginTracing } from '../trace/scope.ts';
 import { isTraced } from '../trace/tracing.ts';
+import { callbackBegins, callbackEnded } from './callback-timer.ts';
 import { LifeCycle } from './life-cycle.ts';
 import { PendingWork } from './pending-work.ts';
 import { ProgramClock } from './program-clock.ts';
@@ -93,7 +95,9 @@ export class RunningProgram implements ChildGuest {
     this.ports = host.ports;
     this.sockets = new OwnSockets(host.networkStack);
     this.#pending = new PendingWork(host);
-    this.#clock = new ProgramClock(this.ports.clock, (untilUs) => this.#pending.loop.hold(untilUs));
+    this.#clock = new ProgramClock(this.ports.clock, host.hiccups, (untilUs) =>
+      this.#pending.loop.hold(untilUs),
+    );
     this.life = new LifeCycle(this, {
       failureOf: (error, ending) => this.#failureOf(error, ending),
       dropWork: () => {
@@ -143,10 +147,13 @@ export class RunningProgram implements ChildGuest {
     Error.prepareStackTrace = examinedStack;
     Error.stackTraceLimit = this.#stackTraceLimit;
     this.#clock.beginCallback();
+    let hasLoaded = false;
+    callbackBegins(this);
     try {
       runAs(this, () => {
         keepingContexts(callback, (error) => handleUncaught(this, error, 'uncaughtException'));
         drain();
+        hasLoaded = this.isLoading;
         if (this.isLoading) this.monkeyPatches = afterLoading();
         else markPatchesUnchecked();
         this.isLoading = false;
@@ -156,6 +163,7 @@ export class RunningProgram implements ChildGuest {
       this.#stackTraceLimit = Error.stackTraceLimit;
       Error.stackTraceLimit = stackTraceLimit;
     }
+    callbackEnded(this, hasLoaded);
     const exit = this.life.resumeExit();
     if (exit !== null) this.run(exit);
   }
@@ -202,6 +210,11 @@ export class RunningProgram implements ChildGuest {
     return this.#modules.requireOf(file);
   }
 
+  beforeClockLook(): void {
+    // Whether compiling reads the clock depends on caches.
+    const us = this.isLoading ? 0 : this.#clock.beforeLook();
+    if (us > 0) noteHiccup(this, us);
+  }
   nowUs(): number {
     return this.#clock.nowUs();
   }

@@ -39,6 +39,8 @@ export interface Guest {
 
   /* Its clock. */
 
+  /** The program's own code is about to read a clock. A fault may let time pass first. */
+  beforeClockLook(): void;
   /** Local monotonic time. */
   nowUs(): number;
   /** As `nowUs`, for the simulator: it does not count towards the detection of busy-waiting. */

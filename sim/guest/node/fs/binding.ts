@@ -5,6 +5,7 @@
 import type { Binding } from '../../engine/binding.ts';
 import type { Device } from '../../program/descriptors.ts';
 import type { Guest } from '../../program/guest.ts';
+import { trackResource } from '../../program/leaks.ts';
 import { processOf } from '../../program/process-table.ts';
 import type { Surroundings } from '../handles/handle.ts';
 import { makeContentCalls } from './content.ts';
@@ -62,7 +63,9 @@ export function makeFileBindings(guest: Guest, streams: Surroundings, real: Bind
     (text) => guest.print('log', text.trimEnd()),
     trace,
     processOf(guest).descriptors,
+    () => trackResource(guest, handles),
   );
+  const handles = { close: () => files.closeAll() };
   const at = (path: string): string =>
     path === '' || path.startsWith('/') ? path : `${process().cwd()}/${path}`;
   const surroundings = { volume, files, at, trace };

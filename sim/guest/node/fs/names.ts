@@ -128,7 +128,7 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
     statfs: (path: Path, bigint: boolean) =>
       onPath('statfs', path, (full) => {
         volume.find(full);
-        return fileSystemStats(bigint);
+        return fileSystemStats(volume.disk.freeBytes(), bigint);
       }),
     *existsSync(path: Path): Steps<boolean> {
       try {

@@ -55,18 +55,22 @@ export class OpenFiles {
   readonly #print: (text: string) => void;
   readonly #trace: FileTrace | null;
   readonly #inherited: Descriptors;
+  readonly #opened: () => void;
   readonly #files: (OpenFile | null)[] = [];
 
   /**
    * @param print receives text for the log
    * @param inherited the descriptors that the process got from its parent
+   * @param opened called for each file that it opens on the disk
    */
   constructor(
     volume: Volume,
     print: (text: string) => void,
     trace: FileTrace | null,
     inherited: Descriptors,
+    opened = (): void => {},
   ) {
+    this.#opened = opened;
     this.#inherited = inherited;
     this.#volume = volume;
     this.#trace = trace;
@@ -82,6 +86,7 @@ export class OpenFiles {
     const use = user === undefined ? null : { user, before, hasRead: false, after: undefined };
     const file = { ...this.#open(path, flags, permissions), use };
     if (user !== undefined && (flags & O_TRUNC) !== 0) this.#trace!.emptied(user, path, before !== null);
+    if (file.handle !== null) this.#opened();
     const free = this.#files.indexOf(null);
     const at = free < 0 ? this.#files.length : free;
     this.#files[at] = file;
@@ -125,6 +130,17 @@ export class OpenFiles {
     }
     if (handle !== null) this.#volume.disk.close(handle);
     this.#files[descriptor - FIRST] = null;
+  }
+
+  /** The program has ended. A removed file keeps its room on the disk while it is open. */
+  closeAll(): void {
+    try {
+      for (const file of this.#files)
+        if (typeof file?.handle === 'number') this.#volume.disk.close(file.handle);
+    } catch {
+      // The host has crashed, which has closed all files.
+    }
+    this.#files.length = 0;
   }
 
   /** @param position null: the current position */

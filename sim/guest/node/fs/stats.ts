@@ -26,9 +26,10 @@ function secondsOf(ms: number): [number, number] {
   return [seconds, Math.round((ms - seconds * 1000) * 1000) * 1000];
 }
 
-/** Of a file system with 40 GB, half of them free. */
-export function fileSystemStats(bigint: boolean): Float64Array | BigInt64Array {
-  const numbers = [61267, BLOCK_BYTES, 1e7, 5e6, 5e6, 1e6, 9e5];
+/** Of a file system with 40 GB, half of them free unless a fault has filled it. */
+export function fileSystemStats(freeBytes: number, bigint: boolean): Float64Array | BigInt64Array {
+  const free = Math.min(5e6, Math.floor(freeBytes / BLOCK_BYTES));
+  const numbers = [61267, BLOCK_BYTES, 1e7, free, free, 1e6, 9e5];
   return bigint ? BigInt64Array.from(numbers, BigInt) : Float64Array.from(numbers);
 }
 

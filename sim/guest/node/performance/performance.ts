@@ -4,7 +4,10 @@ import type { UserTiming } from './user-timing.ts';
 import { classNames, lateClass, userTimingOf } from './user-timing.ts';
 
 export function performanceOf(guest: Guest): object {
-  const now = (): number => guest.uptimeUs() / 1000;
+  const now = (): number => {
+    guest.beforeClockLook();
+    return guest.uptimeUs() / 1000;
+  };
   const timing = (): UserTiming => userTimingOf(guest);
   const nothing = (): void => {};
   const events = new EventTarget();

@@ -69,8 +69,12 @@ export function makeProcess(guest: Guest): object {
   const refuse = (what: string) => () => {
     throw unsupported(`process.${what}`, 'Leave it out in simulated runs.');
   };
+  const lookUs = (): number => {
+    guest.beforeClockLook();
+    return guest.nowUs();
+  };
   const hrtime = (before?: readonly [number, number]): [number, number] => {
-    const us = guest.nowUs();
+    const us = lookUs();
     const now: [number, number] = [Math.floor(us / 1_000_000), (us % 1_000_000) * 1000];
     if (before === undefined) return now;
     // Node's own function has the error for a wrong argument.
@@ -119,7 +123,7 @@ export function makeProcess(guest: Guest): object {
     geteuid: () => 1000,
     getegid: () => 1000,
     nextTick: real.nextTick,
-    hrtime: Object.assign(hrtime, { bigint: () => BigInt(guest.nowUs()) * 1000n }),
+    hrtime: Object.assign(hrtime, { bigint: () => BigInt(lookUs()) * 1000n }),
     uptime: () => guest.uptimeUs() / 1_000_000,
     memoryUsage: Object.assign(() => ({ ...memory }), { rss: () => memory.rss }),
     cpuUsage: () => ({ user: guest.uptimeUs(), system: 0 }),

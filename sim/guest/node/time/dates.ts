@@ -78,6 +78,7 @@ function replaceConstructor(currentZone: CurrentZone): void {
   const now = (): number => {
     const guest = currentGuest();
     if (guest === null) return Real.now();
+    guest.beforeClockLook();
     noteClockRead(guest);
     return guest.wallMs();
   };

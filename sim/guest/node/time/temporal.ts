@@ -20,8 +20,10 @@ export const temporal = (globalThis as { readonly Temporal?: Temporal }).Tempora
 export function interceptTemporal(zoneOf: (guest: Guest) => Zone): void {
   if (temporal === undefined) return;
   const { Now, Instant } = temporal;
-  const instant = (guest: Guest): ReturnType<typeof Instant.fromEpochMilliseconds> =>
-    Instant.fromEpochMilliseconds(guest.wallMs());
+  const instant = (guest: Guest): ReturnType<typeof Instant.fromEpochMilliseconds> => {
+    guest.beforeClockLook();
+    return Instant.fromEpochMilliseconds(guest.wallMs());
+  };
   const zoned = (guest: Guest, zone: unknown = zoneOf(guest).id): Zoned =>
     instant(guest).toZonedDateTimeISO(zone);
   intercept(Now, 'instant', (guest) => () => instant(guest));

@@ -1,0 +1,16 @@
+/** In told runs, notes the line before whose look at the clock a program stood still. */
+import type { Guest } from '../program/guest.ts';
+import { currentStack, placeIn, withinIn } from './lines.ts';
+import { hasLines, note, toldCause } from './tracing.ts';
+
+export function noteHiccup(guest: Guest, us: number): void {
+  if (!hasLines(guest)) return;
+  const { frames } = currentStack(guest, noteHiccup);
+  note(guest, {
+    kind: 'stoodStill',
+    us,
+    cause: toldCause(guest),
+    place: placeIn(frames),
+    within: withinIn(frames),
+  });
+}
