@@ -372,6 +372,8 @@ export type DetailObservation =
   | (Origin & { kind: 'requestTraced'; request: string })
   /** The first read of the wall clock by this line since that clock jumped. */
   | (Origin & { kind: 'clockRead'; jumpUs: number })
+  /** A hiccup: `us` passed before this line's look at the clock, which was not the first of its callback. */
+  | (Origin & { kind: 'stoodStill'; us: number })
   /** A file was opened with `O_TRUNC`. `wasThere`: it existed. */
   | (Origin & { kind: 'fileEmptied'; path: string; wasThere: boolean })
   /** An fsync of a file or a folder has ended. */

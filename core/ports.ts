@@ -164,6 +164,8 @@ export interface Disk {
    */
   fsyncNow?(file: FileHandle): number;
   fsyncFolderNow?(folder: string): number;
+  /** How many more bytes fit; Infinity unless a fault has filled the disk. */
+  freeBytes?(): number;
 }
 
 /** Everything that one process gets from its world. New for each boot. */

@@ -133,6 +133,8 @@ export { deployments } from '../sim/nemesis/deployments.ts';
 export type { DeploymentOptions } from '../sim/nemesis/deployments.ts';
 export { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../sim/nemesis/disk-trouble.ts';
 export { fsyncStalls, isolatedStalledLeaders } from '../sim/nemesis/disks.ts';
+export { hiccups } from '../sim/nemesis/hiccups.ts';
+export type { HiccupOptions } from '../sim/nemesis/hiccups.ts';
 export {
   duplicatingLinks,
   flappingLinks,

@@ -8,6 +8,7 @@
 import type { CallToRepeat, Observation, Random } from '../core/ports.ts';
 import type { Damage, DamageKind } from './disk-damage.ts';
 import type { ConnectionFacts, FaultControl, LinkWeather, Trouble } from './faults.ts';
+import type { HiccupCause } from './hiccups.ts';
 import type { Host } from './host.ts';
 import type { Network } from './network.ts';
 import type { WorldPlan } from './plan.ts';
@@ -125,6 +126,7 @@ export class EpisodeControl implements FaultControl {
   /** Ends the episode before its time. */
   endEarly = (): void => {};
   private rollout: Rollout | null = null;
+  private hiccupCause: HiccupCause | null = null;
   private readonly effects: Effects;
   private readonly touch: Touch;
   /** For faults that damage disks: the crash that belongs to the damage does not count as an effect. */
@@ -223,6 +225,14 @@ export class EpisodeControl implements FaultControl {
     const drifts = (host: Host): void => this.effects.setDrift(host, host.clock.driftPpm + deltaPpm);
     this.awaits(this.effects.on(number, drifts), 'worked');
   }
+  hiccups(number: number, us: number): void {
+    this.hasActed = true;
+    const cause = (this.hiccupCause ??= { us, random: this.random, touch: () => this.touches() });
+    this.effects.host(number).hiccups.add(cause);
+  }
+  endHiccups(number: number): void {
+    if (this.hiccupCause !== null) this.effects.host(number).hiccups.remove(this.hiccupCause);
+  }
   jumpWall(number: number, deltaUs: number): void {
     this.awaits(
       this.effects.on(number, ({ clock }) => clock.jumpWall(deltaUs)),
@@ -239,9 +249,9 @@ export class EpisodeControl implements FaultControl {
     const host = this.effects.on(number, ({ disk }) => disk.failFsyncs(on));
     if (on) this.awaits(host, 'failed');
   }
-  fillDisk(number: number, roomBytes: number): void {
+  fillDisk(number: number, roomBytes: number, restarts = true): void {
     this.awaits(
-      this.effects.on(number, ({ disk }) => disk.fill(roomBytes)),
+      this.effects.on(number, ({ disk }) => disk.fill(roomBytes, restarts)),
       'full',
     );
   }

@@ -92,6 +92,10 @@ export interface FaultControl {
   resume(host: number): void;
   /** Adds to the drift of the monotonic clock from now on. The scenario's ρ limits the sum. */
   drift(host: number, deltaPpm: number): void;
+  /** Until `endHiccups`, programs stand still for this long between two looks at their clock. @internal */
+  hiccups?(host: number, us: number): void;
+  /** @internal */
+  endHiccups?(host: number): void;
   /** Moves the wall clock at once. */
   jumpWall(host: number, deltaUs: number): void;
   /**
@@ -101,8 +105,11 @@ export interface FaultControl {
   stallFsync(host: number, durationUs: number): void;
   /** Makes fsyncs of this host fail. Each call with `true` needs one with `false`. */
   failFsyncs(host: number, on: boolean): void;
-  /** Limits the free space on the disk until `freeSpace`. Of several limits, the least counts. */
-  fillDisk(host: number, roomBytes: number): void;
+  /**
+   * Limits the free space on the disk until `freeSpace`. Of several limits, the least counts.
+   * @param restarts whether the process is restarted if healing finds the disk still full (default: yes)
+   */
+  fillDisk(host: number, roomBytes: number, restarts?: boolean): void;
   freeSpace(host: number): void;
   /** Damages durable bytes. It has an effect only on hosts of the plan's atlas. */
   damage(host: number, how: DamageKind): void;

@@ -8,12 +8,13 @@
  * clocks and its disk go on, and inputs wait in order. The process cannot notice. A process that throws is
  * stopped as if killed.
  */
-import type { Observation, Process } from '../core/ports.ts';
+import type { Observation, Ports, Process } from '../core/ports.ts';
 import type { HostClock } from './clocks.ts';
 import type { SimDisk } from './disk.ts';
+import { Hiccups } from './hiccups.ts';
 import { stateOf } from './random.ts';
 import type { Stream, Streams } from './random.ts';
-import type { SupervisedPorts, Supervisor } from './supervisor.ts';
+import type { Supervisor } from './supervisor.ts';
 import type { HostTimers } from './timers.ts';
 import { HostTouches } from './touches.ts';
 
@@ -52,6 +53,7 @@ export class Host {
   readonly timers: HostTimers;
   readonly disk: SimDisk;
   readonly supervisor: Supervisor;
+  readonly hiccups = new Hiccups();
   /** The process's random numbers. They continue across boots. */
   readonly random: Stream;
   /** Boots so far. */
@@ -147,8 +149,14 @@ export class Host {
   }
 }
 
+/** What a simulated host gives the kernel of its programs, besides the usual ports. */
+export interface HostPorts extends Ports {
+  readonly supervisor?: Supervisor;
+  readonly hiccups?: Hiccups;
+}
+
 /** The ports of one boot. After the boot they do nothing. */
-export function portsOf(host: Host, around: Surroundings): SupervisedPorts {
+export function portsOf(host: Host, around: Surroundings): HostPorts {
   const { boot, clock, timers } = host;
   const { note } = around;
   return {
@@ -185,6 +193,7 @@ export function portsOf(host: Host, around: Surroundings): SupervisedPorts {
     note: note && ((observation) => note(host, observation)),
     isTold: around.isTold,
     supervisor: host.supervisor,
+    hiccups: host.hiccups,
     // Not a getter: V8 would keep it with the shape of this object, and so the whole world until the next
     // full collection.
     disk: host.disk.mount(),

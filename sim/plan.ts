@@ -48,6 +48,10 @@ export interface DiskPlan {
    * from some point on. Default: any sectors.
    */
   readonly tears?: false | 'ends';
+  /** Written data and names become durable after this long without an fsync. Default: never. */
+  readonly writeBackUs?: number;
+  /** Whether removing or truncating a file makes room on a full disk. Default: no. */
+  readonly freesSpace?: boolean;
 }
 
 /**

@@ -491,6 +491,7 @@ export class World {
       },
       plan.atlas?.includes(id) === true ? (plan.disk.rotsAtOnce ?? '') : null,
       plan.disk.tears !== 'ends',
+      plan.disk,
     );
     return new Host(id, clock, timers, disk, streams, fleet.of(id));
   }
@@ -712,9 +713,11 @@ export class World {
     }
     if (copies === 0) return;
     const body = this.bytes ? this.codec.encode!(message) : message;
-    scheduler.schedule(this.now + delayUs, DELIVER, to, from.id, number, body);
+    const { untilUs } = from.hiccups;
+    const leavesUs = untilUs === 0 ? this.now : Math.max(this.now, from.clock.worldTimeOf(untilUs));
+    scheduler.schedule(leavesUs + delayUs, DELIVER, to, from.id, number, body);
     for (let copy = 1; copy < copies; copy += 1) {
-      scheduler.schedule(this.now + network.secondDelayUs, DELIVER, to, from.id, number, body);
+      scheduler.schedule(leavesUs + network.secondDelayUs, DELIVER, to, from.id, number, body);
     }
   }
 

@@ -168,6 +168,8 @@ const programs = {
   dataSent: (o) => `sent ${shortValue(o.text)}`,
   dataRead: (o) => `read a connection up to byte ${exact(o.to)}`,
   requestTraced: (o) => `traced request ${o.request} to ${o.cause}`,
+  stoodStill: (o) =>
+    `stood still for ${preciseDuration(o.us)} inside a callback, between two looks at its clock`,
   clockRead: () => 'read its wall clock after a jump',
   fileEmptied: (o) =>
     `opened ${oneLine(o.path)} for writing, which ${o.wasThere ? 'truncated it' : 'created it empty'}`,

@@ -265,7 +265,7 @@ export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
       ...(system.services !== undefined && { tcpVersion: 2 as const }),
       disk: {
         fsync: source.fsync ?? usualFsync,
-        ...(conditions.tears !== undefined && { tears: conditions.tears }),
+        ...conditions.disk,
         ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
       },
       clocks: drawClocks(servers + clients, drift, conditions, streamOf(seed, 'plan/clocks')),

@@ -267,7 +267,7 @@ class Exactly {
           ...(usual.tcpVersion !== undefined && { tcpVersion: usual.tcpVersion }),
           disk: {
             fsync: this.#run.fsync ?? fsync,
-            ...(usual.disk.tears !== undefined && { tears: usual.disk.tears }),
+            ...runtimeOf(system).conditions.disk,
             ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
           },
           clocks,

@@ -3,6 +3,8 @@
 /* Run programs. */
 export { Kernel } from './kernel/kernel.ts';
 export type { MachineState } from './kernel/kernel.ts';
+export { timeCallbacks } from './kernel/callback-timer.ts';
+export type { CallbackTimer } from './kernel/callback-timer.ts';
 export { abandonEvent, withPrograms } from './kernel/run-scope.ts';
 export { undoLatePatches } from './monkey-patches/monkey-patches.ts';
 export { machineCodec } from './network/codec.ts';

@@ -7,8 +7,16 @@ import { drift, wallJump } from './clocks.ts';
 import * as connections from './connections.ts';
 import * as crashes from './crashes.ts';
 import { deployment } from './deployments.ts';
-import { diskFull, fsyncError, misdirectedWrite, rotted, snapshotRotted } from './disk-trouble.ts';
+import {
+  diskFull,
+  diskFullForAWhile,
+  fsyncError,
+  misdirectedWrite,
+  rotted,
+  snapshotRotted,
+} from './disk-trouble.ts';
 import { fsyncStall, fsyncStallInVote, isolatedStalledLeader, leaderFsyncStall } from './disks.ts';
+import { hiccup } from './hiccups.ts';
 import { duplicating, flapping, lossy, reordering, slow } from './links.ts';
 import * as names from './names.ts';
 import * as partitions from './partitions.ts';
@@ -55,11 +63,12 @@ export const builtInFaults: { readonly [constructor: string]: readonly Fault[] }
   clientFaults: [clientCrash, clientPause, holderCrash, holderPause, waiterCrash],
   pauses: [pause, leaderPause],
   driftingClocks: [drift],
+  hiccups: [hiccup],
   jumpingWallClocks: [wallJump],
   fsyncStalls: [fsyncStall, leaderFsyncStall, fsyncStallInVote],
   isolatedStalledLeaders: [isolatedStalledLeader],
   fsyncErrors: [fsyncError],
-  fullDisks: [diskFull],
+  fullDisks: [diskFull, diskFullForAWhile],
   damage: [rotted, misdirectedWrite],
   rottingSnapshots: [snapshotRotted],
 };

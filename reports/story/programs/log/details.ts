@@ -2,12 +2,13 @@
 import type { ObservationOf } from '../../../../core/observe.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import { instant, preciseDuration } from '../../../words/figures.ts';
+import { formatObservation } from '../../../words/observation-words.ts';
 import { fileAndLine } from '../../step.ts';
 import type { Entry } from './entry.ts';
 import { notedIn, whenAndWho, whyAndWhere } from './noted.ts';
 
 export function detailEntries(record: RunRecord): readonly Entry[] {
-  return [...clockEntries(record), ...cancelEntries(record)];
+  return [...clockEntries(record), ...hiccupEntries(record), ...cancelEntries(record)];
 }
 
 function clockEntries(record: RunRecord): readonly Entry[] {
@@ -16,6 +17,15 @@ function clockEntries(record: RunRecord): readonly Entry[] {
     ...whenAndWho(record, read),
     ...whyAndWhere(read),
     text: `read its wall clock, which had jumped ${preciseDuration(Math.abs(read.jumpUs))} ${read.jumpUs < 0 ? 'back' : 'ahead'}`,
+  }));
+}
+
+function hiccupEntries(record: RunRecord): readonly Entry[] {
+  return notedIn(record, 'stoodStill').map((hiccup) => ({
+    kind: 'detail',
+    ...whenAndWho(record, hiccup),
+    ...whyAndWhere(hiccup),
+    text: formatObservation(hiccup, record),
   }));
 }
 

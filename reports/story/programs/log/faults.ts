@@ -104,6 +104,9 @@ function wordsFor(id: string, names: string, args: NonNullable<RecordedFault['ar
       return `${links} failed and recovered every 40 ms`;
     case 'fsync-error':
       return `fsyncs of ${names} failed`;
+    case 'hiccup':
+      return `${names} had hiccups of ${preciseDuration(Number(args['stillUs']))}`;
+    case 'disk-full-for-a-while':
     case 'disk-full':
       return `the disk of ${names} had room for only ${exact(amount)} more bytes`;
     case 'deployment':
