@@ -23,6 +23,17 @@ export function isOld(look: Look, { at }: { readonly at: number }): boolean {
   return look.now.at - at >= OLD_US;
 }
 
+/** A request follows the promise for its answer within this time. */
+export const SENT_WITHIN_US = 100_000;
+
+/** Whether the event of the violation brings the answer for which it waits. The look is taken before that. */
+export function isAnsweredNow({ record: { steps }, requests, now }: Look, { process, at }: Origin): boolean {
+  return requests.some(({ asker, sent, heard }) => {
+    const afterUs = steps.at[sent]! - at;
+    return asker === process.node && steps.seq[heard] === now.seq && afterUs >= 0 && afterUs < SENT_WITHIN_US;
+  });
+}
+
 /** Whether the process that began it still runs. */
 export function isAlive(look: Look, { process, seq }: Origin): boolean {
   return !process.hasEnded && crashAfter(look, process.node, seq) === undefined;

@@ -3,8 +3,8 @@ import { hostName } from '../../../properties/run/hosts.ts';
 import { counted, instant } from '../../../reports/words/figures.ts';
 import type { WatchedConnection } from '../../../sim/guest/index.ts';
 import type { Candidate } from './candidate.ts';
-import { atLine, beganAt, bestLine, folded, isAlive, isOld, OLD_US } from './candidate.ts';
-import { type Look, observed } from './look.ts';
+import { atLine, beganAt, bestLine, folded, isAlive, isAnsweredNow, isOld, OLD_US } from './candidate.ts';
+import { observed, type Look } from './look.ts';
 
 /** Pools of healthy programs often have fewer. */
 const MANY = 5;
@@ -16,7 +16,7 @@ export function openConnections(look: Look, hanging: ReadonlySet<number>): Candi
   return folded(open, ({ origin, peer }) => [origin.process.node, peer]).flatMap((all): Candidate | [] => {
     const idle = all.filter((one) => isOld(look, lastUse(one)));
     const stuck = idle.filter(inTransaction);
-    const silent = idle.filter(isSilent);
+    const silent = idle.filter((one) => isSilent(one) && !isAnsweredNow(look, one.wrote!));
     const hangs = hanging.has(all[0].origin.process.node);
     const streams = folded(all.filter(isStream), (one) => [one.origin.stack.lines[0]?.place]);
     const words = (

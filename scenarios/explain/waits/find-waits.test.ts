@@ -189,3 +189,10 @@ test('watching changes no hash', async () => {
   await inMacrotask(() => [run(), new WaitWatch().during(run)]);
   expect(hashes[1]).toBe(hashes[0]);
 });
+
+test('a request whose slow answer shows the violation does not wait any more', async () => {
+  const client = `export const ask = () => {};
+    export async function check() { throw new Error(await (await fetch('http://api/')).text()); }`;
+  const slow = failing(`setTimeout(() => response.end('wrong'), 3_000);`, { files: { 'client.js': client } });
+  expect((await waitsOf(slow)).texts).toEqual([]);
+});

@@ -1,6 +1,6 @@
 /** Awaits that never settled. */
 import { counted, instant } from '../../../reports/words/figures.ts';
-import { type CodeLine, isDirect, type OpenPromise, type Origin } from '../../../sim/guest/index.ts';
+import { isDirect, type CodeLine, type OpenPromise, type Origin } from '../../../sim/guest/index.ts';
 import type { Candidate } from './candidate.ts';
 import {
   atLine,
@@ -8,15 +8,14 @@ import {
   folded,
   functionAt,
   isAlive,
+  isAnsweredNow,
   isBackground,
   isOld,
   OLD_US,
   ownLine,
+  SENT_WITHIN_US,
 } from './candidate.ts';
-import { type Look, momentOf } from './look.ts';
-
-/** A request follows the promise for its answer within this time. */
-const SENT_WITHIN_US = 100_000;
+import { momentOf, type Look } from './look.ts';
 
 export function hangingPromises(look: Look): Candidate[] {
   const timers = new Map(look.timers.map((timer) => [timer.promise, timer]));
@@ -26,7 +25,7 @@ export function hangingPromises(look: Look): Candidate[] {
     if (!isAlive(look, origin) || timer?.isOpen === true) return false;
     // The loser of a race is a timeout or a signal that was not needed, unless it took too long.
     if (outrunAt !== undefined && (timer !== undefined || outrunAt - origin.at < OLD_US)) return false;
-    return isLost || (isOld(look, origin) && !isIdleRead(look, origin));
+    return isLost || (isOld(look, origin) && !isIdleRead(look, origin) && !isAnsweredNow(look, origin));
   });
   const keyOf = (one: OpenPromise): unknown[] => [one.origin.process.node, promiseWords(one, 1), one.isLost];
   return folded(hanging, keyOf).map(([first, ...more]) => ({
