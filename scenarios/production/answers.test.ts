@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { faultEntries } from '../../reports/story/programs/log/faults.ts';
 import type { Handlers, Nemesis, Service } from '../index.ts';
 import {
   atEnd,
@@ -14,6 +15,7 @@ import {
   scenario,
   services,
 } from '../index.ts';
+import { recorderOf } from '../run/what-led-to.ts';
 import { programsIn } from './programs.test-support.ts';
 
 /** A client that retries `add`, and counts at the end. `count` comes with the way to add. */
@@ -88,9 +90,12 @@ function shop(way: string, isMended: boolean, fault: Nemesis) {
 }
 
 async function expectCaught(way: string, fault: Nemesis, inStory: RegExp): Promise<void> {
-  const mistaken = await inMacrotask(() => runSeed(shop(way, false, fault), 1));
+  const careless = shop(way, false, fault);
+  const recorder = recorderOf(careless, careless.plan(1));
+  const mistaken = await inMacrotask(() => runSeed(careless, 1, { recorder, tellStory: false }));
+  const log = faultEntries(recorder.record('shop', 1, careless.plan(1).world));
   expect(mistaken.findings).toMatchObject([{ message: 'an order was made twice' }]);
-  expect(mistaken.story!.map(({ text }) => text)).toContainEqual(expect.stringMatching(inStory));
+  expect(log.map(({ text }) => text)).toContainEqual(expect.stringMatching(inStory));
   const mended = await inMacrotask(() => runSeed(shop(way, true, fault), 1));
   expect(mended.findings).toEqual([]);
   expect(Math.max(...Object.values(mended.touched))).toBeGreaterThan(0);
@@ -136,6 +141,7 @@ test('an exact run can lose an answer, and repeat a call whose result is unknown
     properties: [],
   });
   const run = exactly(base, {
+    servers: 1,
     untilMs: 500,
     operations: [{ atMs: 100, client: 'client-1', op: { f: 'order' } }],
     faults: [

@@ -6,7 +6,7 @@ import { hosts } from '../../sim/targets.ts';
 import { drawFrom } from '../author/faults.ts';
 import { burstsUs } from './idle-gaps.ts';
 import type { Draft } from './pairs.ts';
-import { storms, themes, type StormName } from './storms.ts';
+import { harmless, storms, themes, type StormName } from './storms.ts';
 import type { Survey } from './survey.ts';
 import { sweepEpisodes } from './sweep.ts';
 
@@ -53,21 +53,25 @@ function gentleRun(turn: number, choices: Choices): Drawn {
     target: hosts(...choices.hosts),
     args: { amount: delayUs },
   };
-  return { drafts: [delayed], bursts };
+  return { drafts: [delayed, ...harmless.flatMap((name) => draw(name, false, choices))], bursts };
 }
 
 /** First each theme with short faults, then each with long ones, then two themes at a time. */
 function stormRun(turn: number, choices: Choices): readonly Draft[] {
   const { random } = choices.context;
-  const usable = themes.map((theme) => theme.filter((name) => targetsOf(name, choices).length > 0)).filter(({ length }) => length > 0);
+  const usable = themes
+    .map((theme) => theme.filter((name) => targetsOf(name, choices).length > 0))
+    .filter(({ length }) => length > 0);
   if (usable.length === 0) return [];
   const round = Math.floor(turn / usable.length);
   const second = round < 2 ? [] : usable[random.below(usable.length)]!;
   const names = [...new Set([...usable[turn % usable.length]!, ...second])];
-  return names.flatMap((name) => {
-    const isLong = round < 2 ? round === 1 : random.below(3) === 0;
-    return drawFrom(storms[name].make(targetsOf(name, choices), isLong), choices.context);
-  });
+  return names.flatMap((name) => draw(name, round < 2 ? round === 1 : random.below(3) === 0, choices));
+}
+
+function draw(name: StormName, isLong: boolean, choices: Choices): readonly Draft[] {
+  const targets = targetsOf(name, choices);
+  return targets.length === 0 ? [] : drawFrom(storms[name].make(targets, isLong), choices.context);
 }
 
 /** The names of the hosts that a storm may hit. */

@@ -2,8 +2,10 @@
 import type { DrawContext, Nemesis, ServiceFacts } from '../../sim/faults.ts';
 import { lateAnswers, lostAnswers } from '../../sim/nemesis/answers.ts';
 import { jumpingWallClocks } from '../../sim/nemesis/clocks.ts';
+import { resets, silentConnections, splitWrites, startTrouble } from '../../sim/nemesis/connections.ts';
 import { crashes } from '../../sim/nemesis/crashes.ts';
 import { deployments } from '../../sim/nemesis/deployments.ts';
+import { dnsFailures, newAddresses } from '../../sim/nemesis/names.ts';
 import { serversNamed, type Only } from '../../sim/nemesis/only.ts';
 import { isolated } from '../../sim/nemesis/partitions.ts';
 import { pauses } from '../../sim/nemesis/pauses.ts';
@@ -13,7 +15,7 @@ import { hosts } from '../../sim/targets.ts';
 
 export interface Storm {
   /** The services that it hits. */
-  readonly hits: (service: ServiceFacts) => boolean;
+  readonly hits: (service: ServiceFacts, i: number, all: readonly ServiceFacts[]) => boolean;
   /** @param isLong whether its faults last longer than usual time limits */
   make(only: Only, isLong: boolean): Nemesis;
 }
@@ -21,11 +23,16 @@ export interface Storm {
 const own = ({ kind }: ServiceFacts): boolean => kind === 'program';
 /** Others keep stubs and balancers running. */
 const operated = ({ kind }: ServiceFacts): boolean => kind !== 'stub' && kind !== 'balancer';
+/** Sentinels know Redis and each other by address. */
+const movable: Storm['hits'] = (one, _, all) =>
+  operated(one) && !(/redis|sentinel/.test(one.kind) && all.some(({ kind }) => kind === 'sentinel'));
 const any = (): boolean => true;
 
 /** One fault that outlasts limits of 5, 10, 30 or 60 s, or several short ones. */
 function times(isLong: boolean): { readonly everyMs: Span; readonly lastMs: Span } {
-  return isLong ? { everyMs: [6_000, 16_000], lastMs: [12_000, 70_000] } : { everyMs: [2_000, 6_000], lastMs: [200, 3_000] };
+  return isLong
+    ? { everyMs: [6_000, 16_000], lastMs: [12_000, 70_000] }
+    : { everyMs: [2_000, 6_000], lastMs: [200, 3_000] };
 }
 
 function isolations(only: Only, isLong: boolean): Nemesis {
@@ -33,21 +40,35 @@ function isolations(only: Only, isLong: boolean): Nemesis {
     const named = serversNamed(context, only);
     return named[context.random.below(named.length)]!;
   };
-  return storm({ ...times(isLong), kinds: [startsAt(isolated, 1, (context) => ({ target: hosts(target(context)) }))] });
+  return storm({
+    ...times(isLong),
+    kinds: [startsAt(isolated, 1, (context) => ({ target: hosts(target(context)) }))],
+  });
 }
 
 /** By the name of the function that makes the same faults. */
 export const storms = {
   deployments: { hits: own, make: (only) => deployments({ only, everyMs: [2_000, 5_000] }) },
   lostAnswers: { hits: any, make: (only) => lostAnswers({ only, everyMs: [500, 2_500] }) },
-  lateAnswers: { hits: any, make: (only, isLong) => lateAnswers({ only, everyMs: times(isLong).everyMs, lateMs: times(isLong).lastMs }) },
+  lateAnswers: {
+    hits: any,
+    make: (only, isLong) =>
+      lateAnswers({ only, everyMs: times(isLong).everyMs, lateMs: times(isLong).lastMs }),
+  },
   repeatedCalls: { hits: any, make: () => repeatedCalls() },
   crashes: {
     hits: operated,
-    make: (only, isLong) => crashes({ only, everyMs: times(isLong).everyMs, downMs: times(isLong).lastMs, aimedAtFsync: 0 }),
+    make: (only, isLong) =>
+      crashes({ only, everyMs: times(isLong).everyMs, downMs: times(isLong).lastMs, aimedAtFsync: 0 }),
   },
   pauses: { hits: operated, make: (only, isLong) => pauses({ only, ...times(isLong) }) },
   partitions: { hits: operated, make: isolations },
+  resets: { hits: any, make: (only) => resets({ only }) },
+  silentConnections: { hits: operated, make: (only) => silentConnections({ only, everyMs: [1_500, 5_000] }) },
+  splitWrites: { hits: any, make: (only) => splitWrites({ only }) },
+  startTrouble: { hits: (one) => operated(one) && !own(one), make: (only) => startTrouble({ only }) },
+  newAddresses: { hits: movable, make: (only) => newAddresses({ only }) },
+  dnsFailures: { hits: own, make: (only) => dnsFailures({ only }) },
   jumpingWallClocks: { hits: own, make: (only) => jumpingWallClocks({ only }) },
 } satisfies { readonly [name: string]: Storm };
 
@@ -56,8 +77,12 @@ export type StormName = keyof typeof storms;
 /** A restart heals much, so crashes and deployments stay apart from faults that leave something behind. */
 export const themes: readonly (readonly StormName[])[] = [
   ['deployments'],
-  ['lateAnswers'],
-  ['crashes'],
-  ['lostAnswers', 'repeatedCalls', 'jumpingWallClocks'],
+  ['silentConnections', 'lateAnswers'],
+  ['crashes', 'startTrouble'],
+  ['resets', 'lostAnswers', 'repeatedCalls', 'splitWrites', 'jumpingWallClocks'],
+  ['newAddresses', 'dnsFailures'],
   ['partitions', 'pauses'],
 ];
+
+/** A healthy network does this all the time, so it also belongs to runs with short delays. */
+export const harmless: readonly StormName[] = ['splitWrites'];

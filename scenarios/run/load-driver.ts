@@ -114,7 +114,8 @@ export class Load {
     if (client.killed !== undefined) driven.killed = () => client.killed?.();
     if (client.drain !== undefined) driven.drain = () => client.drain?.();
     if (client.describe !== undefined) driven.describe = () => client.describe?.();
-    return driven;
+    // Faults on connections act on both ends.
+    return 'networkStack' in client ? Object.assign(driven, { networkStack: client.networkStack }) : driven;
   }
 
   /** Starts no further operations. */

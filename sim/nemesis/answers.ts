@@ -1,5 +1,5 @@
 /**
- * Fault model: a server has done the work of a request, and its answer is lost, late or cut short. The sender
+ * Fault model: a server has done the work of a request, and its answer is lost or late. The sender
  * cannot tell that from a request that never arrived. These faults wait for an answer, because a random
  * instant hardly ever meets one in flight. They see HTTP, gRPC, Redis and SQL, but not loopback.
  */
@@ -37,12 +37,6 @@ export const overtakenAnswer = onAnswer(
   },
   release,
 );
-export const silentAnswer = onAnswer(
-  'silent-answer',
-  'A connection goes silent for good, just after an answer has begun.',
-  (control, connection) => void control.silenceConnection(connection),
-);
-
 /** Which answers a fault hits. */
 export interface AnswerOptions {
   /**

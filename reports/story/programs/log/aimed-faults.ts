@@ -19,10 +19,6 @@ const onAnswer: { readonly [fault: string]: (answer: string) => AimedWords } = {
     what: `the call was sent again, and ${answer} was held back`,
     lasts: true,
   }),
-  'silent-answer': (answer) => ({
-    what: `the connection went silent for good after ${answer} had begun`,
-    lasts: false,
-  }),
 };
 const onCall: { readonly [fault: string]: string } = {
   'double-call': 'was made to send its next call twice at once',
