@@ -77,8 +77,9 @@ function draw(name: StormName, isLong: boolean, choices: Choices): readonly Draf
 /** The names of the hosts that a storm may hit. */
 function targetsOf(name: StormName, { context, survey, hosts: allowed, isUsed }: Choices): readonly string[] {
   if (!isUsed(name) || (name === 'repeatedCalls' && !survey.mayRepeat)) return [];
+  const hit = name === 'fullDisks' ? allowed.filter((host) => survey.writers.includes(host)) : allowed;
   return context
     .services!.filter(storms[name].hits)
     .flatMap((one) => (one.hosts.length === 1 ? [one.name] : one.hosts.map((_, i) => `${one.name}-${i + 1}`)))
-    .filter((host) => allowed.includes(serversNamed(context, host)[0]!));
+    .filter((host) => hit.includes(serversNamed(context, host)[0]!));
 }

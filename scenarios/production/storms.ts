@@ -5,6 +5,8 @@ import { jumpingWallClocks } from '../../sim/nemesis/clocks.ts';
 import { resets, silentConnections, splitWrites, startTrouble } from '../../sim/nemesis/connections.ts';
 import { crashes } from '../../sim/nemesis/crashes.ts';
 import { deployments } from '../../sim/nemesis/deployments.ts';
+import { fullDisks } from '../../sim/nemesis/disk-trouble.ts';
+import { hiccups } from '../../sim/nemesis/hiccups.ts';
 import { dnsFailures, newAddresses } from '../../sim/nemesis/names.ts';
 import { serversNamed, type Only } from '../../sim/nemesis/only.ts';
 import { isolated } from '../../sim/nemesis/partitions.ts';
@@ -69,6 +71,8 @@ export const storms = {
   startTrouble: { hits: (one) => operated(one) && !own(one), make: (only) => startTrouble({ only }) },
   newAddresses: { hits: movable, make: (only) => newAddresses({ only }) },
   dnsFailures: { hits: own, make: (only) => dnsFailures({ only }) },
+  fullDisks: { hits: own, make: (only) => fullDisks({ only, restart: false }) },
+  hiccups: { hits: own, make: (only) => hiccups({ only }) },
   jumpingWallClocks: { hits: own, make: (only) => jumpingWallClocks({ only }) },
 } satisfies { readonly [name: string]: Storm };
 
@@ -78,10 +82,14 @@ export type StormName = keyof typeof storms;
 export const themes: readonly (readonly StormName[])[] = [
   ['deployments'],
   ['silentConnections', 'lateAnswers'],
-  ['crashes', 'startTrouble'],
-  ['resets', 'lostAnswers', 'repeatedCalls', 'splitWrites', 'jumpingWallClocks'],
+  // What a full disk has left in a file shows when the program starts again.
+  ['fullDisks', 'deployments'],
+  ['crashes'],
+  ['resets', 'lostAnswers', 'repeatedCalls', 'splitWrites'],
+  ['hiccups', 'jumpingWallClocks'],
   ['newAddresses', 'dnsFailures'],
   ['partitions', 'pauses'],
+  ['startTrouble'],
 ];
 
 /** A healthy network does this all the time, so it also belongs to runs with short delays. */

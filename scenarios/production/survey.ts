@@ -9,6 +9,8 @@ import { pairsOf, type Pair } from './pairs.ts';
 export interface Survey {
   readonly pairs: readonly Pair[];
   readonly idleLimitsUs: readonly number[];
+  /** The hosts that use files. */
+  readonly writers: readonly number[];
   /** A client that speaks with a database itself may have only one connection, and one call at a time. */
   readonly mayRepeat: boolean;
 }
@@ -24,6 +26,9 @@ export function surveyOf(context: AmendContext, hosts: readonly number[], repeat
   return {
     pairs: pairsOf(calmStepsOf(system, record), { hosts, programs, mayRepeat }),
     idleLimitsUs: idleLimitsOf(record),
+    writers: [
+      ...new Set(requestsOf(record).flatMap(({ protocol, asker }) => (protocol === 'file' ? [asker] : []))),
+    ],
     mayRepeat,
   };
 }
