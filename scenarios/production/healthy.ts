@@ -12,12 +12,14 @@ import type { PlanAmender } from '../author/amend-plan.ts';
 import { checkNames } from '../author/check-names.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { withLaterCalls } from './later-plan.ts';
+import type { SuspicionOptions } from './suspicions.ts';
+import { suspicions } from './suspicions.ts';
 
 /** `false` switches a check off. In its exceptions, `*` stands for any text. */
 export type HealthCheckOption = boolean | { readonly except?: readonly string[] };
 
 /** Options of `healthy()`. Every check is on by default. */
-export interface HealthyOptions {
+export interface HealthyOptions extends SuspicionOptions {
   /** A call never ends after the faults are over. Exceptions: functions. */
   readonly hangs?: HealthCheckOption;
   /** A function never works again after the faults are over. Exceptions: functions. */
@@ -64,7 +66,9 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     errors: true,
     lostUpdates: true,
   } as const;
-  checkNames('options of healthy()', options, { ...names, withinMs: true });
+  const suspected = { halfDone: true, twice: true, amplified: true } as const;
+  checkNames('options of healthy()', options, { ...names, ...suspected, withinMs: true });
+  const { halfDone = true, twice = true, amplified = true } = options;
   const withinUs = checkedWithinMs(options) * 1_000;
   const check = (
     name: keyof typeof names,
@@ -84,6 +88,7 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     ...check('shutdown', stopsInTime),
     ...check('errors', noErrors),
     ...check('lostUpdates', (exceptions) => ({ ...lostUpdates(exceptions), isDefault: true })),
+    ...suspicions({ halfDone, twice, amplified }),
   ];
 }
 

@@ -1,0 +1,289 @@
+/** Hears a run of programs, and keeps for each call of a client the requests and the writes that it led to. */
+import type { Envelope, ObservationOf, Outcome } from '../../core/observe.ts';
+import type { About, Evidence } from '../finding.ts';
+import { addAt } from '../map-entries.ts';
+import type { Handlers } from '../property.ts';
+import { CallIds } from './call-ids.ts';
+import type { Written } from './writes.ts';
+import { idempotencyKeyOf, keyWrite, outsideWrite, sqlWrites } from './writes.ts';
+
+export interface ServiceRole {
+  readonly name: string;
+  readonly hosts: readonly number[];
+  /** `sink`: a program that asks no other one. Like a `stub`, it counts as an outside service. */
+  readonly kind: string;
+}
+
+/** With the copies that a fault has sent of it. */
+export interface Call {
+  readonly name: string;
+  /** `pay(order: 7)`. */
+  readonly words: string;
+  readonly about: About;
+  readonly began: Evidence;
+  readonly requests: Request[];
+  readonly writes: Write[];
+  /** Of its last copy; null while one is open. */
+  end: Evidence | null;
+  outcome: Outcome | null;
+  copies: number;
+  open: number;
+}
+
+export interface Request {
+  readonly taken: ObservationOf<'requestTaken'>;
+  readonly at: number;
+  readonly server: number;
+  /** The request that its sender worked on. */
+  readonly parent: Request | null;
+  /** By its cause, and the id of the copy. */
+  readonly call: Call | null;
+  readonly copy: number | null;
+  answeredAt: number | null;
+  status: number | null;
+  /** It got an error that is not its own fault, or a fault hit its answer. */
+  hasFailed: boolean;
+}
+
+/** A write that was carried out and committed. */
+export interface Write extends Written {
+  readonly request: Request;
+  /** The request that made it last: itself, or its `COMMIT`. */
+  readonly commit: Request;
+  /** Empty: it is background work that names no call. */
+  readonly calls: readonly Call[];
+  /** Whether it names its calls. Otherwise they are only its cause. */
+  readonly isNamed: boolean;
+  readonly idempotencyKey?: string | undefined;
+  /** False: it may have had no effect, such as in a server that crashed before its answer. */
+  isSure: boolean;
+}
+
+/** A fault, or the end of a program. */
+export interface Trouble {
+  readonly hosts: readonly number[];
+  readonly fromUs: number;
+  toUs: number;
+}
+
+interface Uncommitted {
+  readonly written: Written;
+  readonly request: Request;
+  isSure: boolean;
+}
+
+const REDIS_ERROR = /^error (?!NOSCRIPT|BUSYGROUP)/;
+const TEXT_MAX = 160;
+
+export class CallLog {
+  readonly calls: Call[] = [];
+  /** In the order of their commits. */
+  readonly writes: Write[] = [];
+  readonly troubles: Trouble[] = [];
+  readonly #services: readonly ServiceRole[];
+  readonly #byId = new Map<number, Call>();
+  readonly #ids = new CallIds<Call>();
+  readonly #requests = new Map<string, Request>();
+  /** By connection. */
+  readonly #latest = new Map<string, Request>();
+  readonly #posted = new WeakSet<Request>();
+  /** By session. */
+  readonly #transactions = new Map<string, Uncommitted[]>();
+  readonly #faults = new Map<number, Trouble>();
+
+  constructor(services: readonly ServiceRole[]) {
+    this.#services = services;
+  }
+
+  readonly on: Handlers = {
+    invoked: (o, e) => this.#invoked(o, e),
+    completed: ({ id, outcome }, { at, node }) => {
+      const call = this.#byId.get(id);
+      if (call === undefined || (call.open -= 1) > 0) return;
+      const text = `${outcome === 'ok' ? 'returned from' : 'failed in'} ${call.name}()`;
+      call.end = { at, node, text, observation: { kind: 'completed', id } };
+      call.outcome = outcome;
+    },
+    requestTaken: (o, e) => this.#taken(o, e),
+    requestAnswered: (o, e) => this.#answered(o, e),
+    statementRan: (o) => this.#ran(o),
+    dataUsed: (o) => {
+      const request = this.#requests.get(o.request);
+      const written = request?.taken.protocol === 'redis' ? keyWrite(request.taken, o) : null;
+      if (written !== null) this.#commit([{ written, request: request!, isSure: true }], request!);
+    },
+    stubFailed: ({ request: id, how }) => {
+      const request = this.#requests.get(id);
+      if (request === undefined) return;
+      request.hasFailed = true;
+      if (how !== 'error') this.#carriedOut(request);
+    },
+    connectionHit: ({ connection, client, server }, { at }) => {
+      this.troubles.push({ hosts: [client, server], fromUs: at, toUs: at });
+      const request = this.#latest.get(connection);
+      if (request !== undefined) request.hasFailed = true;
+    },
+    faultStarted: ({ episode, targets }, { at }) => {
+      const trouble = { hosts: [...targets], fromUs: at, toUs: Infinity };
+      this.troubles.push(trouble);
+      this.#faults.set(episode, trouble);
+    },
+    faultEnded: ({ episode }, { at }) => {
+      const trouble = this.#faults.get(episode);
+      if (trouble !== undefined) trouble.toUs = at;
+    },
+    crashed: (_, e) => this.#ended(e),
+    exited: (_, e) => this.#ended(e),
+    childKilled: (_, { at, node }) => void this.troubles.push({ hosts: [node], fromUs: at, toUs: at }),
+  };
+
+  serviceOf(host: number): ServiceRole {
+    return (
+      this.#services.find(({ hosts }) => hosts.includes(host)) ?? {
+        name: 'client',
+        hosts: [],
+        kind: 'client',
+      }
+    );
+  }
+
+  /** Whether a fault was in force on one of these hosts at some time in between. Null: on any. */
+  wasTroubled(hosts: readonly number[] | null, fromUs: number, toUs: number): boolean {
+    return this.troubles.some(
+      (one) =>
+        one.fromUs <= toUs && one.toUs >= fromUs && (hosts?.some((host) => one.hosts.includes(host)) ?? true),
+    );
+  }
+
+  #invoked({ id, op, repeats }: ObservationOf<'invoked'>, { at, node }: Envelope): void {
+    const first = this.#byId.get(repeats ?? -1);
+    if (first !== undefined) {
+      this.#byId.set(id, Object.assign(first, { end: null, copies: first.copies + 1, open: first.open + 1 }));
+      return;
+    }
+    const { f, function: called = f, ...fields } = (op ?? {}) as { readonly [name: string]: unknown };
+    const values = Object.entries(fields).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
+    const words = `${String(called)}(${values.join(', ')})`;
+    const began = { at, node, text: `called ${words}`, observation: { kind: 'invoked', id } };
+    const about: { [name: string]: string | number } = { operation: id };
+    const call = {
+      name: String(called),
+      words,
+      about,
+      began,
+      requests: [],
+      writes: [],
+      end: null,
+      outcome: null,
+      copies: 1,
+      open: 1,
+    };
+    const named = this.#ids.add(call, fields);
+    if (named !== null) about['id'] = named;
+    this.#byId.set(id, call);
+    this.calls.push(call);
+  }
+
+  #taken(taken: ObservationOf<'requestTaken'>, { at, node: server }: Envelope): void {
+    const parent = this.#requests.get(taken.cause) ?? null;
+    const copy = taken.cause.startsWith('call ') ? Number(taken.cause.slice(5)) : (parent?.copy ?? null);
+    const call = this.#byId.get(copy ?? -1) ?? null;
+    const request = {
+      taken,
+      at,
+      server,
+      parent,
+      call,
+      copy,
+      answeredAt: null,
+      status: null,
+      hasFailed: false,
+    };
+    this.#requests.set(taken.request, request);
+    if (taken.via !== undefined) this.#latest.set(taken.via, request);
+    if (taken.isPreparation !== true) call?.requests.push(request);
+  }
+
+  #answered({ request: id, status, text = '' }: ObservationOf<'requestAnswered'>, { at }: Envelope): void {
+    const request = this.#requests.get(id);
+    if (request === undefined || request.answeredAt !== null) return;
+    request.answeredAt = at;
+    request.status = status ?? null;
+    const isError =
+      status === undefined
+        ? request.taken.protocol === 'redis' && REDIS_ERROR.test(text)
+        : status >= 500 || status === 429;
+    if (isError) request.hasFailed = true;
+    // A stub that has failed has said what it did.
+    else if (request.taken.protocol === 'http' && !this.#posted.has(request)) this.#carriedOut(request);
+  }
+
+  /** Only counts at an outside service. Of other services, the log has the writes that they make. */
+  #carriedOut(request: Request): void {
+    const { taken, parent, server, status } = request;
+    const [to, from] = [this.serviceOf(server), this.serviceOf(taken.from)];
+    const isOutside =
+      to.kind === 'stub' ? from.kind !== 'balancer' : to.kind === 'sink' && from.kind === 'program';
+    const written = isOutside ? outsideWrite(taken, to.name) : null;
+    // A gateway only passes on what its own client has sent.
+    if (written === null || (to.kind === 'sink' && parent?.taken.text === taken.text)) return;
+    this.#posted.add(request);
+    // gRPC has the status 200 even for an error.
+    const isSure = taken.stream === undefined;
+    this.#commit([{ written: { ...written, hasChanged: (status ?? 0) < 300 }, request, isSure }], request);
+  }
+
+  #ran({ request: id, session, done, inTransaction }: ObservationOf<'statementRan'>): void {
+    const request = this.#requests.get(id);
+    if (request === undefined || request.taken.isPreparation === true) return;
+    if (done === '') request.hasFailed = true;
+    else
+      for (const written of sqlWrites(request.taken, done, this.serviceOf(request.server).name))
+        addAt(this.#transactions, session, { written, request, isSure: true });
+    const made = this.#transactions.get(session) ?? [];
+    const isUndone = done === '' || done.includes('ROLLBACK');
+    // Which of them a savepoint keeps is not known.
+    if (inTransaction) return made.forEach((one) => (one.isSure &&= !isUndone));
+    this.#transactions.delete(session);
+    if (!isUndone && made.length > 0) this.#commit(made, request);
+  }
+
+  #commit(made: readonly Uncommitted[], commit: Request): void {
+    const named = made.map(({ written }) => this.#ids.namedIn(written.text));
+    const ofAll = [...new Set(named.flat())];
+    made.forEach(({ written, request, isSure }, i) => {
+      const { call } = request;
+      // A statement with an id from the database belongs to the call of its transaction.
+      const byId = namedCalls(named[i]!.length === 0 && ofAll.length === 1 ? ofAll : named[i]!, call);
+      const calls = byId.length > 0 ? byId : call === null ? [] : [call];
+      const idempotencyKey = written.kind === 'post' ? idempotencyKeyOf(request.taken) : undefined;
+      const write = { ...written, request, commit, calls, isNamed: byId.length > 0, idempotencyKey, isSure };
+      this.writes.push(write);
+      for (const one of calls) one.writes.push(write);
+    });
+  }
+
+  #ended({ at, node }: Envelope): void {
+    this.troubles.push({ hosts: [node], fromUs: at, toUs: at });
+    for (const write of this.writes)
+      if (write.commit.server === node && write.commit.answeredAt === null && write.kind !== 'post')
+        write.isSure = false;
+  }
+}
+
+/** A call may name an earlier one, as a comment names its post. */
+function namedCalls(named: readonly Call[], cause: Call | null): readonly Call[] {
+  if (cause === null || cause.open === 0) return named;
+  return named.filter((one) => one.open > 0 || one.name === cause.name);
+}
+
+/** Cites a request in a finding. */
+export function evidenceOf({ taken, at, server }: Request): Evidence {
+  const text = `got ${[taken.text, ...taken.values].join(', ').replaceAll(/\s+/g, ' ').slice(0, TEXT_MAX)}`;
+  return { at, node: server, text, observation: { kind: 'requestTaken', request: taken.request } };
+}
+
+/** Whether each of its requests got an answer that is no error of the server. */
+export function wentWell({ requests, copies, end }: Call): boolean {
+  return copies === 1 && end !== null && requests.every((one) => !one.hasFailed && one.answeredAt !== null);
+}

@@ -1,0 +1,254 @@
+/** A call wrote a part of what its function always writes, and nothing finished or undid that. */
+import { side } from '../finding.ts';
+import { groupBy } from '../map-entries.ts';
+import { seconds } from '../words.ts';
+import type { Call, CallLog, Write } from './call-log.ts';
+import { evidenceOf, wentWell } from './call-log.ts';
+import type { Found } from './suspicion.ts';
+
+/** Writes that are committed together. */
+export interface Part {
+  /** The second write of a step within a call is `STEP #2`. */
+  readonly steps: readonly string[];
+  readonly label: string;
+  readonly targets: readonly string[];
+  /** The hosts that take it. */
+  readonly servers: readonly number[];
+  /** The positions of the parts that always come after it. */
+  readonly before: readonly number[];
+  /** It may come after the end of the call, as the work of a queue does. */
+  readonly isLate: boolean;
+}
+
+export interface PartHabits {
+  readonly functions: readonly {
+    readonly name: string;
+    readonly calls: number;
+    readonly parts: readonly Part[];
+  }[];
+  /** Steps by which background work changes the same targets. */
+  readonly background: readonly string[];
+}
+
+/** Fewer calls do not show what a function always does. */
+const CALLS_LEAST = 5;
+/** Without a fault, the work that a call leaves behind is done within this time. */
+const LATE_US = 30_000_000;
+
+export function learnParts(log: CallLog, calm: readonly Call[]): PartHabits {
+  const functions = [...groupBy(calm, ({ name }) => name)].flatMap(([name, all]) => {
+    // A call that is refused writes nothing, and so no half.
+    const calls = all.filter((call) => changesOf(call).size > 0);
+    const parts = partsOf(log, calls);
+    return parts.length < 2 ? [] : [{ name, calls: calls.length, parts }];
+  });
+  const targets = new Set(functions.flatMap(({ parts }) => parts.flatMap((part) => part.targets)));
+  const usual = log.writes.filter(
+    (one) => one.calls.length === 0 && one.hasChanged && targets.has(one.target),
+  );
+  return { functions, background: [...new Set(usual.map(({ step }) => step))] };
+}
+
+/** A few calls may lack a step, if as many writes of it have gone to other causes. */
+function stepsOfAll(log: CallLog, calls: readonly Call[]): readonly string[] {
+  const steps = groupBy(
+    calls.flatMap((call) => [...changesOf(call)]),
+    ([step]) => step,
+  );
+  return [...steps].flatMap(([step, own]) => {
+    const lacking = calls.length - own.length;
+    if (lacking > calls.length / 5) return [];
+    const plain = own[0]![1].step;
+    const all = log.writes.filter(
+      (one) => one.step === plain && one.hasChanged && one.calls.every((call) => calls.includes(call)),
+    );
+    return lacking === 0 || all.length >= calls.length * nthOf(step) ? [step] : [];
+  });
+}
+
+function nthOf(step: string): number {
+  return Number(/ #(\d+)$/.exec(step)?.[1] ?? 1);
+}
+
+function partsOf(log: CallLog, all: readonly Call[]): readonly Part[] {
+  const always = stepsOfAll(log, all);
+  const calls = all.filter((call) => always.every((step) => changesOf(call).has(step)));
+  if (calls.length < CALLS_LEAST) return [];
+  const samples = calls.map(changesOf);
+  const commitsOf = (step: string): readonly Write['commit'][] => samples.map((one) => one.get(step)!.commit);
+  const groups = [
+    ...groupBy(always, (step) =>
+      commitsOf(step)
+        .map(({ taken }) => taken.request)
+        .join(),
+    ).values(),
+  ];
+  const times = groups.map(([step]) => commitsOf(step!).map(({ at }) => at));
+  return groups.map((steps, i) => {
+    const writes = steps.map((step) => samples[0]!.get(step)!);
+    const labels = [...new Set(writes.map(({ label }) => label))];
+    const isAgain =
+      nthOf(steps[0]!) > 1 ||
+      groups
+        .slice(0, i)
+        .flat()
+        .some((step) => samples[0]!.get(step)!.label === labels[0]);
+    return {
+      steps,
+      label: `${isAgain ? 'another ' : ''}${labels[0]}${labels.length > 1 ? ` (and ${labels.length - 1} more at once)` : ''}`,
+      targets: [...new Set(writes.map(({ target }) => target))],
+      servers: log.serviceOf(writes[0]!.commit.server).hosts,
+      before: groups.flatMap((_, j) => (times[j]!.every((at, k) => at > times[i]![k]!) ? [j] : [])),
+      isLate: calls.some(({ end }, k) => times[i]![k]! > end!.at),
+    };
+  });
+}
+
+function changesOf({ writes }: Call): ReadonlyMap<string, Write> {
+  return numbered(writes.filter(({ hasChanged }) => hasChanged));
+}
+
+/** A request that went out twice counts once. */
+function numbered(all: readonly Write[]): ReadonlyMap<string, Write> {
+  const posts = new Set<string>();
+  const writes = all.filter(({ kind, text }) => kind !== 'post' || (!posts.has(text) && posts.add(text)));
+  const counts = new Map<string, number>();
+  return new Map(
+    writes.map((write) => {
+      const nth = (counts.get(write.step) ?? 0) + 1;
+      counts.set(write.step, nth);
+      return [nth === 1 ? write.step : `${write.step} #${nth}`, write];
+    }),
+  );
+}
+
+interface Half {
+  readonly call: Call;
+  /** One write of each part that it has. */
+  readonly written: readonly (readonly [Part, Write])[];
+  readonly missing: readonly Part[];
+}
+
+/** As things stand. Later writes may finish what it finds. */
+export function findHalfDone(log: CallLog, habits: PartHabits, nowUs: number): readonly Found[] {
+  return habits.functions.flatMap(({ name, parts, calls: calmCalls }) => {
+    const halves = log.calls.flatMap((call) => (call.name === name ? (halfOf(call, parts) ?? []) : []));
+    if (halves.length === 0) return [];
+    const strays = straysIn(log, habits);
+    const { chosen = [], forced = [] } = Object.fromEntries(
+      groupBy(halves, (one) => (isChoice(log, one) ? 'chosen' : 'forced')),
+    );
+    const isYoung = (half: Half): boolean => isLate(half) && nowUs - half.call.began.at < LATE_US;
+    // Such a call shows that the calm run was too short to see every branch.
+    const optional = new Set(
+      chosen.flatMap((one) => (takesFinish(one, strays) || isYoung(one) ? [] : one.missing)),
+    );
+    const half = forced.find(
+      (one) =>
+        !one.missing.some((part) => optional.has(part)) &&
+        !isUndone(one, parts, strays, habits) &&
+        !takesFinish(one, strays),
+    );
+    return half === undefined ? [] : [foundOf(half, parts, calmCalls)];
+  });
+}
+
+/** A write that changed nothing was still tried: the data had decided against it. */
+function halfOf(call: Call, parts: readonly Part[]): Half | null {
+  const [tried, changed] = [numbered(call.writes), changesOf(call)];
+  const has = parts.map(({ steps }) => steps.some((step) => tried.has(step)));
+  // If it went on after a part, that may have been its way to give up.
+  const missing = parts.filter(({ before }, i) => !has[i] && !before.some((later) => has[later]));
+  const written = parts.flatMap((part) => {
+    const write = part.steps.map((step) => changed.get(step)).find((one) => one?.isSure);
+    return write === undefined ? [] : [[part, write] as const];
+  });
+  const isRefused = call.writes.some(({ kind, hasChanged }) => kind === 'post' && !hasChanged);
+  return missing.length === 0 || written.length === 0 || isRefused ? null : { call, written, missing };
+}
+
+/** Whether nothing but the program itself can have left the parts out. */
+function isChoice(log: CallLog, half: Half): boolean {
+  const { call, written, missing } = half;
+  if (!wentWell(call)) return false;
+  if (isLate(half)) return !log.wasTroubled(null, call.began.at, Infinity);
+  const hosts = [
+    ...missing.flatMap(({ servers }) => servers),
+    ...written.map(([, { request }]) => request.taken.from),
+  ];
+  return !log.wasTroubled(hosts, call.began.at, call.end!.at);
+}
+
+function isLate({ missing }: Half): boolean {
+  return missing.every((part) => part.isLate);
+}
+
+/** Writes that may belong to any call: of background work, or out of place in the call that caused them. */
+function straysIn(log: CallLog, { functions }: PartHabits): Set<Write> {
+  const inPlace = new Set<Write>();
+  for (const call of log.calls) {
+    const parts = functions.find(({ name }) => name === call.name)?.parts;
+    const own = numbered(call.writes);
+    const has = parts?.map(({ steps }) => steps.some((step) => own.has(step)));
+    parts?.forEach(({ steps }, i) => {
+      if (parts.some(({ before }, j) => !has![j] && before.includes(i))) return;
+      for (const step of steps) if (own.has(step)) inPlace.add(own.get(step)!);
+    });
+  }
+  return new Set(log.writes.filter((one) => one.hasChanged && !one.isNamed && !inPlace.has(one)));
+}
+
+/** Each stray write finishes one call at most. */
+function takesFinish({ call, missing }: Half, strays: Set<Write>): boolean {
+  const steps = new Set(missing.flatMap((part) => part.steps.map((step) => step.replace(/ #\d+$/, ''))));
+  const finish = [...strays].find(
+    ({ step, commit, calls }) => steps.has(step) && commit.at >= call.began.at && !calls.includes(call),
+  );
+  return finish !== undefined && strays.delete(finish);
+}
+
+/** Anything unusual after the half may be a refund, a mark for later, or a sweep. */
+function isUndone(
+  { call, written }: Half,
+  parts: readonly Part[],
+  strays: Set<Write>,
+  habits: PartHabits,
+): boolean {
+  const lastUs = Math.max(...written.map(([, { commit }]) => commit.at));
+  const isAfter = ({ commit, hasChanged }: Write): boolean => hasChanged && commit.at > lastUs;
+  const steps = new Set(parts.flatMap((part) => part.steps));
+  const isRetry = ({ kind, step }: Write): boolean => kind !== 'change' && steps.has(step);
+  if (call.writes.some((one) => isAfter(one) && !isRetry(one))) return true;
+  const targets = new Set(parts.flatMap((part) => part.targets));
+  return [...strays].some(
+    (one) =>
+      isAfter(one) &&
+      targets.has(one.target) &&
+      !steps.has(one.step) &&
+      (one.calls.length === 0 ? !habits.background.includes(one.step) : one.kind === 'removal'),
+  );
+}
+
+function foundOf({ call, written, missing }: Half, parts: readonly Part[], calmCalls: number): Found {
+  const has = written.map(([part]) => part.label).join(', ');
+  const lacks = missing.map(({ label }) => label).join(', ');
+  return {
+    subject: call.name,
+    names: [...written.map(([part]) => part), ...missing].flatMap(({ targets }) => targets),
+    violation: {
+      rule: 'half-done',
+      message: `${call.words} is half done. It led to ${has} at ${seconds(written.at(-1)![1].commit.at)}, but never to ${lacks}. Nothing finished or undid it.`,
+      expected: side(
+        `${parts.length} writes, or none`,
+        `All ${calmCalls} such calls of a calm run made them.`,
+      ),
+      observed: side(`${written.length} of them`, `Missing: ${lacks}.`),
+      about: call.about,
+      evidence: [
+        call.began,
+        ...written.map(([, { request }]) => evidenceOf(request)),
+        ...(call.end === null ? [] : [call.end]),
+      ],
+    },
+  };
+}
