@@ -49,6 +49,9 @@ const single = [
   ...['core/host/data-folder', 'core/host/lock-file'],
 ];
 
+/** Programs load this entry in production, so it must load nothing else. */
+const notes = 'sim/notes';
+
 /**
  * Keeps what code can see of itself: the URL of its module, relative to which it finds files, and the names
  * of classes. esbuild renames one of two classes with the same name.
@@ -158,13 +161,16 @@ const { status } = spawnSync(
 if (status !== 0) process.exit(status ?? 1);
 const shared = [...published.map((path) => path.replace(/^(\.\/)?dist\/(.*)\.js$/, '$2')), ...programs];
 const made = await Promise.all([
-  bundle(shared, { splitting: true }),
-  bundle(single),
+  bundle(
+    shared.filter((name) => name !== notes),
+    { splitting: true },
+  ),
+  bundle([...single, notes]),
   buildBrowser(join(root, 'dist/reports/page')),
 ]);
 for (const file of Object.keys(made[0].metafile.outputs).filter((name) => /\/chunk-\w+\.js$/.test(name)))
   writeFileSync(join(root, file), inOneFunction(readFileSync(join(root, file), 'utf8')));
 removeOld(new Set([...made.flatMap(({ metafile }) => Object.keys(metafile.outputs)), ...writeCommonJs()]));
-// Programs load this entry in production, on any Node, so it must not `require` an ES module.
-await bundle(['sim/notes'], { format: 'cjs', outExtension: { '.js': '.cjs' }, sourcemap: false });
+// Older versions of Node cannot `require` an ES module.
+await bundle([notes], { format: 'cjs', outExtension: { '.js': '.cjs' }, sourcemap: false });
 chmodSync(join(root, 'dist/scenarios/cli/main.js'), 0o755);

@@ -58,6 +58,8 @@ export { explore } from './explore/explore.ts';
 export type { Exploration } from './explore/explore.ts';
 export type { Violating as ExploredViolation } from './explore/explorer.ts';
 export { ScenarioError } from './input/scenario-error.ts';
+export { suspicions } from './production/suspicions.ts';
+export type { SuspicionOptions, SuspicionRules } from './production/suspicions.ts';
 export { catalogue } from './raft/catalogue/index.ts';
 export type { CatalogueEntry } from './raft/catalogue/index.ts';
 export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';

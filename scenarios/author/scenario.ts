@@ -6,6 +6,7 @@ import type { Group } from '../../core/groups/host.ts';
 import type { Envelope, Observation, Outcome } from '../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../core/ports.ts';
 import type { Property } from '../../properties/property.ts';
+import type { Habits } from '../../properties/suspicions/habits.ts';
 import type { Words } from '../../sim/distributions.ts';
 import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../sim/faults.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../sim/plan.ts';
@@ -248,6 +249,8 @@ export interface ScenarioPlan {
   readonly atEnd?: readonly string[];
   /** Findings with one of these texts do not end the run. */
   readonly ignore?: readonly string[];
+  /** What the suspicions have learnt from the calm run. @internal */
+  readonly habits?: Habits;
   /** Outcomes of single messages. A repro keeps them beside its plan. */
   readonly decisions?: readonly Decision[];
 }

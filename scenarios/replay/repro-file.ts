@@ -47,6 +47,7 @@ export function makeRepro(
       world: plan.world,
       clients: plan.clients,
       ...(plan.groups && { groups: plan.groups }),
+      ...(plan.habits && { habits: plan.habits }),
       ...(plan.atEnd && { atEnd: plan.atEnd }),
       ...(plan.ignore && { ignore: plan.ignore }),
     },
