@@ -6,7 +6,7 @@ import { hosts } from '../../sim/targets.ts';
 import { drawFrom } from '../author/faults.ts';
 import { burstsUs } from './idle-gaps.ts';
 import type { Draft } from './pairs.ts';
-import { harmless, storms, themes, type StormName } from './storms.ts';
+import { firstThemes, harmless, storms, themes, type StormName, type Theme } from './storms.ts';
 import type { Survey } from './survey.ts';
 import { sweepEpisodes } from './sweep.ts';
 
@@ -56,17 +56,18 @@ function gentleRun(turn: number, choices: Choices): Drawn {
   return { drafts: [delayed, ...harmless.flatMap((name) => draw(name, false, choices))], bursts };
 }
 
-/** First each theme with short faults, then each with long ones, then two themes at a time. */
+/** After the first themes comes each theme with short faults, then each with long ones, then two at a time. */
 function stormRun(turn: number, choices: Choices): readonly Draft[] {
   const { random } = choices.context;
-  const usable = themes
-    .map((theme) => theme.filter((name) => targetsOf(name, choices).length > 0))
-    .filter(({ length }) => length > 0);
-  if (usable.length === 0) return [];
-  const round = Math.floor(turn / usable.length);
-  const second = round < 2 ? [] : usable[random.below(usable.length)]!;
-  const names = [...new Set([...usable[turn % usable.length]!, ...second])];
-  return names.flatMap((name) => draw(name, round < 2 ? round === 1 : random.below(3) === 0, choices));
+  const usable = (all: readonly Theme[]): readonly Theme[] =>
+    all.filter((theme) => theme.some((name) => targetsOf(name, choices).length > 0));
+  const [first, later] = [usable(firstThemes), usable(themes)];
+  if (later.length === 0) return [];
+  if (turn < first.length) return first[turn]!.flatMap((name) => draw(name, false, choices));
+  const round = Math.floor((turn - first.length) / later.length);
+  const second = round < 2 ? [] : later[random.below(later.length)]!;
+  const names = new Set([...later[(turn - first.length) % later.length]!, ...second]);
+  return [...names].flatMap((name) => draw(name, round < 2 ? round === 1 : random.below(3) === 0, choices));
 }
 
 function draw(name: StormName, isLong: boolean, choices: Choices): readonly Draft[] {

@@ -78,8 +78,31 @@ export const storms = {
 
 export type StormName = keyof typeof storms;
 
-/** A restart heals much, so crashes and deployments stay apart from faults that leave something behind. */
-export const themes: readonly (readonly StormName[])[] = [
+export type Theme = readonly StormName[];
+
+/**
+ * The first runs try every fault between them. A restart heals much, so crashes and deployments stay apart from
+ * faults that leave something behind.
+ */
+export const firstThemes: readonly Theme[] = [
+  [
+    'resets',
+    'lostAnswers',
+    'repeatedCalls',
+    'splitWrites',
+    'dnsFailures',
+    'hiccups',
+    'jumpingWallClocks',
+    'partitions',
+    'pauses',
+  ],
+  ['deployments'],
+  ['silentConnections', 'lateAnswers'],
+  ['startTrouble', 'crashes', 'newAddresses', 'fullDisks'],
+];
+
+/** A run ends at its first violation. With few kinds of faults in a run, one finding hides few others. */
+export const themes: readonly Theme[] = [
   ['deployments'],
   ['silentConnections', 'lateAnswers'],
   // What a full disk has left in a file shows when the program starts again.
