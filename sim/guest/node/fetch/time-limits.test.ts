@@ -23,7 +23,8 @@ async function linesOf(paths: readonly string[], options: RunOptions = {}, after
         .catch(({ cause }) => console.log(cause.code, Math.round(performance.now() / 1000)));`;
   const folder = folderWith({ 'server.mjs': server, 'client.mjs': client });
   const hosts = { server: 'server.mjs', client: 'client.mjs' };
-  return (await runHosts(folder, hosts, { durationMs: 400_000, ...options })).linesByHost;
+  const { linesByHost } = await runHosts(folder, hosts, { durationMs: 400_000, ...options });
+  return { server: linesByHost['server']!, client: linesByHost['client']! };
 }
 
 const faults = [{ fault: powerCut, hosts: ['server'], atMs: 400, forMs: 400_000 }];
@@ -35,7 +36,7 @@ test('fetch probes a silent server after a minute; in old plans, after a second'
 
 test('fetch waits 10 s for a connection, and 300 s for the headers or a part of the body', async () => {
   expect((await linesOf(['/'], { faults }, 1_000)).client).toEqual(['UND_ERR_CONNECT_TIMEOUT 11']);
-  expect((await linesOf(['/nothing', '/part'])).client!.toSorted()).toEqual([
+  expect((await linesOf(['/nothing', '/part'])).client.toSorted()).toEqual([
     'UND_ERR_BODY_TIMEOUT 300',
     'UND_ERR_HEADERS_TIMEOUT 300',
   ]);
