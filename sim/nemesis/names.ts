@@ -13,9 +13,13 @@ import type { Span } from './storm.ts';
 
 export const newAddress = onEachHost(
   { id: NEW_ADDRESS, sentence: 'A service is killed, and comes back under another IP address.' },
-  (control, host) => control.crash(host, false),
+  (control, host) => {
+    control.crash(host, false);
+    control.disturb(host, { kind: 'name-is-gone' });
+  },
   (control, host) => {
     control.changeAddress(host);
+    control.disturb(host, null);
     control.restart(host);
   },
 );
@@ -45,8 +49,8 @@ function movable(context: DrawContext): readonly number[] {
 }
 
 /**
- * Kills one replica at a time, and starts it again under another IP address, with its files. Connecting to
- * the old address fails with `EHOSTUNREACH` after 3 s.
+ * Kills one replica at a time, and starts it again under another IP address, with its files. DNS does not
+ * list it meanwhile. Connecting to the old address fails with `EHOSTUNREACH` after 3 s.
  * @param options.only the services that move (default: all, but for Redis with sentinels)
  * @param options.everyMs start to start (default 3–8 s)
  * @param options.downMs how long the replica is away (default 0.2–2 s)

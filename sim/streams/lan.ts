@@ -24,7 +24,9 @@ export type Trouble =
   /** Its lookups of names fail, or get no answer for so long. */
   | { readonly kind: 'lookups-fail' }
   | { readonly kind: 'lookups-wait'; readonly durationUs: number }
-  /** The name server keeps the address that it has now. */
+  /** The name server has no address for it. */
+  | { readonly kind: 'name-is-gone' }
+  /** The name server keeps the address that it has now, even if the name should be gone. */
   | { readonly kind: 'name-is-stale' };
 
 /** The episode behind a trouble. */
@@ -39,7 +41,7 @@ interface Active<T extends Trouble = Trouble> {
   readonly trouble: T;
   readonly cause: Cause;
   readonly sinceUs: number;
-  /** The address of its host at its start. */
+  /** The address of its host at its start, as DNS knew it. */
   readonly address: string;
   closed: number;
 }
@@ -69,8 +71,8 @@ export class Lan {
   /* Called by faults. */
 
   begin(host: number, trouble: Trouble, cause: Cause): void {
-    const since = { sinceUs: this.#nowUs(), address: this.#published(host) };
-    this.#active = [...this.#active, { host, trouble, cause, ...since, closed: 0 }];
+    const address = this.#on(host, 'name-is-stale')?.address ?? this.addressOf(host);
+    this.#active = [...this.#active, { host, trouble, cause, sinceUs: this.#nowUs(), address, closed: 0 }];
   }
 
   end(host: number, cause: Cause): void {
@@ -96,11 +98,13 @@ export class Lan {
     return Array.from({ length: (this.#moves.get(host) ?? 0) + 1 }, (_, moves) => addressOf(host, moves));
   }
 
-  /** The address that the name server gives for a host. */
-  lookUp(host: number): string {
-    const address = this.#published(host);
-    if (address !== this.addressOf(host)) this.#on(host, 'name-is-stale')!.cause.met();
-    return address;
+  /** The address that the name server gives for a host; null: none. */
+  lookUp(host: number): string | null {
+    const right = this.#on(host, 'name-is-gone') === undefined ? this.addressOf(host) : null;
+    const stale = this.#on(host, 'name-is-stale');
+    if (stale === undefined || stale.address === right) return right;
+    stale.cause.met();
+    return stale.address;
   }
 
   /** How long a lookup of this host has to wait, before it asks again. */
@@ -139,10 +143,6 @@ export class Lan {
     const { trouble, cause } = active;
     cause.met();
     return trouble.bytes * cause.random.between(1, Math.ceil(length / trouble.bytes) - 1);
-  }
-
-  #published(host: number): string {
-    return this.#on(host, 'name-is-stale')?.address ?? this.addressOf(host);
   }
 
   #meets(host: number, kind: Trouble['kind']): boolean {

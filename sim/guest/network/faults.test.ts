@@ -145,6 +145,13 @@ describe('a new address', () => {
     expect(await twins(client, { faults: [move] })).toEqual({ wrong: ['5 EHOSTUNREACH'], mended: ['2 ok'] });
   });
 
+  test('has no name while its host is away', async () => {
+    const client = `
+      await sleep(1_200);
+      say(await ask(open()), await dns.resolve4('server').catch(({ code }) => code));`;
+    expect(await linesOf(client, { faults: [move] })).toEqual(['1 ENOTFOUND ENOTFOUND']);
+  });
+
   test('is known to its host at once, and to DNS perhaps later', async () => {
     const server = `${echo} say((await import('node:os')).networkInterfaces().eth0[0].address);`;
     const client = `

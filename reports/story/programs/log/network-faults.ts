@@ -75,7 +75,7 @@ export function addressEntries(
     const isOwn = steps.seq[step] === endSeq && hosts.includes(steps.host[step]!);
     if (observation.kind !== 'addressChanged' || !isOwn) return [];
     const { from, to } = observation as ObservationOf<'addressChanged'>;
-    const text = `came back under the new address ${to}; nobody answers at ${from} any more`;
+    const text = `came back under the new address ${to}, and left ${from}`;
     return [
       { kind: 'fault', seq: steps.seq[step]!, at: steps.at[step]!, order: -1, host: steps.host[step]!, text },
     ];

@@ -84,7 +84,7 @@ export function makeNameQueries({ guest, code }: Surroundings): Binding {
       this.#open.set(request, () => {});
       whenAnswered(guest, (hasFailed) => {
         const answer = hasFailed ? undefined : known();
-        const error = hasFailed ? 'ESERVFAIL' : guest.hostsOf(name).length > 0 ? 'ENODATA' : 'ENOTFOUND';
+        const error = hasFailed ? 'ESERVFAIL' : isListed(guest, name) ? 'ENODATA' : 'ENOTFOUND';
         guest.io(request, () => notify(answer === undefined ? { error } : { answer }));
       });
       return 0;
@@ -194,7 +194,14 @@ function addressesOf(guest: Guest, name: string): string[] {
   // Not a part of the timing: under other delays, a fault must still hit the replica that has the request.
   const random = guest.ports.randomFor?.('replica') ?? guest.ports.random;
   const first = hosts.length > 1 ? random.below(hosts.length) : 0;
-  return [...hosts.slice(first), ...hosts.slice(0, first)].map((host) => lanOf(guest.ports).lookUp(host));
+  const lan = lanOf(guest.ports);
+  return [...hosts.slice(first), ...hosts.slice(0, first)].flatMap(
+    (host) => (name === guest.program.name ? lan.addressOf(host) : lan.lookUp(host)) ?? [],
+  );
+}
+
+function isListed(guest: Guest, name: string): boolean {
+  return guest.hostsOf(name).some((host) => lanOf(guest.ports).lookUp(host) !== null);
 }
 
 function namesOf(guest: Guest, address: string): string[] {
