@@ -112,6 +112,7 @@ export class Connection<D extends Data = Uint8Array> {
   #owedAcks = 0;
   #ackAlarm: Alarm | null = null;
   #keepAlive: KeepAlive | null = null;
+  #heardAtUs = 0;
 
   #hold: Hold<D> | null = null;
   /** Set if a fault drops all segments, and called for each. */
@@ -212,8 +213,8 @@ export class Connection<D extends Data = Uint8Array> {
     const { isFirstVersion, nowUs, later } = this.#wire;
     const probed = {
       isFirstVersion,
-      nowUs,
       later,
+      silentUs: () => nowUs() - this.#heardAtUs,
       isSending: () => this.hasUnsent,
       ask: () => this.#send('probe'),
       giveUp: () => this.#finish('timed-out'),
@@ -248,6 +249,7 @@ export class Connection<D extends Data = Uint8Array> {
   receive(segment: Segment<D>): void {
     if (this.#dropped !== null) return this.#dropped();
     const { type } = segment;
+    this.#heardAtUs = this.#wire.nowUs();
     this.#keepAlive?.heard();
     if (type === 'reset' && this.#hold !== null) this.#hold.keep('reset');
     else if (type === 'reset') {

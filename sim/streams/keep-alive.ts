@@ -12,7 +12,8 @@ const QUESTION_US = 1_000_000;
 export interface Probed {
   /** See `WorldPlan.tcpVersion`. */
   readonly isFirstVersion: boolean;
-  nowUs(): number;
+  /** How long ago the last segment arrived. */
+  silentUs(): number;
   later(us: number, callback: () => void): Alarm;
   /** Whether it has data that the peer has not acknowledged. */
   isSending(): boolean;
@@ -24,18 +25,18 @@ export class KeepAlive {
   readonly #connection: Probed;
   readonly #idleUs: number;
   #alarm: Alarm;
-  /** When something last arrived, if that was after the last look. */
-  #heardAtUs: number | null = null;
+  /** Whether something has arrived since the last look. */
+  #hasReceived = false;
   #asked = 0;
 
   constructor(connection: Probed, idleUs: number) {
     this.#connection = connection;
     this.#idleUs = idleUs;
-    this.#alarm = connection.later(idleUs, () => this.#look());
+    this.#alarm = connection.later(this.#restOfIdleUs(), () => this.#look());
   }
 
   heard(): void {
-    this.#heardAtUs = this.#connection.nowUs();
+    this.#hasReceived = true;
     this.#asked = 0;
   }
 
@@ -45,8 +46,8 @@ export class KeepAlive {
 
   #look(): void {
     const waitUs = this.#waitUs();
-    this.#heardAtUs = null;
-    if (waitUs <= 0) {
+    this.#hasReceived = false;
+    if (waitUs === 0) {
       if (this.#asked === QUESTIONS_MAX) return this.#connection.giveUp();
       this.#asked += 1;
       this.#connection.ask();
@@ -57,9 +58,13 @@ export class KeepAlive {
   /** Until the next probe. */
   #waitUs(): number {
     const connection = this.#connection;
-    if (connection.isFirstVersion) return this.#heardAtUs === null ? 0 : this.#idleUs;
     // Retransmission decides when such a connection ends (tcp_keepalive_timer in Linux).
-    if (connection.isSending()) return this.#idleUs;
-    return this.#heardAtUs === null ? 0 : this.#heardAtUs + this.#idleUs - connection.nowUs();
+    if (!connection.isFirstVersion && connection.isSending()) return this.#idleUs;
+    return this.#hasReceived ? this.#restOfIdleUs() : 0;
+  }
+
+  #restOfIdleUs(): number {
+    const connection = this.#connection;
+    return connection.isFirstVersion ? this.#idleUs : Math.max(0, this.#idleUs - connection.silentUs());
   }
 }

@@ -4,13 +4,7 @@ import { connectionsOf } from '../../../../properties/run/connections.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
 import type { RecordedFault, RunRecord } from '../../../../properties/run/run-record.ts';
 import { exact } from '../../../words/figures.ts';
-import type { Draft } from './line.ts';
-
-/** `lasts` leads to its length. Null: it takes no time, or has no end. */
-interface Words {
-  readonly what: string;
-  readonly lasts: string | null;
-}
+import type { Draft, Effect } from './line.ts';
 
 const happened: { readonly [fault: string]: string } = {
   'connection-reset': 'was reset by the network',
@@ -23,21 +17,25 @@ const happened: { readonly [fault: string]: string } = {
  * @param names of the hosts that it hit
  * @param observed in the event of its start
  */
-export function networkWords(
+export function networkEffect(
   record: RunRecord,
-  { fault: id, args = {} }: RecordedFault,
+  { fault: id, hosts, args = {} }: RecordedFault,
   names: string,
   observed: readonly { readonly observation: Observation }[],
-): Words | null | undefined {
+): Effect | null | undefined {
+  if (id === 'new-address' && hosts.length === 1) {
+    const what = 'was killed for a move to another address';
+    return { host: hosts[0]!, what, lasts: ', and stayed away', kills: true };
+  }
   if (Object.hasOwn(happened, id)) {
     const hits = observed
       .map(({ observation }) => observation)
       .filter(({ kind }) => kind === 'connectionHit') as ObservationOf<'connectionHit'>[];
     const what = `${hits.map((hit) => connectionWords(record, hit)).join(' and ')} ${happened[id]}`;
-    return hits.length === 0 ? null : { what, lasts: null };
+    return hits.length === 0 ? null : { host: null, what, lasts: null };
   }
   const what = lastingWords(id, names, Number(args['bytes'] ?? 1_448), Number(args['count'] ?? 1));
-  return what === undefined ? undefined : { what, lasts: '' };
+  return what === undefined ? undefined : { host: null, what, lasts: '' };
 }
 
 function lastingWords(id: string, names: string, bytes: number, count: number): string | undefined {
@@ -63,6 +61,17 @@ function connectionWords(record: RunRecord, hit: ObservationOf<'connectionHit'>)
   const number = connectionsOf(record).get(hit.connection)?.number;
   const ends = `from ${hostName(hit.client, record)} to ${hostName(hit.server, record)}`;
   return number === undefined ? `a connection ${ends}` : `connection ${number} ${ends}`;
+}
+
+/** The events in which faults silenced connections that programs still wrote to from `fromUs` on. */
+export function silencesMet(record: RunRecord, fromUs: number): readonly number[] {
+  const { observations, steps } = record;
+  return observations.flatMap(({ step, observation }) => {
+    const { kind, how, connection } = observation as ObservationOf<'connectionHit'>;
+    const hit = kind === 'connectionHit' && how === 'silenced' && connectionsOf(record).get(connection);
+    const sent = hit ? [...hit.ofClient.sent, ...hit.ofServer.sent] : [];
+    return sent.some((one) => one.step > step && steps.at[one.step]! >= fromUs) ? [steps.seq[step]!] : [];
+  });
 }
 
 /** The end of a fault that brings its hosts back under other addresses. */
