@@ -12,6 +12,7 @@ import { callsIn, focusOf, isTouched, someRequests, type Focus } from './focus.t
 import { foldAlike, foldCalls, foldCheck, foldRepeats } from './fold.ts';
 import { joinAnswers, joinCalls, joinToFaults, withoutEchoes } from './join.ts';
 import { inOrderOfRun, timeless, type Line } from './log/line.ts';
+import { silencesMet } from './log/network-faults.ts';
 import { withNewLines } from './log/package-lines.ts';
 import type { IsPinned, Row } from './rows.ts';
 import { lettersFor, stepOf, type Letters } from './steps.ts';
@@ -125,6 +126,8 @@ function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned
       .map(({ seq }) => seq),
   );
   const fromUs = focus.calls[0]?.fromUs ?? lastUs - lingersUs;
+  // A silence outlasts its fault.
+  for (const seq of silencesMet(record, fromUs).slice(0, faultsMax)) faults.add(seq);
   const printed = log.filter((line) => isOwn(line) && line.kind === 'printed' && line.at >= fromUs);
   const own = new Set([...named, ...late, ...aroundCalls(log.filter(isOwn), focus), ...printed]);
   return log.filter(

@@ -100,6 +100,8 @@ export function noHost(name: string, hosts: readonly string[]): string {
 }
 
 function adviceForHost(name: string, hosts: readonly string[]): readonly string[] {
+  // A fault has taken it out of DNS.
+  if (hosts.includes(name)) return [];
   const [near] = nearest(name, hosts, 1);
   return [`${noHost(name, hosts)}.`, ...(near === undefined ? [] : [`try: connect to ${near}`])];
 }

@@ -5,21 +5,15 @@ import { countWhile, type RecordedFault, type RunRecord } from '../../../../prop
 import { exact, instant, preciseDuration } from '../../../words/figures.ts';
 import { formatObservation } from '../../../words/observation-words.ts';
 import { aimedWords } from './aimed-faults.ts';
-import type { Draft } from './line.ts';
-import { addressEntries, networkWords } from './network-faults.ts';
-
-/** What a fault did: `[subject, what]`. Without a host, the subject is a part of the text. */
-interface Effect {
-  readonly host: number | null;
-  readonly what: string;
-  /** Leads to its length: ` for`. Null: it takes no time. */
-  readonly lasts: string | null;
-  readonly kills?: true;
-}
+import type { Draft, Effect } from './line.ts';
+import { addressEntries, networkEffect } from './network-faults.ts';
 
 export function faultEntries(record: RunRecord): readonly Draft[] {
   return record.faults.flatMap((fault, i) => {
-    const effect = onProcess(record, fault) ?? onSurroundings(record, fault);
+    const names = listOf(fault.hosts.map((host) => hostName(host, record)));
+    const ofNetwork = networkEffect(record, fault, names, observedIn(record, fault.seq));
+    const effect =
+      ofNetwork === undefined ? (onProcess(record, fault) ?? onSurroundings(record, fault)) : ofNetwork;
     if (effect === null) return [];
     const { host, what, lasts, kills = false } = effect;
     const clause = host === null ? what : `${hostName(host, record)} ${what}`;
@@ -76,8 +70,6 @@ function onSurroundings(record: RunRecord, fault: RecordedFault): Effect | null 
   const aimed = aimedWords(record, fault);
   if (aimed !== null) return { host: null, what: aimed.what, lasts: aimed.lasts ? '' : null };
   const names = listOf(fault.hosts.map((host) => hostName(host, record)));
-  const ofNetwork = networkWords(record, fault, names, observedIn(record, fault.seq));
-  if (ofNetwork !== undefined) return ofNetwork && { host: null, ...ofNetwork };
   const what = cut === null ? wordsFor(id, names, args) : cutInWords(record, cut);
   return what === null ? null : { host: null, what, lasts: '' };
 }

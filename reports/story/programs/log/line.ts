@@ -52,3 +52,12 @@ export function timeless({ text, gist = text }: Pick<Draft, 'text' | 'gist'>): s
     '#',
   );
 }
+
+/** What a fault did: `[subject, what]`. Without a host, the subject is a part of the text. */
+export interface Effect {
+  readonly host: number | null;
+  readonly what: string;
+  /** Leads to its length: ` for`. Null: it takes no time. */
+  readonly lasts: string | null;
+  readonly kills?: true;
+}
