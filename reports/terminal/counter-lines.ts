@@ -35,8 +35,11 @@ export function counterLines({ scenarios }: CampaignTally): string[] {
 
 /** Only the warnings, for a test that passes. */
 export function warningLines(tally: ScenarioTally): string[] {
-  const warnings = summaryLinesOf(tally).filter(([name]) => name === 'warning');
-  return warnings.flatMap(([name, text]) => hanging(label(name), `${tally.about.name}: ${text}`));
+  return warningsOf(tally).flatMap((text) => hanging(label('warning'), `${tally.about.name}: ${text}`));
+}
+
+export function warningsOf(tally: ScenarioTally): readonly string[] {
+  return summaryLinesOf(tally).flatMap(([name, text]) => (name === 'warning' ? [text] : []));
 }
 
 function summaryLinesOf(tally: ScenarioTally): readonly SummaryLine[] {

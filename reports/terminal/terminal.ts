@@ -20,7 +20,7 @@ import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../re
 import { unjudgedIn } from '../result/unjudged.ts';
 import { uncalledChecks, verdictOf, type Verdict } from '../result/verdict.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
-import { counterLines } from './counter-lines.ts';
+import { counterLines, warningsOf } from './counter-lines.ts';
 import { formatSuspicions } from './suspicions.ts';
 import { someSeeds, formatKind } from './why.ts';
 
@@ -228,7 +228,7 @@ export function verdictSentence(campaign: CampaignTally): string {
       const unjudged = [...new Set(campaign.scenarios.flatMap(unjudgedIn).map(({ property }) => property))];
       if (unjudged.length > 0)
         return `Not all was checked: nothing was violated in ${did}${cut} But ${unjudged.join(', ')} judged nothing.`;
-      if (uncalled.length === 0) return `All held: ${did}${cut}`;
+      if (uncalled.length === 0) return `All held: ${did}${cut}${warningsSentence(campaign)}`;
       return `Not all was checked: nothing was violated in ${did}${cut} ${formatUncalled(uncalled)}`;
     }
     case 'violated':
@@ -247,6 +247,13 @@ export function verdictSentence(campaign: CampaignTally): string {
     case 'internal-error':
       return `No verdict: Stormglass could not finish ${counted(campaign.failures.length, 'run')}; ${did}${cut}`;
   }
+}
+
+function warningsSentence(campaign: CampaignTally): string {
+  const warnings = sum(campaign, (tally) => warningsOf(tally).length);
+  return warnings === 0
+    ? ''
+    : ` See the ${warnings === 1 ? 'warning' : `${exact(warnings)} warnings`} below.`;
 }
 
 function failingSeeds(campaign: CampaignTally): number {

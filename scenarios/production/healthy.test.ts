@@ -220,7 +220,7 @@ describe('leaks', () => {
 
   test('the finding says what grows, by how much, and where', async () => {
     expect((await run(shop('intervals', short), 1)).findings[0]!.message).toMatch(
-      /^shop leaks timers that repeat: 44 more after 44 calls of each function. They are set at .*shop.mjs:\d+.$/,
+      /^shop leaks timers that repeat: 44 more after 44 calls of each function. They are set at .*shop.mjs:\d+. Calls of order\(\) add to them.$/,
     );
   });
 

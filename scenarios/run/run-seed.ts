@@ -5,7 +5,7 @@
 import type { Counter } from '../../properties/counters.ts';
 import type { Finding } from '../../properties/finding.ts';
 import { perGroup, routed } from '../../properties/per-group.ts';
-import type { Handlers, ProgramsPlan } from '../../properties/property.ts';
+import type { Handlers } from '../../properties/property.ts';
 import { Watchers } from '../../properties/watchers.ts';
 import { heartbeat } from '../../sim/heartbeat.ts';
 import { planLengthUs } from '../../sim/plan.ts';
@@ -19,6 +19,7 @@ import { findData } from './dump-data.ts';
 import { countLongComputations } from './long-computations.ts';
 import { makeWorldAndLoad } from './make-world.ts';
 import { noteCounter } from './note-counter.ts';
+import { programsPlanOf } from './programs-plan.ts';
 import { propertiesFor } from './properties-for.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { RunMeasures } from './run-measures.ts';
@@ -183,18 +184,6 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     ...(led?.isolation !== undefined && { isolation: led.isolation }),
     ...(options.dump !== undefined && { views: options.dump.map((host) => world.inspect(host)) }),
     ...(options.dumpData !== undefined && { data: options.dumpData.map((one) => findData(one, world)) }),
-  };
-}
-
-function programsPlanOf({ system: { services } }: Scenario, plan: ScenarioPlan): ProgramsPlan | undefined {
-  if (services === undefined) return undefined;
-  const { episodes, network } = plan.world;
-  const functions = plan.clients.flatMap(({ afterwards }) => afterwards?.functions ?? []);
-  return {
-    services,
-    episodes,
-    network,
-    working: functions.flatMap(({ name, works }) => (works ? [name] : [])),
   };
 }
 

@@ -30,6 +30,8 @@ export function withReason(finding: Finding, unserved: string): Finding {
 
 function reasonOf({ file, ending, listening }: MachineState, port: number): string {
   if (ending !== null) return `because its program had ended: ${ending}`;
+  if (listening.includes(port))
+    return `because ${file} listens there only for its own host (localhost): listen on 0.0.0.0`;
   if (listening.length === 0) return `because ${file} listens on no port: call listen(${port}) there`;
   return `because ${file} listens on port ${listening.join(', ')}: connect to that one, or call listen(${port}) there`;
 }

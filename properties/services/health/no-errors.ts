@@ -3,9 +3,9 @@
  * services, a retry may put it right.
  */
 import { shapeOf } from '../../data/step.ts';
-import { side, type Evidence } from '../../finding.ts';
+import { side } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
-import { namesOf } from '../../words.ts';
+import { namesOf, seconds } from '../../words.ts';
 import { Calls, type EndedCall, type Trouble } from './calls.ts';
 import { exceptedBy, healthCheck, howToAllow, judgedBy, type Exceptions } from './check.ts';
 import { Weather } from './weather.ts';
@@ -19,6 +19,13 @@ const START_US = 65_000_000;
 const LIMIT_LEAST_US = 2_000_000;
 /** An error that comes sooner is not taken for the end of a time limit. */
 const SOON_US = 1_000_000;
+
+const kinds = {
+  'server-error': 'an error of the server',
+  reset: 'a reset',
+  'time-out': 'a time-out',
+  other: 'an error',
+};
 
 /** Exceptions are functions, routes (`POST /orders/*`) or statuses (`503`). */
 export function noErrors(options: Exceptions): Property {
@@ -70,19 +77,8 @@ export function noErrors(options: Exceptions): Property {
 }
 
 function report(context: WatchContext, call: EndedCall, { kind, text }: Trouble, weather: Weather): void {
-  const { id: operation, name, client: node, toUs: at, serverError: answer } = call;
+  const { id: operation, name, client: node, toUs: at } = call;
   const faults = weather.delayUsSince(call.fromUs, 1) > 0 ? 'only short delays were' : 'no fault was';
-  const answered: Evidence[] =
-    answer === null
-      ? []
-      : [
-          {
-            at: answer.toUs,
-            node: answer.server,
-            text: `answered ${answer.status}`,
-            observation: { kind: 'requestAnswered', request: answer.request },
-          },
-        ];
   context.fail({
     rule: kind,
     message: `Although ${faults} in force, ${name}() of ${namesOf(context)(node)} ${text}`.replace(
@@ -91,7 +87,8 @@ function report(context: WatchContext, call: EndedCall, { kind, text }: Trouble,
     ),
     about: { operation },
     expected: side('it is served', 'No host was down, and no fault had broken a connection.'),
-    evidence: [...answered, { at, node, text: `called ${name}(), which ${text}`, operation }],
+    observed: side(kinds[kind], `The call began at ${seconds(call.fromUs)}.`),
+    evidence: [{ at, node, text: `called ${name}(), which ${text}`, operation }],
     details: howToAllow('errors', name),
   });
 }

@@ -3,6 +3,7 @@ import type { Holding, ObservationOf } from '../../../core/observe.ts';
 import { side, type Violation } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
+import { Calls, type Call } from './calls.ts';
 import {
   exceptedBy,
   healthCheck,
@@ -46,7 +47,10 @@ export function noLeaks(options: Exceptions): Property {
         id,
         'rounds of calls and rest with clients that disconnect; seeds 1, 5, 9 … have rounds',
       );
+      const calls = Calls.of(context);
       const rests: Rest[] = [];
+      /** Of the rounds. */
+      const callsByCause = new Map<string, Call | undefined>();
       const isClient = ({ host }: Holding): boolean => host >= context.servers.length;
       const judge = (last: Rest): void => {
         const rounds = rests.filter((rest, i) => rest.calls !== rests[i - 1]?.calls);
@@ -71,11 +75,16 @@ export function noLeaks(options: Exceptions): Property {
             place,
             within,
           ];
-          if (!isExcepted(...names)) context.fail(reported(leak, rounds, last, context));
+          if (!isExcepted(...names))
+            context.fail(reported(leak, rounds, last, (cause) => callsByCause.get(cause), context));
         }
       };
       return {
         on: {
+          invoked: ({ id: call }) =>
+            rests.length > 0 && callsByCause.set(`call ${call}`, calls.open.get(call)),
+          requestTaken: ({ request, cause }) =>
+            rests.length > 0 && callsByCause.set(request, callsByCause.get(cause)),
           rested(o, { at }) {
             rests.push({ ...o, at });
             if (o.isLast) judge(rests.at(-1)!);
@@ -87,30 +96,38 @@ export function noLeaks(options: Exceptions): Property {
   };
 }
 
+/** The story shows the first round in which it grew, with one call that added to it. */
 function reported(
   { held, counts }: Series,
   rounds: readonly Rest[],
   last: Rest,
+  callOf: (cause: string) => Call | undefined,
   context: WatchContext,
 ): Violation {
   const { host: node, resource, what, place, within } = held;
   const [things, made] = words[resource](what);
   const lines = [place, within].filter((line) => line !== '');
+  const at = (rest: Rest): Holding => rest.held.find((one) => keyOf(one) === keyOf(held))!;
+  const grown = counts.findIndex((count) => count > counts[0]!);
+  const call = callOf(at(rounds[grown]!).cause);
   const where = lines.length === 0 ? '' : ` They are ${made} at ${lines.join(', through ')}.`;
-  const left = last.held.find((one) => keyOf(one) === keyOf(held))!.count;
+  const by = call === undefined ? '' : ` Calls of ${call.name}() add to them.`;
   return {
     rule: resource,
-    message: `${namesOf(context)(node)} leaks ${things}: ${counts.at(-1)! - counts[0]!} more after ${last.calls} calls of each function.${where}`,
+    message: `${namesOf(context)(node)} leaks ${things}: ${counts.at(-1)! - counts[0]!} more after ${last.calls} calls of each function.${where}${by}`,
     expected: side('they level off', 'A pool stops at its size, and what is idle ends.'),
     observed: side(
       counts.join(', '),
-      `So many were there after ${rounds.map(({ calls }) => calls).join(', ')} calls, each time at rest.`,
+      `So many were there at rest, after ${rounds.map(({ calls }) => calls).join(', ')} calls. After ${wholeSeconds(last.restUs)} without a call, ${at(last).count} were left.`,
     ),
     evidence: [
+      ...(call === undefined
+        ? []
+        : [{ at: call.fromUs, node: call.client, text: `called ${call.name}()`, operation: call.id }]),
       {
-        at: last.at,
+        at: rounds[grown]!.at,
         node,
-        text: `still had ${left} ${things}, after ${wholeSeconds(last.restUs)} without a call`,
+        text: `had ${counts[grown]!} ${things} at rest; before this round of calls, ${counts[grown - 1]!}`,
       },
     ],
     details: howToAllow('leaks', lines[0] ?? serviceOf(context, node)),

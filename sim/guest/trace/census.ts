@@ -9,10 +9,10 @@ import { perBoot } from '../program/per-boot.ts';
 import type { Conversation } from './conversation.ts';
 import { currentStack, placeIn, withinIn } from './lines.ts';
 import type { Note } from './notes.ts';
-import { isBuiltIn } from './tracing.ts';
+import { currentRequest, isBuiltIn } from './tracing.ts';
 
 type Holding = Note<'rested'>['held'][number];
-type Lines = Pick<Holding, 'place' | 'within'>;
+type Origin = Pick<Holding, 'cause' | 'place' | 'within'>;
 type Held = Omit<Holding, 'host'>;
 
 /** Something that a program has made. @returns what it holds now; null: it is gone for good */
@@ -34,7 +34,7 @@ export interface CountedSocket {
 
 /** Most emitters live for one request, and have fewer listeners of an event. */
 const LISTENERS_LEAST = 3;
-const NO_LINES: Lines = { place: '', within: '' };
+const NO_ORIGIN: Origin = { cause: '', place: '', within: '' };
 
 const censuses = new WeakMap<Ports, Census>();
 
@@ -72,7 +72,7 @@ export class Census {
   }
 
   socket(guest: Guest, socket: { readonly destroyed: boolean }): CountedSocket {
-    const opener = currentLines(guest);
+    const opener = currentOrigin(guest);
     let [beginner, used] = [opener, null as Conversation | null];
     return {
       uses: (conversation, peer, port) => {
@@ -82,7 +82,7 @@ export class Census {
         used = conversation;
         this.#entriesOf(guest).add(() => {
           if (socket.destroyed) return null;
-          if (peer === null) return [{ resource: 'accepted', what: String(port), count: 1, ...NO_LINES }];
+          if (peer === null) return [{ resource: 'accepted', what: String(port), count: 1, ...NO_ORIGIN }];
           const one = { what: this.#nameOf(peer), count: 1 };
           const connection = { ...one, ...opener, resource: 'connections' } as const;
           if (!conversation.isInTransaction) return [connection];
@@ -90,20 +90,20 @@ export class Census {
         });
       },
       writes: () => {
-        if (this.countsAll && used?.isInTransaction === false) beginner = currentLines(guest);
+        if (this.countsAll && used?.isInTransaction === false) beginner = currentOrigin(guest);
       },
     };
   }
 
   /** A timer that runs once ends by itself. It only counts if a program at rest has set it, as in a loop. */
   timer(guest: Guest, made: object): void {
-    const lines = this.countsAll ? currentLines(guest) : NO_LINES;
-    if (lines.place === '' && lines.within === '') return;
+    const origin = this.countsAll ? currentOrigin(guest) : NO_ORIGIN;
+    if (origin.place === '' && origin.within === '') return;
     const timer = made as Timeout;
     this.#entriesOf(guest).add((quietMs) => {
       if (timer._destroyed) return null;
       const goesOn = timer._repeat !== null || guest.loopMs() - timer._idleStart < quietMs;
-      return goesOn ? [{ resource: 'timers', what: '', count: 1, ...lines }] : [];
+      return goesOn ? [{ resource: 'timers', what: '', count: 1, ...origin }] : [];
     });
   }
 
@@ -112,10 +112,10 @@ export class Census {
     const count = (): number => getEventListeners(emitter, event).length;
     const events = this.#events.get(emitter) ?? new Set();
     if (events.has(event) || count() < LISTENERS_LEAST) return;
-    const lines = currentLines(guest);
-    if (lines.place === '' && lines.within === '') return;
+    const origin = currentOrigin(guest);
+    if (origin.place === '' && origin.within === '') return;
     this.#events.set(emitter, events.add(event));
-    this.#entriesOf(guest).add(() => [{ resource: 'listeners', what: event, count: count(), ...lines }]);
+    this.#entriesOf(guest).add(() => [{ resource: 'listeners', what: event, count: count(), ...origin }]);
   }
 
   /** @param quietMs programs have had nothing to do for this long */
@@ -145,7 +145,7 @@ function heldBy(entries: Set<Entry>, quietMs: number): readonly Held[] {
   });
 }
 
-function currentLines(guest: Guest): Lines {
-  const { frames } = currentStack(guest, currentLines);
-  return { place: placeIn(frames), within: withinIn(frames) };
+function currentOrigin(guest: Guest): Origin {
+  const { frames } = currentStack(guest, currentOrigin);
+  return { cause: currentRequest(guest), place: placeIn(frames), within: withinIn(frames) };
 }
