@@ -407,8 +407,11 @@ export type DetailObservation =
       thrown: { text: string; place: string; within: string; isLoading: boolean };
     });
 
-/** Things of one kind that a host keeps open. `what`: the peer of connections, the event of listeners. */
-export type Holding = Pick<Origin, 'place' | 'within'> & {
+/**
+ * Things of one kind that a host keeps open. `what`: the peer of connections, the event of listeners.
+ * `cause`: of the newest one.
+ */
+export type Holding = Pick<Origin, 'cause' | 'place' | 'within'> & {
   host: number;
   resource: 'transactions' | 'connections' | 'accepted' | 'timers' | 'listeners';
   what: string;

@@ -18,6 +18,7 @@ import { runtimeOf } from '../runtimes/runtime-of.ts';
 import { aimedKills } from './aimed-kill.ts';
 import { fewest } from './fewest.ts';
 import { frozen } from './frozen-messages.ts';
+import * as later from './later-calls.ts';
 import { standardEventsMax } from './limits.ts';
 import { oneName, plainerNames } from './plainer-names.ts';
 import * as smaller from './smaller-plans.ts';
@@ -116,6 +117,7 @@ class Shrinking {
       // A planned fault comes before the other events of its instant, a triggered one after its trigger.
       if (!pin(0) && isSlow) pin(1);
     }
+    this.#step(0, failuresMax, () => this.#fewerLaterCalls());
     const triesFew = isSlow && !this.#keepCallsOfStory();
     if (triesFew) this.#keepFewOperations();
     this.#repeat(0, failuresMax);
@@ -238,6 +240,14 @@ class Shrinking {
       const isSooner = weatherUs < this.#plan.world.phases.weatherUs - 500_000;
       if (isSooner && this.#keeps(withPhases(this.#plan, { weatherUs }), 0)) return;
     }
+  }
+
+  /** Runs that hold are much shorter without rounds. */
+  #fewerLaterCalls(): void {
+    const names = later.laterFunctions(this.#plan);
+    if (names.length === 0) return;
+    if (!this.#changes(later.withoutRounds(this.#plan))) this.#keeps(later.onlyLaterCalls(this.#plan), 1);
+    fewest(names, (rest, share) => this.#keeps(later.withLaterFunctions(this.#plan, rest), share));
   }
 
   #calm(): void {
