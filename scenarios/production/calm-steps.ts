@@ -22,12 +22,15 @@ export interface CalmStep {
   readonly gapUs: number | null;
   /** A handshake or other chatter of a driver. */
   readonly isRoutine: boolean;
+  /** From the head of an HTTP answer to the last part of its body. 0: it is written at once. */
+  readonly streamsUs: number;
 }
 
 interface Seen {
   readonly taken: StepTaken;
   readonly request: Request;
   readonly atUs: number;
+  streamsUs: number;
 }
 
 /** If one line sends more shapes than this that differ in a word, that word is a value. */
@@ -47,20 +50,39 @@ export function calmStepsOf(system: System, record: RunRecord): readonly CalmSte
 function seenIn(system: System, record: RunRecord): readonly Seen[] {
   const steps = stepsOf(system);
   const requests = new Map(requestsOf(record).map((one) => [one.id, one]));
-  return record.observations.flatMap(({ step, observation }) => {
-    const taken = steps.hear(observation as KnownObservation, { node: record.steps.host[step]! });
+  const seen: Seen[] = [];
+  const lastOn = new Map<string, Seen>();
+  for (const { step, observation } of record.observations) {
+    const [note, node, atUs] = [
+      observation as KnownObservation,
+      record.steps.host[step]!,
+      record.steps.at[step]!,
+    ];
+    const streaming =
+      note.kind === 'dataSent' && note.form === 'body' ? lastOn.get(note.connection) : undefined;
+    if (streaming?.taken.server === node) streaming.streamsUs = atUs - streaming.atUs;
+    const taken = steps.hear(note, { node });
     const request = requests.get(taken?.request ?? '');
-    if (taken === null || request === undefined) return [];
-    // What built-in servers do by themselves, such as replication, is not the user's work.
-    const { kind = 'program' } = system.services?.find(({ hosts }) => hosts.includes(taken.sender)) ?? {};
-    return kind !== 'program' && taken.call === null ? [] : [{ taken, request, atUs: record.steps.at[step]! }];
-  });
+    if (taken === null || request === undefined || isOfBuiltIn(system, taken)) continue;
+    seen.push({ taken, request, atUs, streamsUs: 0 });
+    lastOn.set(taken.connection, seen.at(-1)!);
+  }
+  return seen;
+}
+
+/** What built-in servers do by themselves, such as replication, is not the user's work. */
+function isOfBuiltIn({ services = [] }: System, { sender, call }: StepTaken): boolean {
+  return call === null && services.some(({ kind, hosts }) => kind !== 'program' && hosts.includes(sender));
 }
 
 /** Finds ids that are plain words: `GET /users/ada` and its like become `GET /users/*`. */
 function generalSteps(seen: readonly Seen[]): ReadonlyMap<string, string> {
   const general = new Map<string, string>();
-  const places = new Map(seen.flatMap(({ taken, request }) => (request.protocol === 'postgres' ? [] : [[taken.step, request.place] as const])));
+  const places = new Map(
+    seen.flatMap(({ taken, request }) =>
+      request.protocol === 'postgres' ? [] : [[taken.step, request.place] as const],
+    ),
+  );
   const withoutOneWord = [...places].flatMap(([step, place]) => {
     const words = wordsOfStep(step);
     // The sender, the server and the method or command stay.
@@ -86,6 +108,7 @@ function stepOf(step: string, all: readonly Seen[]): CalmStep {
     sender: taken.sender,
     server: taken.server,
     gapUs: recurs ? Math.ceil((telling.at(-1)!.atUs - atUs) / (telling.length - 1)) : null,
+    streamsUs: Math.min(...telling.map((one) => one.streamsUs)),
     isRoutine: all.every((one) => one.request.isRoutine === true),
   };
 }

@@ -1,6 +1,6 @@
 /** The pairs of a step and a fault that the sweep tries, and the episode of each. */
 import type { Fault } from '../../sim/faults.ts';
-import { lateAnswer, lostAnswer, overtakenAnswer } from '../../sim/nemesis/answers.ts';
+import { lateAnswer, lostAnswer, overtakenAnswer, stuckAnswer } from '../../sim/nemesis/answers.ts';
 import { crash } from '../../sim/nemesis/crashes.ts';
 import type { Episode } from '../../sim/plan.ts';
 import { MATCHED, REQUEST, SERVER } from '../../sim/targets.ts';
@@ -10,7 +10,7 @@ export type Draft = Omit<Episode, 'id'>;
 
 export interface Pair {
   readonly step: CalmStep;
-  readonly how: 'lose' | 'hold' | 'crash';
+  readonly how: 'lose' | 'hold' | 'crash' | 'stop';
   readonly fault: Fault;
   /** Whom it hits: `MATCHED`, `SERVER` or `REQUEST`. */
   readonly select: string;
@@ -25,14 +25,19 @@ export interface Reach {
   readonly mayRepeat: boolean;
 }
 
-const lastsUs = { lose: 1_000, hold: 600_000, crash: 300_000 };
+/** Time for the head of an answer to arrive. */
+const HEAD_US = 2_000;
+const lastsUs = { lose: 1_000, hold: 600_000, crash: 300_000, stop: 1_000 };
 /** From the end of a fault until the system works again. */
-const RECOVERS_US = { lose: 250_000, hold: 200_000, crash: 1_700_000 };
+const RECOVERS_US = { lose: 250_000, hold: 200_000, crash: 1_700_000, stop: 2_000_000 };
 
 /** Those that find most come first: the steps of the usual work, and of these the ones that write. */
 export function pairsOf(steps: readonly CalmStep[], reach: Reach): readonly Pair[] {
   const rankOf = ({ step: { isRoutine, gapUs, effect }, how }: Pair): number =>
-    Number(isRoutine) * 100 + Number(gapUs === null) * 50 + { commits: 0, writes: 1, reads: 10 }[effect] + { lose: 0, hold: 2, crash: 2 }[how];
+    Number(isRoutine) * 100 +
+    Number(gapUs === null) * 50 +
+    { commits: 0, writes: 1, reads: 10 }[effect] +
+    { lose: 0, hold: 2, crash: 2, stop: 4 }[how];
   return steps.flatMap((step) => pairsWith(step, reach)).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
@@ -44,14 +49,26 @@ function pairsWith(step: CalmStep, { programs, hosts, mayRepeat }: Reach): reado
   const hold: Pair = { step, how: 'hold', fault: mayRepeat ? overtakenAnswer : lateAnswer, select: REQUEST };
   // Clients and balancers do not crash. The program that has just answered them does.
   const select = programs.includes(sender) ? MATCHED : programs.includes(server) ? SERVER : null;
-  return select === null ? [lose, hold] : [lose, hold, { step, how: 'crash', fault: crash, select }];
+  return [
+    lose,
+    hold,
+    ...(select === null ? [] : [{ step, how: 'crash', fault: crash, select } as const]),
+    // Many time limits end with the head of an answer.
+    ...(step.streamsUs > HEAD_US
+      ? [{ step, how: 'stop', fault: stuckAnswer, select: REQUEST } as const]
+      : []),
+  ];
 }
 
 export function episodeOf({ step, how, fault, select }: Pair, afterUs: number, nth = 1): Draft {
-  const match = { on: 'request', step: step.step, ...(step.effect !== 'reads' && { kind: 'writes' }) } as const;
+  const match = {
+    on: 'request',
+    step: step.step,
+    ...(step.effect !== 'reads' && { kind: 'writes' }),
+  } as const;
   return {
     fault: fault.id,
-    when: { match, nth, afterUs, delayUs: 0 },
+    when: { match, nth, afterUs, delayUs: how === 'stop' ? HEAD_US : 0 },
     durationUs: lastsUs[how],
     target: { select },
     args: {},
@@ -69,6 +86,11 @@ export function isEpisodeOf({ step, fault }: Pair, { fault: id, when }: Draft): 
 
 /** For the summary: `lose the answer: shop → db: COMMIT after … (shop.ts:14)`. */
 export function nameOf({ step: { step, place }, how }: Pair): string {
-  const what = { lose: 'lose the answer', hold: 'hold the answer', crash: 'crash just after' }[how];
+  const what = {
+    lose: 'lose the answer',
+    hold: 'hold the answer',
+    crash: 'crash just after',
+    stop: 'stop the body',
+  }[how];
   return `${what}: ${step}${place === '' ? '' : ` (${place})`}`;
 }

@@ -6,6 +6,7 @@ import {
   atEnd,
   balancer,
   calls,
+  healthy,
   inMacrotask,
   production,
   redis,
@@ -35,6 +36,14 @@ const from = programsIn({
     if (process.env.MENDED) server.keepAliveTimeout = 65_000;`,
   'strict.mjs': `import assert from 'node:assert';
     export const order = async () => assert.notEqual((await fetch('http://front/')).status, 502);`,
+  'parts.mjs': `import { createServer } from 'node:http';
+    createServer((_, response) => response.write('[', () => setTimeout(() => response.end(']'), 20))).listen(80);`,
+  'whole-limit.mjs': `export const list = async () => (await fetch('http://files/', { signal: AbortSignal.timeout(2_000) })).json();`,
+  'head-limit.mjs': `export async function list() {
+      const limit = new AbortController();
+      const timer = setTimeout(() => limit.abort(), 2_000);
+      return (await fetch('http://files/', { signal: limit.signal }).finally(() => clearTimeout(timer))).json();
+    }`,
   'client.mjs': `import assert from 'node:assert';
     export const order = async ({ id }) => (await fetch('http://shop/orders/' + id, { method: 'POST' })).text();
     export const mailedOnce = async () => assert.equal(await (await fetch('http://shop/twice')).text(), 'false');`,
@@ -101,6 +110,26 @@ test('a run with short delays meets the moment in which a server closes an idle 
   expect((await inMacrotask(() => runSeed(behindBalancer('1'), 1))).findings).toEqual([]);
 });
 
+test('the sweep stops a body that comes in parts, and finds a time limit that ends with the head', async () => {
+  const download = (client: string) =>
+    scenario({
+      name: 'download',
+      clients: 1,
+      durationMs: 5_000,
+      process: services({ files: './parts.mjs' }, { client, from }),
+      workload: calls({ list: {} }, { thinkMs: 100 }),
+      faults: production(),
+      properties: healthy(),
+    });
+  // The third run of the sweep.
+  const { findings } = await inMacrotask(() =>
+    runSeed(download('./head-limit.mjs'), 7, { tellStory: false }),
+  );
+  expect(findings).toMatchObject([{ property: 'calls-end' }]);
+  const { findings: none, touched } = await inMacrotask(() => runSeed(download('./whole-limit.mjs'), 7));
+  expect([none, touched['stuck-answer']]).toEqual([[], 1]);
+});
+
 test('only and without limit the faults', async () => {
   const limited = shop('1', { only: 'shop', without: ['sweep', 'deployments'] });
   const episodes = await inMacrotask(() =>
@@ -123,6 +152,7 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
         server: 1,
         gapUs: i < 30 ? 50_000 : null,
         isRoutine: false,
+        streamsUs: 0,
       }) as const,
   );
   const pairs = pairsOf(steps, { hosts: [0, 1], programs: [0], mayRepeat: true });

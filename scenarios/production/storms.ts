@@ -48,6 +48,16 @@ function isolations(only: Only, isLong: boolean): Nemesis {
   });
 }
 
+/** The clients of a test seldom set time limits. That their calls would then hang says nothing of the system. */
+function silentBetweenServices(only: Only): Nemesis {
+  const { faults, drawEpisodes } = silentConnections({ only, everyMs: [1_500, 5_000] });
+  return {
+    faults,
+    drawEpisodes: (context) =>
+      drawEpisodes(context).map((one) => ({ ...one, args: { ...one.args, sparesClients: 1 } })),
+  };
+}
+
 /** By the name of the function that makes the same faults. */
 export const storms = {
   deployments: { hits: own, make: (only) => deployments({ only, everyMs: [2_000, 5_000] }) },
@@ -66,7 +76,7 @@ export const storms = {
   pauses: { hits: operated, make: (only, isLong) => pauses({ only, ...times(isLong) }) },
   partitions: { hits: operated, make: isolations },
   resets: { hits: any, make: (only) => resets({ only }) },
-  silentConnections: { hits: operated, make: (only) => silentConnections({ only, everyMs: [1_500, 5_000] }) },
+  silentConnections: { hits: operated, make: silentBetweenServices },
   splitWrites: { hits: any, make: (only) => splitWrites({ only }) },
   startTrouble: { hits: (one) => operated(one) && !own(one), make: (only) => startTrouble({ only }) },
   newAddresses: { hits: movable, make: (only) => newAddresses({ only }) },

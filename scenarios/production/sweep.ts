@@ -14,7 +14,12 @@ const RESTARTS_MAX = 6;
 const REPEATS_MAX = 12;
 
 /** @param turn from 0: the number of this run among those of the sweep */
-export function sweepEpisodes(pairs: readonly Pair[], turn: number, weatherUs: number, random: Random): Draft[] {
+export function sweepEpisodes(
+  pairs: readonly Pair[],
+  turn: number,
+  weatherUs: number,
+  random: Random,
+): Draft[] {
   const runs = dealt(pairs, weatherUs);
   // Every second round is one of single pairs again, so any long range of seeds tries them all.
   const isSingle = Math.floor(turn / runs.length) % 2 === 0;
@@ -22,12 +27,13 @@ export function sweepEpisodes(pairs: readonly Pair[], turn: number, weatherUs: n
   return inTurn(runs[turn % runs.length]!, weatherUs, () => (turn < runs.length ? 1 : random.between(1, 3)));
 }
 
-/** Crashes have runs of their own, because a restart would hide what other faults have left behind. */
+/** Crashes have runs of their own, because a restart would hide what other faults have left behind. So do answers that stop, because their calls may never end. */
 function dealt(pairs: readonly Pair[], weatherUs: number): readonly (readonly Pair[])[] {
   const runs: Pair[][] = [];
   const open = new Map<string, Pair[]>();
   for (const pair of pairs) {
-    const kind = pair.step.gapUs === null ? 'start' : pair.how === 'crash' ? 'crash' : 'answer';
+    const kind =
+      pair.step.gapUs === null ? 'start' : pair.how === 'lose' || pair.how === 'hold' ? 'answer' : pair.how;
     const run = open.get(kind);
     const isFull = (one: readonly Pair[]): boolean =>
       (kind !== 'answer' && one.length >= RESTARTS_MAX) ||
@@ -45,7 +51,9 @@ function timeOf(pair: Pair): number {
 function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () => number): Draft[] {
   if (pairs[0]!.step.gapUs === null) return pairs.map((pair) => episodeOf(pair, 0));
   const rarestFirst = pairs.toSorted((a, b) => b.step.gapUs! - a.step.gapUs!);
-  const again = Array.from({ length: REPEATS_MAX - 1 }, () => rarestFirst.filter(({ how }) => how === 'lose'));
+  const again = Array.from({ length: REPEATS_MAX - 1 }, () =>
+    rarestFirst.filter(({ how }) => how === 'lose'),
+  );
   const drafts: Draft[] = [];
   let atUs = Math.min(START_US, weatherUs >> 2);
   for (const pair of [...rarestFirst, ...again.flat()]) {
@@ -69,7 +77,9 @@ function combined(pairs: readonly Pair[], weatherUs: number, random: Random): Dr
     const next = first.how === 'crash' || usual.length === 0 ? pairs : usual;
     const together = [first, ...Array.from({ length: random.between(1, 2) }, () => drawFrom(next))];
     const allowed = together.filter(({ how }) => how !== 'crash' || (restarts += 1) <= RESTARTS_MAX);
-    drafts.push(...allowed.map((pair) => episodeOf(pair, atUs, pair.step.gapUs === null ? 1 : random.between(1, 2))));
+    drafts.push(
+      ...allowed.map((pair) => episodeOf(pair, atUs, pair.step.gapUs === null ? 1 : random.between(1, 2))),
+    );
     atUs += Math.max(START_US, ...allowed.map(timeOf));
   } while (atUs < weatherUs - END_US);
   return drafts;

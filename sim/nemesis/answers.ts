@@ -1,5 +1,5 @@
 /**
- * Fault model: a server has done the work of a request, and its answer is lost or late. The sender
+ * Fault model: a server has done the work of a request, and its answer is lost, late or stuck. The sender
  * cannot tell that from a request that never arrived. These faults wait for an answer, because a random
  * instant hardly ever meets one in flight. They see HTTP, gRPC, Redis and SQL, but not loopback.
  */
@@ -37,6 +37,12 @@ export const overtakenAnswer = onAnswer(
   },
   release,
 );
+export const stuckAnswer = onAnswer(
+  'stuck-answer',
+  'An answer begins, and then its connection carries nothing for good.',
+  (control, connection) => void control.silenceConnection(connection, true),
+);
+
 /** Which answers a fault hits. */
 export interface AnswerOptions {
   /**

@@ -9,8 +9,8 @@ import type { Episode } from '../plan.ts';
 import { hosts } from '../targets.ts';
 import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
-import { BadFaultError, checkSpan, drawUs, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
 import type { Span, StormKind } from './storm.ts';
+import { BadFaultError, checkSpan, drawUs, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
 
 /** The data in one packet: 1,500 bytes, less the headers of IP, TCP and perhaps a tunnel. */
 const PACKET_BYTES = [1_400, 1_460] as const;
@@ -36,16 +36,18 @@ function winnerOf<T>(
  * Chooses a pair of hosts and a port first, and then one of their connections. So a shrunk run, which has
  * fewer connections, still hits one with the same purpose. All clients count as one host.
  */
-function pickConnection(control: FaultControl, host: number, pick: number): ConnectionFacts | undefined {
+function pickConnection(control: FaultControl, host: number, episode: Episode): ConnectionFacts | undefined {
+  const pick = numberIn(episode, 'pick', episode.id);
+  const sparesClients = numberIn(episode, 'sparesClients', 0) === 1;
   const routeOf = ({ client, server, port }: ConnectionFacts): number =>
     mixed(mixed(Math.min(client, control.servers), server), port);
-  const all = control.connectionsOf(host);
+  const all = control.connectionsOf(host).filter(({ client }) => !sparesClients || client < control.servers);
   const route = winnerOf(all.map(routeOf), pick, (key) => key);
   const alike = all.filter((one) => routeOf(one) === route);
   return winnerOf(alike, pick, (_, i) => i);
 }
 
-/** A fault that hits one connection of each target. The episode's `pick`, any integer, decides which. */
+/** A fault that hits one connection of each target. The episode's `pick`, any integer, decides which. With `sparesClients: 1`, it is none that a client has made. */
 function onOneConnection(
   id: string,
   sentence: string,
@@ -54,7 +56,7 @@ function onOneConnection(
   return onEachHost(
     { id, sentence },
     (control, host, episode) => {
-      const connection = pickConnection(control, host, numberIn(episode, 'pick', episode.id));
+      const connection = pickConnection(control, host, episode);
       if (connection !== undefined) hit(control, connection.name);
     },
     () => {},
