@@ -56,7 +56,7 @@ test('a server that closes idle connections before the balancer does causes a 50
   expect(await firstStory(shop(65_000))).toBeNull();
 });
 
-test('a recorded run follows requests through the balancer', async () => {
+test('a recorded run follows requests through the balancer, and leaves out its health checks', async () => {
   const one = shop(65_000, { healthPath: '/health' });
   const { world } = one.plan(1);
   const recorder = recorderOf(one, one.plan(1));
@@ -68,6 +68,7 @@ test('a recorded run follows requests through the balancer', async () => {
   expect(passed.length).toBeGreaterThan(10);
   for (const { cause, text } of passed) expect(requests.find(({ id }) => id === cause)?.text).toBe(text);
   expect((await inMacrotask(() => runSeed(one, 1))).hash).toBe(hash);
+  expect(requests.filter(({ text }) => text.includes('health'))).toEqual([]);
 });
 
 test.each([1, 2])(

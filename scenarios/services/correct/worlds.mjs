@@ -4,11 +4,13 @@ import {
   balancer,
   calls,
   crashes,
+  healthy,
   lossyLinks,
   lostUpdates,
   partitions,
   pauses,
   postgres,
+  production,
   redis,
   scenario,
   sentinel,
@@ -23,30 +25,26 @@ const worlds = {
     host: 'bank',
     others: { db: postgres({ schema: './transfers.sql' }) },
     check: 'moneyIsKept',
-    workload: calls(
-      {
-        transfer: ({ client, calls, random }) => {
-          const from = random.between(1, 2);
-          return { id: `${client}-${calls}`, from, to: 3 - from, amount: random.between(30, 100) };
-        },
+    functions: {
+      transfer: ({ client, calls, random }) => {
+        const from = random.between(1, 2);
+        return { id: `${client}-${calls}`, from, to: 3 - from, amount: random.between(30, 100) };
       },
-      { thinkMs: 80 },
-    ),
+    },
+    thinkMs: 80,
   },
   seats: {
     host: 'box',
     others: { redis: durable },
     check: 'eachSeatIsSoldOnce',
-    workload: calls(
-      { buy: ({ client, calls }) => ({ seat: calls, person: `person-${client}` }) },
-      { thinkMs: 100 },
-    ),
+    functions: { buy: ({ client, calls }) => ({ seat: calls, person: `person-${client}` }) },
+    thinkMs: 100,
   },
   parcels: {
     host: 'post',
     others: { redis: durable },
     check: 'eachParcelIsSentOnce',
-    workload: calls({ order: ({ client, calls }) => ({ parcel: `${client}-${calls}` }) }),
+    functions: { order: ({ client, calls }) => ({ parcel: `${client}-${calls}` }) },
   },
   reservations: {
     host: 'desk',
@@ -59,37 +57,33 @@ const worlds = {
     check: 'eachSeatIsReservedOnce',
     // After a failover, the old master goes on for ten seconds. Then its locks are lost.
     durationMs: 40_000,
-    workload: calls(
-      {
-        reserve: ({ client, calls, random }) => ({
-          seat: random.between(1, 50),
-          person: `person-${client}-${calls}`,
-        }),
-      },
-      { thinkMs: 300 },
-    ),
+    functions: {
+      reserve: ({ client, calls, random }) => ({
+        seat: random.between(1, 50),
+        person: `person-${client}-${calls}`,
+      }),
+    },
+    thinkMs: 300,
   },
   shares: {
     host: 'desk',
     others: { db: postgres({ schema: './shares.sql' }), redis: durable },
     check: 'sharesAddUp',
-    workload: calls(
-      {
-        add: ({ random, unique }) => ({
-          key: unique(),
-          way: random.below(8),
-          id: random.between(1, 2),
-          n: random.between(1, 9),
-        }),
-      },
-      { thinkMs: 30 },
-    ),
+    functions: {
+      add: ({ random, unique }) => ({
+        key: unique(),
+        way: random.below(8),
+        id: random.between(1, 2),
+        n: random.between(1, 9),
+      }),
+    },
+    thinkMs: 30,
   },
   chat: {
     host: 'chat',
     others: { db: postgres({ schema: './chat.sql' }) },
     check: 'everybodyReadsAll',
-    workload: calls({ say: ({ client, calls }) => ({ key: `${client}-${calls}`, text: 'hello' }) }),
+    functions: { say: ({ client, calls }) => ({ key: `${client}-${calls}`, text: 'hello' }) },
   },
   orders: {
     host: 'shop',
@@ -99,31 +93,28 @@ const worlds = {
       front: balancer({ to: 'shop', healthPath: '/health' }),
     },
     check: 'eachOrderIsChargedOnce',
-    workload: calls(
-      { order: ({ unique, random }) => ({ key: unique(), cents: random.between(1, 999) }) },
-      { thinkMs: 500 },
-    ),
+    functions: { order: ({ unique, random }) => ({ key: unique(), cents: random.between(1, 999) }) },
+    thinkMs: 500,
   },
   prices: {
     host: 'quotes',
     others: { supplier: stub('./prices-supplier.mjs'), front: balancer({ to: 'quotes' }) },
     check: 'pricesAreFreshAgain',
-    workload: calls({ quote: ({ random }) => ({ article: random.between(1, 8) }) }, { thinkMs: 300 }),
+    functions: { quote: ({ random }) => ({ article: random.between(1, 8) }) },
+    thinkMs: 300,
   },
   notes: {
     host: 'notes',
     settings: { replicas: 1, restartMs: 1_000 },
     check: 'noNoteIsLost',
-    workload: calls(
-      {
-        save: ({ client, calls, random }) => ({
-          id: `note-${random.below(3)}`,
-          version: calls * 3 + client + 1,
-        }),
-        load: ({ random }) => ({ id: `note-${random.below(3)}` }),
-      },
-      { thinkMs: 300 },
-    ),
+    functions: {
+      save: ({ client, calls, random }) => ({
+        id: `note-${random.below(3)}`,
+        version: calls * 3 + client + 1,
+      }),
+      load: ({ random }) => ({ id: `note-${random.below(3)}` }),
+    },
+    thinkMs: 300,
   },
   renders: {
     host: 'api',
@@ -131,25 +122,40 @@ const worlds = {
     worker: './renders-worker.mjs',
     others: { redis: durable, front: balancer({ to: 'api' }) },
     check: 'eachJobIsReportedOnce',
-    workload: calls({ submit: ({ unique }) => ({ job: unique() }) }, { thinkMs: 500 }),
+    functions: { submit: ({ unique }) => ({ job: unique() }) },
+    thinkMs: 500,
   },
 };
 
-/** All of a scenario but its faults. */
+/** What the scenarios of a service have in common. */
 function partsOf(name, isMistaken) {
-  const { host, settings, worker, others, check, workload, durationMs = 15_000 } = worlds[name];
+  const { host, settings, worker, others, check, durationMs = 15_000 } = worlds[name];
   const program = (run) => ({ run, replicas: 2, env: { MISTAKE: isMistaken ? 'yes' : '' }, ...settings });
   const own = { [host]: program(`./${name}.mjs`), ...(worker && { worker: program(worker) }) };
   const process = services({ ...others, ...own }, { client: `./${name}-client.mjs` });
-  return { name, clients: 3, durationMs, process, workload, properties: [atEnd(check)] };
+  return { name, clients: 3, durationMs, process, properties: [atEnd(check)] };
 }
 
 export function worldOf(name, isMistaken) {
   const parts = partsOf(name, isMistaken);
+  const { functions, thinkMs = [10, 200] } = worlds[name];
   return scenario({
     ...parts,
     name: isMistaken ? `${name}-mistaken` : name,
+    workload: calls(functions, { thinkMs }),
     faults: [crashes(), pauses(), partitions(), lossyLinks()],
     properties: isMistaken ? parts.properties : [...parts.properties, lostUpdates()],
+  });
+}
+
+/** With the faults and the checks that need no knowledge of the service. */
+export function inProduction(name) {
+  const parts = partsOf(name, false);
+  return scenario({
+    ...parts,
+    // These faults are aimed, so few calls are enough.
+    workload: calls(worlds[name].functions, { thinkMs: 500 }),
+    faults: production(),
+    properties: [...healthy(), ...parts.properties],
   });
 }
