@@ -98,7 +98,9 @@ export class Fleet {
 
   /** Whether a balancer should send no new request to this host. */
   isDraining(host: number): boolean {
-    return (this.#all[host]?.phase ?? 'serving') !== 'serving';
+    const { phase = 'serving', rollout } = this.#all[host] ?? {};
+    // Without time to drain, requests come until SIGTERM.
+    return phase !== 'serving' && !(phase === 'draining' && rollout!.deployment.drainUs === 0);
   }
 
   get isDeploying(): boolean {

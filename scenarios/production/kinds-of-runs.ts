@@ -1,4 +1,4 @@
-/** Decides what the run of a seed tries: short delays only, pairs of the sweep, or a storm. */
+/** Draws what the run of a seed tries: short delays only, pairs of the sweep, or a storm. */
 import type { DrawContext } from '../../sim/faults.ts';
 import { slow } from '../../sim/nemesis/links.ts';
 import { serversNamed } from '../../sim/nemesis/only.ts';
@@ -8,7 +8,8 @@ import { burstsUs } from './idle-gaps.ts';
 import type { Draft } from './pairs.ts';
 import { firstThemes, harmless, storms, themes, type StormName, type Theme } from './storms.ts';
 import type { Survey } from './survey.ts';
-import { sweepEpisodes } from './sweep.ts';
+import { dealt, sweepEpisodes } from './sweep.ts';
+import { turnOf } from './turns.ts';
 
 export interface Choices {
   readonly context: DrawContext;
@@ -24,19 +25,17 @@ export interface Drawn {
   readonly bursts?: readonly number[];
 }
 
-/** The seed alone decides, so workers and shards change nothing. */
-const cycle = ['gentle', 'sweep', 'storm', 'sweep', 'storm'] as const;
+/** The times of storms are chosen for a load of this length. */
+const STORM_US = 20_000_000;
 
 export function drawRun(seed: number, choices: Choices): Drawn {
   const { context, survey, isUsed } = choices;
-  const hasSweep = isUsed('sweep') && survey.pairs.length > 0;
-  const kinds = cycle.map((kind) => (kind === 'sweep' && !hasSweep ? 'storm' : kind));
-  const place = (seed - 1) % kinds.length;
-  const countIn = (some: readonly string[]): number => some.filter((one) => one === kinds[place]).length;
-  const turn = Math.floor((seed - 1) / kinds.length) * countIn(kinds) + countIn(kinds.slice(0, place));
-  if (kinds[place] === 'gentle') return gentleRun(turn, choices);
-  if (kinds[place] === 'storm') return { drafts: stormRun(turn, choices) };
-  return { drafts: sweepEpisodes(survey.pairs, turn, context.weatherUs, context.random) };
+  const { weatherUs, random } = context;
+  const { kind, turn } = turnOf(seed, isUsed('sweep') ? dealt(survey.pairs, weatherUs).length : 0);
+  if (kind === 'gentle') return gentleRun(turn, choices);
+  return {
+    drafts: kind === 'storm' ? stormRun(turn, choices) : sweepEpisodes(survey.pairs, turn, weatherUs, random),
+  };
 }
 
 /** No request may fail in such a run. */
@@ -72,7 +71,17 @@ function stormRun(turn: number, choices: Choices): readonly Draft[] {
 
 function draw(name: StormName, isLong: boolean, choices: Choices): readonly Draft[] {
   const targets = targetsOf(name, choices);
-  return targets.length === 0 ? [] : drawFrom(storms[name].make(targets, isLong), choices.context);
+  if (targets.length === 0) return [];
+  // A shorter load gets as many faults, closer together.
+  const { context } = choices;
+  const weatherUs = Math.max(context.weatherUs, STORM_US);
+  const sooner = (us: number): number => Math.floor(us * (context.weatherUs / weatherUs));
+  return drawFrom(storms[name].make(targets, isLong), { ...context, weatherUs }).map(
+    ({ when, ...draft }) => ({
+      ...draft,
+      when: 'atUs' in when ? { atUs: sooner(when.atUs) } : { ...when, afterUs: sooner(when.afterUs) },
+    }),
+  );
 }
 
 /** The names of the hosts that a storm may hit. */

@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import { expect, test } from 'vitest';
 import { pairLines } from '../../reports/terminal/sweep-lines.ts';
 import { streamOf } from '../../sim/random.ts';
@@ -18,6 +19,7 @@ import {
 import { isEpisodeOf, pairsOf } from './pairs.ts';
 import { programsIn } from './programs.test-support.ts';
 import { sweepEpisodes } from './sweep.ts';
+import { turnOf } from './turns.ts';
 
 const from = programsIn({
   'shop.mjs': `import { createServer } from 'node:http';
@@ -171,6 +173,13 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
   ).toEqual([]);
   const [one, other] = runs.at(-1)!.map(({ when }) => 'afterUs' in when && when.afterUs);
   expect(one).toBe(other);
+});
+
+test.each([0, 1, 4, 7])('with %i runs of the sweep, the seeds take each turn of each kind once', (runs) => {
+  const turns = [...Array(60).keys()].map((i) => turnOf(i + 1, runs));
+  for (const own of group(turns, ({ kind }) => kind).values())
+    expect(own.map(({ turn }) => turn)).toEqual([...own.keys()]);
+  expect(turns.some(({ kind }) => kind === 'sweep')).toBe(runs > 0);
 });
 
 test('the summary counts the pairs, and names those that are left', () => {

@@ -1,9 +1,10 @@
 /** The faults of `production()` that come at random times, and which of them share a run. */
+import type { Random } from '../../core/ports.ts';
 import type { DrawContext, Nemesis, ServiceFacts } from '../../sim/faults.ts';
 import { lateAnswers, lostAnswers } from '../../sim/nemesis/answers.ts';
 import { jumpingWallClocks } from '../../sim/nemesis/clocks.ts';
 import { resets, silentConnections, splitWrites, startTrouble } from '../../sim/nemesis/connections.ts';
-import { crashes } from '../../sim/nemesis/crashes.ts';
+import { crash, crashes } from '../../sim/nemesis/crashes.ts';
 import { deployments } from '../../sim/nemesis/deployments.ts';
 import { fullDisks } from '../../sim/nemesis/disk-trouble.ts';
 import { hiccups } from '../../sim/nemesis/hiccups.ts';
@@ -12,7 +13,8 @@ import { serversNamed, type Only } from '../../sim/nemesis/only.ts';
 import { isolated } from '../../sim/nemesis/partitions.ts';
 import { pauses } from '../../sim/nemesis/pauses.ts';
 import { repeatedCalls } from '../../sim/nemesis/repeated-calls.ts';
-import { startsAt, storm, type Span } from '../../sim/nemesis/storm.ts';
+import { drawUs, startsAt, storm, type Span } from '../../sim/nemesis/storm.ts';
+import type { Episode } from '../../sim/plan.ts';
 import { hosts } from '../../sim/targets.ts';
 
 export interface Storm {
@@ -25,6 +27,7 @@ export interface Storm {
 const own = ({ kind }: ServiceFacts): boolean => kind === 'program';
 /** Others keep stubs and balancers running. */
 const operated = ({ kind }: ServiceFacts): boolean => kind !== 'stub' && kind !== 'balancer';
+const isDatabase = (service: ServiceFacts): boolean => operated(service) && !own(service);
 /** Sentinels know Redis and each other by address. */
 const movable: Storm['hits'] = (one, _, all) =>
   operated(one) && !(/redis|sentinel/.test(one.kind) && all.some(({ kind }) => kind === 'sentinel'));
@@ -48,19 +51,40 @@ function isolations(only: Only, isLong: boolean): Nemesis {
   });
 }
 
-/** The clients of a test seldom set time limits. That their calls would then hang says nothing of the system. */
-function silentBetweenServices(only: Only): Nemesis {
-  const { faults, drawEpisodes } = silentConnections({ only, everyMs: [1_500, 5_000] });
+/** Every host that it may hit goes down once, for longer than clients usually try to connect again. */
+function longOutages(only: Only): Nemesis {
+  return {
+    faults: [crash],
+    drawEpisodes: (context) =>
+      serversNamed(context, only).map((host) => ({
+        fault: crash.id,
+        when: { atUs: drawUs([2_000, 12_000], context.random) },
+        durationUs: drawUs([25_000, 70_000], context.random),
+        target: hosts(host),
+        args: {},
+      })),
+  };
+}
+
+/** The same faults, with these arguments in their episodes. */
+function withArgs({ faults, drawEpisodes }: Nemesis, argsOf: (random: Random) => Episode['args']): Nemesis {
   return {
     faults,
     drawEpisodes: (context) =>
-      drawEpisodes(context).map((one) => ({ ...one, args: { ...one.args, sparesClients: 1 } })),
+      drawEpisodes(context).map((one) => ({ ...one, args: { ...one.args, ...argsOf(context.random) } })),
   };
 }
 
 /** By the name of the function that makes the same faults. */
 export const storms = {
-  deployments: { hits: own, make: (only) => deployments({ only, everyMs: [2_000, 5_000] }) },
+  deployments: {
+    hits: own,
+    // Without a hook that waits, Kubernetes sends SIGTERM while requests are in flight.
+    make: (only) =>
+      withArgs(deployments({ only, everyMs: [2_000, 5_000] }), (random) =>
+        random.below(3) === 0 ? {} : { drainUs: 0 },
+      ),
+  },
   lostAnswers: { hits: any, make: (only) => lostAnswers({ only, everyMs: [500, 2_500] }) },
   lateAnswers: {
     hits: any,
@@ -73,12 +97,18 @@ export const storms = {
     make: (only, isLong) =>
       crashes({ only, everyMs: times(isLong).everyMs, downMs: times(isLong).lastMs, aimedAtFsync: 0 }),
   },
+  outages: { hits: (one, _, all) => (all.some(isDatabase) ? isDatabase(one) : own(one)), make: longOutages },
   pauses: { hits: operated, make: (only, isLong) => pauses({ only, ...times(isLong) }) },
   partitions: { hits: operated, make: isolations },
   resets: { hits: any, make: (only) => resets({ only }) },
-  silentConnections: { hits: operated, make: silentBetweenServices },
+  silentConnections: {
+    hits: operated,
+    // The clients of a test seldom set time limits. That their calls would hang says nothing of the system.
+    make: (only) =>
+      withArgs(silentConnections({ only, everyMs: [1_500, 5_000] }), () => ({ sparesClients: 1 })),
+  },
   splitWrites: { hits: any, make: (only) => splitWrites({ only }) },
-  startTrouble: { hits: (one) => operated(one) && !own(one), make: (only) => startTrouble({ only }) },
+  startTrouble: { hits: isDatabase, make: (only) => startTrouble({ only }) },
   newAddresses: { hits: movable, make: (only) => newAddresses({ only }) },
   dnsFailures: { hits: own, make: (only) => dnsFailures({ only }) },
   fullDisks: { hits: own, make: (only) => fullDisks({ only, restart: false }) },
@@ -109,6 +139,7 @@ export const firstThemes: readonly Theme[] = [
   ['deployments'],
   ['silentConnections', 'lateAnswers'],
   ['startTrouble', 'crashes', 'newAddresses', 'fullDisks'],
+  ['outages'],
 ];
 
 /** A run ends at its first violation. With few kinds of faults in a run, one finding hides few others. */
@@ -123,6 +154,7 @@ export const themes: readonly Theme[] = [
   ['newAddresses', 'dnsFailures'],
   ['partitions', 'pauses'],
   ['startTrouble'],
+  ['outages'],
 ];
 
 /** A healthy network does this all the time, so it also belongs to runs with short delays. */

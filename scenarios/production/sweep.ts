@@ -28,7 +28,7 @@ export function sweepEpisodes(
 }
 
 /** Crashes have runs of their own, because a restart would hide what other faults have left behind. So do answers that stop, because their calls may never end. */
-function dealt(pairs: readonly Pair[], weatherUs: number): readonly (readonly Pair[])[] {
+export function dealt(pairs: readonly Pair[], weatherUs: number): readonly (readonly Pair[])[] {
   const runs: Pair[][] = [];
   const open = new Map<string, Pair[]>();
   for (const pair of pairs) {
