@@ -4,6 +4,7 @@ import type { Ports, Process } from '../../core/ports.ts';
 import { Calls } from '../../properties/services/health/calls.ts';
 import { Streaks } from '../../properties/services/health/streaks.ts';
 import { Census } from '../../sim/guest/index.ts';
+import { supervisorOf } from '../../sim/supervisor.ts';
 import type { Ask, ClientProcess, ScenarioPlan, System } from '../author/scenario.ts';
 import { AFTERWARDS_TIMER } from '../runtimes/load-timer.ts';
 import { LaterCalls, sleep, type Script, type Stage, type Tried } from './later-calls.ts';
@@ -111,6 +112,7 @@ export class AfterwardsDriver {
     const isWaiting = (): boolean =>
       [...this.#calls.open.values()].some(({ client }) => client === caller.ports.node);
     while (isWaiting() && this.#nowUs() < this.#beginUs + this.#withinUs) yield LOOK_US;
+    while (supervisorOf(caller.ports)?.fleet.isQuiet === true) yield LOOK_US;
     yield* later.script(stage);
   }
 

@@ -2,8 +2,10 @@
 import { expect, test } from 'vitest';
 import { folderWith } from '../../sim/guest/harness.test-support.ts';
 import { withWorld } from '../author/plan-parts.ts';
+import type { ScenarioPlan } from '../author/scenario.ts';
 import type { Scenario, Service } from '../index.ts';
-import { calls, crashes, deployments, redis, scenario, services } from '../index.ts';
+import { calls, crashes, deployments, healthy, redis, scenario, services } from '../index.ts';
+import { inMacrotask } from '../run/macrotask.ts';
 import { observedRun } from './machines.test-support.ts';
 
 const server = (onSigterm: string, before = ''): string => `
@@ -37,6 +39,16 @@ function worldOf(text: string, spec: Spec = {}, service: Partial<Service> = {}):
     properties: [],
     ...spec,
   });
+}
+
+/** SIGTERM meets a request, and no other follows. */
+function quietPlan(world: Scenario): ScenarioPlan {
+  const plan = world.plan(1);
+  const episodes = plan.world.episodes.map((one) => ({
+    ...one,
+    args: { ...one.args, meetsRequest: 1, quiet: 1 },
+  }));
+  return withWorld(plan, { episodes });
 }
 
 test.each([
@@ -111,15 +123,22 @@ test('a connection that was busy at SIGTERM keeps a server alive, unless it clos
   const close = 'server.close(() => process.exit());';
   const outlasts = async (listener: string): Promise<boolean> => {
     const world = worldOf(server(listener), spec);
-    const plan = world.plan(1);
-    const episodes = plan.world.episodes.map((one) => ({
-      ...one,
-      args: { ...one.args, meetsRequest: 1, quiet: 1 },
-    }));
-    return (await observedRun(world, 1, withWorld(plan, { episodes }))).of('graceOutlasted').length > 0;
+    return (await observedRun(world, 1, quietPlan(world))).of('graceOutlasted').length > 0;
   };
   expect(await outlasts(close)).toBe(true);
   expect(await outlasts(`${close} setInterval(() => server.closeIdleConnections(), 50);`)).toBe(false);
+});
+
+test('healthy() accuses a program that outlasts its grace time, also after the faults have ended', async () => {
+  const spec = {
+    clients: 1,
+    workload: calls({ get: {} }, { thinkMs: 300 }),
+    properties: healthy({ leaks: false }),
+  };
+  // The next request would end it.
+  const world = worldOf(server("server.on('request', () => process.exit());"), spec);
+  const { findings } = await observedRun(world, 1, await inMacrotask(() => quietPlan(world)));
+  expect(findings).toMatchObject([{ property: 'stops-in-time' }]);
 });
 
 test('the plan restarts programs that fail, but no script that has done its work', async () => {

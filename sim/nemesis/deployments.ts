@@ -76,7 +76,7 @@ export function deployments(options: DeploymentOptions = {}): Nemesis {
       for (let atUs = nextUs(); atUs < weatherUs && services.length > 0; atUs += nextUs()) {
         const i = random.below(services.length);
         counts[i]! += 1;
-        const draft = draftDeployment(context, atUs, services[i]!, options, counts[i]);
+        const draft = draftDeployment(context, atUs, services[i]!, options, counts[i]!);
         drafts.push({ ...draft, fault: deployment.id });
       }
       return drafts;
@@ -87,7 +87,7 @@ export function deployments(options: DeploymentOptions = {}): Nemesis {
 }
 
 /** The services that a deployment may hit, each with those of its hosts that `only` names. */
-export function deployable(context: DrawContext, { only, to }: DeploymentOptions = {}): ServiceFacts[] {
+function deployable(context: DrawContext, { only, to }: DeploymentOptions): ServiceFacts[] {
   if (context.services === undefined) {
     throw new BadFaultError(
       'deployments() sends signals to programs, but the system has no services.',
@@ -112,12 +112,12 @@ export function deployable(context: DrawContext, { only, to }: DeploymentOptions
  * One deployment. Its duration is a limit: it ends as soon as the last replica is ready.
  * @param nth counts the deployments of this service, from 1
  */
-export function draftDeployment(
+function draftDeployment(
   { random }: DrawContext,
   atUs: number,
   service: ServiceFacts,
-  { graceMs = defaults.graceMs, drainMs = defaults.drainMs, to }: DeploymentOptions = {},
-  nth = 1,
+  { graceMs = defaults.graceMs, drainMs = defaults.drainMs, to }: DeploymentOptions,
+  nth: number,
 ): EpisodeDraft {
   const { versions = [] } = service;
   const [graceUs, drainUs] = [drawUs(graceMs, random), drawUs(drainMs, random)];
@@ -136,7 +136,7 @@ export function draftDeployment(
   };
 }
 
-/** Lengthens the last phase, so that a grace time which begins just before the healing ends within the run. */
+/** Lengthens the last phase, so that a grace time from just before the healing ends within the run. */
 export function withTimeForGrace<P extends { readonly world: WorldPlan }>(plan: P): P {
   const { episodes, phases } = plan.world;
   const neededUs = episodes

@@ -3,9 +3,10 @@
  * sim/disk-damage.ts).
  *
  * Fault model: a process whose disk has failed must stop, and its operator starts it again when the disk
- * works. So these faults end with a restart, unless the program is meant to live on. Only a minority of the hosts, the plan’s fault atlas,
- * gets damage to durable data. Damage shows at the next boot, so the host goes down with it. A snapshot may
- * be read earlier, so it also rots while the host runs. The other hosts lose only what was not durable.
+ * works. So these faults end with a restart, unless the program is meant to live on. Only a minority of the
+ * hosts, the plan’s fault atlas, gets damage to durable data. Damage shows at the next boot, so the host goes
+ * down with it. A snapshot may be read earlier, so it also rots while the host runs. The other hosts lose
+ * only what was not durable.
  */
 import type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Target } from '../plan.ts';
@@ -109,30 +110,12 @@ export function fullDisks(
   const roomBytes = options.restart === false ? LITTLE_ROOM : ([0, 20_000] as const);
   const defaults = { everyMs: [1_500, 5_000], lastMs: [300, 2_000], restart: true, roomBytes } as const;
   return limitable('fullDisks()', options, defaults, ({ everyMs, lastMs, ...chosen }) => {
-    const draft = (context: DrawContext, atUs: number, durationUs: number): EpisodeDraft =>
-      draftFullDisk(context, atUs, durationUs, drawServer(context), chosen.roomBytes);
-    return storm({
-      everyMs,
-      lastMs,
-      kinds: [{ fault: chosen.restart ? diskFull : diskFullForAWhile, weight: 1, draft }],
-    });
+    const kind = startsAt(chosen.restart ? diskFull : diskFullForAWhile, 1, (context) => ({
+      target: hosts(drawServer(context)),
+      args: { roomBytes: drawWhole(chosen.roomBytes, context.random) },
+    }));
+    return storm({ everyMs, lastMs, kinds: [kind] });
   });
-}
-
-/** An episode of `diskFull` or `diskFullForAWhile`. */
-export function draftFullDisk(
-  { random }: DrawContext,
-  atUs: number,
-  durationUs: number,
-  host: number,
-  roomBytes: Span = LITTLE_ROOM,
-): EpisodeDraft {
-  return {
-    when: { atUs },
-    durationUs,
-    target: hosts(host),
-    args: { roomBytes: drawWhole(roomBytes, random) },
-  };
 }
 
 /** One of the servers whose data may be damaged. A group of one or two has no minority, so it has none. */

@@ -50,11 +50,11 @@ export function hiccups(options: HiccupOptions = {}): Nemesis {
 }
 
 /** One period with hiccups, on one of the user's programs. */
-export function draftHiccups(
+function draftHiccups(
   context: DrawContext,
   atUs: number,
   durationUs: number,
-  { only, stillMs }: HiccupOptions = {},
+  { only, stillMs }: HiccupOptions,
 ): EpisodeDraft {
   const { random, services = [] } = context;
   const own = services.flatMap((service) => (service.kind === 'program' ? service.hosts : []));
