@@ -75,8 +75,10 @@ describe('faults', () => {
   const rows = rowsOf(pageOf('faults'), 'fault').map(
     ([name, , options]) => [quoted(name!)[0]!, quoted(options!)[0]!] as const,
   );
+  const services = [{ name: 'shop', hosts: [0, 1], kind: 'program' }];
+  const process = { ...any.process, services };
   const episodesOf = (fault: stormglass.Nemesis): unknown => {
-    const { plan } = stormglass.scenario({ ...any, clients: 2, faults: [fault] });
+    const { plan } = stormglass.scenario({ ...any, process, clients: 2, faults: [fault] });
     return [1, 2, 3].map((seed) => plan(seed).world.episodes);
   };
 

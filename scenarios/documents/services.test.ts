@@ -9,7 +9,13 @@ import { projectOf } from './manual.test-support.ts';
 const quick = examples.slice(0, 1);
 
 const project = projectOf(
-  [...examples.map(({ page }) => page), 'guides/faults', 'guides/read-a-failure', 'guides/crash-one-service'],
+  [
+    ...examples.map(({ page }) => page),
+    'guides/faults',
+    'guides/read-a-failure',
+    'guides/crash-one-service',
+    'guides/deployments',
+  ],
   ['express', 'ioredis'],
 );
 
@@ -36,7 +42,12 @@ test('the faults of the guide hit the wallet', async () => {
   expect(code).toBe(0);
 });
 
-test('the storm of the guide crashes both replicas of the wallet, and never the database', async () => {
+test('the shutdown of the guide is healthy under deployments', async () => {
+  const { code, out } = await project.run('run --scenario shop-deployed.ts --seeds 2');
+  expect(code, out).toBe(0);
+});
+
+test('the guide crashes both replicas of the wallet, and never the database', async () => {
   const { code, out } = await project.run(
     'replay wallet-crashes --scenario wallet-crashes.ts --seed 1 --trace',
   );

@@ -91,6 +91,12 @@ export class TraceLines {
         return { kind: 'check', text: `${o.name}()` };
       case 'exited':
         return { kind: 'exited', text: `with code ${o.code}` };
+      case 'sigterm':
+        return { kind: 'signal', text: 'SIGTERM' };
+      case 'graceOutlasted':
+        return { kind: 'signal', text: 'SIGKILL: its grace time is over' };
+      case 'deployed':
+        return { kind: 'deployed', text: o.file };
       case 'crashed':
         return { kind: 'down', text: o.power ? 'lost power' : 'its program was killed' };
       default:

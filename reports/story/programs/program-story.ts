@@ -129,7 +129,11 @@ function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned
   // A silence outlasts its fault.
   for (const seq of silencesMet(record, fromUs).slice(0, faultsMax)) faults.add(seq);
   const printed = log.filter((line) => isOwn(line) && line.kind === 'printed' && line.at >= fromUs);
-  const own = new Set([...named, ...late, ...aroundCalls(log.filter(isOwn), focus), ...printed]);
+  // What a full disk has left behind may show much later.
+  const refused = log
+    .filter((line) => line.kind === 'fault' && (isPinned(line) || faults.has(line.seq)))
+    .flatMap(({ seq }) => log.find((line) => line.isDiskError === true && line.seq > seq) ?? []);
+  const own = new Set([...named, ...late, ...refused, ...aroundCalls(log.filter(isOwn), focus), ...printed]);
   return log.filter(
     (line) =>
       isPinned(line) ||

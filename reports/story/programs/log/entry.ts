@@ -53,6 +53,8 @@ export interface Entry {
   readonly wrapper?: string;
   /** Something went wrong: an error, a reset, a request without an answer. */
   readonly isBad?: boolean;
+  /** The disk refused a write or an fsync. */
+  readonly isDiskError?: true;
   /**
    * It happens in every healthy run and says nothing: a handshake, a ping, an idle connection that closes.
    */

@@ -97,12 +97,12 @@ function wordsFor(id: string, names: string, args: NonNullable<RecordedFault['ar
     case 'fsync-error':
       return `fsyncs of ${names} failed`;
     case 'hiccup':
-      return `${names} had hiccups of ${preciseDuration(Number(args['stillUs']))}`;
+      return `${names} was prone to hiccups (${preciseDuration(Number(args['stillUs']))} each)`;
     case 'disk-full-for-a-while':
     case 'disk-full':
       return `the disk of ${names} had room for only ${exact(amount)} more bytes`;
     case 'deployment':
-      return `a deployment of ${names}${args['quiet'] === 1 ? ', with no new calls during a shutdown,' : ''} went on`;
+      return `a deployment of ${names}${args['quiet'] === 1 ? ' (no new calls during a shutdown)' : ''} was under way`;
     case 'child-kill':
       return null;
     default: {

@@ -88,6 +88,11 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
     case 'exited':
     case 'crashed':
       return { kind: 'host', text: text(), isBad: true };
+    case 'diskRefused': {
+      const { file, code } = observation as ObservationOf<'diskRefused'>;
+      const what = code === 'ENOSPC' ? 'had no room for all that it wrote to' : 'could not fsync';
+      return { kind: 'host', text: `${what} /${oneLine(file)} (${code})`, isBad: true, isDiskError: true };
+    }
     case 'timerRan':
       return ofTimer(observation as ObservationOf<'timerRan'>);
     case 'dataExpired':
