@@ -34,8 +34,9 @@ export class AfterwardsDriver {
   readonly #nowUs: () => number;
   readonly #calls = new Calls(String);
   readonly #streaks: Streaks;
-  /** By host: the clients that have not finished. */
-  readonly #busy = new Map<number, LaterCalls>();
+  /** By host: the clients that have not finished, and those of them that are alive. */
+  readonly #unfinished = new Map<number, LaterCalls>();
+  readonly #busy = new Set<number>();
   /** By id: hears the end of a call. */
   readonly #listeners = new Map<number, (tried: Tried) => void>();
 
@@ -65,7 +66,7 @@ export class AfterwardsDriver {
     this.#nowUs = nowUs;
     this.#streaks = new Streaks(withinUs);
     for (const [i, { afterwards }] of plan.clients.entries())
-      if (afterwards !== undefined) this.#busy.set(plan.world.servers + i, new LaterCalls(afterwards));
+      if (afterwards !== undefined) this.#unfinished.set(plan.world.servers + i, new LaterCalls(afterwards));
   }
 
   get isOver(): boolean {
@@ -87,13 +88,15 @@ export class AfterwardsDriver {
   /** Wraps the process of a client so that it also makes these calls. */
   drivenBy(caller: Caller, process: Process): Process {
     const { ports } = caller;
-    const later = this.#busy.get(ports.node);
+    const later = this.#unfinished.get(ports.node);
     if (later === undefined) return process;
+    this.#busy.add(ports.node);
     const script = this.#script(later, caller);
     const goOn = (): void => {
       const step = script.next();
-      if (step.done === true) this.#busy.delete(ports.node);
-      else wakeIn(ports, step.value);
+      if (step.done !== true) return wakeIn(ports, step.value);
+      this.#unfinished.delete(ports.node);
+      this.#busy.delete(ports.node);
     };
     return {
       ...process,

@@ -86,6 +86,8 @@ export function noLeaks(options: Exceptions): Property {
           requestTaken: ({ request, cause }) =>
             rests.length > 0 && callsByCause.set(request, callsByCause.get(cause)),
           rested(o, { at }) {
+            // A client that was restarted begins again.
+            if (o.calls === 0) rests.length = 0;
             rests.push({ ...o, at });
             if (o.isLast) judge(rests.at(-1)!);
           },

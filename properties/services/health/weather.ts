@@ -24,6 +24,7 @@ const kinds = new Map<string, Kind>([
   ['pause', 'stop'],
   ['client-pause', 'stop'],
   ['fsync-stall', 'stop'],
+  ['hiccup', 'passing'],
   ['double-call', 'passing'],
   ['retried-call', 'passing'],
 ]);

@@ -154,7 +154,7 @@ export class Trail {
     if (method === 'end' && this.#ender === null) [this.#ender, this.#timer] = [writer, currentTimer()];
     const marks = this.conversation === null ? this.#early : this.own.marks;
     marks.push({ from: this.written, request: currentRequest(guest), writer });
-    if (this.conversation?.isWithDatabase === true) this.#counted?.writes();
+    if (this.#isClient) this.#counted?.writes();
     if (method === 'end' || this.answers === null) return;
     noteAnswer(guest, this.answers, statusOfHead(data));
     this.answers = null;
