@@ -126,6 +126,8 @@ export class Lab {
   /** A run in which the failing call never gets to its assertion holds for no good reason. */
   #hasFailingCall(log: readonly Line[]): boolean {
     const { failing } = this.focus;
+    // Calls after the healing are only repeated while they fail.
+    if (this.finding.rule === 'never-works-again') return true;
     const key = this.base.log.find(({ kind, strand }) => kind === 'call' && strand?.call === failing)?.strand
       ?.key;
     if (key === undefined) return true;
