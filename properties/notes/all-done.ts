@@ -81,14 +81,22 @@ export function allDone(options: AllDoneOptions = {}): Property {
           const more = others.slice(0, OTHERS_MAX).map((one) => one.job.words);
           run.fail({
             rule: 'never-done',
-            message: `${note.host} recorded ${note.name} for ${job.words} at ${seconds(note.evidence.at)}. No program recorded ${[done].flat().join(' or ')} for it, although the run went on until ${seconds(at)}.`,
+            message: `${note.host} recorded '${note.name}' for ${job.words} at ${seconds(note.evidence.at)}. No program recorded ${quoted(done)} for it, although the run went on until ${seconds(at)}.`,
             expected: side(`${promised.size} done`, 'So many were accepted.'),
             observed: side(
               `${promised.size - others.length - 1} done`,
               'So many of them were done in the end.',
             ),
             about: job.about,
-            evidence: [note.evidence],
+            // A story ends with the last evidence, and must show the faults.
+            evidence: [
+              note.evidence,
+              {
+                at: Math.max(restsUs, note.evidence.at),
+                node: note.evidence.node,
+                text: `had not seen ${job.words} done when the faults and the calls were over`,
+              },
+            ],
             details: [
               ...(more.length === 0
                 ? []

@@ -45,7 +45,7 @@ export function inSequence(options: InSequenceOptions = {}): Property {
         if (n === next) return void stream.notes.push(note);
         if (n < next && repeats) return;
         const earlier = stream.notes[n - stream.first];
-        const got = `${note.host} recorded ${note.name} for number ${n}${ofKey(key)}`;
+        const got = `${note.host} recorded '${note.name}' for number ${n}${ofKey(key)}`;
         const missing = n === next + 1 ? `Number ${next} is` : `The numbers ${next} to ${n - 1} are`;
         const found =
           earlier !== undefined

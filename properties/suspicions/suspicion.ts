@@ -1,6 +1,7 @@
 /** Reports what a check finds: as a suspicion, as a violation, or not at all. */
 import type { Violation } from '../finding.ts';
 import type { WatchContext } from '../property.ts';
+import { patternOf } from '../services/patterns.ts';
 
 export interface Found {
   /** The same in every seed: a function, `INSERT INTO orders`, `POST /charges to bank`. */
@@ -39,9 +40,4 @@ export function reporter(
 
 function isAmong({ subject, names }: Found, patterns: readonly string[]): boolean {
   return patterns.map(patternOf).some((pattern) => [subject, ...names].some((name) => pattern.test(name)));
-}
-
-function patternOf(text: string): RegExp {
-  const parts = text.split('*').map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
-  return new RegExp(`^${parts.join('.*')}$`, 's');
 }
