@@ -105,7 +105,7 @@ const layers = {
     ...basicSubjects,
     foldersIn('sim/guest/node').filter((subject) => !basicSubjects.flat().includes(subject)),
   ],
-  properties: [['data'], ['run', 'history', 'raft', 'services', 'notes', 'suspicions']],
+  properties: [['data'], ['run', 'history', 'raft', 'services', 'notes'], ['suspicions']],
   reports: [['words'], ['story'], ['result'], ['terminal', 'trace'], ['ci', 'page']],
   scenarios: [
     ['input'],

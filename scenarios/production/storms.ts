@@ -8,6 +8,7 @@ import { crash, crashes } from '../../sim/nemesis/crashes.ts';
 import { deployments } from '../../sim/nemesis/deployments.ts';
 import { fullDisks } from '../../sim/nemesis/disk-trouble.ts';
 import { hiccups } from '../../sim/nemesis/hiccups.ts';
+import { reordering } from '../../sim/nemesis/links.ts';
 import { dnsFailures, newAddresses } from '../../sim/nemesis/names.ts';
 import { serversNamed, type Only } from '../../sim/nemesis/only.ts';
 import { isolated } from '../../sim/nemesis/partitions.ts';
@@ -66,6 +67,24 @@ function longOutages(only: Only): Nemesis {
   };
 }
 
+/** With jitter, answers arrive together. That shows races in the few round trips of a reconnect. */
+function jitteredResets(only: Only): Nemesis {
+  const { faults, drawEpisodes } = resets({ only });
+  return {
+    faults: [...faults, reordering],
+    drawEpisodes: (context) => [
+      {
+        fault: reordering.id,
+        when: { atUs: 1 },
+        durationUs: context.weatherUs,
+        target: hosts(...serversNamed(context, only)),
+        args: { amount: 500_000 },
+      },
+      ...drawEpisodes(context),
+    ],
+  };
+}
+
 /** The same faults, with these arguments in their episodes. */
 function withArgs({ faults, drawEpisodes }: Nemesis, argsOf: (random: Random) => Episode['args']): Nemesis {
   return {
@@ -100,7 +119,7 @@ export const storms = {
   outages: { hits: (one, _, all) => (all.some(isDatabase) ? isDatabase(one) : own(one)), make: longOutages },
   pauses: { hits: operated, make: (only, isLong) => pauses({ only, ...times(isLong) }) },
   partitions: { hits: operated, make: isolations },
-  resets: { hits: any, make: (only) => resets({ only }) },
+  resets: { hits: any, make: jitteredResets },
   silentConnections: {
     hits: operated,
     // The clients of a test seldom set time limits. That their calls would hang says nothing of the system.

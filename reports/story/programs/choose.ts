@@ -14,7 +14,7 @@ const worth: { readonly [K in EntryKind]: number } = {
   detail: 65,
   error: 60,
   printed: 60,
-  note: 60,
+  note: 50,
   request: 60,
   data: 60,
   connection: 50,
