@@ -47,7 +47,10 @@ function pickConnection(control: FaultControl, host: number, episode: Episode): 
   return winnerOf(alike, pick, (_, i) => i);
 }
 
-/** A fault that hits one connection of each target. The episode's `pick`, any integer, decides which. With `sparesClients: 1`, it is none that a client has made. */
+/**
+ * A fault that hits one connection of each target. The episode's `pick`, any integer, decides which. With
+ * `sparesClients: 1`, it is none that a client has made.
+ */
 function onOneConnection(
   id: string,
   sentence: string,

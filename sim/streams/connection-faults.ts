@@ -1,5 +1,5 @@
 /** What faults do to single connections of programs. They act on both ends at the same instant. */
-import type { Observation, ObservationOf } from '../../core/observe.ts';
+import type { Observation } from '../../core/ports.ts';
 import type { Host } from '../host.ts';
 import type { Connection } from './connection.ts';
 import { NetworkStack } from './network-stack.ts';
@@ -13,6 +13,8 @@ export interface ConnectionFacts {
   readonly server: number;
   readonly port: number;
 }
+
+type Hit = Extract<Observation, { kind: 'connectionHit' }>['how'];
 
 interface End {
   readonly host: number;
@@ -38,7 +40,7 @@ export class ConnectionFaults {
 
   /** @returns whether there was such a connection */
   reset(name: string): boolean {
-    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isSilent);
+    const ends = this.#endsOf(name);
     for (const { stack, connection } of ends) {
       connection.silence(() => {});
       stack.soon(() => connection.breaks('reset'));
@@ -48,20 +50,20 @@ export class ConnectionFaults {
 
   /** @param met is called whenever something has to wait */
   hold(name: string, met: () => void): boolean {
-    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isSilent);
+    const ends = this.#endsOf(name);
     for (const { connection } of ends) connection.hold(met);
     return this.#report(ends, 'held');
   }
 
   release(name: string): boolean {
-    const ends = this.#endsOf(name).filter(({ connection }) => connection.isHeld && !connection.isSilent);
+    const ends = this.#endsOf(name).filter(({ connection }) => connection.isHeld);
     for (const { stack, connection } of ends) stack.soon(() => connection.release());
     return this.#report(ends, 'released');
   }
 
   /** @param met is called whenever something is lost */
   silence(name: string, acknowledges: boolean, met: () => void): boolean {
-    const ends = this.#endsOf(name).filter(({ connection }) => !connection.isSilent);
+    const ends = this.#endsOf(name);
     for (const { connection } of ends) {
       if (acknowledges) connection.hold(met, Infinity);
       else connection.silence(met);
@@ -85,12 +87,14 @@ export class ConnectionFaults {
     this.#report(this.#endsOf(name), 'closed');
   }
 
-  /** An end is missing if its host has lost power, or if it is over there. */
+  /** An end is missing if its host has lost power, or if it is over there. Silent ones stay as they are. */
   #endsOf(name: string): End[] {
-    return this.#hosts.flatMap(endsOn).filter(({ connection }) => connection.name === name);
+    return this.#hosts
+      .flatMap(endsOn)
+      .filter(({ connection }) => connection.name === name && !connection.isSilent);
   }
 
-  #report([end]: readonly End[], how: ObservationOf<'connectionHit'>['how']): boolean {
+  #report([end]: readonly End[], how: Hit): boolean {
     if (end === undefined) return false;
     const { name, client, server, port } = factsOf(end);
     this.#observe(this.#hosts[client]!, {

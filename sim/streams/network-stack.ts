@@ -50,7 +50,7 @@ export class NetworkStack<D extends Data = Uint8Array> implements Process {
     return this.alarms.set(this.ports.clock.monotonicUs() + us, callback);
   }
 
-  /** For faults, which act between events: calls back in an event of this host, after a pause if it has one. */
+  /** For faults, which act between events: calls back in an event of this host, after any pause. */
   soon(callback: () => void): void {
     this.alarm(0, callback);
     this.ports.timers.set(this.#timer, this.ports.clock.monotonicUs());

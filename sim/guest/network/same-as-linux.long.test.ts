@@ -170,12 +170,12 @@ async function simulated(folder: string, { fault }: Case): Promise<Result> {
 }
 
 const missing = whyNoNamespaces();
-if (missing !== null) console.warn(`The comparison with Linux is skipped: ${missing}`);
+if (missing !== null) process.stderr.write(`The comparison with Linux is skipped: ${missing}\n`);
 
 test.skipIf(missing !== null).each(Object.entries(cases))('%s', async (name, one) => {
   const folder = folderWith({ 'server.mjs': server, 'client.mjs': clientWith(one.client) });
   const [ours, real] = [await simulated(folder, one), await onLinux(folder, one)];
-  console.log(`${name}: ${JSON.stringify({ simulated: ours, linux: real })}`);
+  process.stderr.write(`${name}: ${JSON.stringify({ simulated: ours, linux: real })}\n`);
   expect([ours.seen, real.seen]).toEqual([one.seen, one.seen]);
   expect(Math.abs(ours.seconds - real.seconds)).toBeLessThan(2);
 });
