@@ -6,7 +6,7 @@ import { hosts } from '../../sim/targets.ts';
 import { drawFrom } from '../author/faults.ts';
 import { burstsUs } from './idle-gaps.ts';
 import type { Draft } from './pairs.ts';
-import { firstThemes, harmless, storms, themes, type StormName, type Theme } from './storms.ts';
+import { firstThemes, harmless, storms, themes, type Storm, type StormName, type Theme } from './storms.ts';
 import type { Survey } from './survey.ts';
 import { dealt, sweepEpisodes } from './sweep.ts';
 import { turnOf } from './turns.ts';
@@ -58,9 +58,7 @@ function gentleRun(turn: number, choices: Choices): Drawn {
 /** After the first themes comes each theme with short faults, then each with long ones, then two at a time. */
 function stormRun(turn: number, choices: Choices): readonly Draft[] {
   const { random } = choices.context;
-  const usable = (all: readonly Theme[]): readonly Theme[] =>
-    all.filter((theme) => theme.some((name) => targetsOf(name, choices).length > 0));
-  const [first, later] = [usable(firstThemes), usable(themes)];
+  const [first, later] = [usable(firstThemes, choices), usable(themes, choices)];
   if (later.length === 0) return [];
   if (turn < first.length) return first[turn]!.flatMap((name) => draw(name, false, choices));
   const round = Math.floor((turn - first.length) / later.length);
@@ -69,19 +67,24 @@ function stormRun(turn: number, choices: Choices): readonly Draft[] {
   return [...names].flatMap((name) => draw(name, round < 2 ? round === 1 : random.below(3) === 0, choices));
 }
 
+/** The distinct themes that are left for this system. */
+function usable(all: readonly Theme[], choices: Choices): readonly Theme[] {
+  const left = all.map((theme) => theme.filter((name) => targetsOf(name, choices).length > 0));
+  return [...new Map(left.map((theme) => [theme.join(), theme])).values()].filter(({ length }) => length > 0);
+}
+
 function draw(name: StormName, isLong: boolean, choices: Choices): readonly Draft[] {
   const targets = targetsOf(name, choices);
   if (targets.length === 0) return [];
   // A shorter load gets as many faults, closer together.
   const { context } = choices;
-  const weatherUs = Math.max(context.weatherUs, STORM_US);
+  const storm: Storm = storms[name];
+  const weatherUs = Math.max(context.weatherUs, storm.isSteady === true ? 0 : STORM_US);
   const sooner = (us: number): number => Math.floor(us * (context.weatherUs / weatherUs));
-  return drawFrom(storms[name].make(targets, isLong), { ...context, weatherUs }).map(
-    ({ when, ...draft }) => ({
-      ...draft,
-      when: 'atUs' in when ? { atUs: sooner(when.atUs) } : { ...when, afterUs: sooner(when.afterUs) },
-    }),
-  );
+  return drawFrom(storm.make(targets, isLong), { ...context, weatherUs }).map(({ when, ...draft }) => ({
+    ...draft,
+    when: 'atUs' in when ? { atUs: sooner(when.atUs) } : { ...when, afterUs: sooner(when.afterUs) },
+  }));
 }
 
 /** The names of the hosts that a storm may hit. */

@@ -1,6 +1,6 @@
 /** The faults of `production()` that come at random times, and which of them share a run. */
 import type { Random } from '../../core/ports.ts';
-import type { DrawContext, Nemesis, ServiceFacts } from '../../sim/faults.ts';
+import type { DrawContext, Fault, Nemesis, ServiceFacts } from '../../sim/faults.ts';
 import { lateAnswers, lostAnswers } from '../../sim/nemesis/answers.ts';
 import { jumpingWallClocks } from '../../sim/nemesis/clocks.ts';
 import { resets, silentConnections, splitWrites, startTrouble } from '../../sim/nemesis/connections.ts';
@@ -8,19 +8,20 @@ import { crash, crashes } from '../../sim/nemesis/crashes.ts';
 import { deployments } from '../../sim/nemesis/deployments.ts';
 import { fullDisks } from '../../sim/nemesis/disk-trouble.ts';
 import { hiccups } from '../../sim/nemesis/hiccups.ts';
-import { reordering } from '../../sim/nemesis/links.ts';
+import { reordering, slow } from '../../sim/nemesis/links.ts';
 import { dnsFailures, newAddresses } from '../../sim/nemesis/names.ts';
 import { serversNamed, type Only } from '../../sim/nemesis/only.ts';
 import { isolated } from '../../sim/nemesis/partitions.ts';
 import { pauses } from '../../sim/nemesis/pauses.ts';
 import { repeatedCalls } from '../../sim/nemesis/repeated-calls.ts';
-import { drawUs, startsAt, storm, type Span } from '../../sim/nemesis/storm.ts';
+import { drawUs, drawWhole, startsAt, storm, type Span } from '../../sim/nemesis/storm.ts';
 import type { Episode } from '../../sim/plan.ts';
 import { hosts } from '../../sim/targets.ts';
 
 export interface Storm {
   /** The services that it hits. */
   readonly hits: (service: ServiceFacts, i: number, all: readonly ServiceFacts[]) => boolean;
+  readonly isSteady?: true;
   /** @param isLong whether its faults last longer than usual time limits */
   make(only: Only, isLong: boolean): Nemesis;
 }
@@ -67,22 +68,21 @@ function longOutages(only: Only): Nemesis {
   };
 }
 
-/** With jitter, answers arrive together. That shows races in the few round trips of a reconnect. */
-function jitteredResets(only: Only): Nemesis {
-  const { faults, drawEpisodes } = resets({ only });
-  return {
-    faults: [...faults, reordering],
+/** A fault of links that lasts for the whole load. */
+function steady(fault: Fault, amount: Span): Storm {
+  const make = (only: Only): Nemesis => ({
+    faults: [fault],
     drawEpisodes: (context) => [
       {
-        fault: reordering.id,
+        fault: fault.id,
         when: { atUs: 1 },
-        durationUs: context.weatherUs,
+        durationUs: context.weatherUs - 1,
         target: hosts(...serversNamed(context, only)),
-        args: { amount: 500_000 },
+        args: { amount: drawWhole(amount, context.random) },
       },
-      ...drawEpisodes(context),
     ],
-  };
+  });
+  return { hits: any, make, isSteady: true };
 }
 
 /** The same faults, with these arguments in their episodes. */
@@ -119,7 +119,10 @@ export const storms = {
   outages: { hits: (one, _, all) => (all.some(isDatabase) ? isDatabase(one) : own(one)), make: longOutages },
   pauses: { hits: operated, make: (only, isLong) => pauses({ only, ...times(isLong) }) },
   partitions: { hits: operated, make: isolations },
-  resets: { hits: any, make: jitteredResets },
+  // Delays widen the few round trips of a reconnect, and jitter lets answers arrive together.
+  slowLinks: steady(slow, [20_000, 60_000]),
+  reorderingLinks: steady(reordering, 500_000),
+  resets: { hits: any, make: (only) => resets({ only }) },
   silentConnections: {
     hits: operated,
     // The clients of a test seldom set time limits. That their calls would hang says nothing of the system.
@@ -145,6 +148,8 @@ export type Theme = readonly StormName[];
  */
 export const firstThemes: readonly Theme[] = [
   [
+    'slowLinks',
+    'reorderingLinks',
     'resets',
     'lostAnswers',
     'repeatedCalls',
@@ -157,7 +162,9 @@ export const firstThemes: readonly Theme[] = [
   ],
   ['deployments'],
   ['silentConnections', 'lateAnswers'],
-  ['startTrouble', 'crashes', 'newAddresses', 'fullDisks'],
+  ['startTrouble', 'crashes', 'newAddresses'],
+  // What a full disk has left in a file shows when the program starts again.
+  ['fullDisks', 'deployments'],
   ['outages'],
 ];
 
@@ -165,11 +172,12 @@ export const firstThemes: readonly Theme[] = [
 export const themes: readonly Theme[] = [
   ['deployments'],
   ['silentConnections', 'lateAnswers'],
-  // What a full disk has left in a file shows when the program starts again.
+  ['reorderingLinks', 'resets'],
   ['fullDisks', 'deployments'],
   ['crashes'],
-  ['resets', 'lostAnswers', 'repeatedCalls', 'splitWrites'],
+  ['slowLinks', 'resets', 'lostAnswers', 'repeatedCalls', 'splitWrites'],
   ['hiccups', 'jumpingWallClocks'],
+  ['slowLinks', 'crashes'],
   ['newAddresses', 'dnsFailures'],
   ['partitions', 'pauses'],
   ['startTrouble'],
