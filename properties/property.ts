@@ -44,6 +44,13 @@ export interface ProgramsPlan {
   readonly network: { readonly lossPpm: number; readonly delay: { readonly maxUs: number } };
   /** The functions of clients that are known to work without faults. */
   readonly working: readonly string[];
+  readonly rotations: readonly Rotation[];
+}
+
+/** Without faults, the hosts of `sender` use the replicas of `service` in turn. */
+export interface Rotation {
+  readonly sender: string;
+  readonly service: string;
 }
 
 /** The facts about the watched run. */

@@ -28,8 +28,8 @@ interface Annotation {
 
 /**
  * One line a command: an error for each kind of violation and each seed that cannot be trusted, a warning for
- * what is suspected, undecided, was never tried, or was not run. At most ten of each: the last one says how many more
- * there are. Empty where all held.
+ * what is suspected, undecided, was never tried, or was not run. At most ten of each: the last one
+ * says how many more there are. Empty where all held.
  */
 export function formatAnnotations(campaign: CampaignTally, inRepository: InRepository): string[] {
   const all = [

@@ -1,4 +1,4 @@
-/** What runs have counted, by section and key. `reports/terminal/counter-lines.ts` puts sections into words. */
+/** What runs have counted, by section and key. `../terminal/counter-lines.ts` puts them into words. */
 
 export interface Counts {
   readonly [key: string]: number;

@@ -84,6 +84,7 @@ const clientPlan = z.looseObject({
     .looseObject({
       withinUs: count,
       functions: z.array(z.looseObject({ name: z.string(), works: z.boolean(), operations })),
+      rotations: z.array(z.looseObject({ sender: z.string(), service: z.string() })).optional(),
       hasRounds: z.boolean(),
     })
     .optional(),

@@ -18,7 +18,7 @@ export function settlingPlan(plan: ScenarioPlan, properties: readonly Property[]
   return withWorld(plan, { phases: { ...phases, allUs, settlesAfterUs } });
 }
 
-/** Gives a written run the calls that the clients of a drawn one make after the healing, and time for them. */
+/** Gives a written run the calls that a drawn one has after the healing, and time for them. */
 export function withAfterwardsOf(drawn: ScenarioPlan, plan: ScenarioPlan): ScenarioPlan {
   if (drawn.clients.every(({ afterwards }) => afterwards === undefined)) return plan;
   const clients = plan.clients.map((client, i) => {

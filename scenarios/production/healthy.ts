@@ -6,6 +6,7 @@ import { callsRecover } from '../../properties/services/health/calls-recover.ts'
 import { noCrashes } from '../../properties/services/health/no-crashes.ts';
 import { noErrors } from '../../properties/services/health/no-errors.ts';
 import { noLeaks } from '../../properties/services/health/no-leaks.ts';
+import { replicasUsed } from '../../properties/services/health/replicas-used.ts';
 import { stopsInTime } from '../../properties/services/health/stops-in-time.ts';
 import { lostUpdates } from '../../properties/services/lost-updates.ts';
 import type { PlanAmender } from '../author/amend-plan.ts';
@@ -38,6 +39,11 @@ export interface HealthyOptions extends SuspicionOptions {
   /** As `lostUpdates()`. If the scenario lists that too, its own options count. */
   readonly lostUpdates?: HealthCheckOption;
   /**
+   * A suspicion: a sender that uses replicas in turn never uses one of them again after the faults.
+   * Exceptions: services. `rule` makes it a violation.
+   */
+  readonly replicas?: boolean | { readonly except?: readonly string[]; readonly rule?: boolean };
+  /**
    * What "never" means: how long a call may hang, and a function may fail, after the faults are over. In
    * milliseconds of virtual time, from 1,000 to 3,600,000. Default: 120,000.
    */
@@ -63,6 +69,7 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     crashes: true,
     shutdown: true,
     leaks: true,
+    replicas: true,
     errors: true,
     lostUpdates: true,
   } as const;
@@ -74,15 +81,21 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     name: keyof typeof names,
     make: (exceptions: { except: readonly string[] }) => Property,
   ): Property[] => (options[name] === false ? [] : [make({ except: exceptionsOf(name, options[name]) })]);
+  const rule = typeof options.replicas === 'object' && options.replicas?.rule === true;
   const [first, ...others] = [
     ...check('hangs', (exceptions) => callsEnd(exceptions, withinUs)),
     ...check('recovery', (exceptions) => callsRecover(exceptions, withinUs)),
     ...check('leaks', noLeaks),
+    ...check('replicas', (exceptions) => replicasUsed({ ...exceptions, rule }, withinUs)),
   ];
-  const later = { withinUs, findsLeaks: options.leaks !== false };
+  const later = {
+    withinUs,
+    findsLeaks: options.leaks !== false,
+    watchesReplicas: options.replicas !== false,
+  };
   const amender: PlanAmender = { amendPlan: (plan, context) => withLaterCalls(plan, context, later) };
   return [
-    // These three share the calls after the healing, so one of them plans for all.
+    // These share the calls after the healing, so one of them plans for all.
     ...(first === undefined ? [] : [{ ...first, ...amender }, ...others]),
     ...check('crashes', noCrashes),
     ...check('shutdown', stopsInTime),
@@ -103,7 +116,7 @@ function checkedWithinMs({ withinMs = WITHIN_MS }: HealthyOptions): number {
 function exceptionsOf(name: string, option: HealthCheckOption = true): readonly string[] {
   if (option === true) return [];
   if (typeof option === 'object' && option !== null && !Array.isArray(option)) {
-    checkNames(`${name} of healthy()`, option, { except: true });
+    checkNames(`${name} of healthy()`, option, { except: true, ...(name === 'replicas' && { rule: true }) });
     const { except = [] } = option;
     if (Array.isArray(except) && except.every((one) => typeof one === 'string')) return except;
   }

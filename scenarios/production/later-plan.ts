@@ -1,9 +1,11 @@
-/** Plans the calls that clients make after the healing: tries of each function, and rounds that show leaks. */
+/** Plans the clients' calls after the healing: tries of each function, and rounds that show leaks. */
 import type { CustomObservation } from '../../core/observe.ts';
 import { madeAt } from '../../properties/map-entries.ts';
+import type { Rotation } from '../../properties/property.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { Calls, functionOf } from '../../properties/services/health/calls.ts';
 import { ROUNDS } from '../../properties/services/health/growth.ts';
+import { rotationsIn } from '../../properties/services/health/rotations.ts';
 import { TRIES_MAX } from '../../properties/services/health/streaks.ts';
 import { inUtc } from '../../sim/guest/index.ts';
 import { streamOf } from '../../sim/random.ts';
@@ -23,6 +25,7 @@ const DOUBLINGS_MAX = 9;
 export interface LaterOptions {
   readonly withinUs: number;
   readonly findsLeaks: boolean;
+  readonly watchesReplicas: boolean;
 }
 
 export function withLaterCalls(
@@ -33,8 +36,8 @@ export function withLaterCalls(
   const { workload } = context.scenario;
   const { phases, seed } = plan.world;
   if (workload === undefined || plan.clients.length === 0) return plan;
-  const { withinUs, findsLeaks } = options;
-  const working = workingIn(calmRunOf(context));
+  const { withinUs, findsLeaks, watchesReplicas } = options;
+  const { working, rotations } = usualIn(context);
   const drawn = context.drawn(seed);
   const clients = plan.clients.map((client, i) => {
     const hasRounds = findsLeaks && i === 0 && seed % ROUNDS_EVERY === 1;
@@ -44,7 +47,10 @@ export function withLaterCalls(
       works: working.has(name),
       operations,
     }));
-    return { ...client, afterwards: { withinUs, functions, hasRounds } };
+    return {
+      ...client,
+      afterwards: { withinUs, functions, rotations: watchesReplicas ? rotations : [], hasRounds },
+    };
   });
   return withWorld({ ...plan, clients }, { phases: { ...phases, allUs: phases.allUs + LIMIT * withinUs } });
 }
@@ -77,23 +83,27 @@ function freshCalls(
   return new Map([...byName].map(([name, all]) => [name, all.slice(-count)]));
 }
 
-const known = new WeakMap<RunRecord, ReadonlySet<string>>();
+interface Usual {
+  /** The functions that work. */
+  readonly working: ReadonlySet<string>;
+  readonly rotations: readonly Rotation[];
+}
 
-/** The functions that work in a run. */
-function workingIn(record: RunRecord): ReadonlySet<string> {
+const known = new WeakMap<RunRecord, Usual>();
+
+function usualIn(context: AmendContext): Usual {
+  const record = calmRunOf(context);
   if (!known.has(record)) {
     const calls = new Calls(String);
+    const requests: { from: number; to: number }[] = [];
     for (const { step, observation } of record.observations) {
-      const envelope = {
-        at: record.steps.at[step]!,
-        node: record.steps.host[step]!,
-        group: 0,
-        boot: 0,
-        seq: 0,
-      };
-      calls.on[observation.kind as string]?.(observation as CustomObservation, envelope);
+      const one = observation as CustomObservation;
+      const [at, node] = [record.steps.at[step]!, record.steps.host[step]!];
+      calls.on[one.kind]?.(one, { at, node, group: 0, boot: 0, seq: 0 });
+      if (one.kind === 'requestTaken') requests.push({ from: one['from'] as number, to: node });
     }
-    known.set(record, new Set(calls.firstWorkedUs.keys()));
+    const rotations = rotationsIn(requests, context.scenario.system.services ?? []);
+    known.set(record, { working: new Set(calls.firstWorkedUs.keys()), rotations });
   }
   return known.get(record)!;
 }

@@ -2,12 +2,14 @@
 import type { CustomObservation, Envelope, Observation } from '../../core/observe.ts';
 import type { Ports, Process } from '../../core/ports.ts';
 import { Calls } from '../../properties/services/health/calls.ts';
+import { Rotations } from '../../properties/services/health/rotations.ts';
 import { Streaks } from '../../properties/services/health/streaks.ts';
 import { Census } from '../../sim/guest/index.ts';
 import { supervisorOf } from '../../sim/supervisor.ts';
 import type { Ask, ClientProcess, ScenarioPlan, System } from '../author/scenario.ts';
 import { AFTERWARDS_TIMER } from '../runtimes/load-timer.ts';
 import { LaterCalls, sleep, type Script, type Stage, type Tried } from './later-calls.ts';
+import { programsPlanOf } from './programs-plan.ts';
 
 const LOOK_US = 500_000;
 /** A property looks at a call that hangs before the client gives it up. */
@@ -34,13 +36,14 @@ export class AfterwardsDriver {
   readonly #nowUs: () => number;
   readonly #calls = new Calls(String);
   readonly #streaks: Streaks;
+  readonly #rotations: Rotations;
   /** By host: the clients that have not finished, and those of them that are alive. */
   readonly #unfinished = new Map<number, LaterCalls>();
   readonly #busy = new Set<number>();
   /** By id: hears the end of a call. */
   readonly #listeners = new Map<number, (tried: Tried) => void>();
 
-  /** Null if the plan has no such calls. @param beginUs when the usual load is closed, and hosts have booted */
+  /** Null if the plan has no such calls. @param beginUs when the load is closed, and hosts have booted */
   static of(
     system: System,
     plan: ScenarioPlan,
@@ -65,6 +68,7 @@ export class AfterwardsDriver {
     this.#withinUs = withinUs;
     this.#nowUs = nowUs;
     this.#streaks = new Streaks(withinUs);
+    this.#rotations = new Rotations(programsPlanOf(system, plan) ?? { services: [], rotations: [] });
     for (const [i, { afterwards }] of plan.clients.entries())
       if (afterwards !== undefined) this.#unfinished.set(plan.world.servers + i, new LaterCalls(afterwards));
   }
@@ -76,7 +80,8 @@ export class AfterwardsDriver {
   /** Takes all observations and notes of the world. */
   observe(observation: Observation, envelope: Envelope): void {
     const { kind, id } = observation as CustomObservation;
-    for (const { on } of [this.#calls, this.#streaks]) on[kind]?.(observation as CustomObservation, envelope);
+    for (const { on } of [this.#calls, this.#streaks, this.#rotations])
+      on[kind]?.(observation as CustomObservation, envelope);
     if (kind === 'exited' || kind === 'threw') this.#busy.delete(envelope.node);
     const call = this.#calls.ended;
     if (kind !== 'completed' || call === null) return;
@@ -123,6 +128,7 @@ export class AfterwardsDriver {
     return {
       nowUs: this.#nowUs,
       call: (op) => this.#call(caller, op),
+      leavesReplicaOut: () => this.#rotations.uneven.length > 0,
       alone: () => this.#alone(),
       census: (calls, restUs) => ({ calls, held: this.census!.take((restUs - LINGERS_US) / 1_000) }),
       note: (rest, restUs, isLast) => caller.ports.note?.({ kind: 'rested', ...rest, restUs, isLast }),

@@ -1,7 +1,8 @@
 /**
  * Calls the `atEnd` functions of a run one after another on the first client. That begins when all faults are
- * healed, clients start nothing more, and all their operations have ended. Then the run is over,
- * unless it waits to settle. A function that could not run, such as over a connection that a fault had broken, is tried again.
+ * healed, clients start nothing more, and all their operations have ended. Then the run is over, unless it
+ * waits to settle. A function that could not run, such as over a connection that a fault had broken, is
+ * tried again.
  */
 import type { AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../core/observe.ts';

@@ -1,4 +1,4 @@
-/** Lets runs go on past known findings. The texts are part of the plan, so repros and smaller runs keep them. */
+/** Lets runs go on past known findings. The texts are part of the plan, so repros keep them. */
 import type { Envelope, Observation } from '../../core/observe.ts';
 import type { World } from '../../sim/world.ts';
 import type { Scenario } from '../author/scenario.ts';

@@ -31,6 +31,8 @@ export interface Stage {
   nowUs(): number;
   /** Waits for the end of the call. Null: it hangs, or its client crashed. */
   call(op: unknown): Script<Tried | null>;
+  /** Whether a sender that uses replicas in turn has not used one of them since the healing. */
+  leavesReplicaOut(): boolean;
   /** Waits until the other clients have made their calls. */
   alone(): Script;
   /** Counts what programs hold after this rest. */
@@ -60,6 +62,7 @@ export class LaterCalls {
 
   *script(stage: Stage): Script {
     const served = yield* this.#tryUntilServed(stage, [...this.#unused.keys()]);
+    yield* this.#reachAllReplicas(stage, served);
     if (!this.#plan.hasRounds || served.length === 0) return;
     yield* stage.alone();
     // A leak may have used up a pool.
@@ -80,6 +83,17 @@ export class LaterCalls {
       }
     }
     return served;
+  }
+
+  *#reachAllReplicas(stage: Stage, names: readonly string[]): Script {
+    const untilUs = stage.nowUs() + this.#plan.withinUs;
+    for (let tries = 0; stage.leavesReplicaOut() && stage.nowUs() <= untilUs; tries += 1) {
+      yield* sleep(stage, pauseUs(tries, this.#plan.withinUs));
+      for (const name of names) {
+        const planned = this.#unused.get(name)!.shift();
+        if (planned === undefined || (yield* stage.call(planned.op)) === null) return;
+      }
+    }
   }
 
   /** More rounds follow only while something grows. @returns the functions whose last call was broken */

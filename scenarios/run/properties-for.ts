@@ -83,7 +83,8 @@ export function propertiesFor(
 }
 
 /**
- * A run that follows a schedule is cut off after some events, and a shrunk one may have no time to settle. What must hold in the end need not hold yet.
+ * A run that follows a schedule is cut off after some events, and a shrunk one may have no time to settle.
+ * What must hold in the end need not hold yet.
  * @param off receives the property's id if it says something of the end
  */
 function withoutEnd(property: Property, off: string[]): Property {

@@ -1,4 +1,4 @@
-/** What every run of services counts, so that "All held" cannot hide calls that failed or programs that died. */
+/** What every run of services counts, so that "All held" hides no failed calls and no crashes. */
 import type { Count, Counter } from '../../properties/counters.ts';
 import { functionOf } from '../../properties/services/health/calls.ts';
 import type { ServiceFacts } from '../../sim/faults.ts';

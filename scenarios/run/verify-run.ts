@@ -40,7 +40,7 @@ export function verifyRun(
   let twin: World | null = null;
   const make = (): World => {
     const onEntering = (seq: number): void => {
-      // `onProgress` comes only every few thousand events, which may take longer than one event is allowed to.
+      // `onProgress` comes only every few thousand events, which may take longer than one event may.
       heartbeat();
       if (settles && (events === undefined ? clients.loadIsOver : seq >= events)) world.stop();
     };

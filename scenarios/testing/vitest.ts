@@ -82,7 +82,7 @@ export async function expectHolds(given: Scenario, options: ExpectHoldsOptions):
     if (process.connected === false) throw new Error('the test runner has gone');
   }
   const warnings = [...formatSuspicions(tally, style(false)), ...warningLines(tally)];
-  if (warnings.length > 0) console.warn(warnings.join('\n'));
+  if (warnings.length > 0) process.stderr.write(`${warnings.join('\n')}\n`);
   const failure = coverageMissed(tally) ? formatCoverage(tally) : null;
   handing?.report(campaign(), { failure, hash: null, page: null, pageProblem: null });
   if (failure !== null) throw new Error(failure);

@@ -107,9 +107,10 @@ export class Calls implements Watch {
     exited: (_, e) => this.#forget(e),
   };
 
-  /** `got 502 from shop for POST /orders/7` */
-  troubleOf({ status, server, line }: Answer): Trouble {
-    return { kind: 'server-error', text: `got ${status} from ${this.#nameOf(server)} for ${line}` };
+  /** @param error with which the call then rejected. It often has the cause */
+  troubleOf({ status, server, line }: Answer, error?: string): Trouble {
+    const failed = error === undefined ? '' : `, and failed with ${error}`;
+    return { kind: 'server-error', text: `got ${status} from ${this.#nameOf(server)} for ${line}${failed}` };
   }
 
   #forget({ node }: Envelope): void {
@@ -119,7 +120,9 @@ export class Calls implements Watch {
   #judged({ answers, rejection, ...call }: OpenCall, toUs: number): EndedCall {
     const last = answers.at(-1);
     const trouble =
-      last !== undefined && last.status >= 500 ? this.troubleOf(last) : troubleIn(rejection, last);
+      last !== undefined && last.status >= 500
+        ? this.troubleOf(last, rejection?.error)
+        : troubleIn(rejection, last);
     const result = trouble !== null ? 'broken' : rejection === null ? 'worked' : 'declined';
     return {
       ...call,

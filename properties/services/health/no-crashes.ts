@@ -16,13 +16,12 @@ export function noCrashes(options: Exceptions): Property {
         exited(o, e) {
           if (o.error === undefined || o.restarts !== true) return;
           const { name, message, place, details } = o.error;
-          const [host, service, error] = [
-            namesOf(context)(e.node),
-            serviceOf(context, e.node),
-            `${name}: ${message}`,
-          ];
+          const [host, service] = [namesOf(context)(e.node), serviceOf(context, e.node)];
+          const isRejection = o.how === 'unhandled-rejection';
+          // The message of a rejection names its error.
+          const error = isRejection ? message : `${name}: ${message}`;
           if (isExcepted(service, error, place)) return;
-          const of = o.how === 'unhandled-rejection' ? 'an unhandled rejection' : 'an uncaught error';
+          const of = isRejection ? 'an unhandled rejection' : 'an uncaught error';
           context.fail({
             rule: o.how ?? 'threw',
             message: `${host} died of ${of}: ${error}`,

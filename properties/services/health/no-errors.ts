@@ -61,7 +61,10 @@ export function noErrors(options: Exceptions): Property {
             const call = calls.ended;
             if (call === null || isStarting(call) || isExcepted(call.name)) return;
             const { serverError: answer } = call;
-            const trouble = answer === null ? call.trouble : calls.troubleOf(answer);
+            const trouble =
+              answer === null || call.trouble?.kind === 'server-error'
+                ? call.trouble
+                : calls.troubleOf(answer);
             const isMild = weather.isMildSince(call.fromUs);
             if (isMild) judged(1);
             if (trouble === null || trouble.kind === 'other') return;
