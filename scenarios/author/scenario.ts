@@ -5,7 +5,7 @@
 import type { Group } from '../../core/groups/host.ts';
 import type { Envelope, Observation, Outcome } from '../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../core/ports.ts';
-import type { Property } from '../../properties/property.ts';
+import type { Property, Rotation } from '../../properties/property.ts';
 import type { Habits } from '../../properties/suspicions/habits.ts';
 import type { Words } from '../../sim/distributions.ts';
 import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../sim/faults.ts';
@@ -146,6 +146,8 @@ export interface Afterwards {
     readonly works: boolean;
     readonly operations: readonly PlannedOperation[];
   }[];
+  /** While one of these leaves a replica out, the client goes on calling. */
+  readonly rotations?: readonly Rotation[];
   /** Whether rounds of calls and rest follow, which show leaks. */
   readonly hasRounds: boolean;
 }
