@@ -374,6 +374,8 @@ export type DetailObservation =
   | (Origin & { kind: 'clockRead'; jumpUs: number })
   /** A hiccup: `us` passed before this line's look at the clock, which was not the first of its callback. */
   | (Origin & { kind: 'stoodStill'; us: number })
+  /** A client's program or one of its packages set a timer for the call `cause`. */
+  | { kind: 'timerSet'; cause: string }
   /** A file was opened with `O_TRUNC`. `wasThere`: it existed. */
   | (Origin & { kind: 'fileEmptied'; path: string; wasThere: boolean })
   /** An fsync of a file or a folder has ended. */

@@ -174,6 +174,7 @@ const programs = {
   fileEmptied: (o) =>
     `opened ${oneLine(o.path)} for writing, which ${o.wasThere ? 'truncated it' : 'created it empty'}`,
   fileSynced: (o) => `finished an fsync of ${oneLine(o.path)}`,
+  timerSet: () => 'set a timer',
   timerCancelled: (o) => `cancelled the timer that it had set in ${oneLine(o.timer.within || o.timer.place)}`,
   statementWaited: (o) => `let the statement of request ${o.request} wait for a lock`,
   errorSeen: (o) => `met the error ${shortValue(o.thrown.text)}`,

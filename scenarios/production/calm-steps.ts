@@ -24,6 +24,8 @@ export interface CalmStep {
   readonly isRoutine: boolean;
   /** From the head of an HTTP answer to the last part of its body. 0: it is written at once. */
   readonly streamsUs: number;
+  /** Its sender is a client that sets no time limit. */
+  readonly waitsForEver: boolean;
 }
 
 interface Seen {
@@ -42,8 +44,11 @@ const AT_START_MAX = 2;
 export function calmStepsOf(system: System, record: RunRecord): readonly CalmStep[] {
   const seen = seenIn(system, record);
   const general = generalSteps(seen);
+  const limited = callsWithLimit(record);
+  const waitsForEver = ({ request }: Seen): boolean =>
+    request.asker >= record.servers && !limited.has(request.cause);
   return [...group(seen, ({ taken }) => general.get(taken.step) ?? taken.step)].map(([step, all]) =>
-    stepOf(step, all),
+    stepOf(step, all, waitsForEver),
   );
 }
 
@@ -75,6 +80,18 @@ function isOfBuiltIn({ services = [] }: System, { sender, call }: StepTaken): bo
   return call === null && services.some(({ kind, hosts }) => kind !== 'program' && hosts.includes(sender));
 }
 
+/** A timer that a call sets and that never runs is its time limit. One that runs is a pause. */
+function callsWithLimit({ observations }: RunRecord): ReadonlySet<string> {
+  const open = new Map<string, number>();
+  for (const { observation } of observations) {
+    const note = observation as KnownObservation;
+    if (note.kind !== 'timerSet' && note.kind !== 'timerRan') continue;
+    const { cause = '' } = note;
+    open.set(cause, (open.get(cause) ?? 0) + (note.kind === 'timerSet' ? 1 : -1));
+  }
+  return new Set([...open].flatMap(([cause, count]) => (count > 0 ? [cause] : [])));
+}
+
 /** Finds ids that are plain words: `GET /users/ada` and its like become `GET /users/*`. */
 function generalSteps(seen: readonly Seen[]): ReadonlyMap<string, string> {
   const general = new Map<string, string>();
@@ -94,7 +111,7 @@ function generalSteps(seen: readonly Seen[]): ReadonlyMap<string, string> {
   return general;
 }
 
-function stepOf(step: string, all: readonly Seen[]): CalmStep {
+function stepOf(step: string, all: readonly Seen[], waitsForEver: (one: Seen) => boolean): CalmStep {
   const writes = all.filter(({ taken }) => taken.effect === 'writes');
   const telling = writes.length > 0 ? writes : all;
   const { taken, request, atUs } = telling[0]!;
@@ -109,6 +126,7 @@ function stepOf(step: string, all: readonly Seen[]): CalmStep {
     server: taken.server,
     gapUs: recurs ? Math.ceil((telling.at(-1)!.atUs - atUs) / (telling.length - 1)) : null,
     streamsUs: Math.min(...telling.map((one) => one.streamsUs)),
+    waitsForEver: all.some(waitsForEver),
     isRoutine: all.every((one) => one.request.isRoutine === true),
   };
 }

@@ -54,7 +54,7 @@ function pairsWith(step: CalmStep, { programs, hosts, mayRepeat }: Reach): reado
     hold,
     ...(select === null ? [] : [{ step, how: 'crash', fault: crash, select } as const]),
     // Many time limits end with the head of an answer.
-    ...(step.streamsUs > HEAD_US
+    ...(step.streamsUs > HEAD_US && !step.waitsForEver
       ? [{ step, how: 'stop', fault: stuckAnswer, select: REQUEST } as const]
       : []),
   ];

@@ -40,7 +40,12 @@ const from = programsIn({
     export const order = async () => assert.notEqual((await fetch('http://front/')).status, 502);`,
   'parts.mjs': `import { createServer } from 'node:http';
     createServer((_, response) => response.write('[', () => setTimeout(() => response.end(']'), 20))).listen(80);`,
-  'whole-limit.mjs': `export const list = async () => (await fetch('http://files/', { signal: AbortSignal.timeout(2_000) })).json();`,
+  'whole-limit.mjs': `export async function list() {
+      const limit = new AbortController();
+      const timer = setTimeout(() => limit.abort(), 2_000);
+      return fetch('http://files/', { signal: limit.signal }).then((answer) => answer.json()).finally(() => clearTimeout(timer));
+    }`,
+  'no-limit.mjs': `export const list = async () => (await fetch('http://files/')).json();`,
   'head-limit.mjs': `export async function list() {
       const limit = new AbortController();
       const timer = setTimeout(() => limit.abort(), 2_000);
@@ -130,6 +135,9 @@ test('the sweep stops a body that comes in parts, and finds a time limit that en
   expect(findings).toMatchObject([{ property: 'calls-end' }]);
   const { findings: none, touched } = await inMacrotask(() => runSeed(download('./whole-limit.mjs'), 7));
   expect([none, touched['stuck-answer']]).toEqual([[], 1]);
+  // No change of the server could mend this client.
+  const plain = await inMacrotask(() => runSeed(download('./no-limit.mjs'), 7));
+  expect([plain.findings, plain.touched['stuck-answer']]).toEqual([[], 0]);
 });
 
 test('only and without limit the faults', async () => {
@@ -155,6 +163,7 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
         gapUs: i < 30 ? 50_000 : null,
         isRoutine: false,
         streamsUs: 0,
+        waitsForEver: false,
       }) as const,
   );
   const pairs = pairsOf(steps, { hosts: [0, 1], programs: [0], mayRepeat: true });

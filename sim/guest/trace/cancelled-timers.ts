@@ -20,6 +20,7 @@ const latestOf = perBoot(() => new Map<string, { set: Setter; noted?: Note<'time
 
 export function noteTimerSet(guest: Guest, timer: object, set: Setter): void {
   setters.set(timer, set);
+  if (set.cause.startsWith('call ')) note(guest, { kind: 'timerSet', cause: set.cause });
   for (const kind of kindsOf(set, (timer as Timeout)._idleTimeout)) {
     const before = latestOf(guest).get(kind)?.noted;
     if (before !== undefined) before.isReplaced = true;
