@@ -14,7 +14,7 @@ export interface AllDoneOptions extends NoteOptions {
   readonly done?: NoteNames;
   /** The field that names the job (default: `job`, else `id`, else the only field). */
   readonly by?: FieldNames;
-  /** How long jobs may take after the faults and the calls are over, in virtual ms (default 300,000). */
+  /** How long jobs may take after the faults and the calls are over, in virtual ms (default 180,000). */
   readonly settleMs?: number;
 }
 
@@ -101,6 +101,7 @@ export function allDone(options: AllDoneOptions = {}): Property {
               ...(more.length === 0
                 ? []
                 : [`Never done either: ${more.join('; ')}${others.length > more.length ? ' …' : '.'}`]),
+              `If jobs may take longer, raise settleMs above ${settleMs}.`,
               ...(finished.size === 0 ? [run.whyNo(done)] : []),
             ],
           });

@@ -18,7 +18,7 @@ export interface NotesCheck {
   each?(note: Note, all: readonly Note[], fail: FailNotes): unknown;
   /** Called when the system has settled. */
   end?(all: readonly Note[], fail: FailNotes): unknown;
-  /** How long `end` may fail after the faults and the calls are over, in virtual ms (default 300,000). */
+  /** How long `end` may fail after the faults and the calls are over, in virtual ms (default 180,000). */
   readonly settleMs?: number;
 }
 

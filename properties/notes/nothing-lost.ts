@@ -100,6 +100,10 @@ export function nothingLost(options: NothingLostOptions = {}): Property {
       });
       return {
         on: {
+          // A host that is down already does not crash, but loses its page cache.
+          faultStarted: ({ fault }, { at }) => {
+            if (fault.includes('power-cut')) powerCutUs = at;
+          },
           crashed: ({ power }, { at }) => {
             if (power) powerCutUs = at;
           },

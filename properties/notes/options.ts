@@ -12,7 +12,7 @@ export interface NoteOptions {
 }
 
 /** How long a promise may take after the faults. */
-export const SETTLE_MS = 300_000;
+export const SETTLE_MS = 180_000;
 /** How long to look out for work that comes again. Queues often take a job back after a minute. */
 export const LATE_WORK_MS = 70_000;
 

@@ -32,6 +32,7 @@ export interface PartHabits {
 
 /** Fewer calls do not show what a function always does. */
 const CALLS_LEAST = 5;
+const LABELS_MAX = 2;
 /** Without a fault, the work that a call leaves behind is done within this time. */
 const LATE_US = 30_000_000;
 
@@ -230,8 +231,8 @@ function isUndone(
 }
 
 function foundOf({ call, written, missing }: Half, parts: readonly Part[], calmCalls: number): Found {
-  const has = written.map(([part]) => part.label).join(', ');
-  const lacks = missing.map(({ label }) => label).join(', ');
+  const has = listOf(written.map(([part]) => part));
+  const lacks = listOf(missing);
   return {
     subject: call.name,
     names: [...written.map(([part]) => part), ...missing].flatMap(({ targets }) => targets),
@@ -251,4 +252,10 @@ function foundOf({ call, written, missing }: Half, parts: readonly Part[], calmC
       ],
     },
   };
+}
+
+function listOf(parts: readonly Part[]): string {
+  const labels = parts.map(({ label }) => label);
+  if (labels.length <= LABELS_MAX + 1) return labels.join(', ');
+  return `${labels.slice(0, LABELS_MAX).join(', ')} and ${labels.length - LABELS_MAX} more writes`;
 }

@@ -33,9 +33,9 @@ describe('allDone', () => {
     `record('accepted', { job: 7 }); await sleep(${ms}); record('done', { job: '7', by: 'a' });`;
 
   test('waits for minutes, and no longer than it must', async () => {
-    const { findings, virtualUs } = await run(allDone(), worker(200_000));
-    expect([findings, Math.floor(virtualUs / 1e6)]).toEqual([[], 200]);
-    expect(await verdict(allDone({ settleMs: 60_000 }), worker(200_000))).toBe('never-done');
+    const { findings, virtualUs } = await run(allDone(), worker(150_000));
+    expect([findings, Math.floor(virtualUs / 1e6)]).toEqual([[], 150]);
+    expect(await verdict(allDone({ settleMs: 60_000 }), worker(150_000))).toBe('never-done');
   });
 
   test('names the job, and a note that may be meant', async () => {
@@ -46,7 +46,7 @@ describe('allDone', () => {
     expect(findings).toMatchObject([
       {
         about: { order: '7' },
-        details: ["No note 'done' came. These did: Done, accepted. Did you mean 'Done'?"],
+        details: [expect.any(String), "No note 'done' came. These did: Done, accepted. Did you mean 'Done'?"],
       },
     ]);
   });
@@ -157,6 +157,16 @@ describe('nothingLost', () => {
       await verdict(nothingLost(), store(`sleep(500).then(() => fs.appendFileSync('ids', ' ' + id));`)),
     ).toBe('lost');
     expect(await verdict(nothingLost(), store(`record('removing', { id });`))).toBe('unjudged');
+  });
+
+  test('a power cut may be excused, also one of a host that is down', async () => {
+    const programs = { 'a.js': store(`fs.appendFileSync('ids', ' ' + id);`), 'b.js': '' };
+    const faults = [
+      { fault: 'crash', hosts: ['a'], atMs: 50, forMs: 500 },
+      { fault: 'power-cut', hosts: ['a'], atMs: 60, forMs: 500 },
+    ];
+    expect(await verdict(nothingLost(), programs, faults)).toBe('lost-after-power-cut');
+    expect(await verdict(nothingLost({ exceptPowerCuts: true }), programs, faults)).toBe('unjudged');
   });
 
   test.each([
