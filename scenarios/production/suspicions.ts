@@ -51,7 +51,7 @@ const checks: { readonly [K in keyof Required<SuspicionOptions>]: Check } = {
         on: {},
         waits(at) {
           // The run must not end on an old look.
-          if (isHalfDone) look(null, { at });
+          if (isHalfDone) look(at);
           else isHalfDone = findHalfDone(log, parts, at).length > 0;
           return isHalfDone;
         },
@@ -65,6 +65,7 @@ const checks: { readonly [K in keyof Required<SuspicionOptions>]: Check } = {
     settleMs: AGAIN_US / 1_000,
     watch(log, { once }, report) {
       const look = (beforeUs: number): void => findTwice(log, once, beforeUs).forEach(report);
+      const mayLook = nowAndThen((at) => look(at - UNDO_US));
       let waitsUntilUs = 0;
       /** A worker that dies right after its write has not told its queue. */
       const ended = (_: unknown, { at, node }: { readonly at: number; readonly node: number }): void => {
@@ -75,7 +76,7 @@ const checks: { readonly [K in keyof Required<SuspicionOptions>]: Check } = {
         if (last?.request.call === null && at - last.commit.at < LOOK_US) waitsUntilUs = at + AGAIN_US;
       };
       return {
-        on: { requestTaken: nowAndThen((at) => look(at - UNDO_US)), crashed: ended, exited: ended },
+        on: { requestTaken: (_, { at }) => mayLook(at), crashed: ended, exited: ended },
         waits: (nowUs) => nowUs < waitsUntilUs,
         end: () => look(Infinity),
       };
@@ -87,16 +88,15 @@ const checks: { readonly [K in keyof Required<SuspicionOptions>]: Check } = {
     settleMs: 0,
     watch(log, { requests }, report) {
       const look = (): void => findAmplified(log, requests).forEach(report);
-      return { on: { requestTaken: nowAndThen(look) }, end: look };
+      const mayLook = nowAndThen(look);
+      return { on: { requestTaken: (_, { at }) => mayLook(at) }, end: look };
     },
   },
 };
 
-function nowAndThen(
-  look: (nowUs: number) => void,
-): (note: unknown, envelope: { readonly at: number }) => void {
+function nowAndThen(look: (nowUs: number) => void): (nowUs: number) => void {
   let nextUs = 0;
-  return (_, { at }) => {
+  return (at) => {
     if (at < nextUs) return;
     nextUs = at + LOOK_US;
     look(at);
