@@ -16,14 +16,20 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
     watch(context) {
       const calls = Calls.of(context);
       const nameOf = namesOf(context);
-      const reported = new Set<number>();
+      const overdue = new Set<number>();
       let healedUs = Infinity;
       let hasHadFaults = false;
+      const moved = new Set<number>();
+      const silenced: { readonly client: number; readonly server: number }[] = [];
+      /** A client stands for the users. Its own connection to an old address says nothing of the services. */
+      const isLeftBehind = ({ client }: Call): boolean => {
+        const at = silenced.findIndex((one) => one.client === client && moved.has(one.server));
+        return at >= 0 && silenced.splice(at, 1).length > 0;
+      };
       const report = ({ id, name, client: node, fromUs }: Call, at: number): void => {
         const since = hasHadFaults
           ? `the faults have been over for ${wholeSeconds(at - healedUs)}`
           : 'there was no fault';
-        reported.add(id);
         context.fail({
           rule: 'never-ends',
           message: `A call of ${name}() never ends. ${nameOf(node)} has waited for ${wholeSeconds(at - fromUs)}, and ${since}.`,
@@ -42,17 +48,23 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
       };
       return {
         on: {
-          faultStarted: () => (hasHadFaults = true),
+          faultStarted({ fault, targets }) {
+            hasHadFaults = true;
+            if (fault === 'new-address') for (const host of targets) moved.add(host);
+          },
+          connectionHit: ({ how, client, server }) => how === 'silenced' && silenced.push({ client, server }),
           healed: ({ phase }, { at }) => {
             if (phase === 'all') healedUs = at;
           },
         },
         waits(nowUs) {
           const open = [...calls.open.values()].filter(
-            ({ id, name }) => !reported.has(id) && !isExcepted(name),
+            ({ id, name }) => !overdue.has(id) && !isExcepted(name),
           );
-          for (const call of open)
-            if (nowUs >= Math.max(call.fromUs, healedUs) + withinUs) report(call, nowUs);
+          for (const call of open.filter(({ fromUs }) => nowUs >= Math.max(fromUs, healedUs) + withinUs)) {
+            overdue.add(call.id);
+            if (!isLeftBehind(call)) report(call, nowUs);
+          }
           return open.length > 0;
         },
         // Without a healed phase, reports must say that nothing was checked.
