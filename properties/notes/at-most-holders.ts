@@ -101,7 +101,6 @@ class Holders {
   readonly #excused = new Set<Note>();
   readonly #paused = new Set<number>();
   #overlaps: Overlap[] = [];
-  #hasReleased = false;
 
   constructor(run: NoteRun, limit: number, releasedAs: NoteNames) {
     this.#run = run;
@@ -121,7 +120,6 @@ class Holders {
 
   /** Another process may give back what one has acquired. */
   released(note: Note, key: Named): void {
-    this.#hasReleased = true;
     const held = this.#held.get(key.value) ?? [];
     const own = held.filter(({ process }) => process === note.process);
     const alike = (own.length > 0 ? own : held).find((one) => agrees(one, note));
@@ -179,7 +177,7 @@ class Holders {
           : [
               `If a fencing token stops such a holder, write atMostHolders(${this.#limit}, { exceptPaused: true }).`,
             ]),
-        ...(this.#hasReleased || sleeper !== undefined ? [] : [this.#run.whyNo(this.#releasedAs)]),
+        ...(this.#run.mayBeMisspelt(this.#releasedAs) ? [this.#run.whyNo(this.#releasedAs)] : []),
         ...this.#run.adviceOn(key),
       ],
     });

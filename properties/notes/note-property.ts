@@ -1,5 +1,6 @@
 /** What the properties over notes have in common: they pick notes by name, and count what they have judged. */
 import type { Envelope } from '../../core/observe.ts';
+import { nearest } from '../../core/text/nearest.ts';
 import { missingNote } from '../../core/text/note-words.ts';
 import type { Violation } from '../finding.ts';
 import { addAt } from '../map-entries.ts';
@@ -105,6 +106,13 @@ export class NoteRun {
   }
 
   /* Details of a violation, for mistakes in the notes themselves. */
+
+  mayBeMisspelt(given: NoteNames): boolean {
+    const [names, heard] = [[given].flat(), [...this.#heard]];
+    return (
+      !names.some((name) => this.#heard.has(name)) && names.some((name) => nearest(name, heard).length > 0)
+    );
+  }
 
   whyNo(names: NoteNames): string {
     return missingNote([names].flat(), [...this.#heard]);

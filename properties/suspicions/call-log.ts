@@ -64,6 +64,8 @@ export interface Trouble {
   readonly hosts: readonly number[];
   readonly fromUs: number;
   toUs: number;
+  /** It only delays or splits messages. */
+  readonly isMild?: boolean;
 }
 
 interface Uncommitted {
@@ -73,6 +75,7 @@ interface Uncommitted {
 }
 
 const REDIS_ERROR = /^error (?!NOSCRIPT|BUSYGROUP)/;
+const MILD = ['slow', 'reordering', 'duplicating', 'split-writes'];
 const TEXT_MAX = 160;
 
 export class CallLog {
@@ -123,8 +126,8 @@ export class CallLog {
       const request = this.#latest.get(connection);
       if (request !== undefined) request.hasFailed = true;
     },
-    faultStarted: ({ episode, targets }, { at }) => {
-      const trouble = { hosts: [...targets], fromUs: at, toUs: Infinity };
+    faultStarted: ({ episode, fault, targets }, { at }) => {
+      const trouble = { hosts: [...targets], fromUs: at, toUs: Infinity, isMild: MILD.includes(fault) };
       this.troubles.push(trouble);
       this.#faults.set(episode, trouble);
     },

@@ -127,8 +127,8 @@ describe('twice', () => {
   });
 
   test.each([
-    [[200, undefined], ['sent-twice']],
-    [[200, 'another key'], ['sent-twice']],
+    [[200, undefined], ['ran-twice']],
+    [[200, 'another key'], ['ran-twice']],
     [[200, 'key'], []],
     [[409, undefined], []],
   ] as const)('a second charge with %j', ([status, key], expected) => {
@@ -137,6 +137,13 @@ describe('twice', () => {
     expect(suspected(usual, (run) => [usual(run, 1), run.post('boot 0.1', charge, status, key)])).toEqual(
       expected,
     );
+  });
+
+  test('after a crash, it is another finding', () => {
+    const crash = (run: Run): void => run.see(SHOP, { kind: 'crashed', power: false });
+    expect(suspected(order, (run) => [order(run, 1), crash(run), run.post('boot 0.2', charge)])).toEqual([
+      'sent-twice',
+    ]);
   });
 
   test('two calls race for what calm calls do once', () => {

@@ -3,7 +3,7 @@ import { side } from '../finding.ts';
 import { groupBy } from '../map-entries.ts';
 import { seconds } from '../words.ts';
 import type { Call, CallLog, Write } from './call-log.ts';
-import { evidenceOf } from './call-log.ts';
+import { evidenceOf, wentWell } from './call-log.ts';
 import type { Found } from './suspicion.ts';
 import { timeless } from './writes.ts';
 
@@ -14,6 +14,8 @@ export interface OnceHabits {
   readonly perValues: readonly string[];
 }
 
+const WITHOUT_FAULT =
+  'No fault explains it: background work ran twice. Does it outlast its lock, or block the event loop?';
 const SAMPLES_LEAST = 3;
 /** Of background work, whose values may be equal by chance. */
 const BACKGROUND_LEAST = 8;
@@ -69,10 +71,15 @@ export function findTwice(
         )
       : [];
     const ofValues = perValues.includes(step) ? pairsIn(writes, valuesOf) : [];
+    const repeats = inCall.filter((one) => isRepeat(log, one) && !isMixedUp(log, one));
+    const unprovoked = repeats.find((one) => isUnprovoked(log, one));
     const pair =
-      inCall.find((one) => isRepeat(log, one) && !isMixedUp(log, one)) ??
+      repeats.find((one) => !isUnprovoked(log, one) && !isRedelivery(log, one)) ??
       ofValues.find((one) => isRepeat(log, one) && isDisturbed(log, one));
-    return pair === undefined ? [] : [foundOf(pair)];
+    return [
+      ...(unprovoked === undefined ? [] : [foundOf(unprovoked, true)]),
+      ...(pair === undefined ? [] : [foundOf(pair, false)]),
+    ];
   });
 }
 
@@ -125,6 +132,21 @@ function isRepeat(log: CallLog, [first, second]: Pair): boolean {
   );
 }
 
+/** Background work ran twice, and no fault explains it. That is another bug than a retry without a key. */
+function isUnprovoked(log: CallLog, [first, second]: Pair): boolean {
+  const call = first.calls[0]!;
+  if (first.kind !== 'post' || second.request.call !== null || first.request.hasFailed) return false;
+  return (
+    wentWell(call) &&
+    !log.troubles.some(({ isMild, fromUs }) => isMild !== true && fromUs <= second.commit.at)
+  );
+}
+
+/** After a fault, queues deliver again. A program of the system's own can tell that by the id. */
+function isRedelivery(log: CallLog, [, { request, isNamed }]: Pair): boolean {
+  return isNamed && request.call === null && log.serviceOf(request.server).kind === 'sink';
+}
+
 /** Whether one of the two may be the write that another call lacks. */
 function isMixedUp(log: CallLog, pair: Pair): boolean {
   const [first, second] = pair;
@@ -153,7 +175,7 @@ function isDisturbed(log: CallLog, [first, second]: Pair): boolean {
   return other.began.at <= (one.end?.at ?? Infinity) || (one.outcome !== 'ok' && apartUs <= RETRY_US);
 }
 
-function foundOf([first, second]: Pair): Found {
+function foundOf([first, second]: Pair, isWithoutFault: boolean): Found {
   const { kind, label, target, idempotencyKey } = first;
   const calls = [...new Set([...first.calls, ...second.calls])];
   const [call] = calls;
@@ -174,7 +196,7 @@ function foundOf([first, second]: Pair): Found {
     subject: label,
     names: [target, ...calls.map(({ name }) => name)],
     violation: {
-      rule: kind === 'row' ? 'second-row' : 'sent-twice',
+      rule: kind === 'row' ? 'second-row' : isWithoutFault ? 'ran-twice' : 'sent-twice',
       message: `${who} led to ${kind === 'row' ? `two rows in ${target}` : `the same ${label} twice`}, ${times}.`,
       expected: side(
         'once',
@@ -183,7 +205,7 @@ function foundOf([first, second]: Pair): Found {
       observed: side('twice', `${label}, ${times}.`),
       ...(call !== undefined && { about: call.about }),
       evidence: [...calls.map(({ began }) => began), evidenceOf(first.request), evidenceOf(second.request)],
-      details: [advice],
+      details: [...(isWithoutFault ? [WITHOUT_FAULT] : []), advice],
     },
   };
 }
