@@ -42,6 +42,8 @@ const files = {
     export const patient = async () => assert.equal(await ask('api/patient'), 'ok');
     export const wrong = async () => assert.equal(await ask('api/wrong'), 'ok');
     export const charge = async () => assert.equal(await ask('api/charge'), '200');
+    export const set = () => ask('store/n/1');
+    export const isUnset = async () => assert.equal(await ask('store/n'), '0');
     export const countsTwo = async () => assert.equal(await ask('store/n'), '2');
     export const movesAll = async () => assert.equal(await ask('store/from'), await ask('store/to'));`,
 };
@@ -143,6 +145,14 @@ test('a plain mistake: neither a fault nor another call decides', async () => {
   const { outcome, decides } = await explained({
     operations: [call('count', 100), call('wrong', 105, 1)],
     faults,
+  });
+  expect([outcome, decides]).toEqual(['no-race', []]);
+});
+
+test('a fault that only makes a client late for its next call does not decide', async () => {
+  const { outcome, decides } = await explained({
+    operations: [call('move', 100), call('isUnset', 101), call('set', 300, 1)],
+    faults: [{ fault: 'pause', atMs: 99, forMs: 400, hosts: ['api'] }],
   });
   expect([outcome, decides]).toEqual(['no-race', []]);
 });

@@ -1,5 +1,6 @@
 /** The order of the experiments. The first one that proves a condition ends the search. */
 import { callsIn, type CallLines } from '../../reports/story/programs/focus.ts';
+import { needsRequest } from '../../sim/targets.ts';
 import { faultsOf } from '../author/plan-parts.ts';
 import type { Result } from './evidence.ts';
 import { countOf, formatCount, variants } from './evidence.ts';
@@ -7,7 +8,7 @@ import { faultWindow } from './fault-window.ts';
 import type { Lab } from './lab.ts';
 import { noRace } from './no-race.ts';
 import { race } from './race.ts';
-import { withOtherDelays, withoutFaults, type Setup } from './setup.ts';
+import { withCallsAt, withOtherDelays, withoutFaults, type Setup } from './setup.ts';
 import { apart, earlierCall, laterCall, laterRequest, racingRequests, type Shift } from './shifts.ts';
 import {
   faultSwitches,
@@ -17,15 +18,13 @@ import {
   switchedOff,
   wholeStubSwitches,
 } from './switches.ts';
-import { needsRequest } from '../../sim/targets.ts';
 
 /** Of more calls, only those in the focus of the story are moved. */
 const callsMax = 4;
 
 /** Null if no change removes the violation. @throws OutOfRuns */
 export function search(lab: Lab): Result | null {
-  const faults = faultsOf(lab.setup.plan).map(({ id }) => id);
-  const calm = withoutFaults(lab.setup, faults);
+  const calm = calmSetup(lab);
   const needsFaults = lab.run(calm).verdict !== 'failed';
   return (
     (needsFaults ? withFaults(lab) : null) ??
@@ -34,6 +33,19 @@ export function search(lab: Lab): Result | null {
     firstOf(messageSwitches(lab), (one) => switchedOff(lab, one)) ??
     tooRare(lab)
   );
+}
+
+/**
+ * The run without its faults. A fault that holds up a client also moves that client's later calls. If the run
+ * fails with the calls at those times, the fault was a bystander.
+ */
+function calmSetup(lab: Lab): Setup {
+  const faults = faultsOf(lab.setup.plan).map(({ id }) => id);
+  const calm = withoutFaults(lab.setup, faults);
+  const calls = callsIn(lab.base.log);
+  if (calls.length < 2 || lab.run(calm).verdict === 'failed') return calm;
+  const atSameTimes = withCallsAt(calm, new Map(calls.map(({ call, fromUs }) => [call, fromUs])));
+  return lab.run(atSameTimes).verdict === 'failed' ? atSameTimes : calm;
 }
 
 /** A fault that only delays may just widen the window of a race between calls. Then the race says more. */
@@ -47,7 +59,9 @@ function withFaults(lab: Lab): Result | null {
   const ofRace = (): Result | null =>
     firstOf(overlapping.slice(-1), (call) => conditionOf(race(lab, lab.setup, laterCall(call, calls))));
   // The last fault is the nearest to the violation. A crash comes before faults that only prepare it.
-  const inOrder = faults.toReversed().sort((a, b) => Number(b.line!.fault!.kills) - Number(a.line!.fault!.kills));
+  const inOrder = faults
+    .toReversed()
+    .sort((a, b) => Number(b.line!.fault!.kills) - Number(a.line!.fault!.kills));
   // A fault that is aimed at a request has no instant that could be moved.
   const aimed = faultsOf(lab.setup.plan).filter(needsRequest);
   const ofFault = (): Result | null =>

@@ -3,11 +3,11 @@ import type { RunRecord } from '../../properties/run/run-record.ts';
 import type { HeldBack } from '../../sim/held-back.ts';
 import type { Decision, Episode } from '../../sim/plan.ts';
 import type { Trial as ServerTrial } from '../../sim/servers/index.ts';
+import { needsRequest } from '../../sim/targets.ts';
 import { faultsOf, withWorld } from '../author/plan-parts.ts';
 import type { PlannedOperation, ScenarioPlan } from '../author/scenario.ts';
 import { withPhases } from '../replay/reduce.ts';
 import { plannedId } from '../run/load-driver.ts';
-import { needsRequest } from '../../sim/targets.ts';
 
 export interface Setup {
   readonly plan: ScenarioPlan;
@@ -99,6 +99,18 @@ export function withCallsMoved(setup: Setup, shifts: ReadonlyMap<number, number>
     return { ...client, operations };
   });
   return longer({ ...setup, plan: { ...setup.plan, clients } }, Math.max(0, ...shifts.values()));
+}
+
+/** @param startsUs by the id of a call: it begins then, however long the earlier calls of its client take */
+export function withCallsAt(setup: Setup, startsUs: ReadonlyMap<number, number>): Setup {
+  const clients = setup.plan.clients.map((client, i) => ({
+    ...client,
+    operations: client.operations.map((planned, position) => {
+      const notBeforeUs = startsUs.get(plannedId(i, position));
+      return notBeforeUs === undefined ? planned : { ...planned, waitUs: 0, notBeforeUs };
+    }),
+  }));
+  return { ...setup, plan: { ...setup.plan, clients } };
 }
 
 export function withoutCall(setup: Setup, call: number): Setup {
