@@ -30,9 +30,18 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
         const since = hasHadFaults
           ? `the faults have been over for ${wholeSeconds(at - healedUs)}`
           : 'there was no fault';
+        const waited = `${nameOf(node)} has waited for ${wholeSeconds(at - fromUs)}, and ${since}.`;
+        // A missing time limit is common. As a kind of its own, it hides no promise that a package has lost.
+        const [silent] = silenced;
+        const hang =
+          silent === undefined
+            ? { rule: 'never-ends', message: `A call of ${name}() never ends. ${waited}` }
+            : {
+                rule: 'no-time-limit',
+                message: `A call of ${name}() has no time limit. ${waited} A connection from ${nameOf(silent.client)} to ${nameOf(silent.server)} had gone silent.`,
+              };
         context.fail({
-          rule: 'never-ends',
-          message: `A call of ${name}() never ends. ${nameOf(node)} has waited for ${wholeSeconds(at - fromUs)}, and ${since}.`,
+          ...hang,
           about: { operation: id },
           expected: side('it ends', `A call gets an answer, or fails by a time limit.`),
           observed: side('it hangs', `It began at ${seconds(fromUs)}.`),
