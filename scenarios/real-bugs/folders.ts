@@ -1,9 +1,8 @@
 /** Installs the packages, and puts a bug's programs next to one version of its package. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { InputError } from '../input/input-error.ts';
-import type { RealBug } from './list.ts';
 
 /** Relative to the package folder, which `npm run` makes the current one. */
 const source = 'scenarios/real-bugs';
@@ -42,26 +41,50 @@ export function install(): boolean {
   return true;
 }
 
-export function folderOf(bug: RealBug, version: string): string {
-  return join(out, `${bug.name}-${version}`);
+/** Versions of packages, by their names. */
+export interface Versions {
+  readonly [name: string]: string;
+}
+
+export function folderOf(name: string, version: string): string {
+  return join(out, `${name}-${version}`);
 }
 
 /**
- * Makes the folder of one version anew. Its programs find that version under the package's own name.
+ * Makes the folder of one version of a bug anew. Its programs find `versions` under the packages' own names.
  * @returns the folder
  */
-export function prepare(bug: RealBug, version: string): string {
-  const folder = folderOf(bug, version);
+export function prepare(name: string, version: string, versions: Versions): string {
+  const folder = folderOf(name, version);
   rmSync(folder, { recursive: true, force: true });
-  for (const name of [bug.name, 'common'])
-    cpSync(join(source, 'programs', name), join(folder, name), { recursive: true });
+  for (const programs of [name, 'common'])
+    cpSync(join(source, 'programs', programs), join(folder, programs), { recursive: true });
   const { dependencies } = JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8')) as {
     dependencies: Record<string, string>;
   };
-  const companions = Object.keys(dependencies).filter((name) => !dependencies[name]!.startsWith('npm:'));
-  const links = new Map(companions.map((name) => [name, name])).set(bug.package, `${bug.package}-${version}`);
-  mkdirSync(join(folder, 'node_modules'));
-  for (const [name, target] of links)
-    symlinkSync(resolve(installed, 'node_modules', target), join(folder, 'node_modules', name), 'junction');
+  const companions = Object.keys(dependencies).filter((one) => !dependencies[one]!.startsWith('npm:'));
+  const links = new Map(companions.map((one) => [one, one]));
+  for (const [one, pinned] of Object.entries(versions)) links.set(one, `${one}-${pinned}`);
+  for (const [one, target] of links) {
+    const link = join(folder, 'node_modules', one);
+    mkdirSync(dirname(link), { recursive: true });
+    symlinkSync(resolve(installed, 'node_modules', target), link, 'junction');
+  }
   return folder;
+}
+
+/**
+ * Takes away what a prepared scenario knows of its bug: its faults, its checks, and the assertions in its calls.
+ * @returns the file of the scenario that has `production()` and `healthy()` in their place
+ */
+export function withoutOwnChecks(folder: string, name: string): string {
+  const [client, file] = [join(folder, name, 'client.ts'), join(folder, name, 'production.ts')];
+  writeFileSync(client, withoutAssertions(readFileSync(client, 'utf8')));
+  cpSync(join(folder, 'common/production.ts'), file);
+  return file;
+}
+
+/** @forTests */
+export function withoutAssertions(client: string): string {
+  return client.replace("import assert from 'node:assert';", 'const assert = () => {};');
 }

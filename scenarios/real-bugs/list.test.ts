@@ -1,16 +1,29 @@
 /** The list, the programs, the pinned packages and the page agree. Nothing is installed. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { withoutAssertions } from './folders.ts';
 import { realBugs } from './list.ts';
 import { usualSeeds } from './options.ts';
+import { unaidedBugs } from './unaided/list.ts';
 
 const here = (path: string): URL => new URL(path, import.meta.url);
 const read = (path: string): string => readFileSync(here(path), 'utf8');
 
 test('each bug has a scenario, and each folder a bug', () => {
-  const names = realBugs.map(({ name }) => name);
+  const names = unaidedBugs.map(({ name }) => name);
   expect(readdirSync(here('programs')).sort()).toEqual([...names, 'common'].sort());
   expect(names.filter((name) => !existsSync(here(`programs/${name}/scenario.ts`)))).toEqual([]);
+});
+
+test('no assertion is left for production() and healthy()', () => {
+  for (const { name, hasOwnChecks } of unaidedBugs) {
+    for (const file of readdirSync(here(`programs/${name}`))) {
+      const source = read(`programs/${name}/${file}`);
+      expect(hasOwnChecks && file === 'client.ts' ? withoutAssertions(source) : source).not.toContain(
+        'node:assert',
+      );
+    }
+  }
 });
 
 test('the lock pins exactly the versions of the list, and names no registry', () => {
@@ -19,12 +32,10 @@ test('the lock pins exactly the versions of the list, and names no registry', ()
   };
   const lock = read('packages/package-lock.json');
   const { packages } = JSON.parse(lock) as { packages: Record<string, { dependencies?: object }> };
-  const aliases = realBugs.flatMap((bug) =>
-    [bug.bad, bug.mended ?? bug.bad].map((version) => [
-      `${bug.package}-${version}`,
-      `npm:${bug.package}@${version}`,
-    ]),
-  );
+  const aliases = unaidedBugs
+    .flatMap(({ bad, mended }) => (typeof mended === 'object' ? [bad, mended] : [bad]))
+    .flatMap((versions) => Object.entries(versions))
+    .map(([name, version]) => [`${name}-${version}`, `npm:${name}@${version}`]);
   const pinned = Object.entries(dependencies).filter(([, asked]) => asked.startsWith('npm:'));
   expect(Object.fromEntries(pinned)).toEqual(Object.fromEntries(aliases));
   expect(packages['']!.dependencies).toEqual(dependencies);

@@ -1,8 +1,8 @@
-/** The table of results, in Markdown, as docs/about/real-bugs.md has it. */
+/** The table of results, in Markdown. */
 import { counted } from '../../reports/words/figures.ts';
 import { type Row, foundAt } from './outcome.ts';
 
-const heads = ['name', 'bad', 'report', 'seed', 'CPU s', 'mended', 'the story names'];
+const columns = ['name', 'bad', 'report', 'seed', 'CPU s', 'mended', 'the story names'];
 
 const roleWords = { fixed: 'the fixed function', caller: 'a caller', callee: 'a callee' };
 
@@ -24,7 +24,10 @@ function cellsOf(row: Row): string[] {
 }
 
 export function table(rows: readonly Row[]): string[] {
-  const body = rows.map(cellsOf);
+  return markdownTable(columns, rows.map(cellsOf));
+}
+
+export function markdownTable(heads: readonly string[], body: readonly (readonly string[])[]): string[] {
   const widths = heads.map((head, column) =>
     Math.max(head.length, ...body.map((cells) => cells[column]!.length)),
   );
