@@ -20,7 +20,7 @@ function valueWords(value: unknown): string {
 export function missingNote(wanted: readonly string[], heard: readonly string[]): string {
   const none = `No note '${wanted.join("' or '")}' came.`;
   if (heard.length === 0) return `${none} No program called record() of stormglass/notes.`;
-  const names = [...heard].sort();
+  const names = [...heard].sort((a, b) => (a < b ? -1 : 1));
   const [near] = wanted.flatMap((name) => nearest(name, names));
   const listed = `${names.slice(0, NAMES_MAX).join(', ')}${names.length > NAMES_MAX ? ' …' : '.'}`;
   return `${none} These did: ${listed}${near === undefined ? '' : ` Did you mean '${near}'?`}`;

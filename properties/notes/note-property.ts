@@ -1,4 +1,4 @@
-/** What the properties over notes have in common: they pick notes by name, and count what they have judged. */
+/** What the properties over notes share: they pick notes by name, and count what they have judged. */
 import type { Envelope } from '../../core/observe.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { missingNote } from '../../core/text/note-words.ts';

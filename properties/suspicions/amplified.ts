@@ -35,7 +35,7 @@ export function findAmplified(log: CallLog, habits: RequestHabits): readonly Fou
   });
 }
 
-/** Requests with other values do not count: they grow with the data, or a pool has sent them for other calls. */
+/** Requests with other values do not count: they grow with the data, or a pool sends them for others. */
 function repeatsOf(log: CallLog, call: Call): number {
   const firstUs = call.requests[0]!.at;
   const rivals = log.calls.filter(

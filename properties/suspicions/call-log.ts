@@ -1,4 +1,4 @@
-/** Hears a run of programs, and keeps for each call of a client the requests and the writes that it led to. */
+/** Hears a run of programs, and keeps for each call the requests and the writes that it led to. */
 import type { Envelope, ObservationOf, Outcome } from '../../core/observe.ts';
 import type { About, Evidence } from '../finding.ts';
 import { addAt } from '../map-entries.ts';
@@ -92,6 +92,8 @@ export class CallLog {
   readonly #posted = new WeakSet<Request>();
   /** By session. */
   readonly #transactions = new Map<string, Uncommitted[]>();
+  /** Keys of Redis that end by themselves, as locks and caches do. */
+  readonly #temporary = new Set<string>();
   readonly #faults = new Map<number, Trouble>();
 
   constructor(services: readonly ServiceRole[]) {
@@ -111,6 +113,10 @@ export class CallLog {
     requestAnswered: (o, e) => this.#answered(o, e),
     statementRan: (o) => this.#ran(o),
     dataUsed: (o) => {
+      if (o.isTemporary === true) this.#temporary.add(o.key);
+      else if (o.after !== null) this.#temporary.delete(o.key);
+      // The note of a deletion does not say that the key would have ended by itself.
+      if (this.#temporary.has(o.key)) return;
       const request = this.#requests.get(o.request);
       const written = request?.taken.protocol === 'redis' ? keyWrite(request.taken, o) : null;
       if (written !== null) this.#commit([{ written, request: request!, isSure: true }], request!);

@@ -45,6 +45,12 @@ class Run {
     this.see(BANK, { kind: 'requestAnswered', request, status });
   }
 
+  key(cause: string, key: string, after: string | null, isTemporary?: true): void {
+    const request = this.#take(DB, cause, 'redis', 'EVAL (script)');
+    this.see(DB, { kind: 'dataUsed', request, key, before: 'old', after, isTemporary });
+    this.see(DB, { kind: 'requestAnswered', request });
+  }
+
   #take(server: number, cause: string, protocol: string, text: string, idempotencyKey?: string): string {
     const request = `r${(this.#ids += 1)}`;
     this.see(server, {
@@ -100,6 +106,25 @@ describe('half done', () => {
     ],
   ])('%s', (_, then, expected) => {
     expect(suspected(order, (run) => [firstHalf(run), then(run)])).toEqual(expected);
+  });
+
+  test('not if only the release of a lease is missing', () => {
+    const build = (run: Run, outcome: Outcome): number =>
+      run.call(
+        {},
+        (cause) => {
+          run.key(cause, 'lock', 'mine', true);
+          run.key(cause, 'report', 'new');
+          if (outcome === 'ok') run.key(cause, 'lock', null);
+        },
+        outcome,
+      );
+    expect(
+      suspected(
+        (run) => build(run, 'ok'),
+        (run) => build(run, 'info'),
+      ),
+    ).toEqual([]);
   });
 
   test('not after a rollback', () => {

@@ -50,10 +50,10 @@ export function sqlWrites({ text, values }: Taken, done: string, service: string
   });
 }
 
-/** Null: it only read the key, or the key ends by itself, as a lock or a cache does. */
+/** Null: it only read the key. */
 export function keyWrite({ text }: Taken, use: ObservationOf<'dataUsed'>): Written | null {
-  const { key, before, after, how, isTemporary } = use;
-  if (how === 'read' || isTemporary === true) return null;
+  const { key, before, after, how } = use;
+  if (how === 'read') return null;
   const target = shapeOf('redis', `SET ${key.replaceAll(' ', '_')}`).slice('SET '.length);
   // A list that loses its last item is removed, too.
   const isRemoval = after === null && /^(DEL|UNLINK|GETDEL) /.test(text);
