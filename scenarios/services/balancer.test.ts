@@ -4,7 +4,16 @@ import { requestsOf } from '../../properties/run/requests.ts';
 import { storySentence } from '../../reports/story/step.ts';
 import { folderWith } from '../../sim/guest/harness.test-support.ts';
 import type { BalancerOptions } from '../index.ts';
-import { balancer, calls, deployments, scenario, services, slowLinks } from '../index.ts';
+import {
+  atEnd,
+  balancer,
+  calls,
+  deployments,
+  newAddresses,
+  scenario,
+  services,
+  slowLinks,
+} from '../index.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { recorderOf } from '../run/what-led-to.ts';
@@ -20,6 +29,12 @@ const files = {
     export async function order({ id }) {
       const answer = await fetch('http://front/orders/' + id, { method: 'POST' });
       assert(answer.ok, 'an order got ' + answer.status + ' ' + (await answer.text()));
+    }
+    export async function shopIsBack() {
+      for (let tries = 1; !(await fetch('http://front/')).ok; tries += 1) {
+        assert(tries < 25, 'the shop stays away');
+        await new Promise((resolve) => setTimeout(resolve, 1_000));
+      }
     }`,
 };
 
@@ -89,6 +104,21 @@ test.each([1, 2])(
     expect(await firstStory(deployed)).toBeNull();
   },
 );
+
+test('the balancer follows a replica to its new address', async () => {
+  const moving = scenario({
+    name: 'moving',
+    durationMs: 15_000,
+    clients: 1,
+    process: services(
+      { front: balancer({ to: 'shop' }), shop: './warming.mjs' },
+      { client: './client.mjs', from: folderWith(files) },
+    ),
+    faults: [newAddresses({ only: 'shop' })],
+    properties: [atEnd('shopIsBack')],
+  });
+  expect(await firstStory(moving)).toBeNull();
+});
 
 test.each<[unknown, string]>([
   [undefined, 'the service behind it is missing'],

@@ -1,7 +1,7 @@
 /**
- * `idle_in_transaction_session_timeout` and `idle_session_timeout` of one connection. Only they free the locks
- * and the backend of a client that has vanished. PostgreSQL's own timers would end the process, which all
- * connections share here.
+ * `idle_in_transaction_session_timeout` and `idle_session_timeout` of one connection. Only they free the
+ * locks and the backend of a client that has vanished. PostgreSQL's own timers would end the process, which
+ * all connections share here.
  */
 import type { Socket } from 'node:net';
 import { refusal } from './protocol.ts';
