@@ -413,7 +413,7 @@ export type DetailObservation =
  * Things of one kind that a host keeps open. `what`: the peer of connections, the event of listeners.
  * `cause`: of the newest one.
  */
-export type Holding = Pick<Origin, 'cause' | 'place' | 'within'> & {
+export type OpenResources = Pick<Origin, 'cause' | 'place' | 'within'> & {
   host: number;
   resource: 'transactions' | 'connections' | 'accepted' | 'timers' | 'listeners';
   what: string;
@@ -441,7 +441,9 @@ export type ProgramObservation =
     }
   /** A deployment sent SIGTERM. */
   | { kind: 'sigterm'; graceUs: number }
-  /** The program still ran after its grace time, and is killed. `peers`: the hosts of its open connections. */
+  /**
+   * The program still ran after its grace time, and is killed. `peers`: the hosts of its open connections.
+   */
   | { kind: 'graceOutlasted'; graceUs: number; listening: readonly number[]; peers: readonly number[] }
   /** A deployment starts this file in place of the program that has ended. */
   | { kind: 'deployed'; file: string }
@@ -523,8 +525,10 @@ export type ProgramObservation =
       error: string;
       sign: 'refused' | 'reset' | 'time-out' | 'server-error' | 'package' | 'own';
     }
-  /** What programs held after a round of calls and a rest. `calls`: of each function, in all rounds so far. */
-  | { kind: 'rested'; calls: number; restUs: number; held: readonly Holding[]; isLast: boolean }
+  /**
+   * What programs held after a round of calls and a rest. `calls`: of each function, in all rounds so far.
+   */
+  | { kind: 'rested'; calls: number; restUs: number; held: readonly OpenResources[]; isLast: boolean }
   /**
    * The request read a key or a file, and changed it if `after` is another value. Null: it does not exist.
    * `how`: the program only got the value (`read`), or replaced it whatever it was (`replaced`). Missing:

@@ -17,6 +17,7 @@ export type {
   AnyRunRecord as RunRecord,
   StepColumns,
 } from '../properties/run/run-record.ts';
+export type { Counters, Counts } from '../reports/result/counters.ts';
 export type { Histogram } from '../reports/result/histogram.ts';
 export type { Measure, Measures } from '../reports/result/measures.ts';
 export type { FaultData, FaultData as FaultInForce } from '../reports/result/tally.ts';
@@ -126,6 +127,7 @@ export type { Only } from '../sim/nemesis/only.ts';
 export type { AnsweredRequest } from '../sim/request-match.ts';
 export type { CallToRepeat } from '../core/ports.ts';
 export { resets, silentConnections, splitWrites, startTrouble } from '../sim/nemesis/connections.ts';
+export type { ConnectionOptions } from '../sim/nemesis/connections.ts';
 export { dnsFailures, newAddresses } from '../sim/nemesis/names.ts';
 export { childKills } from '../sim/nemesis/children.ts';
 export { clientFaults } from '../sim/nemesis/clients.ts';

@@ -130,7 +130,9 @@ export interface FaultControl {
    * @param acknowledges TCP still gets acknowledgements, as from a stuck proxy, and so never gives up
    */
   silenceConnection(name: string, acknowledges?: boolean): boolean;
-  /** Disturbs the connections or lookups of a host's programs. Null ends what this episode has begun there. */
+  /**
+   * Disturbs the connections or lookups of a host's programs. Null ends what this episode has begun there.
+   */
   disturb(host: number, trouble: Trouble | null): void;
   /** Gives a host that is down another IP address. Nobody answers at the old one. */
   changeAddress(host: number): void;

@@ -1,6 +1,7 @@
 /** Decides whether a request that a server has just answered fires a trigger. */
 import type { Pattern } from './plan.ts';
 
+/** A request whose answer a server has just sent. */
 export interface AnsweredRequest {
   /** Who sent what to whom, without values: `shop → db: UPDATE jobs SET state = ? WHERE id = ?`. */
   readonly step: string;

@@ -1,9 +1,11 @@
 /** What runs have counted, by section and key. `../terminal/counter-lines.ts` puts them into words. */
 
+/** The counts of one section, by key. */
 export interface Counts {
   readonly [key: string]: number;
 }
 
+/** What runs have counted, such as the results of calls and the pairs of a sweep. */
 export interface Counters {
   readonly [section: string]: Counts;
 }

@@ -69,11 +69,17 @@ export interface ExactFault {
   readonly atMs: number;
   /** Id of a fault class, as reports show it: `power-cut`. */
   readonly fault: string;
-  /** Names of hosts, or a selector such as `leader`. May be left out with `on`: the host of that event, or both ends of a request. */
+  /**
+   * Names of hosts, or a selector such as `leader`. May be left out with `on`: the host of that event, or
+   * both ends of a request.
+   */
   readonly hosts?: readonly string[] | string;
   /** Default: until the end of the run. */
   readonly forMs?: number;
-  /** Wait from `atMs` on for an event: `fsync`, `send`, `request` (its answer is sent), or an observation such as `voted`. */
+  /**
+   * Wait from `atMs` on for an event: `fsync`, `send`, `request` (its answer is sent), or an observation such
+   * as `voted`.
+   */
   readonly on?: {
     readonly event: string;
     /** Of a request, as in `Pattern`. */

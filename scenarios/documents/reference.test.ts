@@ -75,6 +75,11 @@ describe('faults', () => {
   const rows = rowsOf(pageOf('faults'), 'fault').map(
     ([name, , options]) => [quoted(name!)[0]!, quoted(options!)[0]!] as const,
   );
+  // Their page has the defaults in a table of their own, and describes `only` in words.
+  const ofNetwork = rowsOf(pageOf('network-faults'), 'fault')
+    .filter(([, options]) => /^`\w+: /.test(options!))
+    .map(([name, options]) => [quoted(name!)[0]!, `${quoted(options!)[0]!}, only: undefined`] as const);
+  rows.push(...ofNetwork);
   const services = [{ name: 'shop', hosts: [0, 1], kind: 'program' }];
   const process = { ...any.process, services };
   const episodesOf = (fault: stormglass.Nemesis): unknown => {

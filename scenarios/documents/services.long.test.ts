@@ -11,6 +11,7 @@ const project = projectOf(
     'start/your-own-application',
     'recipes/lost-update',
     'recipes/killed-worker',
+    'guides/production',
     'guides/shrink',
     'guides/read-a-failure',
     'guides/replay-and-debug',
@@ -22,6 +23,12 @@ test('the backend loses an update in PostgreSQL, and holds if the database does 
   await project.expectAsShown('run --scenario points.ts --seed 1', 1);
   project.fix('src/server.ts', /const \{ rows \}[^]*\[id, points\]\);/);
   await project.expectToHold('points.ts', 10);
+});
+
+test('production() finds the pool without a listener, and the fix holds', async () => {
+  await project.expectAsShown('run --scenario orders-scenario.ts --seeds 5', 1);
+  project.fix('orders.ts', /const pool = .*;/);
+  await project.expectToHold('orders-scenario.ts', 5);
 });
 
 test('the failover fails as its page shows', async () => {

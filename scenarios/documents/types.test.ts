@@ -43,7 +43,7 @@ function fragments(): string[] {
 
 test('the blocks that are not type-checked here are those that other tests run', () => {
   // services.long.test.ts runs the fixes, and .ci/install the project for Jest.
-  const fixed = [...examples.map(({ file }) => file), 'src/server.ts', 'payout-job.ts'];
+  const fixed = [...examples.map(({ file }) => file), 'src/server.ts', 'payout-job.ts', 'orders.ts'];
   expect([...fixes.keys()].sort()).toEqual(fixed.sort());
   expect([...forJest.keys()]).toEqual(['package.json', 'tsconfig.json', 'wallet.test.ts']);
 });
@@ -121,7 +121,7 @@ test('all other blocks type-check', () => {
     'pg.d.ts',
     `declare module 'pg' {
        class Pool {
-         constructor(options: { connectionString: string | undefined });
+         constructor(options: { connectionString: string | undefined } | { host: string; user: string });
          on(event: 'error', listener: (error: Error) => void): this;
          query(text: string, values: unknown[]): Promise<{ rows: any[] }>;
        }

@@ -55,7 +55,9 @@ function gentleRun(turn: number, choices: Choices): Drawn {
   return { drafts: [delayed, ...harmless.flatMap((name) => draw(name, false, choices))], bursts };
 }
 
-/** After the first themes comes each theme with short faults, then each with long ones, then two at a time. */
+/**
+ * After the first themes comes each theme with short faults, then each with long ones, then two at a time.
+ */
 function stormRun(turn: number, choices: Choices): readonly Draft[] {
   const { random } = choices.context;
   const [first, later] = [usable(firstThemes, choices), usable(themes, choices)];

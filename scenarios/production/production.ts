@@ -24,15 +24,17 @@ export interface ProductionOptions {
   readonly only?: Only | undefined;
   /** Parts to leave out: `sweep`, or faults by the name of their function, such as `deployments`. */
   readonly without?: readonly (StormName | 'sweep')[];
-  /** A program without a `restartMs` of its own is restarted this long after it has failed (default 1,000). */
+  /**
+   * A program without a `restartMs` of its own is restarted this long after it has failed (default 1,000).
+   */
   readonly restartMs?: number;
 }
 
 /**
  * The faults of production, for a system of `services()`: `faults: production()`. A calm run lists the steps
  * of the system. Then seeds take turns: short delays only; pairs of a step and a fault; storms of crashes,
- * deployments and broken connections, some longer than usual time limits. Runs become as long as their faults.
- * The first `plan()` of the scenario makes the calm run, so it must not be called inside a promise.
+ * deployments and broken connections, some longer than usual time limits. Runs become as long as their
+ * faults. The first `plan()` of the scenario makes the calm run, so it must not be called inside a promise.
  * @throws BadFaultError if an option is wrong
  */
 export function production(options: ProductionOptions = {}): readonly Nemesis[] {

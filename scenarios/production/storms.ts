@@ -143,8 +143,8 @@ export type StormName = keyof typeof storms;
 export type Theme = readonly StormName[];
 
 /**
- * The first runs try every fault between them. A restart heals much, so crashes and deployments stay apart from
- * faults that leave something behind.
+ * The first runs try every fault between them. A restart heals much, so crashes and deployments stay apart
+ * from faults that leave something behind.
  */
 export const firstThemes: readonly Theme[] = [
   [

@@ -27,7 +27,10 @@ export function sweepEpisodes(
   return inTurn(runs[turn % runs.length]!, weatherUs, () => (turn < runs.length ? 1 : random.between(1, 3)));
 }
 
-/** Crashes have runs of their own, because a restart would hide what other faults have left behind. So do answers that stop, because their calls may never end. */
+/**
+ * Crashes have runs of their own, because a restart would hide what other faults have left behind. So do
+ * answers that stop, because their calls may never end.
+ */
 export function dealt(pairs: readonly Pair[], weatherUs: number): readonly (readonly Pair[])[] {
   const runs: Pair[][] = [];
   const open = new Map<string, Pair[]>();

@@ -74,7 +74,8 @@ export function prepare(name: string, version: string, versions: Versions): stri
 }
 
 /**
- * Takes away what a prepared scenario knows of its bug: its faults, its checks, and the assertions in its calls.
+ * Takes away what a prepared scenario knows of its bug: its faults, its checks, and the assertions in its
+ * calls.
  * @returns the file of the scenario that has `production()` and `healthy()` in their place
  */
 export function withoutOwnChecks(folder: string, name: string): string {

@@ -11,11 +11,10 @@ import { formatError, realStack, valuesOf } from '../../sim/guest/index.ts';
 import { supervisorOf } from '../../sim/supervisor.ts';
 import type { World } from '../../sim/world.ts';
 import type { ClientProcess, ScenarioPlan } from '../author/scenario.ts';
+import { FINAL_CALLS_TIMER } from '../runtimes/load-timer.ts';
 import type { Load } from './load-driver.ts';
 import { whereThrown } from './thrown.ts';
 
-/** Timer key next to that of the load; clients use 0 … 59. */
-const TIMER = 62;
 /** How often to check whether the clients are done. */
 const LOOK_US = 50_000;
 /** The same in a plan that settles, where that may take minutes. */
@@ -66,7 +65,7 @@ export class FinalCalls {
     let next: Try = { i: 0, tries: 1 };
     const later = (then: Try, inUs: number): void => {
       next = then;
-      ports.timers.set(TIMER, ports.clock.monotonicUs() + inUs);
+      ports.timers.set(FINAL_CALLS_TIMER, ports.clock.monotonicUs() + inUs);
     };
     const look = (): void => {
       // The run must not end within a grace time.
@@ -80,7 +79,7 @@ export class FinalCalls {
         process.start?.();
         look();
       },
-      wake: (key) => (key === TIMER ? look() : process.wake(key)),
+      wake: (key) => (key === FINAL_CALLS_TIMER ? look() : process.wake(key)),
     };
   }
 

@@ -13,7 +13,7 @@ import { IdTable } from '../../properties/history/id-table.ts';
 import { supervisorOf } from '../../sim/supervisor.ts';
 import { LastRead } from '../author/last-read.ts';
 import type { Ask, ClientPlan, ClientProcess, Done, Waits } from '../author/scenario.ts';
-import { LOAD_TIMER, REPEAT_TIMER } from '../runtimes/load-timer.ts';
+import { LOAD_TIMER } from '../runtimes/load-timer.ts';
 import { Repeats } from './repeats.ts';
 
 /** An open loop pauses at this many operations in flight: the window of a session is 128 numbers. */
@@ -66,7 +66,8 @@ export class Load {
   #startedUs: number | null = null;
   /** Null unless a fault has asked for one in this boot. */
   #repeats: Repeats | null = null;
-
+  /** When the next planned operation begins. It shares `LOAD_TIMER` with repeats, which go first. */
+  #nextAtUs: number | null = null;
   readonly #isClosed: () => boolean;
 
   /** @param isClosed whether the time for planned operations is over */
@@ -91,6 +92,7 @@ export class Load {
       (op, group = 0) => this.#beginExtra(ports, op, group),
     );
     this.#repeats = null;
+    this.#nextAtUs = null;
     const driven: Process = {
       start: () => {
         for (const id of this.#inFlight.ids()) this.#completed(ports, id, 'info', null, 0, 0, 0);
@@ -100,11 +102,13 @@ export class Load {
       receive: (from, message) => client.receive(from, message),
       // The world must see what a handler returns: returning a promise is a violation, also for a client.
       wake: (key) => {
-        if (key === REPEAT_TIMER) return this.#invokeAgain(ports, client);
-        return key === LOAD_TIMER ? this.#invokeNext(ports, client) : client.wake(key);
+        if (key !== LOAD_TIMER) return client.wake(key);
+        return this.#repeats?.isDue === true
+          ? this.#invokeAgain(ports, client)
+          : this.#invokeNext(ports, client);
       },
       repeatCall: (which, onRepeated) => {
-        this.#repeats ??= new Repeats(() => ports.timers.set(REPEAT_TIMER, ports.clock.monotonicUs()));
+        this.#repeats ??= new Repeats(() => ports.timers.set(LOAD_TIMER, ports.clock.monotonicUs()));
         this.#repeats.ask(which, onRepeated);
       },
     };
@@ -135,7 +139,12 @@ export class Load {
     const nowUs = ports.clock.monotonicUs();
     this.#startedUs ??= nowUs;
     const { waitUs, notBeforeUs = 0 } = planned;
-    ports.timers.set(LOAD_TIMER, Math.max(nowUs + waitUs, this.#startedUs + notBeforeUs));
+    this.#invokeNextAt(ports, Math.max(nowUs + waitUs, this.#startedUs + notBeforeUs));
+  }
+
+  #invokeNextAt(ports: Ports, atUs: number): void {
+    this.#nextAtUs = atUs;
+    if (this.#repeats?.isDue !== true) ports.timers.set(LOAD_TIMER, atUs);
   }
 
   /** Skips operations that need a lock which was not acquired. */
@@ -150,11 +159,12 @@ export class Load {
   }
 
   #invokeNext(ports: Ports, client: ClientProcess): void {
+    this.#nextAtUs = null;
     if (this.#isClosed()) this.close();
     const planned = this.#plan.operations[this.#next];
     if (planned === undefined) return;
     if (supervisorOf(ports)?.fleet.isQuiet === true)
-      return ports.timers.set(LOAD_TIMER, ports.clock.monotonicUs() + QUIET_US);
+      return this.#invokeNextAt(ports, ports.clock.monotonicUs() + QUIET_US);
     this.#next += 1;
     const id = this.#client * ID_SPAN + this.#next;
     const { group = 0 } = planned;
@@ -173,7 +183,9 @@ export class Load {
   }
 
   #invokeAgain(ports: Ports, client: ClientProcess): void {
-    for (const { id: first, onRepeated } of this.#repeats?.takeDue() ?? []) {
+    const due = this.#repeats?.takeDue() ?? [];
+    if (this.#nextAtUs !== null) this.#invokeNextAt(ports, this.#nextAtUs);
+    for (const { id: first, onRepeated } of due) {
       const planned = this.#plan.operations[plannedPosition(first) ?? -1];
       if (planned === undefined) continue;
       const { group = 0 } = planned;

@@ -31,6 +31,10 @@ export class Repeats {
     this.#add({ id, onRepeated });
   }
 
+  get isDue(): boolean {
+    return this.#due.length > 0;
+  }
+
   takeDue(): readonly Repeat[] {
     return this.#due.splice(0);
   }

@@ -11,7 +11,7 @@ import { inspect } from 'node:util';
 import { DELIVER, FSYNCED, START, SYNC_NOTICE, TIMER } from '../../sim/events.ts';
 import { notSynchronous, type HandledEvent, type Runtime } from '../../sim/runtime.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
-import { LOAD_TIMER, REPEAT_TIMER } from './load-timer.ts';
+import { LOAD_TIMER } from './load-timer.ts';
 
 /** The kinds of work that a process may leave behind, the most informative first. */
 const kinds = ['outside', 'timer', 'immediate', 'promise', 'tick', 'microtask', 'rejection'] as const;
@@ -200,7 +200,7 @@ function handlerOf({ kind, key }: HandledEvent): string | null {
     case DELIVER:
       return 'receive()';
     case TIMER:
-      return key === LOAD_TIMER || key === REPEAT_TIMER ? 'invoke()' : 'wake()';
+      return key === LOAD_TIMER ? 'invoke()' : 'wake()';
     case FSYNCED:
     case SYNC_NOTICE:
       return 'synced()';

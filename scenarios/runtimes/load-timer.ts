@@ -1,6 +1,5 @@
-/** Timer key of the load; clients use 0 … 59. */
-export const LOAD_TIMER = 63;
-/** Timer key of calls that a fault repeats. */
-export const REPEAT_TIMER = 60;
-/** Timer key of calls after the healing. */
+/** The timer keys that drive a client. The client itself uses 0 … 59, and its connections use 60. */
+
 export const AFTERWARDS_TIMER = 61;
+export const FINAL_CALLS_TIMER = 62;
+export const LOAD_TIMER = 63;

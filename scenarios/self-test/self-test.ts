@@ -9,7 +9,7 @@ import { services } from '../services/services.ts';
  * The same on every supported Node. A change of the kernel may change it: `self-test.test.ts` then prints the
  * new one.
  */
-const HASH = '31867236fe42';
+const HASH = '66475279243b';
 
 /** @returns what went wrong, without a full stop; null if nothing did */
 export async function selfTest(): Promise<string | null> {

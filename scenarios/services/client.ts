@@ -5,8 +5,9 @@
  * | the promise | outcome |
  * |---|---|
  * | resolves | `ok`, with its value |
- * | rejects because a connection was refused before anything was sent, or with an error whose `outcome` is `'fail'` | `fail`: it had no effect |
- * | rejects with another error | `info`: the services may have executed it, or may still do so |
+ * | rejects because a connection was refused before anything was sent, or with an error whose `outcome` is
+ * `'fail'` | `fail`: it had no effect | | rejects with another error | `info`: the services may have executed
+ * it, or may still do so |
  *
  * A failed assertion in a call is a violation that the author checks for: the program ends, which violates
  * `process-alive`.

@@ -46,9 +46,9 @@ export const stuckAnswer = onAnswer(
 /** Which answers a fault hits. */
 export interface AnswerOptions {
   /**
-   * `commits`: `COMMIT`, `EXEC`, and SQL writes outside of transactions. `writes`: requests that changed data,
-   * and all of HTTP but `GET`, `HEAD` and `OPTIONS`. `reads`: the others. `{ text }`: requests that contain
-   * this text, in any case. Default: any request.
+   * `commits`: `COMMIT`, `EXEC`, and SQL writes outside of transactions. `writes`: requests that changed
+   * data, and all of HTTP but `GET`, `HEAD` and `OPTIONS`. `reads`: the others. `{ text }`: requests that
+   * contain this text, in any case. Default: any request.
    */
   readonly to?: 'commits' | 'writes' | 'reads' | { readonly text: string } | undefined;
   /** Only requests that these services send or get. Default: all. */

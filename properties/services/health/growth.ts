@@ -1,5 +1,5 @@
 /** Decides from what programs hold after rounds of calls whether something grows without a limit. */
-import type { Holding, ObservationOf } from '../../../core/observe.ts';
+import type { OpenResources, ObservationOf } from '../../../core/observe.ts';
 
 export type Rest = Pick<ObservationOf<'rested'>, 'calls' | 'held'>;
 
@@ -16,11 +16,11 @@ const RATE_KEPT = 0.75;
 
 /** What a host held of one kind at each rest. */
 export interface Series {
-  readonly held: Holding;
+  readonly held: OpenResources;
   readonly counts: readonly number[];
 }
 
-export function keyOf({ host, resource, what, place, within }: Holding): string {
+export function keyOf({ host, resource, what, place, within }: OpenResources): string {
   return JSON.stringify([host, resource, what, place, within]);
 }
 

@@ -1,5 +1,5 @@
 /** Finds connections, timers, listeners and open transactions that grow over rounds of calls and rest. */
-import type { Holding, ObservationOf } from '../../../core/observe.ts';
+import type { OpenResources, ObservationOf } from '../../../core/observe.ts';
 import { side, type Violation } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
@@ -23,7 +23,7 @@ const LEFT = 0.9;
 
 /** The earlier ones often bring the later ones along. */
 const words: {
-  readonly [R in Holding['resource']]: (what: string) => readonly [things: string, made: string];
+  readonly [R in OpenResources['resource']]: (what: string) => readonly [things: string, made: string];
 } = {
   transactions: (peer) => [`open transactions on ${peer}`, 'begun'],
   connections: (peer) => [`connections to ${peer}`, 'opened'],
@@ -51,7 +51,7 @@ export function noLeaks(options: Exceptions): Property {
       const rests: Rest[] = [];
       /** Of the rounds. */
       const callsByCause = new Map<string, Call | undefined>();
-      const isClient = ({ host }: Holding): boolean => host >= context.servers.length;
+      const isClient = ({ host }: OpenResources): boolean => host >= context.servers.length;
       const judge = (last: Rest): void => {
         const rounds = rests.filter((rest, i) => rest.calls !== rests[i - 1]?.calls);
         const left = new Map(last.held.map((one) => [keyOf(one), one.count]));
@@ -109,7 +109,7 @@ function reported(
   const { host: node, resource, what, place, within } = held;
   const [things, made] = words[resource](what);
   const lines = [place, within].filter((line) => line !== '');
-  const at = (rest: Rest): Holding => rest.held.find((one) => keyOf(one) === keyOf(held))!;
+  const at = (rest: Rest): OpenResources => rest.held.find((one) => keyOf(one) === keyOf(held))!;
   const grown = counts.findIndex((count) => count > counts[0]!);
   const call = callOf(at(rounds[grown]!).cause);
   const where = lines.length === 0 ? '' : ` They are ${made} at ${lines.join(', through ')}.`;

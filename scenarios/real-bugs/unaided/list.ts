@@ -9,7 +9,9 @@ export interface UnaidedBug {
   readonly report?: string;
   readonly summary: string;
   readonly bad: Versions;
-  /** The versions that have the fix, or `MENDED=1` if the program avoids the bug. Missing: there is neither. */
+  /**
+   * The versions that have the fix, or `MENDED=1` if the program avoids the bug. Missing: there is neither.
+   */
   readonly mended?: Versions | 'MENDED=1' | undefined;
   /** The message of the violation or suspicion. It is missing if the bug is not found. */
   readonly symptom?: RegExp | undefined;

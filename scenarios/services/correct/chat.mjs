@@ -1,4 +1,7 @@
-/** A chat. Each replica sends its readers all messages in the order of their numbers, also after a lost connection. */
+/**
+ * A chat. Each replica sends its readers all messages in the order of their numbers, also after a lost
+ * connection.
+ */
 import { WebSocketServer } from 'ws';
 import { inTransaction, poolOf } from './pg-pool.mjs';
 import { drainOnSigterm, serveJson } from './serve.mjs';
@@ -9,7 +12,10 @@ const SILENT_ROUNDS = 10;
 
 const pool = poolOf('chat', 4);
 
-/** The row of the counter stays locked until the message is committed. So no number becomes visible before a lower one, as those of a sequence may. */
+/**
+ * The row of the counter stays locked until the message is committed. So no number becomes visible before a
+ * lower one, as those of a sequence may.
+ */
 const next = process.env.MISTAKE
   ? "SELECT nextval('numbers')::int AS value"
   : "UPDATE counters SET value = value + 1 WHERE name = 'messages' RETURNING value";

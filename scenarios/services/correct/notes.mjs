@@ -1,4 +1,7 @@
-/** Keeps the newest version of each note in a file, and answers by gRPC. What it has confirmed survives a power cut. */
+/**
+ * Keeps the newest version of each note in a file, and answers by gRPC. What it has confirmed survives a
+ * power cut.
+ */
 import { mkdir, open, readFile, rename, rm } from 'node:fs/promises';
 import grpc from '@grpc/grpc-js';
 import { api } from './notes-api.mjs';

@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { runCommand } from '../../cli/installed-package.test-support.ts';
 
-/** Three seeds have one run of each kind. `CORRECT_SEEDS=300` is the full trial: about two hours of one core. */
+/**
+ * Three seeds have one run of each kind. `CORRECT_SEEDS=300` is the full trial: about two hours of one core.
+ */
 const seeds = Number(process.env['CORRECT_SEEDS'] ?? 3);
 const scenarios = join(import.meta.dirname, 'production.mjs');
 

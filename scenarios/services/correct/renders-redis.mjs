@@ -1,4 +1,7 @@
-/** Connections to Redis that never recover: at any trouble the program exits, and its platform starts it again. */
+/**
+ * Connections to Redis that never recover: at any trouble the program exits, and its platform starts it
+ * again.
+ */
 import { createClient } from 'redis';
 
 /** Longer than any command here blocks. */

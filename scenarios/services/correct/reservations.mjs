@@ -1,4 +1,7 @@
-/** Reserves seats by locks in a Redis that fails over. A failover forgets locks, so the store has the last word. */
+/**
+ * Reserves seats by locks in a Redis that fails over. A failover forgets locks, so the store has the last
+ * word.
+ */
 import express from 'express';
 import { Redis } from 'ioredis';
 import { limits } from './redis-limits.mjs';
