@@ -463,6 +463,12 @@ export type ProgramObservation =
   | { kind: 'recorderEnded'; program: number }
   /** A program has reached a `sometimes()`, or only has one. */
   | { kind: 'sometimes'; text: string; isReached: boolean; origin?: Origin }
+  /** A worker of `cluster` died of an error. Its primary decides what follows. */
+  | {
+      kind: 'workerDied';
+      how: 'threw' | 'unhandled-rejection' | 'failed-assertion';
+      error: { name: string; message: string; place: string; details: readonly string[] };
+    }
   /** A fault killed one child process. `command`: such as `node worker.js`. */
   | { kind: 'childKilled'; pid: number; command: string }
   /**

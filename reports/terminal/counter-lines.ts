@@ -5,7 +5,7 @@ import { hanging, label } from '../words/figures.ts';
 import { computedLines } from './computed-lines.ts';
 import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
 import { callLines, crashLines, excusedLines, ignoredLines } from './service-lines.ts';
-import { pairLines } from './sweep-lines.ts';
+import { pairLines, unsweptLines } from './sweep-lines.ts';
 
 /** A label of at most 11 characters, and a text of any length. */
 export type SummaryLine = readonly [label: string, text: string];
@@ -16,6 +16,7 @@ type Format = (counts: Counts, tally: ScenarioTally) => readonly SummaryLine[];
 /** In the order of the summary. */
 const formats: { readonly [section: string]: Format } = {
   pairs: pairLines,
+  unswept: unsweptLines,
   calls: callLines,
   crashes: crashLines,
   notes: noteLines,

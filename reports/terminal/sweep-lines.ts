@@ -1,6 +1,7 @@
 /** The lines of the summary that say what `production()` has tried, and what is left. */
 import type { Counts } from '../result/counters.ts';
 import { counted, exact } from '../words/figures.ts';
+import { oneLine } from '../words/observation-words.ts';
 
 type Line = readonly [label: string, text: string];
 
@@ -20,6 +21,14 @@ export function pairLines(counts: Counts): readonly Line[] {
       ? [['', `· and ${exact(more)} more, under counters.pairs in the JSON report`] as const]
       : []),
   ];
+}
+
+/** @param counts by function */
+export function unsweptLines(counts: Counts): readonly Line[] {
+  return Object.keys(counts).map((name) => [
+    'warning',
+    `the sweep has no step of ${oneLine(name)}(): in a run without faults, no request of it was answered by HTTP, gRPC, Redis or PostgreSQL`,
+  ]);
 }
 
 /** Its end has the line that sent it. */

@@ -162,6 +162,8 @@ const programs = {
   recorded: (o) => oneLine(noteWords(o.name, o.fields)),
   recorderEnded: () => 'saw the end of a process or thread that had recorded notes',
   sometimes: (o) => `${o.isReached ? 'reached' : 'may reach'}: ${oneLine(o.text)}`,
+  workerDied: ({ error }) =>
+    `lost a worker of its cluster: it died of ${oneLine(`${error.name}: ${error.message}`)}`,
   childKilled: (o) => `lost its child process ${o.pid} (${oneLine(o.command)}): it was killed`,
   timerRan: (o) => `ran the timer that it had set in ${oneLine(o.within ?? o.place)}`,
   connectionChanged: (o, name) => `${connectionChanges[o.change]} ${name(o.peer)}`,

@@ -102,8 +102,10 @@ function checkParts({ name, workload, properties, process }: ScenarioSpec): void
     );
   }
   const { tracesRequests } = runtimeOf((process as Partial<System> | undefined) ?? {});
+  const some = tracesRequests
+    ? "...healthy(), atEnd('everyOrderIsPaidOnce')"
+    : "...raftSafety, linearizable('register')";
   if (!Array.isArray(properties)) {
-    const some = tracesRequests ? "atEnd('everyOrderIsPaidOnce')" : '...raftSafety';
     bad(name, 'properties takes an array of properties.', `Write properties: [${some}].`);
   }
   const none = properties.findIndex((one) => typeof one?.id !== 'string' || typeof one.watch !== 'function');
@@ -111,7 +113,7 @@ function checkParts({ name, workload, properties, process }: ScenarioSpec): void
     bad(
       name,
       `properties[${none}] is not a property; got ${shown(properties[none])}.`,
-      "Write properties: [...raftSafety, linearizable('register')].",
+      `Write properties: [${some}].`,
     );
   }
   const ofRequests = properties.find((one) => one.hearsNotes === true);

@@ -18,6 +18,12 @@ export function flattenFaults(
   items: readonly (Fault | Nemesis)[],
   healsQuorum: boolean,
 ): readonly Fault[] {
+  if (!Array.isArray(items as unknown)) {
+    throw new ScenarioError(
+      `scenario "${scenario}": faults takes an array; got ${typeof items === 'function' ? 'a function' : typeof items}.`,
+      'Write faults: [crashes()], or faults: production().',
+    );
+  }
   const byId = new Map<string, Fault>();
   if (healsQuorum) byId.set(restCutOff.id, restCutOff);
   for (const item of items) {
@@ -25,6 +31,12 @@ export function flattenFaults(
       throw new ScenarioError(
         `scenario "${scenario}": faults holds ${item === null ? 'null' : `a ${typeof item}`}.`,
         'Write faults: [partitions()], with the brackets of the call.',
+      );
+    }
+    if (Array.isArray(item)) {
+      throw new ScenarioError(
+        `scenario "${scenario}": faults holds an array.`,
+        'Spread it: faults: [...production(), childKills()].',
       );
     }
     if (!isNemesis(item) && item.draw === undefined) {

@@ -24,6 +24,8 @@ export interface CalmStep {
   readonly isRoutine: boolean;
   /** From the head of an HTTP answer to the last part of its body. 0: it is written at once. */
   readonly streamsUs: number;
+  /** The ids of the clients' calls that led to it. None: a program sends it by itself. */
+  readonly calls: readonly number[];
   /** Its sender is a client that sets no time limit. */
   readonly waitsForEver: boolean;
 }
@@ -126,6 +128,7 @@ function stepOf(step: string, all: readonly Seen[], waitsForEver: (one: Seen) =>
     server: taken.server,
     gapUs: recurs ? Math.ceil((telling.at(-1)!.atUs - atUs) / (telling.length - 1)) : null,
     streamsUs: Math.min(...telling.map((one) => one.streamsUs)),
+    calls: all.flatMap((one) => one.taken.call?.id ?? []),
     waitsForEver: all.some(waitsForEver),
     isRoutine: all.every((one) => one.request.isRoutine === true),
   };

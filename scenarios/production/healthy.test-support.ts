@@ -41,6 +41,7 @@ export const from = folderWith({
       pool: () => ask(pool[n % pool.length]),
       intervals: () => void setInterval(() => {}, 600_000),
       loops: () => void (async () => { for (;;) await sleep(9_000); })(),
+      polls: () => { const poll = setInterval(() => {}, 10_000); setTimeout(() => clearInterval(poll), 300_000); },
       ttl: () => void setTimeout(() => {}, 3_600_000),
       tenants: () => { const id = Math.floor(Math.random() * 50); tenants.has(id) || tenants.set(id, setInterval(() => {}, 600_000)); },
       listeners: () => void bus.on('price', () => {}),
@@ -54,6 +55,10 @@ export const from = folderWith({
     }).listen(80);
     const refresh = setInterval(() => {}, 60_000);
     process.on('SIGTERM', () => server.close(() => process.env.CLEARS && clearInterval(refresh)));`,
+  'cluster.mjs': `
+    import cluster from 'node:cluster';
+    if (cluster.isPrimary) cluster.on('exit', () => cluster.fork()).fork();
+    else await import('./shop.mjs');`,
   'client.mjs': `
     export async function order({ id }) {
       const answer = await fetch('http://shop/orders/' + id, { method: 'POST' });
@@ -67,17 +72,21 @@ export interface Shop extends Partial<ScenarioSpec> {
   readonly options?: HealthyOptions;
   readonly env?: { readonly [name: string]: string };
   readonly call?: 'order' | 'careless';
+  readonly file?: string;
   readonly bank?: ReturnType<typeof stub>;
 }
 
-export function shop(way: string, { options, env, call = 'order', bank, ...more }: Shop = {}): Scenario {
+export function shop(
+  way: string,
+  { options, env, call = 'order', file = './shop.mjs', bank, ...more }: Shop = {},
+): Scenario {
   const run = { env: { WAY: way, IDLE_MS: '5000', ...env }, restartMs: 100 };
   return scenario({
     name: 'shop',
     clients: 1,
     durationMs: 4_000,
     process: services(
-      { bank: bank ?? { run: './bank.mjs', ...run }, shop: { run: './shop.mjs', ...run } },
+      { bank: bank ?? { run: './bank.mjs', ...run }, shop: { run: file, ...run } },
       { from, client: './client.mjs' },
     ),
     workload: calls({ [call]: ({ unique }) => ({ id: unique() }) }, { thinkMs: 100 }),

@@ -7,6 +7,7 @@ test.each<[string, string, Shop, number, string]>([
   ['hangs', 'slow', outage, 2, 'calls-end never-ends'],
   ['stuck', 'breaker', outage, 2, 'calls-recover never-works-again'],
   ['buggy', 'warming', {}, 2, 'no-errors server-error'],
+  ['intervals', 'polls', short, 1, 'no-leaks timers'],
   ['listeners', 'unsubscribes', short, 1, 'no-leaks listeners'],
 ])('%s is found, and %s holds', async (way, mended, more, seed, expected) => {
   expect(await found(shop(way, more), seed)).toBe(expected);
@@ -26,6 +27,16 @@ describe('programs that end', () => {
     expect(await found(shop('throws', { options: { crashes: { except: ['TypeError: *'] } } }))).toBe('');
   });
 
+  test('nor does the primary of a cluster', async () => {
+    const file = './cluster.mjs';
+    expect((await run(shop('throws', { file }))).findings).toMatchObject([
+      { message: expect.stringContaining('A worker of shop died of an uncaught error: TypeError') },
+    ]);
+    expect(await found(shop('exits', { file, options: { errors: false } }))).toBe('');
+    const { counters } = await run(shop('throws', { file, properties: [] }));
+    expect(Object.keys(counters!['crashes']!)).toEqual([expect.stringMatching(/^shop died of TypeError/)]);
+  });
+
   test('a program must end within its grace time', async () => {
     const faults = [deployments({ only: 'shop', everyMs: 2_000 })];
     expect(await found(shop('plain', { faults }))).toBe('stops-in-time outlasts-grace');
@@ -43,6 +54,7 @@ test.each([
   [{ leak: false }, 'leak'],
   [{ leaks: ['shop'] }, 'leaks of healthy() takes false, or exceptions'],
   [{ errors: { except: [503] } }, 'errors of healthy() takes false'],
+  [{ replicas: { rule: 'api' } }, 'replicas takes false, or lists of texts'],
   [{ withinMs: 0 }, 'withinMs of healthy() takes a whole number'],
 ])('refuses %j', (options, words) => {
   expect(() => healthy(options as HealthyOptions)).toThrow(words);

@@ -13,8 +13,8 @@ import type { PlanAmender } from '../author/amend-plan.ts';
 import { checkNames } from '../author/check-names.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { withLaterCalls } from './later-plan.ts';
-import type { SuspicionOptions } from './suspicions.ts';
-import { suspicions } from './suspicions.ts';
+import type { SuspicionOptions, SuspicionRules } from './suspicions.ts';
+import { checkedRules, suspicions } from './suspicions.ts';
 
 /** `false` switches a check off. In its exceptions, `*` stands for any text. */
 export type HealthCheckOption = boolean | { readonly except?: readonly string[] };
@@ -40,9 +40,9 @@ export interface HealthyOptions extends SuspicionOptions {
   readonly lostUpdates?: HealthCheckOption;
   /**
    * A suspicion: a sender that uses replicas in turn never uses one of them again after the faults.
-   * Exceptions: services. `rule` makes it a violation.
+   * Its texts name services.
    */
-  readonly replicas?: boolean | { readonly except?: readonly string[]; readonly rule?: boolean };
+  readonly replicas?: boolean | SuspicionRules;
   /**
    * What "never" means: how long a call may hang, and a function may fail, after the faults are over. In
    * milliseconds of virtual time, from 1,000 to 3,600,000. Default: 120,000.
@@ -69,29 +69,27 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     crashes: true,
     shutdown: true,
     leaks: true,
-    replicas: true,
     errors: true,
     lostUpdates: true,
   } as const;
-  const suspected = { halfDone: true, twice: true, amplified: true } as const;
+  const suspected = { replicas: true, halfDone: true, twice: true, amplified: true } as const;
   checkNames('options of healthy()', options, { ...names, ...suspected, withinMs: true });
-  const { halfDone = true, twice = true, amplified = true } = options;
+  const { replicas = true, halfDone = true, twice = true, amplified = true } = options;
   const withinUs = checkedWithinMs(options) * 1_000;
   const check = (
     name: keyof typeof names,
     make: (exceptions: { except: readonly string[] }) => Property,
   ): Property[] => (options[name] === false ? [] : [make({ except: exceptionsOf(name, options[name]) })]);
-  const rule = typeof options.replicas === 'object' && options.replicas?.rule === true;
   const [first, ...others] = [
     ...check('hangs', (exceptions) => callsEnd(exceptions, withinUs)),
     ...check('recovery', (exceptions) => callsRecover(exceptions, withinUs)),
     ...check('leaks', noLeaks),
-    ...check('replicas', (exceptions) => replicasUsed({ ...exceptions, rule }, withinUs)),
+    ...(replicas === false ? [] : [replicasUsed(checkedRules('replicas', replicas), withinUs)]),
   ];
   const later = {
     withinUs,
     findsLeaks: options.leaks !== false,
-    watchesReplicas: options.replicas !== false,
+    watchesReplicas: replicas !== false,
   };
   const amender: PlanAmender = { amendPlan: (plan, context) => withLaterCalls(plan, context, later) };
   return [
@@ -116,7 +114,7 @@ function checkedWithinMs({ withinMs = WITHIN_MS }: HealthyOptions): number {
 function exceptionsOf(name: string, option: HealthCheckOption = true): readonly string[] {
   if (option === true) return [];
   if (typeof option === 'object' && option !== null && !Array.isArray(option)) {
-    checkNames(`${name} of healthy()`, option, { except: true, ...(name === 'replicas' && { rule: true }) });
+    checkNames(`${name} of healthy()`, option, { except: true });
     const { except = [] } = option;
     if (Array.isArray(except) && except.every((one) => typeof one === 'string')) return except;
   }

@@ -92,7 +92,10 @@ function draw(name: StormName, isLong: boolean, choices: Choices): readonly Draf
 /** The names of the hosts that a storm may hit. */
 function targetsOf(name: StormName, { context, survey, hosts: allowed, isUsed }: Choices): readonly string[] {
   if (!isUsed(name) || (name === 'repeatedCalls' && !survey.mayRepeat)) return [];
-  const hit = name === 'fullDisks' ? allowed.filter((host) => survey.writers.includes(host)) : allowed;
+  // A restart would run a script again that has done its work.
+  const hit = allowed.filter(
+    (host) => !survey.scripts.includes(host) && (name !== 'fullDisks' || survey.writers.includes(host)),
+  );
   return context
     .services!.filter(storms[name].hits)
     .flatMap((one) => (one.hosts.length === 1 ? [one.name] : one.hosts.map((_, i) => `${one.name}-${i + 1}`)))

@@ -1,26 +1,23 @@
 /** Plans the clients' calls after the healing: tries of each function, and rounds that show leaks. */
+import { group } from 'd3-array';
 import type { CustomObservation } from '../../core/observe.ts';
-import { madeAt } from '../../properties/map-entries.ts';
 import type { Rotation } from '../../properties/property.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { Calls, functionOf } from '../../properties/services/health/calls.ts';
 import { ROUNDS } from '../../properties/services/health/growth.ts';
 import { rotationsIn } from '../../properties/services/health/rotations.ts';
 import { TRIES_MAX } from '../../properties/services/health/streaks.ts';
-import { inUtc } from '../../sim/guest/index.ts';
-import { streamOf } from '../../sim/random.ts';
 import type { AmendContext } from '../author/amend-plan.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../author/scenario.ts';
 import { calmRunOf } from './calm-run.ts';
+import { longerLoad } from './longer-load.ts';
 
 /** Rounds cost time, so only the seeds 1, 5, 9 … have them. */
 const ROUNDS_EVERY = 4;
 const ROUND_CALLS = ROUNDS.reduce((sum, calls) => sum + calls);
 /** The run ends as soon as the calls are over, so this is only a limit: in multiples of `withinUs`. */
 const LIMIT = 30;
-/** A workload is drawn for twice the time, at most so often, until it has enough calls of each function. */
-const DOUBLINGS_MAX = 9;
 
 export interface LaterOptions {
   readonly withinUs: number;
@@ -55,32 +52,27 @@ export function withLaterCalls(
   return withWorld({ ...plan, clients }, { phases: { ...phases, allUs: phases.allUs + LIMIT * withinUs } });
 }
 
-/**
- * Calls by function, whose ids no other call has. A longer draw of the same workload begins with the calls of
- * the plan, and its counters go on. Faults may use those that come next, so these are its last ones.
- */
+/** Calls by function. Faults may use those that follow the plan's, so these are the last of a longer load. */
 function freshCalls(
   workload: Workload,
   plan: ScenarioPlan,
   client: number,
   count: number,
 ): Map<string, PlannedOperation[]> {
-  const { seed, servers, clients, phases } = plan.world;
   const used = plan.clients[client]?.operations.length ?? 0;
-  const byName = new Map<string, PlannedOperation[]>();
-  for (let doublings = 2; doublings <= DOUBLINGS_MAX; doublings += 1) {
-    const totalUs = (phases.weatherUs + phases.quorumUs + (phases.settlesAfterUs ?? 0)) * (1 << doublings);
-    const [random, common] = [streamOf(seed, `plan/clients/${client}`), streamOf(seed, 'plan/load')];
-    const { operations } = inUtc(() =>
-      workload.draw({ servers, client, clients, weatherUs: phases.weatherUs, totalUs, random, common }),
-    );
-    byName.clear();
-    for (const { waitUs, op } of operations.slice(used))
-      madeAt(byName, functionOf(op), () => []).push({ waitUs, op });
-    const names = workload.functions ?? [...byName.keys()];
-    if (names.length > 0 && names.every((name) => (byName.get(name)?.length ?? 0) >= 2 * count)) break;
-  }
-  return new Map([...byName].map(([name, all]) => [name, all.slice(-count)]));
+  const byName = (operations: readonly PlannedOperation[]): Map<string, PlannedOperation[]> =>
+    group(operations.slice(used), ({ op }) => functionOf(op));
+  const load = longerLoad(workload, plan, client, (operations) => {
+    const found = byName(operations);
+    const names = workload.functions ?? [...found.keys()];
+    return names.length > 0 && names.every((name) => (found.get(name)?.length ?? 0) >= 2 * count);
+  });
+  return new Map(
+    [...byName(load)].map(([name, all]) => [
+      name,
+      all.slice(-count).map(({ waitUs, op }) => ({ waitUs, op })),
+    ]),
+  );
 }
 
 interface Usual {

@@ -46,7 +46,8 @@ function pairsWith(step: CalmStep, { programs, hosts, mayRepeat }: Reach): reado
   if (!hosts.includes(sender) && !hosts.includes(server)) return [];
   const lose: Pair = { step, how: 'lose', fault: lostAnswer, select: REQUEST };
   if (step.isRoutine) return [lose];
-  const hold: Pair = { step, how: 'hold', fault: mayRepeat ? overtakenAnswer : lateAnswer, select: REQUEST };
+  const repeats = mayRepeat && step.calls.length > 0;
+  const hold: Pair = { step, how: 'hold', fault: repeats ? overtakenAnswer : lateAnswer, select: REQUEST };
   // Clients and balancers do not crash. The program that has just answered them does.
   const select = programs.includes(sender) ? MATCHED : programs.includes(server) ? SERVER : null;
   return [
@@ -85,10 +86,10 @@ export function isEpisodeOf({ step, fault }: Pair, { fault: id, when }: Draft): 
 }
 
 /** For the summary: `lose the answer: shop → db: COMMIT after … (shop.ts:14)`. */
-export function nameOf({ step: { step, place }, how }: Pair): string {
+export function nameOf({ step: { step, place }, how, fault }: Pair): string {
   const what = {
     lose: 'lose the answer',
-    hold: 'hold the answer',
+    hold: fault === overtakenAnswer ? 'hold the answer' : 'delay the answer',
     crash: 'crash just after',
     stop: 'stop the body',
   }[how];

@@ -7,14 +7,20 @@ import {
   atEnd,
   balancer,
   calls,
+  damage,
+  fullDisks,
   healthy,
   inMacrotask,
+  lateAnswers,
+  lostAnswers,
+  newAddresses,
   production,
   redis,
   replica,
   runSeed,
   scenario,
   services,
+  silentConnections,
 } from '../index.ts';
 import { isEpisodeOf, pairsOf } from './pairs.ts';
 import { programsIn } from './programs.test-support.ts';
@@ -72,6 +78,7 @@ function shop(MENDED = '', options: ProductionOptions = {}) {
     properties: [atEnd('mailedOnce')],
   });
 }
+const plain = { name: 'plain', process: services({ shop: './plain.mjs' }, { from }), properties: [] };
 const [mistaken, mended] = [shop(), shop('1')];
 
 test('the first run of the sweep finds a check that races with the same call, and the mended shop holds', async () => {
@@ -163,6 +170,7 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
         gapUs: i < 30 ? 50_000 : null,
         isRoutine: false,
         streamsUs: 0,
+        calls: [1],
         waitsForEver: false,
       }) as const,
   );
@@ -196,6 +204,27 @@ test('the summary counts the pairs, and names those that are left', () => {
     ['sweep', '1 of 2 pairs tried. Left:'],
     ['', '· crash just after: a'],
   ]);
+});
+
+test.each<[() => unknown, string]>([
+  [() => scenario({ ...plain, faults: [production() as never] }), 'faults holds an array'],
+  [() => scenario({ ...plain, faults: production as never }), 'faults takes an array; got a function'],
+  [() => lateAnswers({ lateMs: '5s' as never }), 'lateMs is "5s": times are in milliseconds'],
+  [() => newAddresses({ downMs: -1 }), 'downMs is -1'],
+  [() => fullDisks({ restart: 'false' as never }), 'restart is "false": it takes true or false'],
+  [() => silentConnections({ stuck: null as never }), 'stuck is null'],
+  [() => lostAnswers({ to: /COMMIT/ as never }), 'to is /COMMIT/'],
+])('%#: a slip is refused with its value', (write, words) => {
+  expect(write).toThrow(words);
+});
+
+test('damage hits only a named service', () => {
+  const process = services({ shop: { run: './plain.mjs', replicas: 2 }, store: './plain.mjs' }, { from });
+  const { plan } = scenario({ ...plain, process, faults: [damage({ only: 'store' })] });
+  const targets = [...Array(12).keys()].flatMap((i) =>
+    plan(i + 1).world.episodes.map(({ target }) => target),
+  );
+  expect(new Set(targets.flatMap((target) => ('hosts' in target ? target.hosts : [])))).toEqual(new Set([2]));
 });
 
 test('wrong options and systems are refused', () => {

@@ -118,7 +118,8 @@ function withDrawn(plan: ScenarioPlan, { drafts, bursts = [] }: Drawn): Scenario
 
 /** @param survey undefined if the plan comes from a repro */
 function pairCounter(survey: Survey | undefined, plan: ScenarioPlan, count: Count): Counter {
-  const { pairs = [] } = survey ?? {};
+  const { pairs = [], unswept = [] } = survey ?? {};
+  for (const name of unswept) count('unswept', name, 0);
   for (const pair of pairs) count('pairs', nameOf(pair), 0);
   return {
     on: {

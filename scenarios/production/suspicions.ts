@@ -112,7 +112,7 @@ export function suspicions(options: SuspicionOptions = {}): readonly Property[] 
   checkNames('options of suspicions()', options, { halfDone: true, twice: true, amplified: true });
   return (Object.keys(checks) as (keyof SuspicionOptions)[]).flatMap((option) => {
     const { [option]: given = true } = options;
-    return given === false ? [] : [propertyOf(option, given === true ? {} : checked(option, given))];
+    return given === false ? [] : [propertyOf(option, checkedRules(option, given))];
   });
 }
 
@@ -156,7 +156,9 @@ function habitsOf(context: AmendContext): Habits {
   return habits;
 }
 
-function checked(option: string, rules: SuspicionRules): SuspicionRules {
+/** @throws ScenarioError */
+export function checkedRules(option: string, rules: true | SuspicionRules): SuspicionRules {
+  if (rules === true) return {};
   const isTexts = (value: unknown): boolean =>
     Array.isArray(value) && value.every((one) => typeof one === 'string');
   const isObject = typeof rules === 'object' && rules !== null && !Array.isArray(rules);

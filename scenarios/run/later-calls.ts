@@ -6,10 +6,12 @@
 import type { EndedCall } from '../../properties/services/health/calls.ts';
 import {
   growsSteadily,
+  isLeft,
   mayGrow,
   ROUNDS,
   seriesOf,
   type Rest,
+  type Series,
 } from '../../properties/services/health/growth.ts';
 import { TRIES_MAX } from '../../properties/services/health/streaks.ts';
 import type { Afterwards, PlannedOperation } from '../author/scenario.ts';
@@ -20,8 +22,10 @@ const pauseUs = (tries: number, withinUs: number): number => Math.ceil((tries * 
 const THINK_MAX_US = 2_000_000;
 /** Longer than Node keeps idle connections, and than `pg` does. */
 const REST_US = 12_000_000;
-/** Longer than the idle limits of usual servers and balancers. */
-const LONG_REST_US = 80_000_000;
+/** By default 80 s: longer than the idle limits of usual servers and balancers. */
+const idleRestUs = (withinUs: number): number => Math.max(REST_US, Math.ceil((2 * withinUs) / 3));
+/** By default 6 minutes: a timer that polls for a result often gives up after five. */
+const longRestUs = (withinUs: number): number => Math.max(REST_US, 3 * withinUs);
 
 /** It yields how long it wants to sleep. The end of one of its calls wakes it sooner. */
 export type Script<T = void> = Generator<number, T, void>;
@@ -115,15 +119,24 @@ export class LaterCalls {
       const rest = stage.census((rests.at(-1)?.calls ?? 0) + size, REST_US);
       rests.push(rest);
       const series = seriesOf(rests);
-      const looksLikeLeak = series.some((one) => growsSteadily(one, rests));
+      const suspects = series.filter((one) => growsSteadily(one, rests));
       const goesOn = i < 2 || (i < ROUNDS.length && series.some(mayGrow));
-      stage.note(rest, REST_US, !looksLikeLeak && !goesOn);
-      if (looksLikeLeak) {
-        yield* sleep(stage, LONG_REST_US - REST_US);
-        stage.note(stage.census(rest.calls, REST_US), LONG_REST_US, true);
-      }
-      if (looksLikeLeak || !goesOn) break;
+      stage.note(rest, REST_US, suspects.length === 0 && !goesOn);
+      if (suspects.length > 0) yield* this.#restLonger(stage, rest, suspects);
+      if (suspects.length > 0 || !goesOn) break;
     }
     return [...broken];
+  }
+
+  /** Leaked connections often carry data, so a long rest with them would cost much. */
+  *#restLonger(stage: Stage, { calls }: Rest, suspects: readonly Series[]): Script {
+    const [idleUs, longUs] = [idleRestUs(this.#plan.withinUs), longRestUs(this.#plan.withinUs)];
+    yield* sleep(stage, idleUs - REST_US);
+    const rest = stage.census(calls, REST_US);
+    const left = suspects.filter((one) => isLeft(one, rest)).map(({ held }) => held.resource);
+    if (left.length === 0 || left.some((resource) => resource !== 'timers' && resource !== 'listeners'))
+      return stage.note(rest, idleUs, true);
+    yield* sleep(stage, longUs - idleUs);
+    stage.note(stage.census(calls, REST_US), longUs, true);
   }
 }

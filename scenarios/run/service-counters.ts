@@ -1,4 +1,5 @@
 /** What every run of services counts, so that "All held" hides no failed calls and no crashes. */
+import type { ObservationOf } from '../../core/observe.ts';
 import type { Count, Counter } from '../../properties/counters.ts';
 import { functionOf } from '../../properties/services/health/calls.ts';
 import type { ServiceFacts } from '../../sim/faults.ts';
@@ -41,13 +42,15 @@ function callCounter(count: Count): Counter {
 
 /** Section `crashes`: `shop died of TypeError at shop.ts:14`, where a restart followed. */
 function crashCounter(services: readonly ServiceFacts[], count: Count): Counter {
+  const died = (node: number, { name, place }: ObservationOf<'workerDied'>['error']): void => {
+    const service = services.find(({ hosts }) => hosts.includes(node))?.name;
+    count('crashes', `${service} died of ${name}${place === '' ? '' : ` at ${place}`}`);
+  };
   return {
     on: {
-      exited({ error, restarts }, { node }) {
-        if (error === undefined || restarts !== true) return;
-        const service = services.find(({ hosts }) => hosts.includes(node))?.name;
-        count('crashes', `${service} died of ${error.name}${error.place === '' ? '' : ` at ${error.place}`}`);
-      },
+      exited: ({ error, restarts }, { node }) =>
+        error !== undefined && restarts === true && died(node, error),
+      workerDied: ({ error }, { node }) => died(node, error),
     },
   };
 }

@@ -7,7 +7,7 @@ import type { DrawContext, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Pattern } from '../plan.ts';
 import { REQUEST } from '../targets.ts';
 import { serversNamed, type Only } from './only.ts';
-import { BadFaultError, storm, withDefaults, type Span, type StormKind } from './storm.ts';
+import { BadFaultError, shown, storm, withDefaults, type Span, type StormKind } from './storm.ts';
 
 type ToConnection = (control: FaultControl, connection: string) => void;
 
@@ -109,7 +109,7 @@ function patternOf(to: AnswerOptions['to']): Pattern {
   if (to === 'commits' || to === 'writes' || to === 'reads') return { on: 'request', kind: to };
   if (typeof to?.text === 'string') return { on: 'request', text: to.text };
   throw new BadFaultError(
-    `to is ${JSON.stringify(to)}: it takes 'commits', 'writes', 'reads' or { text }.`,
+    `to is ${shown(to)}: it takes 'commits', 'writes', 'reads' or { text }.`,
     typeof to === 'string' ? `to: { text: '${String(to)}' }` : "to: 'commits'",
   );
 }

@@ -10,7 +10,7 @@ import { hosts } from '../targets.ts';
 import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
 import type { Span, StormKind } from './storm.ts';
-import { BadFaultError, checkSpan, drawUs, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
+import { BadFaultError, drawUs, onEachHost, shown, startsAt, storm, withDefaults } from './storm.ts';
 
 /** The data in one packet: 1,500 bytes, less the headers of IP, TCP and perhaps a tunnel. */
 const PACKET_BYTES = [1_400, 1_460] as const;
@@ -155,8 +155,8 @@ export function silentConnections(options: ConnectionOptions & { readonly stuck?
 
 /** @throws BadFaultError unless it is a number from 0 to 1 */
 export function percentOf(name: string, share: number): number {
-  if (share >= 0 && share <= 1) return Math.round(share * 100);
-  throw new BadFaultError(`${name} is ${share}: a share is a number from 0 to 1.`, `${name}: 0.5`);
+  if (typeof share === 'number' && share >= 0 && share <= 1) return Math.round(share * 100);
+  throw new BadFaultError(`${name} is ${shown(share)}: a share is a number from 0 to 1.`, `${name}: 0.5`);
 }
 
 /**
@@ -192,7 +192,6 @@ export function startTrouble(
 ): Nemesis {
   const defaults = { only: undefined, lastMs: [1_000, 5_000], closing: 0.5 } as const;
   const { only, lastMs, closing } = withDefaults('startTrouble()', options, defaults);
-  checkSpan('lastMs', lastMs);
   const percent = percentOf('closing', closing);
   return {
     faults: [...(percent < 100 ? [lateStart] : []), ...(percent > 0 ? [firstConnectionsClosed] : [])],

@@ -25,16 +25,7 @@ import type { Moment } from '../targets.ts';
 import type { Target } from '../plan.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
-import {
-  BadFaultError,
-  checkSpan,
-  drawOrder,
-  drawServer,
-  drawUs,
-  onEachHost,
-  startsAt,
-  storm,
-} from './storm.ts';
+import { BadFaultError, drawOrder, drawServer, drawUs, onEachHost, startsAt, storm } from './storm.ts';
 import type { Span, StormKind } from './storm.ts';
 
 /** Takes each host down until the fault ends. */
@@ -254,8 +245,6 @@ export function outages(
 }
 
 function outagesIn(perMs: number, lastMs: Span, atMs: Span): Nemesis {
-  checkSpan('lastMs', lastMs);
-  checkSpan('atMs', atMs);
   if (!(perMs >= 1)) {
     throw new BadFaultError(`perMs is ${perMs}, and must be at least 1 ms.`, 'perMs: 100_000');
   }

@@ -11,7 +11,7 @@ import type { WorldPlan } from '../plan.ts';
 import { hosts } from '../targets.ts';
 import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
-import { BadFaultError, checkSpan, drawUs, withDefaults } from './storm.ts';
+import { BadFaultError, drawUs, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
 
 /** Time for a replica besides drain and grace: to wait for a request, and to start. */
@@ -59,12 +59,11 @@ const defaults = { everyMs: [3_000, 8_000], graceMs: 30_000, drainMs: 500 } as c
  * @throws BadFaultError for an unknown option, service or version, or a wrong time
  */
 export function deployments(options: DeploymentOptions = {}): Nemesis {
-  const { everyMs, graceMs, drainMs } = withDefaults('deployments()', options, {
+  const { everyMs } = withDefaults('deployments()', options, {
     only: [],
     ...defaults,
     to: '',
   });
-  for (const [name, span] of Object.entries({ everyMs, graceMs, drainMs })) checkSpan(name, span);
   const nemesis = {
     faults: [deployment],
     drawEpisodes(context: DrawContext) {

@@ -13,7 +13,7 @@ import type { Target } from '../plan.ts';
 import { hosts } from '../targets.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
-import { drawServer, drawWhole, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
+import { drawServer, drawWhole, onEachHost, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
 
 function restart(control: FaultControl, host: number): void {
@@ -135,15 +135,21 @@ const drawDamaged = (context: DrawContext): Pick<EpisodeDraft, 'target' | 'args'
  * @param options.misdirected share of misdirected writes, 0 … 1 (default 0.3)
  */
 export function damage(
-  options: { readonly everyMs?: Span; readonly downMs?: Span; readonly misdirected?: number } = {},
+  options: {
+    readonly everyMs?: Span;
+    readonly downMs?: Span;
+    readonly misdirected?: number;
+    readonly only?: Only;
+  } = {},
 ): Nemesis {
   const defaults = { everyMs: [1_000, 3_000], downMs: [100, 1_000], misdirected: 0.3 } as const;
-  const { everyMs, downMs, misdirected } = withDefaults('damage()', options, defaults);
-  const weight = Math.round(misdirected * 1_000);
-  return storm({
-    everyMs,
-    lastMs: downMs,
-    kinds: [startsAt(rotted, 1_000 - weight, drawDamaged), startsAt(misdirectedWrite, weight, drawDamaged)],
+  return limitable('damage()', options, defaults, ({ everyMs, downMs, misdirected }) => {
+    const weight = Math.round(misdirected * 1_000);
+    return storm({
+      everyMs,
+      lastMs: downMs,
+      kinds: [startsAt(rotted, 1_000 - weight, drawDamaged), startsAt(misdirectedWrite, weight, drawDamaged)],
+    });
   });
 }
 
@@ -151,10 +157,9 @@ export function damage(
  * Snapshots of servers in the fault atlas rot while those servers run.
  * @param options.everyMs start to start (default 0.5–2 s)
  */
-export function rottingSnapshots(options: { readonly everyMs?: Span } = {}): Nemesis {
-  return storm({
-    ...withDefaults('rottingSnapshots()', options, { everyMs: [500, 2_000] }),
-    lastMs: [1, 1],
-    kinds: [startsAt(snapshotRotted, 1, (context) => ({ target: drawAtlas(context) }))],
-  });
+export function rottingSnapshots(options: { readonly everyMs?: Span; readonly only?: Only } = {}): Nemesis {
+  const kinds = [startsAt(snapshotRotted, 1, (context) => ({ target: drawAtlas(context) }))];
+  return limitable('rottingSnapshots()', options, { everyMs: [500, 2_000] }, ({ everyMs }) =>
+    storm({ everyMs, lastMs: [1, 1], kinds }),
+  );
 }

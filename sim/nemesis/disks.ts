@@ -10,7 +10,7 @@ import { atTermChange, drawTrigger, hosts, matched, selected } from '../targets.
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
 import { inward, listOf, outward, someClients } from './partitions.ts';
-import { checkSpan, drawOrder, drawUs, startsAt, storm, withDefaults } from './storm.ts';
+import { drawOrder, drawUs, startsAt, storm, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
 
 function stall(control: FaultControl, targets: readonly number[], episode: Episode): void {
@@ -74,7 +74,6 @@ export function isolatedStalledLeaders(
 ): Nemesis {
   const defaults = { everyMs: [2_000, 5_000], lastMs: [500, 1_200], longerMs: [100, 1_500] } as const;
   const { longerMs, ...times } = withDefaults('isolatedStalledLeaders()', options, defaults);
-  checkSpan('longerMs', longerMs);
   return storm({
     ...times,
     kinds: [

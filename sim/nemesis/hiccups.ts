@@ -7,7 +7,7 @@ import type { DrawContext, EpisodeDraft, Nemesis } from '../faults.ts';
 import { hosts } from '../targets.ts';
 import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
-import { BadFaultError, checkSpan, drawUs, onEachHost, storm, withDefaults } from './storm.ts';
+import { BadFaultError, drawUs, onEachHost, storm, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
 
 /** In milliseconds. Each range is as likely as the others. */
@@ -42,8 +42,7 @@ export interface HiccupOptions {
  */
 export function hiccups(options: HiccupOptions = {}): Nemesis {
   const defaults = { only: [], everyMs: [1_000, 3_000], lastMs: [1_000, 2_000], stillMs: 0 } as const;
-  const { everyMs, lastMs, stillMs } = withDefaults('hiccups()', options, defaults);
-  checkSpan('stillMs', stillMs);
+  const { everyMs, lastMs } = withDefaults('hiccups()', options, defaults);
   const draft = (context: DrawContext, atUs: number, durationUs: number): EpisodeDraft =>
     draftHiccups(context, atUs, durationUs, options);
   return storm({ everyMs, lastMs, kinds: [{ fault: hiccup, weight: 1, draft }] });

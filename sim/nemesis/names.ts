@@ -8,7 +8,7 @@ import { hosts } from '../targets.ts';
 import { disturbing, drawAmong, percentOf } from './connections.ts';
 import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
-import { checkSpan, drawUs, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
+import { drawUs, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
 
 export const newAddress = onEachHost(
@@ -72,7 +72,6 @@ export function newAddresses(
     downMs: [200, 2_000],
     dnsLateMs: [500, 5_000],
   });
-  checkSpan('dnsLateMs', dnsLateMs);
   const serversOf = (context: DrawContext): readonly number[] =>
     only === undefined ? movable(context) : serversNamed(context, only);
   const kind = startsAt(newAddress, 1, (context) => ({

@@ -43,7 +43,8 @@ export function limitable<O extends { readonly only?: Only }>(
     ...nemesis,
     drawEpisodes(context) {
       const named = serversNamed(context, only);
-      return nemesis.drawEpisodes({ ...context, servers: named.length }).map((draft) => {
+      const atlas = named.flatMap((host, i) => (context.atlas.includes(host) ? [i] : []));
+      return nemesis.drawEpisodes({ ...context, servers: named.length, atlas }).map((draft) => {
         const { when, target } = draft;
         if ('hosts' in target) return { ...draft, target: { hosts: target.hosts.map((i) => named[i]!) } };
         if ('atUs' in when) return draft;

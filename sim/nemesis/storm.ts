@@ -66,7 +66,7 @@ export class BadFaultError extends RangeError {
 
 /**
  * The options of a function, with the defaults of those that are missing.
- * @throws BadFaultError if `given` has an unknown option; it names the nearest known one
+ * @throws BadFaultError if `given` has an unknown option, or a wrong time or flag
  */
 export function withDefaults<O extends object>(
   what: string,
@@ -76,17 +76,30 @@ export function withDefaults<O extends object>(
   const wrong = wrongName<O>(what, given, defaults);
   if (wrong !== null) throw new BadFaultError(wrong.message, wrong.next);
   const chosen = Object.entries(given).filter(([, value]) => value !== undefined);
+  for (const [name, value] of chosen) {
+    if (name.endsWith('Ms')) checkSpan(name, value as Span);
+    if (typeof defaults[name as keyof O] === 'boolean' && typeof value !== 'boolean')
+      throw new BadFaultError(`${name} is ${shown(value)}: it takes true or false.`, `${name}: false`);
+  }
   return { ...defaults, ...Object.fromEntries(chosen) };
 }
 
 /** @throws BadFaultError if a time is negative or not finite, or a range ends before it begins */
-export function checkSpan(name: string, span: Span): void {
-  const [min, max] = typeof span === 'number' ? [span, span] : span;
-  if (min >= 0 && min <= max && Number.isSafeInteger(Math.round(max * 1_000))) return;
+function checkSpan(name: string, span: Span): void {
+  const [min, max]: readonly unknown[] = Array.isArray(span) ? span : [span, span];
+  const areNumbers = typeof min === 'number' && typeof max === 'number';
+  if (areNumbers && min >= 0 && min <= max && Number.isSafeInteger(Math.round(max * 1_000))) return;
   throw new BadFaultError(
-    `${name} is ${typeof span === 'number' ? span : `[${span.join(', ')}]`}: times are in milliseconds, 0 or more, with the smaller one first.`,
+    `${name} is ${shown(span)}: times are in milliseconds, 0 or more, with the smaller one first.`,
     `${name}: [200, 2_000]`,
   );
+}
+
+/** A value as its author wrote it. */
+export function shown(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(shown).join(', ')}]`;
+  const isPlain = typeof value === 'string' || (typeof value === 'object' && !(value instanceof RegExp));
+  return isPlain ? JSON.stringify(value) : String(value);
 }
 
 /** Draws microseconds from a range of milliseconds. A plain number takes no draw. */
@@ -134,8 +147,9 @@ export function storm(options: {
       'give one kind a weight of 1',
     );
   }
+  // These two have no defaults.
   checkSpan('everyMs', everyMs);
-  checkSpan('how long a fault lasts', lastMs);
+  checkSpan('lastMs', lastMs);
   return {
     faults: [...new Set(kinds.map((kind) => kind.fault))],
     drawEpisodes(context) {

@@ -14,6 +14,9 @@ const ENOUGH_TRANSACTIONS = 3;
 /** What fills up, such as a timer for each of 50 keys, grows slower and slower. A leak keeps its rate. */
 const RATE_KEPT = 0.75;
 
+/** Less than this share is left of something that ends by itself. */
+const LEFT = 0.9;
+
 /** What a host held of one kind at each rest. */
 export interface Series {
   readonly held: OpenResources;
@@ -46,4 +49,10 @@ export function growsSteadily({ held, counts }: Series, rests: readonly Rest[]):
   const keepsRate =
     (last - before) * earlierCalls >= RATE_KEPT * (before - first) * (allCalls - earlierCalls);
   return counts.length > 3 && keepsRate && last - first >= (counts.length > ROUNDS.length ? ENOUGH : PLENTY);
+}
+
+/** Whether it is still there after a longer rest. */
+export function isLeft({ held, counts }: Series, later: Rest): boolean {
+  const left = later.held.find((one) => keyOf(one) === keyOf(held))?.count ?? 0;
+  return left >= LEFT * counts.at(-1)!;
 }

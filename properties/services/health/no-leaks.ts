@@ -13,13 +13,11 @@ import {
   wholeSeconds,
   type Exceptions,
 } from './check.ts';
-import { growsSteadily, keyOf, seriesOf, type Series } from './growth.ts';
+import { growsSteadily, isLeft, keyOf, seriesOf, type Series } from './growth.ts';
 
 type Rest = ObservationOf<'rested'> & { readonly at: number };
 
 const id = 'no-leaks';
-/** Less than this share is left of something that ends by itself. */
-const LEFT = 0.9;
 
 /** The earlier ones often bring the later ones along. */
 const words: {
@@ -54,12 +52,8 @@ export function noLeaks(options: Exceptions): Property {
       const isClient = ({ host }: OpenResources): boolean => host >= context.servers.length;
       const judge = (last: Rest): void => {
         const rounds = rests.filter((rest, i) => rest.calls !== rests[i - 1]?.calls);
-        const left = new Map(last.held.map((one) => [keyOf(one), one.count]));
         const leaks = seriesOf(rounds)
-          .filter(
-            (one) =>
-              growsSteadily(one, rounds) && (left.get(keyOf(one.held)) ?? 0) >= LEFT * one.counts.at(-1)!,
-          )
+          .filter((one) => growsSteadily(one, rounds) && isLeft(one, last))
           .sort((a, b) => order.indexOf(a.held.resource) - order.indexOf(b.held.resource));
         // Clients that stay connected, such as subscribers, need more and more of the services.
         if (leaks.some(({ held }) => isClient(held) && held.resource === 'connections')) return;

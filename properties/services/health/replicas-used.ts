@@ -1,15 +1,15 @@
 /** Suspects a sender that never takes a replica back after the faults are over. */
 import { side } from '../../finding.ts';
 import type { Property } from '../../property.ts';
+import { reporter, type SuspicionRules } from '../../suspicions/suspicion.ts';
 import { namesOf } from '../../words.ts';
-import { exceptedBy, healthCheck, wholeSeconds, type Exceptions } from './check.ts';
+import { healthCheck, wholeSeconds } from './check.ts';
 import { Rotations, type Spread } from './rotations.ts';
 
 const REQUESTS_LEAST = 20;
 
-/** Exceptions are the services with replicas. @param options.rule makes it a violation */
-export function replicasUsed(options: Exceptions & { readonly rule: boolean }, withinUs: number): Property {
-  const isExcepted = exceptedBy(options);
+/** The texts of the rules name services with replicas. */
+export function replicasUsed(rules: SuspicionRules, withinUs: number): Property {
   return {
     ...healthCheck,
     id: 'replicas-used',
@@ -18,6 +18,7 @@ export function replicasUsed(options: Exceptions & { readonly rule: boolean }, w
     watch(context) {
       const rotations = new Rotations(context.programs ?? { services: [], rotations: [] });
       const nameOf = namesOf(context);
+      const suspect = reporter(context, 'replicas', rules);
       const report = ({ sender: node, service, sinceUs, lastUs: at, requests, left }: Spread): void => {
         const names = [...left].map(nameOf).join(', ');
         const sent = `sent ${requests} requests to ${service} in ${wholeSeconds(at - sinceUs)}, and none to ${names}`;
@@ -28,21 +29,14 @@ export function replicasUsed(options: Exceptions & { readonly rule: boolean }, w
           observed: side(`${names} got none`, 'It may keep an old address, or take a replica for dead.'),
           evidence: [{ at, node, text: `had ${sent}` }],
         };
-        const toSilence = `healthy({ replicas: { except: ['${service}'] } })`;
-        if (options.rule) context.fail({ ...violation, details: [`to allow it: ${toSilence}`] });
-        else
-          context.suspect(violation, {
-            subject: service,
-            toRule: 'healthy({ replicas: { rule: true } })',
-            toSilence,
-          });
+        suspect({ subject: service, names: [], violation });
       };
       return {
         on: rotations.on,
         end() {
           for (const spread of rotations.uneven) {
             const isLong = spread.requests >= REQUESTS_LEAST && spread.lastUs - spread.sinceUs >= withinUs;
-            if (isLong && !isExcepted(spread.service)) report(spread);
+            if (isLong) report(spread);
           }
         },
       };

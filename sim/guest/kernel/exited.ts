@@ -1,4 +1,4 @@
-/** Describes the end of a service's program as an observation. */
+/** Describes the end of a program as an observation. */
 import type { Observation } from '../../../core/ports.ts';
 import { framesIn } from '../errors/stack.ts';
 import type { ProgramEnd } from '../program/life.ts';
@@ -14,6 +14,12 @@ export function exited(end: ProgramEnd, afterSigterm: boolean, restarts: boolean
   if (failure === null) return { ...known, how: 'done' };
   if (failure.how === 'exited') return { ...known, how: 'exit' };
   return { ...known, how: failure.how ?? 'threw', error: errorOf(failure) };
+}
+
+/** Null if the worker ended on purpose, or by a signal. */
+export function workerDied({ failure }: ProgramEnd): Observation | null {
+  if (failure === null || failure.how === 'exited') return null;
+  return { kind: 'workerDied', how: failure.how ?? 'threw', error: errorOf(failure) };
 }
 
 function errorOf({ name, message, stack, advice }: ProgramFailure): object {

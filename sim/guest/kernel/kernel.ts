@@ -35,7 +35,7 @@ import type { Program } from '../program/program.ts';
 import { timingOf } from '../program/timing.ts';
 import { currentCause, workOn } from '../trace/tracing.ts';
 import { runWaiting } from './after-event.ts';
-import { exited } from './exited.ts';
+import { exited, workerDied } from './exited.ts';
 import { inProject, mainOf } from './placement.ts';
 import type { ProgramHost } from './program-host.ts';
 import { Replacement } from './replacement.ts';
@@ -211,6 +211,8 @@ export class Kernel implements Process, ProgramHost {
       this.#others = this.#others.filter((one) => one !== other);
       other.sockets.closeAll();
       this.#justEnded.push(other);
+      const death = program.process?.clusterWorker === other ? workerDied(end) : null;
+      if (death !== null) this.ports.emit(death);
       ended(end);
     });
     this.#others = [...this.#others, other];

@@ -86,6 +86,7 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
     case 'sigterm':
     case 'graceOutlasted':
     case 'exited':
+    case 'workerDied':
     case 'crashed':
       return { kind: 'host', text: text(), isBad: true };
     case 'diskRefused': {
