@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { unsweptLines } from '../../reports/terminal/sweep-lines.ts';
 import type { Scenario, ScenarioSpec } from '../index.ts';
 import { calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../index.ts';
+import { ignoring } from '../run/ignoring.ts';
 import { programsIn } from './programs.test-support.ts';
 
 const from = programsIn({
@@ -52,6 +53,10 @@ test('a program that exits until its dependency is up still has its steps', asyn
       'delay the answer: shop → settings: GET / (impatient.mjs:1)',
     ]),
   );
+});
+
+test('a scenario that ignores a finding still counts its pairs', async () => {
+  expect(await pairsOf(ignoring(world({ shop: './shop.mjs' }), ['known']))).toHaveLength(3);
 });
 
 test('a rare function has its steps', async () => {

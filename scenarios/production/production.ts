@@ -10,8 +10,8 @@ import { BadFaultError, withDefaults } from '../../sim/nemesis/storm.ts';
 import { streamOf } from '../../sim/random.ts';
 import { earliestUs } from '../../sim/targets.ts';
 import type { AmendContext } from '../author/amend-plan.ts';
-import type { Mix } from '../author/fault-mix.ts';
-import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import type { Mix, Mixed } from '../author/fault-mix.ts';
+import type { ScenarioPlan } from '../author/scenario.ts';
 import { withBursts } from './idle-gaps.ts';
 import { drawRun, type Drawn } from './kinds-of-runs.ts';
 import { isEpisodeOf, nameOf } from './pairs.ts';
@@ -46,8 +46,8 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
     isUsed(name as StormName) ? one.make('any', false).faults : [],
   );
   const ofSweep = isUsed('sweep') ? [lostAnswer, lateAnswer, overtakenAnswer, stuckAnswer, crash] : [];
-  // Scenarios may share these faults. Copies of a scenario keep its `plan`.
-  const surveys = new WeakMap<Scenario['plan'], Survey>();
+  // Scenarios may share these faults. Copies of a scenario keep its `mixed`.
+  const surveys = new WeakMap<Mixed, Survey>();
   const mix: Mix = {
     faults: [...new Set([slow, ...ofSweep, ...ofStorms])],
     drawEpisodes: () => [],
@@ -55,13 +55,13 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
       const context = drawContextOf(plan, amending);
       const hosts = serversNamed(context, only);
       const survey =
-        surveys.get(amending.scenario.plan) ?? surveyOf(amending, hosts, isUsed('repeatedCalls'));
-      surveys.set(amending.scenario.plan, survey);
+        surveys.get(amending.scenario.mixed!) ?? surveyOf(amending, hosts, isUsed('repeatedCalls'));
+      surveys.set(amending.scenario.mixed!, survey);
       const drawn = drawRun(plan.world.seed, { context, survey, hosts, isUsed });
       return { ...withDrawn(plan, drawn), configuration: { restartMs } };
     },
     counter: (scenario, plan, count) =>
-      pairCounter(isUsed('sweep') ? surveys.get(scenario.plan) : undefined, plan, count),
+      pairCounter(isUsed('sweep') ? surveys.get(scenario.mixed!) : undefined, plan, count),
   };
   return [mix];
 }
