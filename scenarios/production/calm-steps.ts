@@ -26,6 +26,8 @@ export interface CalmStep {
   readonly streamsUs: number;
   /** The ids of the clients' calls that led to it. None: a program sends it by itself. */
   readonly calls: readonly number[];
+  /** In several calls, it is the first answer that a program waits for. */
+  readonly isFirstWait: boolean;
   /** Its sender is a client that sets no time limit. */
   readonly waitsForEver: boolean;
 }
@@ -49,9 +51,11 @@ export function calmStepsOf(system: System, record: RunRecord): readonly CalmSte
   const limited = callsWithLimit(record);
   const waitsForEver = ({ request }: Seen): boolean =>
     request.asker >= record.servers && !limited.has(request.cause);
-  return [...group(seen, ({ taken }) => general.get(taken.step) ?? taken.step)].map(([step, all]) =>
-    stepOf(step, all, waitsForEver),
-  );
+  const firstWaits = firstWaitsIn(seen, record);
+  return [...group(seen, ({ taken }) => general.get(taken.step) ?? taken.step)].map(([step, all]) => ({
+    ...stepOf(step, all, waitsForEver),
+    isFirstWait: all.filter((one) => firstWaits.has(one)).length > AT_START_MAX,
+  }));
 }
 
 function seenIn(system: System, record: RunRecord): readonly Seen[] {
@@ -80,6 +84,13 @@ function seenIn(system: System, record: RunRecord): readonly Seen[] {
 /** What built-in servers do by themselves, such as replication, is not the user's work. */
 function isOfBuiltIn({ services = [] }: System, { sender, call }: StepTaken): boolean {
   return call === null && services.some(({ kind, hosts }) => kind !== 'program' && hosts.includes(sender));
+}
+
+/** Answers are seen in the order in which they are sent, so the client's own one is the last of its call. */
+function firstWaitsIn(seen: readonly Seen[], { servers }: RunRecord): ReadonlySet<Seen> {
+  const ofCalls = seen.filter(({ taken, request }) => taken.call !== null && request.isRoutine !== true);
+  const firsts = [...group(ofCalls, ({ taken }) => taken.call!.id).values()].map(([first]) => first!);
+  return new Set(firsts.filter(({ taken }) => taken.sender < servers));
 }
 
 /** A timer that a call sets and that never runs is its time limit. One that runs is a pause. */
@@ -113,7 +124,11 @@ function generalSteps(seen: readonly Seen[]): ReadonlyMap<string, string> {
   return general;
 }
 
-function stepOf(step: string, all: readonly Seen[], waitsForEver: (one: Seen) => boolean): CalmStep {
+function stepOf(
+  step: string,
+  all: readonly Seen[],
+  waitsForEver: (one: Seen) => boolean,
+): Omit<CalmStep, 'isFirstWait'> {
   const writes = all.filter(({ taken }) => taken.effect === 'writes');
   const telling = writes.length > 0 ? writes : all;
   const { taken, request, atUs } = telling[0]!;

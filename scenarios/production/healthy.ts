@@ -3,6 +3,7 @@ import { inspect } from 'node:util';
 import type { Property } from '../../properties/property.ts';
 import { callsEnd } from '../../properties/services/health/calls-end.ts';
 import { callsRecover } from '../../properties/services/health/calls-recover.ts';
+import { drains } from '../../properties/services/health/drains.ts';
 import { noCrashes } from '../../properties/services/health/no-crashes.ts';
 import { noErrors } from '../../properties/services/health/no-errors.ts';
 import { noLeaks } from '../../properties/services/health/no-leaks.ts';
@@ -44,6 +45,11 @@ export interface HealthyOptions extends SuspicionOptions {
    */
   readonly replicas?: boolean | SuspicionRules;
   /**
+   * A suspicion: a program drops or fails a request that it is working on when SIGTERM comes. Its texts name
+   * services or routes.
+   */
+  readonly drops?: boolean | SuspicionRules;
+  /**
    * What "never" means: how long a call may hang, and a function may fail, after the faults are over. In
    * milliseconds of virtual time, from 1,000 to 3,600,000. Default: 120,000.
    */
@@ -72,9 +78,9 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     errors: true,
     lostUpdates: true,
   } as const;
-  const suspected = { replicas: true, halfDone: true, twice: true, amplified: true } as const;
+  const suspected = { replicas: true, drops: true, halfDone: true, twice: true, amplified: true } as const;
   checkNames('options of healthy()', options, { ...names, ...suspected, withinMs: true });
-  const { replicas = true, halfDone = true, twice = true, amplified = true } = options;
+  const { replicas = true, drops = true, halfDone = true, twice = true, amplified = true } = options;
   const withinUs = checkedWithinMs(options) * 1_000;
   const check = (
     name: keyof typeof names,
@@ -99,6 +105,7 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     ...check('shutdown', stopsInTime),
     ...check('errors', noErrors),
     ...check('lostUpdates', (exceptions) => ({ ...lostUpdates(exceptions), isDefault: true })),
+    ...(drops === false ? [] : [drains(checkedRules('drops', drops))]),
     ...suspicions({ halfDone, twice, amplified }),
   ];
 }

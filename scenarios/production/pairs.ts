@@ -1,6 +1,12 @@
 /** The pairs of a step and a fault that the sweep tries, and the episode of each. */
 import type { Fault } from '../../sim/faults.ts';
-import { lateAnswer, lostAnswer, overtakenAnswer, stuckAnswer } from '../../sim/nemesis/answers.ts';
+import {
+  callerLeaves,
+  lateAnswer,
+  lostAnswer,
+  overtakenAnswer,
+  stuckAnswer,
+} from '../../sim/nemesis/answers.ts';
 import { crash } from '../../sim/nemesis/crashes.ts';
 import type { Episode } from '../../sim/plan.ts';
 import { MATCHED, REQUEST, SERVER } from '../../sim/targets.ts';
@@ -10,7 +16,7 @@ export type Draft = Omit<Episode, 'id'>;
 
 export interface Pair {
   readonly step: CalmStep;
-  readonly how: 'lose' | 'hold' | 'crash' | 'stop';
+  readonly how: 'lose' | 'hold' | 'leave' | 'crash' | 'stop';
   readonly fault: Fault;
   /** Whom it hits: `MATCHED`, `SERVER` or `REQUEST`. */
   readonly select: string;
@@ -27,9 +33,9 @@ export interface Reach {
 
 /** Time for the head of an answer to arrive. */
 const HEAD_US = 2_000;
-const lastsUs = { lose: 1_000, hold: 600_000, crash: 300_000, stop: 1_000 };
+const lastsUs = { lose: 1_000, hold: 600_000, leave: 100_000, crash: 300_000, stop: 1_000 };
 /** From the end of a fault until the system works again. */
-const RECOVERS_US = { lose: 250_000, hold: 200_000, crash: 1_700_000, stop: 2_000_000 };
+const RECOVERS_US = { lose: 250_000, hold: 200_000, leave: 150_000, crash: 1_700_000, stop: 2_000_000 };
 
 /** Those that find most come first: the steps of the usual work, and of these the ones that write. */
 export function pairsOf(steps: readonly CalmStep[], reach: Reach): readonly Pair[] {
@@ -37,7 +43,7 @@ export function pairsOf(steps: readonly CalmStep[], reach: Reach): readonly Pair
     Number(isRoutine) * 100 +
     Number(gapUs === null) * 50 +
     { commits: 0, writes: 1, reads: 10 }[effect] +
-    { lose: 0, hold: 2, crash: 2, stop: 4 }[how];
+    { lose: 0, hold: 2, leave: 2, crash: 2, stop: 4 }[how];
   return steps.flatMap((step) => pairsWith(step, reach)).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
@@ -53,6 +59,10 @@ function pairsWith(step: CalmStep, { programs, hosts, mayRepeat }: Reach): reado
   return [
     lose,
     hold,
+    // Much clean-up waits for the end of an answer that is then never sent.
+    ...(step.isFirstWait && programs.includes(sender)
+      ? [{ step, how: 'leave', fault: callerLeaves, select: REQUEST } as const]
+      : []),
     ...(select === null ? [] : [{ step, how: 'crash', fault: crash, select } as const]),
     // Many time limits end with the head of an answer.
     ...(step.streamsUs > HEAD_US && !step.waitsForEver
@@ -90,6 +100,7 @@ export function nameOf({ step: { step, place }, how, fault }: Pair): string {
   const what = {
     lose: 'lose the answer',
     hold: fault === overtakenAnswer ? 'hold the answer' : 'delay the answer',
+    leave: 'the caller hangs up',
     crash: 'crash just after',
     stop: 'stop the body',
   }[how];

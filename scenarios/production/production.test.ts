@@ -171,6 +171,7 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
         isRoutine: false,
         streamsUs: 0,
         calls: [1],
+        isFirstWait: false,
         waitsForEver: false,
       }) as const,
   );

@@ -1,7 +1,13 @@
 /** `production()`: all faults that a backend meets, for those who do not know where their bug is. */
 import type { Count, Counter } from '../../properties/counters.ts';
 import type { DrawContext, Nemesis } from '../../sim/faults.ts';
-import { lateAnswer, lostAnswer, overtakenAnswer, stuckAnswer } from '../../sim/nemesis/answers.ts';
+import {
+  callerLeaves,
+  lateAnswer,
+  lostAnswer,
+  overtakenAnswer,
+  stuckAnswer,
+} from '../../sim/nemesis/answers.ts';
 import { crash } from '../../sim/nemesis/crashes.ts';
 import { deployment, withTimeForGrace } from '../../sim/nemesis/deployments.ts';
 import { slow } from '../../sim/nemesis/links.ts';
@@ -45,7 +51,9 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
   const ofStorms = Object.entries(storms).flatMap(([name, one]) =>
     isUsed(name as StormName) ? one.make('any', false).faults : [],
   );
-  const ofSweep = isUsed('sweep') ? [lostAnswer, lateAnswer, overtakenAnswer, stuckAnswer, crash] : [];
+  const ofSweep = isUsed('sweep')
+    ? [lostAnswer, lateAnswer, overtakenAnswer, stuckAnswer, callerLeaves, crash]
+    : [];
   // Scenarios may share these faults. Copies of a scenario keep its `mixed`.
   const surveys = new WeakMap<Mixed, Survey>();
   const mix: Mix = {

@@ -35,8 +35,8 @@ export function dealt(pairs: readonly Pair[], weatherUs: number): readonly (read
   const runs: Pair[][] = [];
   const open = new Map<string, Pair[]>();
   for (const pair of pairs) {
-    const kind =
-      pair.step.gapUs === null ? 'start' : pair.how === 'lose' || pair.how === 'hold' ? 'answer' : pair.how;
+    const isApart = pair.how === 'crash' || pair.how === 'stop';
+    const kind = pair.step.gapUs === null ? 'start' : isApart ? pair.how : 'answer';
     const run = open.get(kind);
     const isFull = (one: readonly Pair[]): boolean =>
       (kind !== 'answer' && one.length >= RESTARTS_MAX) ||
@@ -55,7 +55,7 @@ function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () => number
   if (pairs[0]!.step.gapUs === null) return pairs.map((pair) => episodeOf(pair, 0));
   const rarestFirst = pairs.toSorted((a, b) => b.step.gapUs! - a.step.gapUs!);
   const again = Array.from({ length: REPEATS_MAX - 1 }, () =>
-    rarestFirst.filter(({ how }) => how === 'lose'),
+    rarestFirst.filter(({ how }) => how === 'lose' || how === 'leave'),
   );
   const drafts: Draft[] = [];
   let atUs = Math.min(START_US, weatherUs >> 2);

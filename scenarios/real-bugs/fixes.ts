@@ -79,6 +79,14 @@ export const fixes: { readonly [bug: string]: Fix } = {
       ['callee', 'parseRangeHeader', 609, 620],
     ],
   },
+  cron: {
+    'cron/dist/job.js': [
+      ['fixed', 'start', 138, 191],
+      ['callee', 'fireOnTick', 112, 134],
+      ['callee', 'stop', 214, 226],
+    ],
+    'cron/dist/time.js': [['fixed', 'getTimeout', 98, 100]],
+  },
   eventsource: {
     'eventsource/lib/eventsource.js': [
       ['fixed', 'onConnectionClosed', 49, 66],

@@ -92,7 +92,6 @@ export const realBugs: readonly RealBug[] = [
     report: 'https://github.com/kelektiv/node-cron/issues/962',
     summary: 'A job stops for ever if its next time passes while that time is computed.',
     symptom: /the job has not run/,
-    isOutOfReach: true,
   },
   {
     name: 'eventsource',

@@ -37,6 +37,17 @@ export const overtakenAnswer = onAnswer(
   },
   release,
 );
+export const callerLeaves = onAnswer(
+  'caller-leaves',
+  'A client drops its connections while a program waits for an answer for its call.',
+  (control, connection) => {
+    hold(control, connection);
+    const { call } = control.request!;
+    if (call === null) return;
+    for (const { name } of control.connectionsOf(call.client)) control.resetConnection(name);
+  },
+  release,
+);
 export const stuckAnswer = onAnswer(
   'stuck-answer',
   'An answer begins, and then its connection carries nothing for good.',

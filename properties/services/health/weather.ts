@@ -32,6 +32,7 @@ const kinds = new Map<string, Kind>([
 interface Spell {
   readonly fault: string;
   readonly kind: Kind;
+  readonly targets: readonly number[];
   /** Of `slow` and `stop`. */
   readonly delayUs: number;
   readonly fromUs: number;
@@ -45,6 +46,7 @@ export class Weather implements Watch {
   /** The two hosts of each connection that is silent for good. */
   readonly #silenced: (readonly number[])[] = [];
   #hasBroken: boolean;
+  #hasStubFailed = false;
   #upsetUntilUs = -Infinity;
 
   constructor(plan: ProgramsPlan | undefined) {
@@ -58,8 +60,8 @@ export class Weather implements Watch {
   }
 
   readonly on: Handlers = {
-    faultStarted: ({ episode, fault }, { at }) => {
-      const spell = { ...this.#classify(episode, fault), fault, fromUs: at, toUs: Infinity };
+    faultStarted: ({ episode, fault, targets }, { at }) => {
+      const spell = { ...this.#classify(episode, fault), fault, targets, fromUs: at, toUs: Infinity };
       this.#spells.set(episode, spell);
       this.#hasBroken ||= spell.kind === 'breaking';
     },
@@ -72,7 +74,10 @@ export class Weather implements Watch {
     },
     // A program that ends closes its connections, as in a crash. A script that has done its work does not.
     exited: ({ code, restarts }) => (this.#hasBroken ||= code !== 0 || restarts === true),
-    stubFailed: (_, { at }) => this.upset(at),
+    stubFailed: (_, { at }) => {
+      this.#hasStubFailed = true;
+      this.upset(at);
+    },
   };
 
   /** Something has happened that may fail calls for a while. */
@@ -99,6 +104,15 @@ export class Weather implements Watch {
     const isHard = ({ kind, fault }: Spell): boolean =>
       kind === 'breaking' ? fault !== 'deployment' : kind === 'passing' && kinds.get(fault) !== 'passing';
     return this.#silenced.some(isSilent) || this.#since(fromUs).some(isHard);
+  }
+
+  /** Whether only deployments have struck so far, and none of other hosts since then. */
+  hasOnlyDeployed(hosts: readonly number[], fromUs: number): boolean {
+    const isOthers = ({ targets, toUs }: Spell): boolean =>
+      toUs >= fromUs && targets.some((host) => !hosts.includes(host));
+    const isAllowed = (spell: Spell): boolean =>
+      spell.kind === 'harmless' || (spell.fault === 'deployment' && !isOthers(spell));
+    return !this.#hasStubFailed && [...this.#spells.values()].every(isAllowed);
   }
 
   #since(fromUs: number): readonly Spell[] {

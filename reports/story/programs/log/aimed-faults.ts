@@ -15,6 +15,7 @@ export interface AimedWords {
 const onAnswer: { readonly [fault: string]: (answer: string) => AimedWords } = {
   'lost-answer': (answer) => ({ what: `${answer} was lost with its connection`, lasts: false }),
   'stuck-answer': (answer) => ({ what: `${answer} got stuck for good, with its connection`, lasts: false }),
+  'caller-leaves': (answer) => ({ what: `the caller hung up while ${answer} was held back`, lasts: true }),
   'late-answer': (answer) => ({ what: `${answer} was held back`, lasts: true }),
   'overtaken-answer': (answer) => ({
     what: `the call was sent again, and ${answer} was held back`,
