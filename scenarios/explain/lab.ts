@@ -127,7 +127,7 @@ export class Lab {
   #hasFailingCall(log: readonly Line[]): boolean {
     const { failing } = this.focus;
     // Calls after the healing are only repeated while they fail.
-    if (this.finding.rule === 'never-works-again') return true;
+    if (this.finding.property === 'calls-recover') return true;
     const key = this.base.log.find(({ kind, strand }) => kind === 'call' && strand?.call === failing)?.strand
       ?.key;
     if (key === undefined) return true;

@@ -1,6 +1,17 @@
 /** What `healthy()` must find and must not accuse, beyond the cases of `healthy.test.ts`. */
 import { describe, expect, test } from 'vitest';
-import { calls, exactly, healthy, pauses, postgres, progress, scenario, services, stub } from '../index.ts';
+import {
+  calls,
+  exactly,
+  healthy,
+  pauses,
+  postgres,
+  progress,
+  scenario,
+  services,
+  silentConnections,
+  stub,
+} from '../index.ts';
 import { folderWith } from '../run/files.test-support.ts';
 import { ignoring } from '../run/ignoring.ts';
 import { inMacrotask } from '../run/macrotask.ts';
@@ -19,6 +30,12 @@ describe('after the faults', () => {
     expect(await found(shop('stuck', { ...outage, call: 'careless' }))).toBe(
       'calls-recover never-works-again',
     );
+  });
+
+  test('a function that fails for good after a silent connection is a kind of its own', async () => {
+    const faults = [silentConnections({ only: 'bank', everyMs: 1_500, stuck: 1 })];
+    const world = shop('one-socket', { faults, env: { IDLE_MS: '9000000' } });
+    expect(await found(world)).toBe('calls-recover after-silence');
   });
 
   test('a run that holds ends soon, and repeats no id', async () => {

@@ -20,6 +20,7 @@ export const from = folderWith({
     const ask = (agent) => new Promise((resolve, reject) =>
       get('http://bank/', { agent }, (answer) => answer.resume().on('end', () => resolve(answer.statusCode))).on('error', reject));
     const pool = Array.from({ length: 30 }, () => new Agent({ keepAlive: true }));
+    const single = new Agent({ keepAlive: true, maxSockets: 1 });
     const tenants = new Map();
     let [n, isOpen, hasFailed] = [0, false, false];
     const fails = (error) => { hasFailed = true; throw error; };
@@ -27,6 +28,7 @@ export const from = folderWith({
       plain: () => ask(false),
       hangs: () => ask(false).catch(() => new Promise(() => {})),
       slow: () => ask(false).catch(() => sleep(60_000, 503)),
+      'one-socket': () => Promise.race([ask(single), sleep(1_000, 503)]),
       stuck: () => (hasFailed ? 503 : ask(false).catch(fails)),
       breaker: () => (isOpen ? 503 : ask(false).catch(() => ((isOpen = true), setTimeout(() => (isOpen = false), 60_000), 503))),
       'sold-out': () => (n > 3 ? 409 : 200),

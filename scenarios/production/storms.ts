@@ -162,9 +162,9 @@ export const firstThemes: readonly Theme[] = [
   ],
   ['deployments'],
   ['silentConnections', 'lateAnswers'],
-  ['startTrouble', 'crashes', 'newAddresses'],
-  // What a full disk has left in a file shows when the program starts again.
-  ['fullDisks', 'deployments'],
+  ['startTrouble', 'crashes'],
+  // What a full disk has left in a file shows when the program starts again, as it does after a move.
+  ['fullDisks', 'newAddresses'],
   ['outages'],
 ];
 

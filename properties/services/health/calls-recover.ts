@@ -22,6 +22,8 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
       const judged = judgedBy(context, id, 'calls after the faults, of a function that works');
       let healedUs = Infinity;
       let hasHadFaults = false;
+      /** The ends of the first connection that went silent: `from shop to db`. */
+      let silence: string | null = null;
       /** Null: it may never have worked. */
       const proofOfWork = (name: string): string | null => {
         const workedUs = calls.firstWorkedUs.get(name);
@@ -33,13 +35,21 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
         const [first, last] = [streak[0]!, streak.at(-1)!];
         const { name, client } = last;
         const tried = `${namesOf(context)(client)} tried it ${streak.length} times in ${wholeSeconds(last.toUs - first.fromUs)}`;
+        const lastCall = `The last call ${last.trouble!.text}`.replace(/\.?$/, '.');
+        const when = hasHadFaults ? 'After the faults were over' : 'Without any fault';
+        // Many programs keep a silent connection. As a kind of its own, that hides no other cause.
+        const failure =
+          silence === null
+            ? {
+                rule: 'never-works-again',
+                message: `${name}() never works again. ${when}, ${tried}. ${lastCall}`,
+              }
+            : {
+                rule: 'after-silence',
+                message: `${name}() does not recover after a connection ${silence} has gone silent. ${when}, ${tried}. ${lastCall}`,
+              };
         context.fail({
-          rule: 'never-works-again',
-          message:
-            `${name}() never works again. ${hasHadFaults ? 'After the faults were over' : 'Without any fault'}, ${tried}. The last call ${last.trouble!.text}`.replace(
-              /\.?$/,
-              '.',
-            ),
+          ...failure,
           expected: side('it works again', proof),
           observed: side(
             `${streak.length} failures in a row`,
@@ -53,6 +63,11 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
         on: {
           ...streaks.on,
           faultStarted: () => (hasHadFaults = true),
+          connectionHit(o, e) {
+            streaks.on['connectionHit']?.(o, e);
+            if (o.how === 'silenced')
+              silence ??= `from ${namesOf(context)(o.client)} to ${namesOf(context)(o.server)}`;
+          },
           healed: ({ phase }, { at }) => {
             if (phase === 'all') healedUs = at;
           },

@@ -92,7 +92,7 @@ export const productionBugs: readonly UnaidedBug[] = [
     summary: 'All commands wait on a connection that has gone silent, although a new one would work.',
     bad: { ioredis: '5.8.2' },
     mended: 'MENDED=1',
-    symptom: /never works again.* TimeoutError/,
+    symptom: /does not recover after a connection from shop to redis/,
     budgetSeconds: 60,
   },
   {
