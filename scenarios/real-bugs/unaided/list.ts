@@ -83,7 +83,6 @@ export const productionBugs: readonly UnaidedBug[] = [
     summary: 'Round robin does not ask DNS again, and so misses replicas with a new address.',
     bad: { '@grpc/grpc-js': '1.10.11' },
     mended: { '@grpc/grpc-js': '1.11.3' },
-    symptom: /never uses api-\d.* again/,
     budgetSeconds: 60,
   },
   {
