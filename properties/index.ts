@@ -39,6 +39,7 @@ export type {
   Finding,
   ObservationReference,
   Side,
+  Suspicion,
   SuspicionAdvice,
   Violation,
   WrongAnswer,
@@ -53,6 +54,7 @@ export type {
   Handlers,
   Need,
   Property,
+  Rotation,
   Watch,
   WatchContext,
 } from './property.ts';

@@ -29,7 +29,7 @@ export interface ThrownError {
   readonly about?: About | undefined;
 }
 
-/** What was planned for a run of programs. @internal */
+/** What was planned for a run of programs. */
 export interface ProgramsPlan {
   readonly services: readonly {
     readonly name: string;

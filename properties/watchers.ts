@@ -39,8 +39,9 @@ interface Audience {
 export class Watchers {
   /** The first violation of each property, in order of detection. */
   readonly findings: Finding[] = [];
-  /** The first suspicion of each kind, in order of detection. */
+  /** The first suspicion of each kind, in order of detection. @internal */
   readonly suspicions = new Map<string, Suspicion>();
+  /** @internal */
   readonly counters = new RunCounters();
   /** Verdicts that stayed open, with the reason. */
   readonly undecided: { property: string; message: string }[] = [];

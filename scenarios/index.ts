@@ -36,6 +36,7 @@ export { exactly } from './author/exactly.ts';
 export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './author/exactly.ts';
 export type { Reach } from './author/reach.ts';
 export type {
+  Afterwards,
   Ask,
   ClientPlan,
   ClientProcess,

@@ -7,7 +7,7 @@ import type { Property } from '../property.ts';
 import { KeyUpdates } from './key-updates.ts';
 import { nameOf, reported } from './lost-update.ts';
 import type { LostUpdate } from './lost-update.ts';
-import { patternOf } from './patterns.ts';
+import { patternOf } from '../patterns.ts';
 import { RowUpdates } from './row-updates.ts';
 import { Tasks } from './tasks.ts';
 

@@ -4,7 +4,7 @@ import { side } from '../finding.ts';
 import { groupBy } from '../map-entries.ts';
 import type { Call, CallLog, Request } from './call-log.ts';
 import { evidenceOf } from './call-log.ts';
-import type { Found } from './suspicion.ts';
+import type { Found } from '../suspicion-rules.ts';
 import { timeless } from './writes.ts';
 
 /** By function: the most requests that one call has caused. */

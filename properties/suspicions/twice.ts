@@ -4,7 +4,7 @@ import { groupBy } from '../map-entries.ts';
 import { seconds } from '../words.ts';
 import type { Call, CallLog, Write } from './call-log.ts';
 import { evidenceOf, wentWell } from './call-log.ts';
-import type { Found } from './suspicion.ts';
+import type { Found } from '../suspicion-rules.ts';
 import { timeless } from './writes.ts';
 
 export interface OnceHabits {

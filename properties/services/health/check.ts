@@ -1,6 +1,6 @@
 /** What the checks of `healthy()` have in common. */
 import type { Property, WatchContext } from '../../property.ts';
-import { patternOf } from '../patterns.ts';
+import { patternOf } from '../../patterns.ts';
 
 export interface Exceptions {
   /** `*` stands for any text. */

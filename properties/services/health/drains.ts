@@ -3,7 +3,7 @@ import type { Envelope } from '../../../core/observe.ts';
 import { shapeOf } from '../../data/step.ts';
 import { side } from '../../finding.ts';
 import type { Property } from '../../property.ts';
-import { reporter, type SuspicionRules } from '../../suspicions/suspicion.ts';
+import { reporter, type SuspicionRules } from '../../suspicion-rules.ts';
 import { namesOf } from '../../words.ts';
 import { healthCheck, serviceOf } from './check.ts';
 import { Weather } from './weather.ts';

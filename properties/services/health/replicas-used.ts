@@ -1,7 +1,7 @@
 /** Suspects a sender that never takes a replica back after the faults are over. */
 import { side } from '../../finding.ts';
 import type { Property } from '../../property.ts';
-import { reporter, type SuspicionRules } from '../../suspicions/suspicion.ts';
+import { reporter, type SuspicionRules } from '../../suspicion-rules.ts';
 import { namesOf } from '../../words.ts';
 import { healthCheck, wholeSeconds } from './check.ts';
 import { Rotations, type Spread } from './rotations.ts';

@@ -2,8 +2,6 @@
 import type { Ports } from '../../../core/ports.ts';
 import { lanOf } from '../../streams/lan.ts';
 
-export { addressOf } from '../../streams/lan.ts';
-
 /** The host that has this address, or may have had it; null: none. */
 export function hostOfAddress(address: string): number | null {
   const [, high, low] = /^(?:::ffff:)?10\.\d+\.(\d+)\.(\d+)$/.exec(address) ?? [];

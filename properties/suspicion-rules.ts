@@ -1,7 +1,7 @@
 /** Reports what a check finds: as a suspicion, as a violation, or not at all. */
-import type { Violation } from '../finding.ts';
-import type { WatchContext } from '../property.ts';
-import { patternOf } from '../services/patterns.ts';
+import type { Violation } from './finding.ts';
+import type { WatchContext } from './property.ts';
+import { patternOf } from './patterns.ts';
 
 export interface Found {
   /** The same in every seed: a function, `INSERT INTO orders`, `POST /charges to bank`. */
