@@ -47,7 +47,8 @@ export class Steps {
   /** Takes every note of the run. @returns the step, if the note is an answer */
   hear(note: KnownObservation, { node }: Pick<Envelope, 'node'>): StepTaken | null {
     if (note.kind === 'requestTaken') this.#take(note);
-    if (note.kind !== 'dataUsed' && note.kind !== 'statementRan' && note.kind !== 'requestAnswered') return null;
+    if (note.kind !== 'dataUsed' && note.kind !== 'statementRan' && note.kind !== 'requestAnswered')
+      return null;
     const open = this.#open.get(note.request);
     if (open === undefined) return null;
     if (note.kind === 'requestAnswered') return this.#answer(open, note.text ?? '', node);
@@ -61,7 +62,9 @@ export class Steps {
 
   #take(taken: ObservationOf<'requestTaken'>): void {
     const { request, cause, from, protocol, text } = taken;
-    const call = cause.startsWith('call ') ? { id: Number(cause.slice(5)), client: from } : this.#calls.get(cause);
+    const call = cause.startsWith('call ')
+      ? { id: Number(cause.slice(5)), client: from }
+      : this.#calls.get(cause);
     if (call !== undefined) this.#calls.set(request, call);
     if (taken.isPreparation === true) return;
     const hasWritten = protocol === 'http' && !/^(GET|HEAD|OPTIONS) /.test(text);

@@ -21,7 +21,8 @@ export function idleLimitsOf({ observations, steps }: RunRecord): readonly numbe
     const note = observation as KnownObservation;
     const [atUs, host] = [steps.at[step]!, steps.host[step]!];
     if (note.kind === 'requestTaken' && note.via !== undefined) lastUse.set(note.via, { atUs, server: host });
-    if (note.kind !== 'connectionChanged' || note.change === 'connects' || note.change === 'connected') continue;
+    if (note.kind !== 'connectionChanged' || note.change === 'connects' || note.change === 'connected')
+      continue;
     const used = lastUse.get(note.connection);
     lastUse.delete(note.connection);
     if (used?.server !== host || atUs - used.atUs < IDLE_LEAST_US) continue;
