@@ -27,7 +27,7 @@ export function pairLines(counts: Counts): readonly Line[] {
 export function unsweptLines(counts: Counts): readonly Line[] {
   return Object.keys(counts).map((name) => [
     'warning',
-    `the sweep has no step of ${oneLine(name)}(): in a run without faults, no request of it was answered by HTTP, gRPC, Redis or PostgreSQL`,
+    `the sweep knows no step of ${oneLine(name)}(). It follows a call only through answered requests of HTTP, gRPC, Redis and PostgreSQL`,
   ]);
 }
 

@@ -71,7 +71,7 @@ test('a client with a socket of its own repeats no call, and the summary says th
   const echo = world({ shop: './shop.mjs' }, { process, workload: calls({ shout: {} }) });
   expect((await episodesOf(echo)).filter(({ fault }) => /call$|overtaken/.test(fault))).toEqual([]);
   expect(unsweptLines((await countersOf(echo))['unswept']!)).toEqual([
-    ['warning', expect.stringContaining('the sweep has no step of shout()')],
+    ['warning', expect.stringContaining('the sweep knows no step of shout()')],
   ]);
   const usual = world({ shop: './shop.mjs' });
   expect((await episodesOf(usual)).map(({ fault }) => fault)).toContain('double-call');
