@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { withoutAssertions } from './folders.ts';
 import { realBugs } from './list.ts';
 import { usualSeeds } from './options.ts';
-import { unaidedBugs } from './unaided/list.ts';
+import { productionBugs, unaidedBugs } from './unaided/list.ts';
 
 const here = (path: string): URL => new URL(path, import.meta.url);
 const read = (path: string): string => readFileSync(here(path), 'utf8');
@@ -44,15 +44,27 @@ test('the lock pins exactly the versions of the list, and names no registry', ()
 
 test('the page has the results that the list expects', () => {
   const page = read('../../docs/about/real-bugs.md');
-  const rows = page
+  const all = page
     .split('\n')
-    .filter((line) => line.startsWith('|') && line.includes('https://'))
+    .filter((line) => line.startsWith('|') && /https:\/\/|no report found/.test(line))
     .map((line) =>
       line
         .split('|')
         .slice(1, -1)
         .map((cell) => cell.trim()),
     );
+  const [rows, ofProduction] = [all.slice(0, realBugs.length), all.slice(realBugs.length)];
+  const isFoundUnaided = (name: string) =>
+    unaidedBugs.find((bug) => bug.name === name)!.symptom !== undefined;
+  expect(ofProduction.map((cells) => cells.slice(0, 4))).toEqual(
+    productionBugs.map(({ name, summary, report = 'no report found' }) => [
+      name,
+      summary,
+      report,
+      expect.stringMatching(isFoundUnaided(name) ? /, seed \d+$/ : /^not found/),
+    ]),
+  );
+  expect(page).toContain(`It finds ${realBugs.filter(({ name }) => isFoundUnaided(name)).length} without`);
   expect(rows).toEqual(
     realBugs.map((bug) => [
       bug.name,
@@ -62,10 +74,11 @@ test('the page has the results that the list expects', () => {
       expect.stringMatching(/^\d+\.\d$/),
       bug.mended === undefined ? 'no release' : `${bug.mended} holds for ${usualSeeds} seeds`,
       expect.stringMatching(/^(no|(the fixed function|a caller|a callee), .+:\d+\))$/),
+      isFoundUnaided(bug.name) ? expect.stringMatching(/^seed \d+, /) : 'not found',
     ]),
   );
   expect(page).toContain(
-    `For ${rows.filter((cells) => cells.at(-1) !== 'no').length}, a step of the story names`,
+    `For ${rows.filter((cells) => cells.at(-2) !== 'no').length}, a step of the story names`,
   );
   const found = realBugs.filter(({ isOutOfReach }) => !isOutOfReach);
   const mended = found.filter((bug) => bug.mended !== undefined);

@@ -65,8 +65,9 @@ function framesOf(session: Session, threadId: number): Promise<readonly string[]
       if (isOver) return;
       isOver = true;
       clearTimeout(limit);
-      // A paused thread cannot be terminated, and the campaign would wait for it for ever.
-      if (sessionId !== '') send('Debugger.disable');
+      // A paused thread cannot be terminated, and the campaign would wait for it for ever. Disabling
+      // alone does not resume it while the thread has a debugger of its own.
+      if (sessionId !== '') for (const method of ['Debugger.resume', 'Debugger.disable']) send(method);
       resolve(frames);
     };
     const limit = setTimeout(end, patienceMs, []);

@@ -125,12 +125,11 @@ function stepThrough(
   stride: number,
   from: Statement | undefined,
 ): Suspects | null {
-  const stepper = new Stepper();
+  const stepper = new Stepper(search.onProgress);
   let held: Statement | undefined;
   let suspects = null as Suspects | null;
   let count = 0;
   const onStatement = (statement: Statement, isLost: () => boolean): boolean => {
-    search.onProgress();
     if (count % stride === 0) {
       if (isLost()) suspects = held === undefined ? [] : [held, statement];
       held = statement;

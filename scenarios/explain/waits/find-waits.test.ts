@@ -196,3 +196,21 @@ test('a request whose slow answer shows the violation does not wait any more', a
   const slow = failing(`setTimeout(() => response.end('wrong'), 3_000);`, { files: { 'client.js': client } });
   expect((await waitsOf(slow)).texts).toEqual([]);
 });
+
+test('the search for the statement steps over WebAssembly', async () => {
+  // It exports spin(n), which counts n down to 0.
+  const spin = 'AGFzbQEAAAABBQFgAX8AAwIBAAcIAQRzcGluAAAKEAEOAANAIABBAWsiAA0ACws=';
+  const failed = failing(
+    `setTimeout(() => {
+      spin(5_000_000);
+      waiting = [];
+      spin(1);
+    }, 100);
+    await new Promise((resolve) => waiting.push(resolve));`,
+    {
+      setUp: `let waiting = []; const { spin } = new WebAssembly.Instance(new WebAssembly.Module(Buffer.from('${spin}', 'base64'))).exports`,
+    },
+  );
+  const { waits } = await waitsOf(failed);
+  expect(waits[0]!.dropped!.text).toContain('api.js:4');
+});

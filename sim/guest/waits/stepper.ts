@@ -42,8 +42,14 @@ export class Stepper {
   readonly #passed = new Map<string, number>();
   /** The debugger skips the code of the simulator, so the first stop needs a script of its own. */
   readonly #pause = runInThisContext('() => { debugger; }', OWN_SCRIPT) as () => void;
+  readonly #onStop: () => void;
   #stops = 0;
   #stopHook: (() => void) | null = null;
+
+  /** @param onStop is called at each stop, also outside of programs, so that a watchdog sees progress */
+  constructor(onStop: () => void) {
+    this.#onStop = onStop;
+  }
 
   /**
    * Call it before an event.
@@ -53,12 +59,15 @@ export class Stepper {
   start(onStatement: (statement: Statement) => boolean, from: Statement | undefined): void {
     const session = this.#session;
     const skipped: string[] = [];
+    /** V8 would go through their instructions one by one, even if they are skipped. */
+    const webAssembly = new Set<string>();
     let [hasBegun, goesOn] = [from === undefined, true];
     session.connect();
     session.on('Debugger.scriptParsed', ({ params: { url, scriptId, isModule } }) => {
       const file = url.startsWith('file:') ? fileURLToPath(url) : url;
       // The simulator compiles the files of programs as functions.
       if (isModule !== true && isProgramFile(file)) this.#scripts.set(scriptId, { url, file });
+      else if (url.startsWith('wasm:')) webAssembly.add(scriptId);
       else if (url !== OWN_SCRIPT) skipped.push(scriptId);
     });
     session.on('Debugger.paused', ({ params: { callFrames } }) => {
@@ -66,8 +75,12 @@ export class Stepper {
       hasBegun ||= statement?.passed === from?.passed;
       if (statement !== null && hasBegun) outside(() => void (goesOn &&= onStatement(statement)))();
       this.#stops += 1;
+      outside(this.#onStop)();
       goesOn &&= !this.hasGivenUp;
-      session.post(hasBegun && goesOn ? 'Debugger.stepInto' : 'Debugger.resume');
+      const step = webAssembly.has(callFrames[0]!.location.scriptId)
+        ? 'Debugger.stepOut'
+        : 'Debugger.stepInto';
+      session.post(hasBegun && goesOn ? step : 'Debugger.resume');
     });
     session.post('Debugger.enable');
     const positions = [{ lineNumber: 0, columnNumber: 0 }];
