@@ -9,7 +9,15 @@ import type { Lab } from './lab.ts';
 import { noRace } from './no-race.ts';
 import { race } from './race.ts';
 import { withCallsAt, withOtherDelays, withoutFaults, type Setup } from './setup.ts';
-import { apart, earlierCall, laterCall, laterRequest, racingRequests, type Shift } from './shifts.ts';
+import {
+  apart,
+  apartByEnds,
+  earlierCall,
+  laterCall,
+  laterRequest,
+  racingRequests,
+  type Shift,
+} from './shifts.ts';
 import {
   faultSwitches,
   messageSwitches,
@@ -27,7 +35,7 @@ export function search(lab: Lab): Result | null {
   const calm = calmSetup(lab);
   const needsFaults = lab.run(calm).verdict !== 'failed';
   return (
-    (needsFaults ? withFaults(lab) : null) ??
+    (needsFaults ? (reordered(lab, calm) ?? withFaults(lab)) : null) ??
     firstOf([...stubSwitches(lab), ...wholeStubSwitches(lab)], (one) => switchedOff(lab, one)) ??
     (needsFaults ? null : withoutAnyFault(lab, calm)) ??
     firstOf(messageSwitches(lab), (one) => switchedOff(lab, one)) ??
@@ -46,6 +54,14 @@ function calmSetup(lab: Lab): Setup {
   if (calls.length < 2 || lab.run(calm).verdict === 'failed') return calm;
   const atSameTimes = withCallsAt(calm, new Map(calls.map(({ call, fromUs }) => [call, fromUs])));
   return lab.run(atSameTimes).verdict === 'failed' ? atSameTimes : calm;
+}
+
+/**
+ * A fault may only have changed the order of calls. If they fail in that order without it, it is a bystander.
+ */
+function reordered(lab: Lab, calm: Setup): Result | null {
+  const serial = apartByEnds(calm, callsIn(lab.base.log));
+  return serial === null ? null : noRace(lab, serial);
 }
 
 /** A fault that only delays may just widen the window of a race between calls. Then the race says more. */

@@ -51,7 +51,7 @@ export function setupOf(plan: ScenarioPlan, decisions: readonly Decision[], reco
 }
 
 /** Healing and the final checks come later, so that what was moved still has its time. */
-function longer(setup: Setup, byUs: number): Setup {
+export function longer(setup: Setup, byUs: number): Setup {
   if (byUs <= 0) return setup;
   return { ...setup, plan: withPhases(setup.plan, { weatherUs: setup.plan.world.phases.weatherUs + byUs }) };
 }

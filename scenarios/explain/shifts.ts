@@ -6,7 +6,7 @@ import { formatMoment } from '../../reports/story/programs/moments.ts';
 import type { Letters } from '../../reports/story/programs/steps.ts';
 import { preciseDuration } from '../../reports/words/figures.ts';
 import type { Lab, Trial } from './lab.ts';
-import { withCallsMoved, withHeldBack, type Setup } from './setup.ts';
+import { longer, withCallsAt, withCallsMoved, withHeldBack, type Setup } from './setup.ts';
 
 export interface Shift {
   /** The line that is moved. */
@@ -74,6 +74,19 @@ export function apart(setup: Setup, calls: readonly CallLines[]): Setup {
     return [call.call, byUs];
   });
   return withCallsMoved(setup, new Map(shifts));
+}
+
+/** All calls one after the other, in the order in which they ended. Null: they began in that order. */
+export function apartByEnds(setup: Setup, calls: readonly CallLines[]): Setup | null {
+  const byEnds = calls.toSorted((a, b) => a.toUs - b.toUs);
+  if (byEnds.every((call, i) => call === calls[i])) return null;
+  const startsUs = new Map<number, number>();
+  let atUs = calls[0]!.fromUs;
+  for (const { call, fromUs, toUs } of byEnds) {
+    startsUs.set(call, atUs);
+    atUs += toUs - fromUs + quietUs;
+  }
+  return longer(withCallsAt(setup, startsUs), atUs);
 }
 
 /**

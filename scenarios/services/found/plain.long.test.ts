@@ -22,3 +22,8 @@ test.each(['wallet', 'refunds', 'comments', 'bills', 'tasks', 'cancellations'])(
   },
   seeds * 120_000,
 );
+
+test('a partition that only lets a later call go first does not decide', async () => {
+  const explained = await explainedSeed(await scenarioOf('cancellations'), 17);
+  expect([explained!.decides, explained!.explanation.outcome]).toEqual([null, 'no-race']);
+});
