@@ -24,7 +24,7 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
     [
       /XACK meetings invites \S+ → 1 \(worker.ts:30.* worker crashed/,
       /in which worker crashed after it sent .* and before it sent POST \/send .*\(mailer.ts:5\)/,
-      /worker was waiting for .*mailer.ts:\d+ when it crashed/,
+      /worker was waiting for a timer .*mailer.ts:\d+.* when it crashed/,
     ],
   ],
   [
@@ -63,7 +63,8 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
     [
       /let lock:invoices expire/,
       /GET last-invoice → (\w+) .* GET last-invoice → \1 .* SET last-invoice/,
-      /redis ran GET last-invoice for \w \(invoices.ts:13\) before redis ran SET last-invoice/,
+      // Several orders swap within the same millisecond, so the condition may name any of them.
+      /It failed in (\d+) of \1 runs in which redis ran .* for B .* before redis ran .* for A/,
     ],
   ],
   [
