@@ -34,6 +34,15 @@ export const networkPatches: readonly Patch[] = [
     /if \(nread === 0\) return;(?=\s*debug\('READ on FREE)/,
     'if (nread <= 0) return onStreamRead.call(this);',
   ],
+  // Newer versions give a new socket the time limit of its request at once. Older ones first set that of the
+  // agent, whose timer wakes the host later.
+  [
+    '_http_agent',
+    'first time limit of a socket',
+    since('22.21', '24.11', '26.10'),
+    /req\.timeout \|\| this\.options\.timeout \|\| undefined/,
+    'undefined',
+  ],
   // Newer versions pass an error to the callback of a write whose socket was destroyed meanwhile.
   [
     'internal/stream_base_commons',
