@@ -68,6 +68,22 @@ export const networkPatches: readonly Patch[] = [
     / \|\| isFreeSocketExpired\(socket, now\)/,
     '',
   ],
+  // Newer versions leave the socket alone if a request is destroyed after its whole answer has come.
+  [
+    '_http_client',
+    'destroy a complete request',
+    since('24.22', '26.10'),
+    /this\.writableFinished && this\.res\?\.complete(?=\) \{\s*return this;)/,
+    'false',
+  ],
+  // Newer versions send the writes of one tick as one chunk of a chunked body.
+  [
+    '_http_outgoing',
+    'a chunk for each write',
+    since('24.22', '26.10'),
+    /msg\.cork\(\);\s*process\.nextTick\(connectionCorkNT, msg\);/,
+    'msg.socket.cork(); process.nextTick((socket) => socket.uncork(), msg.socket);',
+  ],
   // Newer versions name the target of a tunnel as its host.
   [
     '_http_client',
