@@ -8,6 +8,7 @@ import { HEADERS_MAX } from '../../engine/options.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Resource } from '../../program/leaks.ts';
 import { trackResource, untrackResource } from '../../program/leaks.ts';
+import { chunksOf, joinsChunks } from './body-chunks.ts';
 
 type Callback = (...args: unknown[]) => unknown;
 
@@ -15,6 +16,7 @@ type Callback = (...args: unknown[]) => unknown;
 interface Parser extends Resource {
   [event: number]: unknown;
   initialize(type: number, resource: object, ...more: unknown[]): void;
+  execute(data: Buffer): unknown;
   remove(): void;
   unconsume(): void;
 }
@@ -67,6 +69,8 @@ export function makeHttpParser(guest: Guest, real: Binding): Binding {
   class OwnParser extends HTTPParser {
     #list: ConnectionsList | null = null;
     readsItself = false;
+    /** What it is parsing. */
+    raw: Buffer | null = null;
 
     override initialize(type: number, resource: object, ...more: unknown[]): void {
       const [maxHeaderSize, lenient, list] = more;
@@ -74,6 +78,12 @@ export function makeHttpParser(guest: Guest, real: Binding): Binding {
       trackResource(guest, this);
       this.#list = list instanceof ConnectionsList ? list : null;
       this.#list?.received.set(this, { sinceUs: guest.nowUs(), hasHeaders: false });
+    }
+    override execute(data: Buffer): unknown {
+      this.raw = data;
+      const parsed = super.execute(data);
+      this.raw = null;
+      return parsed;
     }
     override remove(): void {
       this.#list?.received.delete(this);
@@ -117,10 +127,12 @@ export function makeHttpParser(guest: Guest, real: Binding): Binding {
     });
   Object.defineProperty(OwnParser.prototype, kOnBody, {
     set(this: OwnParser, callback: Callback) {
-      const value = function (this: OwnParser, ...args: unknown[]): void {
-        Reflect.apply(callback, this, args);
-        // In Node, each part of a body is then an event of its own.
-        if (this.readsItself) drain();
+      const value = function (this: OwnParser, body: Buffer): void {
+        for (const chunk of joinsChunks && this.raw !== null ? chunksOf(body, this.raw) : [body]) {
+          Reflect.apply(callback, this, [chunk]);
+          // In Node, each part of a body is then an event of its own.
+          if (this.readsItself) drain();
+        }
       };
       Object.defineProperty(this, kOnBody, { value, writable: true, configurable: true });
     },
