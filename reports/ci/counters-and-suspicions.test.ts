@@ -88,6 +88,7 @@ const seeds: readonly Seed[] = [
 ];
 
 test.each([
+  'All but the ignored findings held: 3 runs',
   'See the 4 warnings below.',
   'calls order() 0 done, 3 failed, 1 unknown pay() 2 done, 0 failed, 0 unknown',
   'warning order() never succeeded',

@@ -228,7 +228,11 @@ export function verdictSentence(campaign: CampaignTally): string {
       const unjudged = [...new Set(campaign.scenarios.flatMap(unjudgedIn).map(({ property }) => property))];
       if (unjudged.length > 0)
         return `Not all was checked: nothing was violated in ${did}${cut} But ${unjudged.join(', ')} judged nothing.`;
-      if (uncalled.length === 0) return `All held: ${did}${cut}${warningsSentence(campaign)}`;
+      const ignored = sum(campaign, (s) =>
+        sumOf(Object.values(s.counters?.['ignored'] ?? {}), (times) => times),
+      );
+      const all = ignored > 0 ? 'All but the ignored findings held' : 'All held';
+      if (uncalled.length === 0) return `${all}: ${did}${cut}${warningsSentence(campaign)}`;
       return `Not all was checked: nothing was violated in ${did}${cut} ${formatUncalled(uncalled)}`;
     }
     case 'violated':
