@@ -28,6 +28,7 @@ import { problemOfBalancer } from './balancer.ts';
 import { callerFolder } from './caller-folder.ts';
 import { clientOf } from './client.ts';
 import { problemOfMaster } from './masters.ts';
+import { addonsOf, standInsOf } from './module-options.ts';
 import { nodeOption } from './node-option.ts';
 
 /** A program and its settings. */
@@ -50,6 +51,16 @@ export interface Service {
    * runs in its place, or null for a command that is not installed. Other commands than `node` are refused.
    */
   readonly commands?: { readonly [name: string]: CommandStub | string | null };
+  /**
+   * Modules that it gets in place of others: `{ bcrypt: 'bcryptjs', argon2: './argon2.cjs' }`. Each side is a
+   * package, or a file relative to the file that calls `services()`. A stand-in itself gets the original.
+   */
+  readonly modules?: { readonly [name: string]: string };
+  /**
+   * Packages whose native addons it may load: `['sharp']`. An addon can reach real files and real random
+   * numbers, so a seed may no longer have one hash. Default: none.
+   */
+  readonly addons?: readonly string[];
 }
 
 /** Environment variables of a program. */
@@ -102,6 +113,8 @@ export function services(
       ...(service.versions ?? []).map((one) => fileAt(from, one, `a version of "${name}"`)),
     ];
     const commands = commandsOf(name, service, from);
+    const modules = standInsOf(name, service.modules, from);
+    const addons = addonsOf(name, service.addons);
     const prepare = isOwnCode(entry) ? attachServer : undefined;
     const hosts: number[] = [];
     for (let replica = 1; replica <= replicas; replica += 1) {
@@ -121,6 +134,8 @@ export function services(
         argv: args,
         restartMs,
         commands,
+        modules,
+        addons,
         node,
         prepare,
       });
@@ -220,6 +235,8 @@ function checkService(name: string, given: string | Service): Service {
     restartMs: true,
     versions: true,
     commands: true,
+    modules: true,
+    addons: true,
   } as const;
   checkNames(`service "${name}"`, service, names);
   if (typeof service.run !== 'string') refuse(`service "${name}" has no file to run`, EXAMPLE);

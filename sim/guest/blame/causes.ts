@@ -7,6 +7,7 @@ import { realSite } from '../engine/call-sites.ts';
 import { internalError, noteSimulatorError, simulatorErrorIn } from '../errors/simulator-errors.ts';
 import { framesIn, programStack, realStack } from '../errors/stack.ts';
 import { missingOf } from '../load/resolve.ts';
+import { adviceForAddon, adviceForBrokenAddon } from '../node/addons/permission.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
 import { seenBy } from '../program/seen-node.ts';
@@ -22,6 +23,8 @@ const ofEngine =
  * words.
  */
 const ofAddon = /native (addon|binding|build|module)|bindings file|\blinux(musl)?-x64/i;
+/** Packages that load the addons of others. */
+const isLoader = /gyp|^bindings$|^@node-rs\/helper$/;
 
 /**
  * `Error.prepareStackTrace` during an event. A program that catches an error mostly reads its stack, to log
@@ -60,13 +63,21 @@ function causeInSimulator(guest: Guest, error: unknown): CannotRun | null {
       simulatorErrorIn(text) ?? (one instanceof SyntaxError ? missingIn(guest, text, stack) : null);
     if (cause !== null) return cause;
     if (ofAddon.test(text) && framesIn(stack)[0]?.includes('/node_modules/') === true)
-      return placed(
-        guest,
-        new CannotRun('UNSUPPORTED', 'A native addon cannot be simulated', 'Use a package without one.'),
-        stack,
-      );
+      return placed(guest, addonNotFound(guest, text, stack), stack);
   }
   return isOwnCode(guest.program.entry) && isError(error) ? crashOfServer(guest, error) : null;
+}
+
+/** A loader has found no build, or has replaced our refusal with its own error. */
+function addonNotFound({ program }: Guest, text: string, stack: string): CannotRun {
+  const names = framesIn(stack).flatMap(
+    (frame) => /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(frame)?.[1] ?? [],
+  );
+  const name = names.find((one) => !isLoader.test(one)) ?? names[0]!;
+  const what = `${name} found no native addon that it can load (${text.trim().split('\n')[0]!})`;
+  return program.addons?.includes(name) === true
+    ? new CannotRun('UNSUPPORTED', what, adviceForBrokenAddon(name))
+    : new CannotRun('UNSUPPORTED', what, adviceForAddon(name));
 }
 
 /** For a program that has called `process.exit`: it may have printed only the message of an error. */

@@ -16,7 +16,7 @@ import { makeGlobals } from '../environment/globals.ts';
 import { libraryOf } from '../environment/own-library.ts';
 import type { Module } from '../load/modules.ts';
 import { Modules } from '../load/modules.ts';
-import { filesOf } from '../load/program-files.ts';
+import { filesWith } from '../load/stand-ins.ts';
 import type { MonkeyPatches } from '../monkey-patches/monkey-patches.ts';
 import {
   afterLoading,
@@ -27,6 +27,7 @@ import {
 } from '../monkey-patches/monkey-patches.ts';
 import { hostOfAddress, isLocal } from '../network/addresses.ts';
 import { OwnSockets } from '../network/own-sockets.ts';
+import { prepareAddons } from '../node/addons/addons.ts';
 import { completeModuleClass } from '../node/module/module.ts';
 import { handleUncaught } from '../node/process/uncaught.ts';
 import { ActiveResources } from '../program/active-resources.ts';
@@ -271,8 +272,8 @@ export class RunningProgram implements ChildGuest {
   }
 
   start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): ChildGuest {
-    const { process, commands, node } = this.program;
-    return this.#host.add({ process, commands, node, ...program }, afterUs, ended);
+    const { process, commands, node, modules, addons } = this.program;
+    return this.#host.add({ process, commands, node, modules, addons, ...program }, afterUs, ended);
   }
   get hasEnded(): boolean {
     return this.life.hasEnded;
@@ -290,7 +291,7 @@ export class RunningProgram implements ChildGuest {
     this.#stackTraceLimit = FRAMES;
     this.#clock.begin();
     this.#modules = new Modules(
-      filesOf(this.machine.project),
+      filesWith(this.machine.project, this.program.modules),
       (name) => makeBuiltin(this, name),
       () => this.#beginLoading(),
     );
@@ -298,6 +299,7 @@ export class RunningProgram implements ChildGuest {
     // Requests are followed through the program's contexts.
     if (isTraced(this)) this.builtin('async_hooks');
     this.globals = makeGlobals(this);
+    prepareAddons(this);
   }
 
   #runMain(): void {

@@ -7,12 +7,12 @@ import { SourceMap } from 'node:module';
 import { dirname, extname, isAbsolute, join, resolve } from 'node:path/posix';
 import { foldersOfPackages } from '../checkout/packages.ts';
 import { codedError, validators } from '../engine/node-errors.ts';
-import { unsupported } from '../errors/errors.ts';
 import { fileURLToPath } from '../linux/file-urls.ts';
 import { isBuiltin } from '../names/is-builtin.ts';
 import type { Code } from './code.ts';
 import { LateTables } from './late-tables.ts';
 import type { ProgramFiles } from './program-files.ts';
+import { isReplaced } from './stand-ins.ts';
 
 type Extension = (module: Module, filename: string) => void;
 type Parent = Module | null | undefined;
@@ -63,6 +63,7 @@ export interface Loader {
   requireModule(file: string): unknown;
   /** Evaluates a file without any program. */
   evaluateAlone(file: string, makeBuiltin: (name: string) => unknown): unknown;
+  dlopen(module: Module, file: string): void;
   syncBuiltinExports(): void;
   register(specifier: unknown, parent: unknown, options: unknown): void;
   folder(): string;
@@ -160,9 +161,10 @@ export function makeModuleClass(loader: Loader): Made {
     Class._extensions['.js'] !== javaScript;
 
   const load = (request: string, parent?: Parent, isMain?: boolean): unknown => {
-    if (request.startsWith('node:')) return loader.builtin(request.slice('node:'.length));
+    if (request.startsWith('node:') && !isReplaced(files, request))
+      return loader.builtin(request.slice('node:'.length));
     const filename = Class._resolveFilename(request, parent, isMain);
-    if (!isAbsolute(filename)) return loader.builtin(filename);
+    if (!isAbsolute(filename)) return loader.builtin(filename.replace(/^node:/, ''));
     const { _cache: cache } = Class;
     const calls =
       parent?.filename == null || isWatched() ? null : tables.callsOf(Class, parent, request, filename);
@@ -191,7 +193,7 @@ export function makeModuleClass(loader: Loader): Made {
     _isMain?: boolean,
     options?: ResolveOptions,
   ): string => {
-    if (isBuiltin(request)) return request;
+    if (isBuiltin(request) && !isReplaced(files, request)) return request;
     const file = parent?.filename ?? join(loader.folder(), 'program');
     if (options?.paths !== undefined) {
       if (!Array.isArray(options.paths)) throw wrongValue('options.paths', options.paths);
@@ -267,10 +269,7 @@ export function makeModuleClass(loader: Loader): Made {
           throw error;
         }
       },
-      '.node': (_module: Module, filename: string) => {
-        const error = unsupported(`the native addon ${filename}`, 'Use a package without one.');
-        throw Object.assign(error, { code: 'ERR_DLOPEN_FAILED' });
-      },
+      '.node': (module: Module, filename: string) => loader.dlopen(module, filename),
     }),
     globalPaths: [] as string[],
     wrap,

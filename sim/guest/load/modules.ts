@@ -69,6 +69,7 @@ export class Modules {
       begins: (main) => Object.assign(this.#globals['process'] as object, { mainModule: main }),
       requireModule: (file) => this.#requireModule(file),
       evaluateAlone: (file, builtins) => new Modules(files, builtins, () => {}).#Module._load(file),
+      dlopen: (module, file) => (this.#globals['process'] as NodeJS.Process).dlopen(module, file),
       syncBuiltinExports: () => this.#facades.forEach(syncBuiltin),
       register: (...given) => (this.#hooks ??= this.#makeHooks()).register(...given),
       folder: () => this.#folder(),

@@ -19,6 +19,10 @@ export interface Program {
    * Stubs of other commands: a function, the path of a program, or null for a command that is not installed.
    */
   readonly commands?: { readonly [name: string]: CommandStub | string | null } | undefined;
+  /** Modules that it gets in place of others. */
+  readonly modules?: readonly StandIn[] | undefined;
+  /** The packages whose native addons it may load. */
+  readonly addons?: readonly string[] | undefined;
   /** The child process that it is, or is a thread of. Default: the process of the service. */
   readonly process?: OsProcess | undefined;
   /** The version of Node that it sees. Default: `unnamedNode`. */
@@ -35,6 +39,14 @@ export interface Program {
   readonly entryModule?: EntryModule;
   /** Gets an uncaught error, which is then not printed. It runs as the program. */
   readonly failed?: (error: unknown) => void;
+}
+
+/** Modules are named as in an import, and files by their real path. */
+export interface StandIn {
+  readonly original: string;
+  readonly standIn: string;
+  /** The real path of a file from which the stand-in is found. */
+  readonly from: string;
 }
 
 export interface EntryModule {

@@ -18,6 +18,7 @@ interface Release {
   readonly v8: string;
   readonly uv: string;
   readonly modules: string;
+  readonly napi: string;
   readonly openssl: string;
   readonly lts: string;
 }
@@ -29,6 +30,7 @@ const releases: readonly Release[] = [
     v8: '14.6.202.34-node.34',
     uv: '1.52.1',
     modules: '147',
+    napi: '10',
     openssl: '3.5.8',
     lts: 'Lithium',
   },
@@ -37,6 +39,7 @@ const releases: readonly Release[] = [
     v8: '13.6.233.10-node.28',
     uv: '1.51.0',
     modules: '137',
+    napi: '10',
     openssl: '3.5.4',
     lts: 'Krypton',
   },
@@ -45,6 +48,7 @@ const releases: readonly Release[] = [
     v8: '12.4.254.21-node.21',
     uv: '1.49.1',
     modules: '127',
+    napi: '9',
     openssl: '3.0.15+quic',
     lts: 'Jod',
   },
@@ -53,6 +57,7 @@ const releases: readonly Release[] = [
     v8: '11.3.244.8-node.26',
     uv: '1.46.0',
     modules: '115',
+    napi: '9',
     openssl: '3.0.15+quic',
     lts: 'Iron',
   },

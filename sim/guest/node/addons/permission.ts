@@ -1,0 +1,43 @@
+/** Finds the package that an addon belongs to. All paths here are real. */
+import { dirname } from 'node:path';
+import type { Manifest } from '../../checkout/packages.ts';
+import { packageOf } from '../../checkout/packages.ts';
+
+interface Described extends Manifest {
+  readonly os?: unknown;
+  readonly cpu?: unknown;
+  readonly optionalDependencies?: object;
+}
+
+const platform = /-(linux|darwin|win32|freebsd).*/;
+
+/**
+ * The names that allow an addon, the usual one first. A build for one platform, such as
+ * `@img/sharp-linux-x64`, belongs to the package that has it as an optional dependency.
+ * @param callers the files on the stack, the innermost first
+ */
+export function namesOfAddon(file: string, callers: readonly string[]): readonly string[] {
+  const { name, os, cpu } = manifestOf(file);
+  const installed = /.*\/node_modules\/((?:@[^/]+\/)?[^./][^/]*)\//.exec(file)?.[1];
+  const own = [installed ?? [], name ?? []].flat();
+  if (name === undefined || (os === undefined && cpu === undefined && !platform.test(name))) return own;
+  const owner = callers.map(manifestOf).find((one) => name in (one.optionalDependencies ?? {}));
+  return [owner?.name ?? [], name.replace(platform, ''), own].flat();
+}
+
+/** Folders inside a package may have a `package.json` without a name. */
+function manifestOf(file: string): Described {
+  const found = packageOf(file);
+  if (found === null) return {};
+  const isTop = found.manifest.name !== undefined || found.folder === dirname(found.folder);
+  return isTop ? found.manifest : manifestOf(found.folder);
+}
+
+export function adviceForAddon(name: string): string {
+  const key = /^\w+$/.test(name) ? name : `'${name}'`;
+  return `Allow it in its service with addons: ['${name}'], or replace it with modules: { ${key}: './stand-in.js' }.`;
+}
+
+export function adviceForBrokenAddon(name: string): string {
+  return `See whether Node itself can load ${name} on this machine, or replace it with the option modules of its service.`;
+}
