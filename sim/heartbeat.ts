@@ -1,8 +1,9 @@
 /**
- * Shows the watchdog that an event makes progress. Compiling a program, or starting a database, takes long,
- * and must not look like an endless loop.
+ * Compiling a program, or starting a database, takes long. It is not the program's time, and must not look
+ * like an endless loop.
  */
 let beat = (): void => {};
+const listeners = new Set<(isAtWork: boolean) => void>();
 
 /** Calls `listener` at each step of such work. */
 export function onHeartbeat(listener: () => void): void {
@@ -11,4 +12,23 @@ export function onHeartbeat(listener: () => void): void {
 
 export function heartbeat(): void {
   beat();
+}
+
+/**
+ * Calls `listener` when `ownWork` begins and ends.
+ * @returns a function that stops that
+ */
+export function onOwnWork(listener: (isAtWork: boolean) => void): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}
+
+/** Calls `work`, which always ends, runs no code of a program, and does not call this function. */
+export function ownWork<T>(work: () => T): T {
+  for (const listener of listeners) listener(true);
+  try {
+    return work();
+  } finally {
+    for (const listener of listeners) listener(false);
+  }
 }

@@ -16,3 +16,14 @@ test('a worker that waits for a processor is not stuck, one that works or sleeps
   expect(looks(0, 50)).toBe(80);
   expect(looks(0, 3_600_000)).toBe(80);
 });
+
+test('the time in which a file is compiled does not count, and does not undo the time before it', () => {
+  const life = new Int32Array(heartbeats.slots);
+  const watchdog = new Watchdog(life, 1_000);
+  const isStuckAfter = (workedMs: number, ownWork: number): boolean => {
+    Atomics.store(life, heartbeats.ownWork, ownWork);
+    return watchdog.add({ workedMs, sleptMs: 0 });
+  };
+  const looks = [isStuckAfter(0, 0), isStuckAfter(600, 0), isStuckAfter(60_000, 1), isStuckAfter(600, 0)];
+  expect(looks).toEqual([false, false, false, true]);
+});

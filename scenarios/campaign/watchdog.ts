@@ -40,6 +40,7 @@ export class Watchdog {
 
   /** @returns whether the limit is reached */
   add({ workedMs, sleptMs }: Spent): boolean {
+    if (Atomics.load(this.#life, heartbeats.ownWork) === 1) return false;
     const beats = Atomics.load(this.#life, heartbeats.beats);
     // More means that the machine slept, or that the whole process was stopped.
     const slept = Math.min(sleptMs, this.everyMs) * sleepPart;

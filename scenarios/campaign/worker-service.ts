@@ -8,7 +8,7 @@ import { isLinearizability } from '../../properties/history/linearizability/line
 import { isBuiltIn } from '../../properties/history/linearizability/models-by-name.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
 import { watchingTimers } from '../../sim/guest/index.ts';
-import { onHeartbeat } from '../../sim/heartbeat.ts';
+import { onHeartbeat, onOwnWork } from '../../sim/heartbeat.ts';
 import { isAtEnd } from '../author/at-end.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -64,6 +64,10 @@ export class WorkerService {
     this.#sendPart = sendPart;
     this.#load = load;
     onHeartbeat(() => void Atomics.add(life, heartbeats.beats, 1));
+    const showOwnWork = (is: boolean): void => void Atomics.store(life, heartbeats.ownWork, Number(is));
+    // An earlier thread may have been ended in the middle of it.
+    showOwnWork(false);
+    onOwnWork(showOwnWork);
   }
 
   /** Returns the reply to a request; never rejects. */

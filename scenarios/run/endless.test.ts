@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ownWork } from '../../sim/heartbeat.ts';
 import { EndlessError, orSayWhere } from './endless.ts';
 
 /** Blocks the thread for some wall time. */
@@ -24,4 +25,10 @@ test('on a busy machine a run that takes long is repeated with a longer limit', 
 
 test('a run that uses the processor that long is endless', () => {
   expect(() => orSayWhere((eachSecond) => eachSecond(() => block(Infinity)), 100)).toThrow(EndlessError);
+});
+
+test('a run that compiles for longer than the limit is not endless', () => {
+  const compile = (): void => ownWork(() => block(150));
+  const clock = (): number => performance.now();
+  expect(() => orSayWhere((eachSecond) => eachSecond(compile), 100, clock)).not.toThrow();
 });

@@ -7,6 +7,7 @@
 import { url as inspectorUrl } from 'node:inspector';
 import { createContext, Script } from 'node:vm';
 import { abandonEvent } from '../../sim/guest/index.ts';
+import { onOwnWork } from '../../sim/heartbeat.ts';
 import { eachSecondOfAllRuns } from './run-seed.ts';
 import { usedMs } from './thread-time.ts';
 import { whereEndless } from './where-endless.ts';
@@ -34,7 +35,7 @@ export class EndlessError extends Error {
 /** The time limit has ended a run. */
 class Stopped extends Error {
   readonly program: string;
-  /** The processor time that it had. */
+  /** The processor time that it had, without that for compiling. */
   readonly usedMs: number;
 
   constructor(program: string, used: number, cause: unknown) {
@@ -53,6 +54,7 @@ function stopLate(run: () => void, limitMs: number, clock: () => number): void {
   }
   const { prepareStackTrace } = Error;
   const began = clock();
+  const own = timeOwnWork(clock);
   context ??= createContext(holder);
   holder.run = run;
   try {
@@ -61,10 +63,23 @@ function stopLate(run: () => void, limitMs: number, clock: () => number): void {
     if ((error as { code?: unknown }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     // The engine skips the `finally` blocks that would have restored these.
     Error.prepareStackTrace = prepareStackTrace!;
-    throw new Stopped(abandonEvent() ?? 'a program', clock() - began, error);
+    throw new Stopped(abandonEvent() ?? 'a program', clock() - began - own.ms(), error);
   } finally {
+    own.stop();
     holder.run = () => {};
   }
+}
+
+/** Adds up the time in which files are compiled. The limit may end a run in the middle of one. */
+function timeOwnWork(clock: () => number): { readonly ms: () => number; readonly stop: () => void } {
+  let endedMs = 0;
+  let beganAt: number | null = null;
+  const ms = (): number => endedMs + (beganAt === null ? 0 : clock() - beganAt);
+  const stop = onOwnWork((isAtWork) => {
+    endedMs = ms();
+    beganAt = isAtWork ? clock() : null;
+  });
+  return { ms, stop };
 }
 
 /**

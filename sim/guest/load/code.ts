@@ -5,7 +5,7 @@
  */
 import { extname, sep } from 'node:path';
 import { Script } from 'node:vm';
-import { heartbeat } from '../../heartbeat.ts';
+import { heartbeat, ownWork } from '../../heartbeat.ts';
 import { readSource } from '../../platform/line-ends.ts';
 import { packageOf } from '../checkout/packages.ts';
 import { expectSometimes } from '../notes/hook.ts';
@@ -14,6 +14,7 @@ import { currentGuest } from '../program/current.ts';
 import { caught } from '../trace/errors.ts';
 import { hasLines } from '../trace/tracing.ts';
 import { CAUGHT, withReportedCatches } from './catches.ts';
+import { isScript, withOwnImports } from './dynamic-imports.ts';
 import { globalNames } from './global-parameters.ts';
 import { transformed } from './transform-cache.ts';
 import type { Import } from './transform.ts';
@@ -46,7 +47,7 @@ const texts = new Map<string, string>();
 export function codeOf(file: string): Code {
   let code = codes.get(file);
   if (code === undefined) {
-    codes.set(file, (code = compile(file)));
+    codes.set(file, (code = ownWork(() => compile(file))));
     heartbeat();
   }
   return code;
@@ -59,7 +60,7 @@ const changed = new Map<string, { readonly text: string; readonly code: Code }>(
 export function moduleFrom(target: string, text: string): Code {
   const known = changed.get(target);
   if (known?.text === text) return known.code;
-  const code = compile(target, text, 'module');
+  const code = ownWork(() => compile(target, text, 'module'));
   changed.set(target, { text, code });
   return code;
 }
@@ -68,7 +69,7 @@ export function moduleFrom(target: string, text: string): Code {
 export function codeFrom(file: string, text: string, isWrapped = false): Code {
   const known = changed.get(file);
   if (known?.text === text) return known.code;
-  const code = isWrapped ? wrapped(file, text) : compile(file, text, 'commonjs');
+  const code = ownWork(() => (isWrapped ? wrapped(file, text) : compile(file, text, 'commonjs')));
   changed.set(file, { text, code });
   return code;
 }
@@ -96,16 +97,8 @@ function findKind(file: string): Kind {
   if (type !== undefined) return type === 'module' ? 'module' : 'commonjs';
   const text = readSource(file);
   if (!/^\s*(import\b(?!\s*\()|export\b)/m.test(text)) return 'commonjs';
+  // As Node finds out, if no package says it: such a word may also be in a comment.
   return ending === '.js' && isScript(text) ? 'commonjs' : 'module';
-}
-
-/** As Node finds out, if no package says it: such a word may also be in a comment. */
-function isScript(text: string): boolean {
-  try {
-    return new Script(`(function () {${text.replace(/^#!/, '//')}\n})`) instanceof Script;
-  } catch {
-    return false;
-  }
 }
 
 /** A function around a module is called with what Node's own has. */
@@ -115,9 +108,14 @@ function wrapped(file: string, text: string): Code {
 }
 
 function compile(file: string, source = readSource(file), kind = kindOf(file)): Code {
-  const text = withOwnImport(source.replace(/^\uFEFF/, '').replace(/^#!/, '//'));
-  if (kind === 'commonjs' && extname(file) !== '.jsx' && !/ts/.test(extname(file)) && !importsLater(text))
-    return { imports: [], exports: null, awaits: false, make: functionOf(file, text, kind, false) };
+  const text = withPlainImport(source.replace(/^\uFEFF/, '').replace(/^#!/, '//'));
+  if (kind === 'commonjs' && extname(file) !== '.jsx' && !/ts/.test(extname(file)))
+    return {
+      imports: [],
+      exports: null,
+      awaits: false,
+      make: functionOf(file, withOwnImports(text), kind, false),
+    };
   const { code, ...about } = transformed(file, text, kind === 'module');
   return { ...about, make: functionOf(file, code, kind, about.awaits) };
 }
@@ -126,16 +124,11 @@ function compile(file: string, source = readSource(file), kind = kindOf(file)): 
  * Packages hide `import(…)` from compilers in `new Function`. There it would be the real one, which cannot
  * load a program's modules.
  */
-function withOwnImport(text: string): string {
+function withPlainImport(text: string): string {
   return text.replace(
     /new Function\((['"])(\w+)\1, *(['"])return import\(\2\);?\3\)/g,
     '(($2) => import($2))',
   );
-}
-
-/** Whether CommonJS code may call `import(…)`. Mostly it occurs only in type comments. */
-function importsLater(text: string): boolean {
-  return /\bimport\s*\(/.test(text) && /\bimport\s*\(/.test(text.replace(/\/\*\*?\s[^]*?\*\//g, ''));
 }
 
 let isInspected: (file: string) => boolean = () => false;
@@ -168,7 +161,7 @@ function functionOf(file: string, text: string, kind: Kind, awaits: boolean): Co
     const guest = currentGuest();
     if (guest !== null && texts.length > 0) expectSometimes(guest, texts);
     if (guest === null || isPlain || !hasLines(guest)) return plain(...globals);
-    return (told ??= reporting())(...globals, caught);
+    return (told ??= ownWork(reporting))(...globals, caught);
   };
 }
 
