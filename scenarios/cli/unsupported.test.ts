@@ -57,10 +57,10 @@ const selfTests = () =>
   readdirSync(join(folder, 'node_modules/.cache/stormglass')).filter((name) => name.startsWith('self-test'));
 
 test('a refusal ends with exit code 2, and without a repro', () => {
-  const { code, said, hasRepro } = run(`import vm from 'node:vm';\nvm.runInNewContext('1');`);
+  const { code, said, hasRepro } = run(`import vm from 'node:vm';\nvm.measureMemory();`);
   expect([code, hasRepro]).toEqual([2, false]);
   expect(said).toMatch(
-    /error UNSUPPORTED app \(.*app\.mjs:2\): node:vm\.runInNewContext cannot be simulated\. try: Its/,
+    /error UNSUPPORTED app \(.*app\.mjs:2\): node:vm\.measureMemory cannot be simulated\. try: Leave/,
   );
 });
 

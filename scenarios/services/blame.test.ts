@@ -52,8 +52,8 @@ async function outcomeOf(text: string, { files, hosts, app, options }: Case = {}
   );
 }
 
-const vm = `require('vm').runInNewContext('1')`;
-const refused = 'UNSUPPORTED app (app.cjs:1): node:vm.runInNewContext cannot be simulated.';
+const vm = `require('vm').measureMemory()`;
+const refused = 'UNSUPPORTED app (app.cjs:1): node:vm.measureMemory cannot be simulated.';
 const bug = `throw new Error('a bug');`;
 
 test.each<[string, string, Case?]>([
@@ -76,7 +76,7 @@ test('a refusal in a child or in a client is no violation', async () => {
     await outcomeOf(`require('child_process').fork(__dirname + '/child.cjs'); ${serving('')}`, { files }),
   ).toMatch(/^UNSUPPORTED .*child\.cjs:1/);
   const asking = {
-    'client.mjs': `import vm from 'node:vm'; export const ask = () => vm.runInNewContext('1'), answers = () => {};`,
+    'client.mjs': `import vm from 'node:vm'; export const ask = () => vm.measureMemory(), answers = () => {};`,
   };
   expect(await outcomeOf(serving(''), { files: asking })).toMatch(/^UNSUPPORTED client-1 \(client\.mjs:1\)/);
 });

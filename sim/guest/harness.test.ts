@@ -27,7 +27,7 @@ test.each([
   ['an exit code', `process.exit(3);`, 'exit code 3'],
   [
     'a refusal that the program catches',
-    `try { require('vm').runInNewContext('1'); } catch (e) { console.log(e.message); }`,
+    `try { require('vm').measureMemory(); } catch (e) { console.log(e.message); }`,
     'cannot be simulated',
   ],
 ])('%s fails the test, unless the test expects it', async (_, text, message) => {

@@ -20,6 +20,7 @@ import { makeWorkerThreads } from '../node/threads/worker-threads.ts';
 import { makeTerminal } from '../node/tty/tty.ts';
 import { makeUtil } from '../node/util/util.ts';
 import { makeV8 } from '../node/v8/v8.ts';
+import { makeVm } from '../node/vm/vm.ts';
 import type { Guest } from '../program/guest.ts';
 import { isClusterWorker } from '../program/process-table.ts';
 import { seenBy } from '../program/seen-node.ts';
@@ -56,6 +57,7 @@ const simulated: { readonly [module: string]: Make } = {
   url: makeUrl,
   util: makeUtil,
   v8: makeV8,
+  vm: makeVm,
   worker_threads: makeWorkerThreads,
   zlib: () => copyOf(real('zlib')),
 };

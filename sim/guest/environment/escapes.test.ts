@@ -13,7 +13,7 @@ const refused = {
   "require('child_process').exec('node a.js | node b.js')": 'Start one simple command at a time',
   "new (require('net').Socket)({ fd: 0 })": 'Use a port or a path.',
   "require('node:sqlite')": 'Make the database a service of its own.',
-  "require('vm').runInNewContext('1')": 'Load the code with require.',
+  "require('vm').measureMemory()": 'Leave it out in simulated runs.',
   "require('v8').promiseHooks.onInit(() => {})": 'Leave it out in simulated runs.',
   "process.dlopen({}, './none.node')": 'Leave it out in simulated runs.',
 };

@@ -12,7 +12,6 @@ const real = createRequire(import.meta.url);
 /** What to do instead of a refused call, by module or by name. */
 const instead: { readonly [name: string]: string } = {
   'worker_threads.moveMessagePortToContext': 'Send messages through a MessagePort.',
-  vm: 'Its contexts would have their own clock and random numbers. Load the code with require.',
 };
 
 /** What every function has. */

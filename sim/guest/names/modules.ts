@@ -326,9 +326,10 @@ export const modules: { readonly [module: string]: Judged } = {
     26: { refused: 'setHeapProfileNearHeapLimit startHeapProfile' },
   },
   vm: {
-    refused: `
-      Script compileFunction constants createContext createScript isContext measureMemory runInContext
-      runInNewContext runInThisContext`,
+    pure: 'constants isContext',
+    simulated: `
+      Script compileFunction createContext createScript runInContext runInNewContext runInThisContext`,
+    refused: 'measureMemory',
   },
   wasi: { refused: 'WASI' },
   worker_threads: {
