@@ -83,16 +83,14 @@ export function formatProgress(at: {
   readonly scenario: string;
   readonly done: number;
   readonly planned: number;
-  readonly seedsPerSecond: number;
-  readonly timesRealTime: number;
+  readonly pace: Pace | null;
   readonly violations: number;
 }): string {
   const width = 12;
   const full = Math.floor((at.done / Math.max(1, at.planned)) * width);
   const bar = '▇'.repeat(full) + '▁'.repeat(width - full);
-  const speed = `${exact(at.timesRealTime)}× real time · ${exact(at.seedsPerSecond)} seeds/s`;
   return clip(
-    `  ▸ ${at.scenario.padEnd(20)} ${exact(at.done)}/${exact(at.planned)}  ${bar}  ${violationsSoFar(at.violations)}${speed}`,
+    `  ▸ ${at.scenario.padEnd(20)} ${exact(at.done)}/${exact(at.planned)}  ${bar}  ${violationsSoFar(at.violations)}${formatPace(at.pace)}`,
   );
 }
 
@@ -101,11 +99,27 @@ export function formatProgressPlainly(at: {
   readonly scenario: string;
   readonly runs: number;
   readonly planned: number;
-  readonly seedsPerSecond: number;
+  readonly pace: Pace | null;
   readonly violations: number;
 }): string {
   const found = at.violations === 0 ? 'no violation' : counted(at.violations, 'violation');
-  return `  … ${exact(at.runs)}/${exact(at.planned)} runs, now ${at.scenario} · ${counted(at.seedsPerSecond, 'seed')}/s · ${found}`;
+  return `  … ${exact(at.runs)}/${exact(at.planned)} runs, now ${at.scenario} · ${formatPace(at.pace)} · ${found}`;
+}
+
+interface Pace {
+  readonly seedsPerMinute: number;
+  /** Wall time. */
+  readonly leftMs: number;
+}
+
+/** @param pace null before the first seed has ended */
+function formatPace(pace: Pace | null): string {
+  if (pace === null) return 'first seed';
+  const { seedsPerMinute, leftMs } = pace;
+  const rate = seedsPerMinute < 10 ? seedsPerMinute.toFixed(1) : exact(seedsPerMinute);
+  const stepMs = leftMs < 60_000 ? 1_000 : 60_000;
+  const left = Math.max(1, Math.round(leftMs / stepMs)) * stepMs;
+  return `${rate} seeds/min · ${duration(left * 1_000)} left`;
 }
 
 function violationsSoFar(violations: number): string {

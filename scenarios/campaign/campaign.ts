@@ -54,7 +54,7 @@ export interface CampaignOptions {
 
 export interface CampaignWatch {
   /** A seed has ended, in any order. */
-  onSeed?(scenario: number, virtualUs: number, violated: boolean): void;
+  onSeed?(scenario: number, violated: boolean): void;
   /** The first violation of the campaign has its story. Reports can show it while other seeds still run. */
   onFirstStory?(kind: ViolationKind): void;
   /**
@@ -376,8 +376,7 @@ class Campaign {
   #arrive(task: number, arrival: Arrival): void {
     const violated = arrival.type === 'ran' && arrival.reply.result.findings.length > 0;
     this.#arrived.set(task, arrival);
-    const virtualUs = arrival.type === 'ran' ? arrival.reply.result.virtualUs : 0;
-    this.#watch.onSeed?.(this.#scenario(task), virtualUs, violated);
+    this.#watch.onSeed?.(this.#scenario(task), violated);
     if (violated && this.#options.failFast) this.#end = Math.min(this.#end, task + 1);
     while (this.#folded < this.#end && this.#arrived.has(this.#folded)) {
       this.#fold(this.#folded);

@@ -51,3 +51,22 @@ describe('arguments', () => {
     expect(codeOf(() => wallTime('soon', '--time-limit', 'BAD_TIME_LIMIT'))).toBe('BAD_TIME_LIMIT');
   });
 });
+
+test.each([
+  ['auto', { CI_NODE_INDEX: '2', CI_NODE_TOTAL: '5' }, { index: 2, of: 5 }],
+  ['auto', { CI_NODE_TOTAL: '1' }, { index: 1, of: 1 }],
+  ['auto/8', { JOB_COMPLETION_INDEX: '0' }, { index: 1, of: 8 }],
+  ['3/4', { CI_NODE_INDEX: '2', CI_NODE_TOTAL: '5' }, { index: 3, of: 4 }],
+])('--shard %s with %o', (text, env, shard) => {
+  expect(shardOf(text, 100, env)).toEqual(shard);
+});
+
+test.each([
+  ['auto', {}, 'neither CI_NODE_INDEX'],
+  ['auto', { JOB_COMPLETION_INDEX: '3' }, 'does not tell the number of completions'],
+  ['auto/4', { JOB_COMPLETION_INDEX: '4' }, 'got "5/4"'],
+  ['auto/4', { JOB_COMPLETION_INDEX: 'x' }, 'JOB_COMPLETION_INDEX is "x"'],
+  ['auto/4', { CI_NODE_INDEX: '2', CI_NODE_TOTAL: '5' }, 'there are 5 jobs'],
+])('--shard %s with %o is refused', (text, env, message) => {
+  expect(() => shardOf(text, 100, env)).toThrow(message);
+});

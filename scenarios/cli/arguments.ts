@@ -63,7 +63,12 @@ export function workerCount(text: string | undefined): number | undefined {
  * `--shard i/n`, counted from 1; each shard must have a seed.
  * @throws InputError BAD_SHARD
  */
-export function shardOf(text: string, seeds: number): { readonly index: number; readonly of: number } {
+export function shardOf(
+  given: string,
+  seeds: number,
+  env: NodeJS.ProcessEnv = process.env,
+): { readonly index: number; readonly of: number } {
+  const text = /^auto(\/|$)/.test(given) ? shardOfJob(given, env) : given;
   const [index, of] = fraction(text);
   if (index === undefined || of === undefined || index > of) {
     throw new InputError('BAD_SHARD', `--shard takes i/n, with i from 1 to n; got "${text}".`, [
@@ -76,6 +81,31 @@ export function shardOf(text: string, seeds: number): { readonly index: number; 
     ]);
   }
   return { index, of };
+}
+
+/** Returns `i/n` for `auto`. GitLab counts its jobs from 1. Kubernetes counts from 0, and tells no total. */
+function shardOfJob(given: string, env: NodeJS.ProcessEnv): string {
+  const { CI_NODE_INDEX, CI_NODE_TOTAL, JOB_COMPLETION_INDEX } = env;
+  const refuse = (problem: string, example: string): never => {
+    throw new InputError('BAD_SHARD', `--shard ${given}: ${problem}.`, [
+      `try: npx stormglass run --shard ${example}`,
+    ]);
+  };
+  const named = given === 'auto' ? undefined : given.slice('auto/'.length);
+  const numberIn = (name: string, text: string): number =>
+    /^\d+$/.test(text) ? Number(text) : refuse(`${name} is "${text}", which is no number`, '1/4');
+  if (CI_NODE_INDEX) {
+    if (named !== undefined && CI_NODE_TOTAL && named !== CI_NODE_TOTAL)
+      refuse(`CI_NODE_TOTAL says that there are ${CI_NODE_TOTAL} jobs`, 'auto');
+    return `${numberIn('CI_NODE_INDEX', CI_NODE_INDEX)}/${named ?? numberIn('CI_NODE_TOTAL', CI_NODE_TOTAL ?? '')}`;
+  }
+  if (JOB_COMPLETION_INDEX) {
+    const total = named ?? refuse('Kubernetes does not tell the number of completions; name it', 'auto/4');
+    return `${numberIn('JOB_COMPLETION_INDEX', JOB_COMPLETION_INDEX) + 1}/${total}`;
+  }
+  // A job of GitLab without `parallel` has only the total.
+  if (CI_NODE_TOTAL === '1' && (named ?? '1') === '1') return '1/1';
+  return refuse('neither CI_NODE_INDEX (GitLab) nor JOB_COMPLETION_INDEX (Kubernetes) is set', '1/4');
 }
 
 /** Returns n for `--verify 1/n`. @throws InputError BAD_VERIFY */

@@ -5,16 +5,32 @@ import { Progress } from './progress.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('a log that is no terminal gets a line a minute', () => {
+function logged(timeLimitMs?: number): { progress: Progress; lines: string[] } {
   const lines: string[] = [];
   const outlet = Object.assign(new Outlet(false, true, true), {
     say: (said: readonly string[]) => lines.push(...said),
   });
-  const progress = new Progress(outlet, ['payments'], 100);
-  progress.seedDone(0, 1_000_000, false);
+  return { progress: new Progress(outlet, ['payments'], 100, timeLimitMs), lines };
+}
+
+test('a log that is no terminal gets a line a minute, with the pace and the time that is left', () => {
+  const { progress, lines } = logged();
   vi.advanceTimersByTime(59_000);
   expect(lines).toEqual([]);
-  vi.advanceTimersByTime(122_000);
-  expect(lines).toHaveLength(3);
+  vi.advanceTimersByTime(1_000);
+  for (let seed = 0; seed < 5; seed += 1) progress.seedDone(0, false);
+  vi.advanceTimersByTime(60_000);
   progress.end();
+  expect(lines).toEqual([
+    '  … 0/100 runs, now payments · first seed · no violation',
+    '  … 5/100 runs, now payments · 2.5 seeds/min · 38 min left · no violation',
+  ]);
+});
+
+test('a time limit bounds the time that is left', () => {
+  const { progress, lines } = logged(100_000);
+  progress.seedDone(0, true);
+  vi.advanceTimersByTime(60_000);
+  progress.end();
+  expect(lines).toEqual(['  … 1/100 runs, now payments · 1.0 seeds/min · 40 s left · 1 violation']);
 });

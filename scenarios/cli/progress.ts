@@ -9,13 +9,14 @@ export class Progress {
   readonly #outlet: Outlet;
   readonly #names: readonly string[];
   readonly #perScenario: number;
+  readonly #timeLimitMs: number;
   readonly #done: number[];
   readonly #timer: NodeJS.Timeout;
   readonly #began = performance.now();
-  #virtualUs = 0;
   #violations = 0;
 
-  constructor(outlet: Outlet, names: readonly string[], perScenario: number) {
+  constructor(outlet: Outlet, names: readonly string[], perScenario: number, timeLimitMs = Infinity) {
+    this.#timeLimitMs = timeLimitMs;
     this.#outlet = outlet;
     this.#names = names;
     this.#perScenario = perScenario;
@@ -23,9 +24,8 @@ export class Progress {
     this.#timer = setInterval(() => this.#show(), outlet.live ? redrawEveryMs : plainEveryMs);
   }
 
-  seedDone(scenario: number, virtualUs: number, violated: boolean): void {
+  seedDone(scenario: number, violated: boolean): void {
     this.#done[scenario] = (this.#done[scenario] ?? 0) + 1;
-    this.#virtualUs += virtualUs;
     if (violated) this.#violations += 1;
   }
 
@@ -35,24 +35,21 @@ export class Progress {
   }
 
   #show(): void {
-    const seconds = (performance.now() - this.#began) / 1000;
+    const elapsedMs = performance.now() - this.#began;
     const runs = this.#done.reduce((total, done) => total + done, 0);
     const at = this.#done.findIndex((done) => done < this.#perScenario);
     if (at < 0) return;
+    const planned = this.#perScenario * this.#names.length;
+    const leftMs = Math.min(((planned - runs) * elapsedMs) / runs, this.#timeLimitMs - elapsedMs);
     const common = {
       scenario: this.#names[at] ?? '',
-      seedsPerSecond: runs / seconds,
+      pace: runs === 0 ? null : { seedsPerMinute: (runs * 60_000) / elapsedMs, leftMs },
       violations: this.#violations,
     };
-    if (this.#outlet.live) {
-      const timesRealTime = this.#virtualUs / 1e6 / seconds;
+    if (this.#outlet.live)
       this.#outlet.redraw(
-        formatProgress({ ...common, done: this.#done[at] ?? 0, planned: this.#perScenario, timesRealTime }),
+        formatProgress({ ...common, done: this.#done[at] ?? 0, planned: this.#perScenario }),
       );
-    } else {
-      this.#outlet.say([
-        formatProgressPlainly({ ...common, runs, planned: this.#perScenario * this.#names.length }),
-      ]);
-    }
+    else this.#outlet.say([formatProgressPlainly({ ...common, runs, planned })]);
   }
 }

@@ -2,7 +2,6 @@
  * `stormglass run`: runs a campaign. Without a command, `stormglass` runs one over the project's scenarios,
  * or over the catalogue.
  */
-import { availableParallelism } from 'node:os';
 import type { Repro } from '../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
@@ -17,9 +16,10 @@ import { formatViolation } from '../../reports/terminal/why.ts';
 import { duration } from '../../reports/words/figures.ts';
 import { shareOf } from '../../reports/words/shrunk-words.ts';
 import type { CampaignOptions } from '../campaign/campaign.ts';
-import { emptyCampaign, maxWorkers, runCampaign, shardSeeds } from '../campaign/campaign.ts';
+import { emptyCampaign, runCampaign, shardSeeds } from '../campaign/campaign.ts';
 import { tuneEngine } from '../campaign/engine.ts';
 import type * as Shrinking from '../campaign/shrink-kinds.ts';
+import { usualWorkers } from '../campaign/worker-count.ts';
 import { acquireWorker } from '../campaign/worker-thread.ts';
 import { stopOnSignal } from '../input/stop-on-signal.ts';
 import { checkWritable } from '../input/whole-file.ts';
@@ -153,7 +153,8 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<{ options: CampaignOpt
   checkWritable(out);
   const selected = await selectScenarios(args.names ?? [], args.scenario, config, acquireWorker, watchdogMs);
   const scenarios = selected.map((one) => withIgnored(one, args.ignore, config));
-  const workers = givenWorkers ?? config.config.workers ?? Math.min(maxWorkers, availableParallelism());
+  const runsPrograms = scenarios.some(({ ofPrograms }) => ofPrograms === true);
+  const workers = givenWorkers ?? config.config.workers ?? usualWorkers(runsPrograms);
   const { index, of } = asked.shard;
   const resultName = of === 1 ? 'result.json' : `result-${index}of${of}.json`;
   const files = asksForFiles(reporters, args.out);
@@ -170,7 +171,8 @@ async function perform(
   onViolation: () => void,
 ): Promise<{ tally: CampaignTally; first: ViolationKind | undefined }> {
   const names = options.scenarios.map((scenario) => scenario.name);
-  const progress = new Progress(outlet, names, shardSeeds(options.first, options.seeds, options.shard).count);
+  const { count } = shardSeeds(options.first, options.seeds, options.shard);
+  const progress = new Progress(outlet, names, count, options.timeLimitMs);
   const reported = new Set<ScenarioTally>();
   let first: ViolationKind | undefined;
   const print = (tally: ScenarioTally): void => {
@@ -182,8 +184,8 @@ async function perform(
       options,
       acquireWorker,
       {
-        onSeed: (scenario, virtualUs, violated) => {
-          progress.seedDone(scenario, virtualUs, violated);
+        onSeed: (scenario, violated) => {
+          progress.seedDone(scenario, violated);
           if (violated) onViolation();
         },
         onFirstStory: (kind) => {
@@ -207,7 +209,7 @@ async function perform(
 function introduceMainJob({ scenarios }: CampaignOptions): string[] {
   const what = scenarios.every(({ ref }) => ref.from === 'catalogue')
     ? [
-        'No scenarios are configured. To test services: npx stormglass init services',
+        'No scenarios are configured. To test your backend: npx stormglass init app',
         '',
         'Runs a real Raft cluster with clients in a simulated world. Each scenario below',
         'tries other faults,',

@@ -1,0 +1,26 @@
+/** How many workers run if the user names no number. */
+import { availableParallelism, totalmem } from 'node:os';
+import { maxWorkers } from './campaign.ts';
+
+/** What a worker may need for a large application with its PostgreSQL. */
+const workerBytes = 2e9;
+
+export interface Machine {
+  readonly cores: number;
+  readonly bytes: number;
+  /** The limit of its container (cgroup). Without one, it is 0, undefined or huge. */
+  readonly limit: number | undefined;
+}
+
+function thisMachine(): Machine {
+  return { cores: availableParallelism(), bytes: totalmem(), limit: process.constrainedMemory() };
+}
+
+/** One for each core. Programs need much memory, so they may get fewer. */
+export function usualWorkers(
+  runsPrograms: boolean,
+  { cores, bytes, limit }: Machine = thisMachine(),
+): number {
+  const fitting = runsPrograms ? Math.floor(Math.min(bytes, limit || Infinity) / workerBytes) : Infinity;
+  return Math.max(1, Math.min(maxWorkers, cores, fitting));
+}
