@@ -115,7 +115,7 @@ const layers = {
     // Whatever exists only for the built-in replica. Services and own protocols need none of it.
     ['raft', 'production'],
     ['project'],
-    ['replay', 'explore'],
+    ['replay', 'explore', 'init-app'],
     ['shrink'],
     ['explain'],
     ['campaign'],

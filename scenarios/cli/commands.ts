@@ -35,7 +35,7 @@ const folder = (describe: string) =>
 
 const json = flag('print one JSON document to standard output');
 const scenario = text('file that defines the scenario');
-const workers = text('number of worker threads (one for each core)');
+const workers = text('number of worker threads (one for each core, if the memory allows)');
 const eventLimit = text('stop a run if one event takes more processor time than this (10s)');
 const reporter = text('report formats, separated by commas: terminal, junit, markdown, html, github');
 const experiments = text(
@@ -59,14 +59,17 @@ export interface Command {
 export const commands = {
   init: {
     words: '[example]',
-    about: 'create an example with a scenario and a test; for a Node backend: init services',
+    about: 'write a scenario: for your own backend (init app), or with an example',
     options: {
       example: {
-        describe: 'services: a Node backend with HTTP and Redis; protocol: processes that exchange messages',
-        choices: ['services', 'protocol'],
+        describe:
+          'app: the backend in this folder; services: an example with HTTP and Redis; protocol: an example of processes that exchange messages',
+        choices: ['app', 'services', 'protocol'],
         default: 'protocol',
       },
       dir: { ...text('folder to write to'), default: 'stormglass' },
+      compose: repeated('with app: the compose file to read; may be repeated (detected)'),
+      entry: text('with app: the file that starts your server (detected)'),
     },
   },
   run: {
@@ -78,7 +81,9 @@ export const commands = {
       seed: text('run only this seed'),
       first: text('first seed, or "random" (1)'),
       workers,
-      shard: text('i/n: run part i of n, to split the seeds over machines'),
+      shard: text(
+        'i/n: run part i of n, to split the seeds over machines; auto or auto/n: from GitLab or Kubernetes',
+      ),
       'time-limit': text('start no new seed after this time: 60s, 5m'),
       verify: text('1/n: check every nth seed for nondeterminism with two more runs'),
       'event-limit': eventLimit,

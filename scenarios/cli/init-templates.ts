@@ -2,13 +2,7 @@
  * The files that `init` writes: a small correct system, with a comment at the place of a typical mistake.
  * `init.test.ts` type-checks and runs them.
  */
-
-/** A file to write, with a short description. */
-export interface Template {
-  readonly path: string;
-  readonly about: string;
-  readonly text: string;
-}
+import type { Template } from './init-files.ts';
 
 export interface Example {
   /** In reading order. */
@@ -136,12 +130,6 @@ test('no ticket is issued twice under faults', async () => {
 }, 60_000);
 `;
 
-const configuration = (
-  folder: string,
-): string => `// The scenarios for \`npx stormglass run\` and \`list\`, and the folder for repros of failing seeds.
-export default { scenarios: '${folder}/*.scenario.ts', out: 'stormglass-out' };
-`;
-
 export const protocol: Example = {
   files: [
     { path: 'tickets.ts', about: 'the system: replace it with your own', text: system },
@@ -156,15 +144,3 @@ export const protocol: Example = {
     'For ordinary code (HTTP, Redis, PostgreSQL): npx stormglass init services',
   ],
 };
-
-/** The files of an example below `folder`, and the configuration for the command line. */
-export function templates({ files }: Example, folder: string): readonly Template[] {
-  return [
-    ...files.map((file) => ({ ...file, path: `${folder}/${file.path}` })),
-    {
-      path: 'stormglass.config.mjs',
-      about: 'tells the command line where the scenarios are',
-      text: configuration(folder),
-    },
-  ];
-}

@@ -1,12 +1,11 @@
 /** `stormglass init`: writes an example and its test into the user's project, ready to run. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { slashed } from '../../sim/platform/real-paths.ts';
-import { configNames } from '../project/config.ts';
+import { existsSync, readFileSync } from 'node:fs';
 import { projectNode, type ProjectNode } from '../project/project-node.ts';
 import { InputError } from '../input/input-error.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import type { Outlet } from '../output/outlet.ts';
-import { protocol, templates, type Example } from './init-templates.ts';
+import { checkedFolder, writeNew } from './init-files.ts';
+import { protocol, type Example } from './init-templates.ts';
 import { payments } from './payments-template.ts';
 
 export const examples = { protocol: (): Example => protocol, services: payments } as const;
@@ -23,29 +22,13 @@ interface PackageFile {
  *   nothing was written
  */
 export function init(kind: keyof typeof examples, given: string, outlet: Outlet): number {
-  const folder = slashed(given);
   const node = projectNode(process.cwd());
   const example = examples[kind](node.major);
   const installed = installedIn('package.json');
-  if (!/^[\w.-]+(\/[\w.-]+)*$/.test(folder) || folder.split('/').includes('..')) {
-    throw new InputError('BAD_FOLDER', `--dir takes a folder inside the current one; got "${folder}".`, [
-      'try: npx stormglass init --dir stormglass',
-    ]);
-  }
-  const all = templates(example, folder);
-  // An existing configuration is never changed.
-  const configured = configNames.find((name) => existsSync(name));
-  const files = configured === undefined ? all : all.filter(({ path }) => !configNames.includes(path));
-  const there = files.filter(({ path }) => existsSync(path)).map(({ path }) => path);
-  if (there.length > 0) {
-    const are = there.length === 1 ? 'is' : 'are';
-    throw new InputError('FILES_EXIST', `${there.join(', ')} ${are} there already; no file was written.`, [
-      `try: npx stormglass init ${kind} --dir another-folder`,
-    ]);
-  }
-  write(folder, files);
+  const folder = checkedFolder(given);
+  const { written, configured } = writeNew(kind, folder, example.files, '*.scenario.ts');
   outlet.say([
-    ...files.map(({ path, about }) => `${path.padEnd(36)} ${about}`),
+    ...written,
     '',
     ...(configured === undefined
       ? []
@@ -55,6 +38,7 @@ export function init(kind: keyof typeof examples, given: string, outlet: Outlet)
     'The test:   npx vitest run',
     `A campaign: npx stormglass run${configured === undefined ? '' : ` --scenario ${folder}/${example.scenario}`}`,
     ...example.next,
+    'For your own backend: npx stormglass init app',
   ]);
   return exitCodes.held;
 }
@@ -87,19 +71,5 @@ function installedIn(path: string): ReadonlySet<string> {
     throw new InputError('BAD_PACKAGE', 'package.json is not valid JSON.', [
       'fix package.json, then run init again',
     ]);
-  }
-}
-
-function write(folder: string, files: ReturnType<typeof templates>): void {
-  try {
-    mkdirSync(folder, { recursive: true });
-    // `wx`: never overwrite a file that appeared after the check above.
-    for (const { path, text } of files) writeFileSync(path, text, { flag: 'wx' });
-  } catch (error) {
-    throw new InputError(
-      'OUT_NOT_WRITABLE',
-      `files could not be written to ${folder} (${(error as NodeJS.ErrnoException).code}).`,
-      ['check the permissions of that folder'],
-    );
   }
 }

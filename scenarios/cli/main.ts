@@ -25,7 +25,7 @@ const internalError = 3;
 const dash = '\0';
 const usage = `$0 [command]
 
-Runs your Node services on simulated hosts that crash, pause and lose messages. A seed that fails replays exactly. To begin: npx stormglass init services
+Runs your Node services on simulated hosts that crash, pause and lose messages. A seed that fails replays exactly. To begin, in the folder of your backend: npx stormglass init app
 
 Without a command, it runs the scenarios of your project. If there are none, it runs those of the built-in Raft core.`;
 const known = Object.entries<Command>(commands).flatMap(([name, { aliases = [] }]) => [name, ...aliases]);
@@ -55,8 +55,15 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
     const { coreSections } = await import('../bench/sections.ts');
     return runSections(coreSections, args, 'npx stormglass consensus-bench');
   },
-  init: async ({ example, dir, color }) =>
-    (await import('./init.ts')).init(example, dir, new Outlet(color, false)),
+  async init({ example, dir, color, compose, entry }) {
+    const outlet = new Outlet(color, false);
+    if (example === 'app') return (await import('./init-app.ts')).initApp(dir, { compose, entry }, outlet);
+    if (compose === undefined && entry === undefined)
+      return (await import('./init.ts')).init(example, dir, outlet);
+    throw new InputError('BAD_OPTION', '--compose and --entry go with init app only.', [
+      'try: npx stormglass init app --entry src/server.ts',
+    ]);
+  },
   serve: async (args) => (await import('./serve.ts')).serve(args, new Outlet(args.color, false)),
   restore: async (args) => (await import('./restore.ts')).restore(args, new Outlet(args.color, false)),
   members: async (args) => (await import('./members.ts')).members(args, new Outlet(args.color, args.json)),

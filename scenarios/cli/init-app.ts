@@ -1,0 +1,75 @@
+/** `stormglass init app`: reads the project in the current folder, and writes its scenario. */
+import { relative } from 'node:path';
+import { visibleInLine } from '../../core/text/visible.ts';
+import { exitCodes } from '../../reports/result/verdict.ts';
+import { wrap } from '../../reports/words/figures.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
+import { appFiles, scenarioFile, workflowFile } from '../init-app/app-files.ts';
+import type { App } from '../init-app/app.ts';
+import { addCommand } from '../init-app/manifest.ts';
+import { Project } from '../init-app/project.ts';
+import { readApp, type Choices } from '../init-app/read-app.ts';
+import { simulated } from '../init-app/server-kinds.ts';
+import type { Outlet } from '../output/outlet.ts';
+import { checkedFolder, writeNew } from './init-files.ts';
+
+const column = 12;
+
+/** Writes all files or none. @throws InputError those of `readApp`, `checkedFolder` and `writeNew` */
+export function initApp(given: string, { compose, entry }: Choices, outlet: Outlet): number {
+  const folder = checkedFolder(given);
+  const project = new Project(process.cwd());
+  const local = (path: string): string => slashed(relative('.', path));
+  const app = readApp(project, { compose: compose?.map(local), entry: entry && local(entry) });
+  const files = appFiles(app, folder, slashed(relative(project.top, project.root)));
+  const { written, configured } = writeNew('app', folder, files, '*.scenario.mjs');
+  const scenario = `${folder}/${scenarioFile}`;
+  const install = app.missingPackages.length === 0 ? [] : [addCommand(app.manager, app.missingPackages)];
+  outlet.say([
+    ...paragraphs('Read:', [app.read.join(', ')]),
+    ...paragraphs('Hosts:', hostsOf(app)),
+    ...paragraphs('Set-up:', setupOf(app)),
+    ...paragraphs('Calls:', [callsOf(app, folder)]),
+    '',
+    ...written,
+    '',
+    ...app.notes.flatMap((note) => [...paragraphs('Note:', [note]), '']),
+    ...(configured === undefined
+      ? []
+      : paragraphs('Yours:', [`${configured} stays as it is; add '${scenario}' to its scenarios`])),
+    ...[...install, ...app.builds].map((command, at) => (at === 0 ? 'First:' : '').padEnd(column) + command),
+    `Then:       npx stormglass run${configured === undefined ? '' : ` --scenario ${scenario}`} --seeds 5`,
+    `At night:   move ${folder}/${workflowFile} to .github/workflows/`,
+  ]);
+  return exitCodes.held;
+}
+
+function paragraphs(head: string, texts: readonly string[]): string[] {
+  return texts
+    .flatMap((text) => wrap(visibleInLine(text), 80 - column))
+    .map((line, at) => (at === 0 ? head : '').padEnd(column) + line);
+}
+
+function hostsOf({ main, workers, servers }: App): string[] {
+  return [
+    `${main.host}: ${main.run} (found by ${main.from}), two replicas`,
+    ...workers.map(({ host, run }) => `${host}: ${run}`),
+    ...servers.map(({ host, kind }) => `${host}: ${simulated[kind].title}`),
+  ];
+}
+
+function setupOf({ servers, upAndDown, setup }: App): string[] {
+  const schema = servers.flatMap((server) => server.schema);
+  return [
+    ...(schema.length > 2 ? [`${schema.length} files of SQL, up to ${schema.at(-1)}`] : schema),
+    ...(upAndDown === undefined ? [] : [`the files of SQL in ${upAndDown.folder}`]),
+    ...setup.map(({ run, args }) => [run, ...args].join(' ')),
+  ];
+}
+
+function callsOf({ document, url, firstPath }: App, folder: string): string {
+  if (document === undefined)
+    return `only GET ${firstPath}, because no OpenAPI document was found. Add what your users do to ${folder}/client.mjs.`;
+  const where = 'file' in document ? document.file : url + document.path;
+  return `from the OpenAPI document at ${where}. If they need a login, write it in ${folder}/client.mjs.`;
+}

@@ -1,0 +1,100 @@
+/** Finds native addons among the dependencies, and what can be done about each. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { installed, installedBelow, type Installed, type Manifest } from './manifest.ts';
+import type { Project } from './project.ts';
+import type { Sources } from './sources.ts';
+
+export interface Addons {
+  /** What replaces each package: another package, or a file that `init app` writes. */
+  readonly modules: ReadonlyMap<string, string>;
+  readonly allowed: readonly string[];
+  /** What the stand-ins need. */
+  readonly packages: readonly string[];
+  readonly notes: readonly string[];
+}
+
+const standIns = new Map([
+  ['bcrypt', { module: 'bcryptjs', needs: 'bcryptjs' }],
+  ['@node-rs/bcrypt', { module: './bcrypt.cjs', needs: 'bcryptjs' }],
+  ['argon2', { module: './argon2.cjs', needs: 'hash-wasm' }],
+  ['@node-rs/argon2', { module: './argon2.cjs', needs: 'hash-wasm' }],
+]);
+const computing =
+  /^(sharp|canvas|re2|lz4|snappy|iconv|libxmljs2?|sodium-native|farmhash|xxhash(-addon)?|@css-inline\/css-inline|@resvg\/resvg-js|@mongodb-js\/zstd|@napi-rs\/(canvas|image|snappy|lzma|blake-hash)|@node-rs\/(crc32|xxhash|jieba|jsonwebtoken))$/;
+/** Their users work without them. */
+const optional = /^(bufferutil|utf-8-validate|msgpackr-extract|fsevents|pg-native|hiredis)$/;
+const knownNative =
+  /^(better-sqlite3|sqlite3|libsql|@libsql\/client|node-rdkafka|oracledb|zeromq|isolated-vm|uWebSockets\.js|@sentry\/profiling-node)$/;
+const loaders = [
+  'node-gyp-build',
+  'bindings',
+  'node-addon-api',
+  'nan',
+  'prebuild-install',
+  '@mapbox/node-pre-gyp',
+];
+
+export function findAddons(project: Project, manifest: Manifest, sources: Sources): Addons {
+  const direct = Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies });
+  const found = new Map(direct.map((name) => [name, installed(project.root, name)]));
+  const indirect = [...found.values()].flatMap((parent) =>
+    Object.keys(parent?.manifest.dependencies ?? {}).filter((name) => installedBelow(parent!, name)),
+  );
+  const all = [
+    ...new Set([
+      ...direct,
+      ...indirect,
+      ...Object.keys(manifest.devDependencies).filter((name) => standIns.has(name)),
+    ]),
+  ];
+  const replaced = [...standIns].filter(([name]) => all.includes(name));
+  const allowed = all.filter((name) => computing.test(name));
+  const refused = direct.filter(
+    (name) =>
+      !standIns.has(name) &&
+      !allowed.includes(name) &&
+      !optional.test(name) &&
+      !/tailwind|^@swc\/|^prisma$/.test(name) &&
+      (knownNative.test(name) || isNative(found.get(name))),
+  );
+  return {
+    modules: new Map(replaced.map(([name, { module }]) => [name, module])),
+    allowed,
+    packages: replaced.map(([, { needs }]) => needs),
+    notes: [
+      ...refused.map(
+        (name) =>
+          `${name} is a native addon, and cannot load in a run. If the application needs it, replace it in modules, or name it in addons if it only computes.`,
+      ),
+      ...prismaNotes(project, manifest, sources),
+    ],
+  };
+}
+
+function isNative(found: Installed | undefined): boolean {
+  if (found === undefined) return false;
+  const { folder, manifest } = found;
+  return (
+    'napi' in manifest ||
+    existsSync(join(folder, 'binding.gyp')) ||
+    loaders.some((name) => name in manifest.dependencies)
+  );
+}
+
+function prismaNotes(
+  project: Project,
+  { dependencies, devDependencies }: Manifest,
+  sources: Sources,
+): string[] {
+  const wanted = dependencies['@prisma/client'] ?? devDependencies['@prisma/client'];
+  if (wanted === undefined) return [];
+  const version = installed(project.root, '@prisma/client')?.manifest.version ?? wanted;
+  const hasNoEngine =
+    Number(/\d+/.exec(version)?.[0]) >= 7 || sources.first(/engineType\s*=\s*"client"|"queryCompiler"/);
+  return hasNoEngine
+    ? []
+    : [
+        'The query engine of this Prisma is a native addon with sockets of its own, so it cannot run. Use Prisma 7, or 6.16 with engineType = "client" and @prisma/adapter-pg.',
+      ];
+}

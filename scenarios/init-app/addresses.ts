@@ -1,0 +1,131 @@
+/** Points the variables of an application at the hosts of the scenario. */
+import type { Variables } from './env-files.ts';
+import { schemeOf, serverOfUrl, serverOfVariable, simulated } from './server-kinds.ts';
+import type { Server } from './servers.ts';
+
+/** The application itself. */
+export interface Self {
+  readonly host: string;
+  readonly port: string;
+  /** Its names in the compose file, and the ports at which a developer reaches it. */
+  readonly aliases: readonly string[];
+  readonly ports: readonly string[];
+}
+
+export interface Pointed {
+  readonly variables: Variables;
+  /** The server that each variable describes. */
+  readonly servers: ReadonlyMap<string, Server>;
+}
+
+const local = /^(localhost|127\.0\.0\.1|0\.0\.0\.0|\[?::1?\]?|host\.docker\.internal)$/i;
+export const hostVariable = /(HOST(NAME)?|_SERVER|_ADDR(ESS)?|_ENDPOINT)$/i;
+export const urlVariable = /(URL|URI|DSN|CONNECTION_?STRING)$/i;
+export const listenVariable = /^((APP|API|SERVER|HTTP|LISTEN|BIND|FASTIFY)_)?(HOST|ADDRESS|IP)$/;
+const tlsSwitch = /(SSL|TLS|SECURE|ENCRYPT(ION)?)(_?(ENABLED?|MODE|REQUIRED?))?$/i;
+
+export function pointAtHosts(given: Variables, servers: readonly Server[], self: Self): Pointed {
+  const variables = new Map<string, string | null>();
+  const described = new Map<string, Server>();
+  for (const [name, value] of given) {
+    const server = serverOf(name, given, servers);
+    if (server !== undefined) described.set(name, server);
+    variables.set(name, server === undefined ? forSelf(name, value, self) : forServer(name, value, server));
+  }
+  return { variables, servers: described };
+}
+
+interface UrlParts {
+  readonly scheme: string;
+  readonly login: string;
+  readonly host: string;
+  readonly port: string;
+  readonly rest: string;
+}
+
+/** Not `URL`, which refuses the placeholders that examples have for ports and passwords. */
+export function urlParts(text: string): UrlParts {
+  const [, scheme = '', login = '', address = '', rest = ''] =
+    /^([\w+:]+:\/\/)?([^?]*@|[^/]*@)?([^/?]*)(.*)$/s.exec(text) ?? [];
+  const [, host = '', port = ''] = /^(\[.*\]|[^:]*):?(.*)$/s.exec(address) ?? [];
+  return { scheme, login, host, port, rest };
+}
+
+function serverOf(name: string, all: Variables, servers: readonly Server[]): Server | undefined {
+  const value = all.get(name) ?? '';
+  // `DB_HOST` says which server `DB_PORT` and `DB_PASSWORD` belong to.
+  const prefix = /^(.*?)(HOST(NAME)?|PORT|PASS(WORD)?)$/.exec(name)?.[1];
+  const sibling = (ending: string): string => (prefix ? (all.get(prefix + ending) ?? '') : '');
+  const isAddress = urlVariable.test(name) || hostVariable.test(name) || schemeOf(value) !== '';
+  const address = urlParts(isAddress ? value : sibling('HOST'));
+  const port = address.port || sibling('PORT');
+  if (schemeOf(value) !== '' && serverOfUrl(value) === undefined) return undefined;
+  const kind = serverOfUrl(value) ?? serverOfVariable(name);
+  const possible = servers.filter((server) => kind === undefined || server.kind === kind);
+  const isPublished = ({ container }: Server): boolean =>
+    port !== '' &&
+    local.test(address.host) &&
+    (container?.ports ?? []).some(({ published }) => published === port);
+  return (
+    possible.find(({ container }) => container?.aliases.includes(address.host)) ??
+    possible.find(isPublished) ??
+    (kind === undefined ? undefined : possible[0])
+  );
+}
+
+function forServer(name: string, value: string | null, server: Server): string | null {
+  const { host, kind } = server;
+  const { port } = simulated[kind];
+  if (serverOfUrl(value) !== undefined) return urlOf(server, value!);
+  if (urlVariable.test(name) || hostVariable.test(name)) {
+    if (/^[\w.-]+:\d+$/.test(value ?? '')) return `${host}:${port}`;
+    if (hostVariable.test(name) || (/^[\w.-]+$/.test(value ?? '') && local.test(value!))) return host;
+    // An empty one may be the other way to name the server, or a link for the text of a mail.
+    return value === '' || (kind === 'smtp' && !/SMTP/i.test(name)) ? value : urlOf(server, '');
+  }
+  if (/PORT$/i.test(name) && !/CLIENT|UI|WEB|HTTP|ADMIN|SUPPORT|REPORT|TRANSPORT/i.test(name))
+    return String(port);
+  if (tlsSwitch.test(name) && !/IGNORE|DISABLE|NO_/i.test(name)) return withoutTls(value);
+  const isName = /(USER(_?NAME)?|(DB|DATABASE)(_?NAME)?)$/i.test(name);
+  return kind === 'postgres' && isName && !value ? 'app' : value;
+}
+
+export function urlOf({ kind, host }: Server, given: string): string {
+  const { scheme, login, rest } = urlParts(given);
+  const [path = '', query = ''] = rest.split('?');
+  const kept = query
+    .split('&')
+    .filter((pair) => pair !== '' && !/^(ssl|tls|secure|channel_binding|host)/i.test(pair));
+  const address = `${host}:${simulated[kind].port}`;
+  const after = kept.length === 0 ? '' : `?${kept.join('&')}`;
+  const user = login.replace(/^[^:@]*/, (name) => name.replace(/[^\w.%-]/g, ''));
+  if (kind !== 'postgres') return `${kind}://${user}${address}${path}${after}`;
+  const database = /^\/[\w.-]+$/.test(path) ? path : '/app';
+  return `${scheme || 'postgres://'}${/^[^:@]/.test(user) ? user : `app${user || '@'}`}${address}${database}${after}`;
+}
+
+/** The simulated servers speak no TLS. */
+function withoutTls(value: string | null): string | null {
+  const off = new Map([
+    ['true', 'false'],
+    ['1', '0'],
+    ['yes', 'no'],
+    ['on', 'off'],
+  ]).get(value?.toLowerCase() ?? '');
+  return off ?? (/^(require|prefer|verify-.*)$/.test(value ?? '') ? 'disable' : value);
+}
+
+function forSelf(name: string, value: string | null, self: Self): string | null {
+  // On a host of its own, a program that listens on localhost is out of reach.
+  if (listenVariable.test(name) && (!value || local.test(value))) return '0.0.0.0';
+  return (
+    value &&
+    value.replace(
+      /(?<=^|[,\s]|https?:\/\/|wss?:\/\/)([\w.-]+):(\d+)\b/g,
+      (whole, host: string, port: string) => {
+        const isSelf = self.aliases.includes(host) || (local.test(host) && self.ports.includes(port));
+        return isSelf ? `${self.host}:${self.port}` : whole;
+      },
+    )
+  );
+}

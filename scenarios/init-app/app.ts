@@ -1,0 +1,52 @@
+/** What `init app` knows of an application. It holds no secret. Paths are relative to the project. */
+import type { ServerKind } from './server-kinds.ts';
+import type { PackageManager } from './manifest.ts';
+
+export type Values = ReadonlyMap<string, string>;
+
+export interface AppServer {
+  readonly kind: ServerKind;
+  readonly host: string;
+  readonly options: { readonly [option: string]: string | number | boolean };
+  /** Files of SQL. */
+  readonly schema: readonly string[];
+}
+
+export interface AppProgram {
+  readonly run: string;
+  readonly args: readonly string[];
+  /** Where its variables differ from those of the application. */
+  readonly env: Values;
+}
+
+export interface App {
+  readonly name: string;
+  /** The files that told most. */
+  readonly read: readonly string[];
+  readonly env: Values;
+  /** Variables whose values are not known. */
+  readonly open: readonly string[];
+  readonly servers: readonly AppServer[];
+  readonly main: AppProgram & { readonly host: string; readonly from: string };
+  readonly workers: readonly (AppProgram & { readonly host: string })[];
+  /** `http://api:3000` */
+  readonly url: string;
+  readonly ready: string | true;
+  /** What the first client asks for. */
+  readonly firstPath: string;
+  readonly document: { readonly file: string } | { readonly path: string } | undefined;
+  /** SQL files that `migrate.mjs` applies, before the other jobs. */
+  readonly upAndDown: { readonly folder: string; readonly driver: string; readonly host: string } | undefined;
+  readonly setup: readonly AppProgram[];
+  /** A replacement is a package, or a file beside the scenario. */
+  readonly modules: Values;
+  readonly addons: readonly string[];
+  readonly node: number;
+  readonly manager: PackageManager;
+  /** What a run needs and the project lacks. */
+  readonly missingPackages: readonly string[];
+  /** Commands that make files which a run needs. */
+  readonly builds: readonly string[];
+  /** What could not be used, and what to do. */
+  readonly notes: readonly string[];
+}

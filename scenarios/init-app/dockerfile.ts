@@ -1,0 +1,84 @@
+/** What the image of a Dockerfile starts, and with which variables. */
+import { Arg, DockerfileParser, Env, From, JSONInstruction, type Instruction } from 'dockerfile-ast';
+import type { CommandLine } from './compose.ts';
+import { interpolate, type Variables } from './env-files.ts';
+import { badFile, type Project } from './project.ts';
+
+export interface Image {
+  readonly env: Variables;
+  readonly command?: CommandLine;
+  readonly entrypoint?: CommandLine;
+  readonly healthcheck?: CommandLine;
+  readonly port?: string;
+  readonly node?: number;
+}
+
+export const noImage: Image = { env: new Map() };
+
+/** Variables for the build and for the tools of the image. */
+const ofTheImage =
+  /^(PATH|HOME|CI|HUSKY|LANG|LC_ALL|DEBIAN_FRONTEND|(PNPM|YARN|NPM|COREPACK)_.*|.*_VERSION)$/i;
+
+export function findDockerfile(project: Project): string | undefined {
+  const rank = (path: string): number => (path === 'Dockerfile' ? 0 : /prod/i.test(path) ? 1 : 2);
+  return project.files
+    .filter((path) => /^(\.?docker\/)?([\w-]+\.)?(Docker|Container)file(\.[\w-]+)?$/i.test(path))
+    .filter((path) => /^FROM .*node/im.test(project.peek(path)) && !/mail|test|e2e/i.test(path))
+    .sort((a, b) => rank(a) - rank(b))[0];
+}
+
+/**
+ * @param target a stage; the last one if it is not given
+ * @throws InputError BAD_PROJECT_FILE
+ */
+export function readDockerfile(project: Project, path: string, target?: string): Image {
+  if (!project.has(path) || project.isPrivate(path)) return noImage;
+  const stages = new Map<string, Image>();
+  const buildArguments = new Map<string, string>();
+  let [stage, image] = ['', noImage];
+  for (const instruction of DockerfileParser.parse(project.read(path)).getInstructions()) {
+    const fill = (text: string): string =>
+      interpolate(
+        text,
+        (name) => image.env.get(name) ?? buildArguments.get(name),
+        (cause) => {
+          throw badFile(path, instruction.getRange().start.line + 1, `this value ${cause}`);
+        },
+      );
+    if (instruction instanceof Arg) {
+      for (const one of instruction.getProperties())
+        if (one.getValue() !== null) buildArguments.set(one.getName(), fill(one.getValue()!));
+    } else if (instruction instanceof From) {
+      const base = fill(instruction.getImage() ?? '').toLowerCase();
+      const node = /(?:^|\/)node(?:js)?:?(\d+)/.exec(base)?.[1];
+      stage = instruction.getBuildStage()?.toLowerCase() ?? '';
+      image = stages.get(base) ?? { ...noImage, ...(node !== undefined && { node: Number(node) }) };
+    } else image = { ...image, ...changesBy(instruction, image, fill) };
+    stages.set(stage, image);
+  }
+  return (target === undefined ? undefined : stages.get(target.toLowerCase())) ?? image;
+}
+
+function changesBy(instruction: Instruction, { env }: Image, fill: (text: string) => string): Partial<Image> {
+  if (instruction instanceof Env) {
+    const own = instruction.getProperties().filter((one) => !ofTheImage.test(one.getName()));
+    const pairs = own.map((one) => [one.getName(), fill(one.getValue() ?? '') || null] as const);
+    return { env: new Map([...env, ...pairs]) };
+  }
+  const text = (instruction.getArgumentsContent() ?? '').replace(/\\[ \t]*\n/g, ' ');
+  const words = instruction instanceof JSONInstruction ? instruction.getJSONStrings() : [];
+  const line =
+    words.length > 0 ? words.map((word) => word.getValue().slice(1, -1).replace(/\\(.)/g, '$1')) : text;
+  switch (instruction.getKeyword()) {
+    case 'CMD':
+      return { command: line };
+    case 'ENTRYPOINT':
+      return { entrypoint: line };
+    case 'HEALTHCHECK':
+      return { healthcheck: text };
+    case 'EXPOSE':
+      return { port: /^\d*/.exec(fill(text))![0] };
+    default:
+      return {};
+  }
+}

@@ -1,0 +1,108 @@
+/** Files of variables, such as `.env.example`, and `${NAME:-default}` in their values. */
+import { posix } from 'node:path';
+import { parse } from 'dotenv';
+import { badFile, lineAt, type Project } from './project.ts';
+
+/** Null: only the name is known. */
+export type Variables = ReadonlyMap<string, string | null>;
+
+const maxValueLength = 100_000;
+const maxNesting = 20;
+
+/** Later values win, but a name alone does not replace a value. */
+export function merged(...all: readonly Variables[]): Map<string, string | null> {
+  const result = new Map<string, string | null>();
+  for (const [name, value] of all.flatMap((variables) => [...variables]))
+    result.set(name, value ?? result.get(name) ?? null);
+  return result;
+}
+
+export function namesOnly(variables: Variables): Variables {
+  return new Map([...variables.keys()].map((name) => [name, null]));
+}
+
+/** @throws InputError BAD_PROJECT_FILE */
+export function readEnvFile(project: Project, path: string): Variables {
+  // dotenv's expression takes quadratic time for long runs of blank lines.
+  const text = project.read(path);
+  const given = new Map(Object.entries(parse(text.replace(/\n\s*\n/g, '\n').replace(/[ \t]{80,}/g, ' '))));
+  if (project.isPrivate(path)) return namesOnly(given);
+  const variables = new Map<string, string>();
+  for (const [name, value] of given) {
+    const start = (): number => Math.max(0, text.search(assignmentOf(name, '')));
+    const refuse = (cause: string): never => {
+      throw badFile(path, lineAt(text, start()), `the value of ${name} ${cause}`);
+    };
+    if (/^["'`]/.test(value) && !value.includes(value[0]!, 1) && assignmentOf(name, `${value[0]}`).test(text))
+      refuse('has no closing quote');
+    const isLiteral = !value.includes('$') || assignmentOf(name, "'").test(text);
+    const valueOf = (other: string): string | undefined =>
+      variables.get(other) ?? (other === name ? undefined : given.get(other));
+    variables.set(name, isLiteral ? value : interpolate(value, valueOf, refuse));
+  }
+  return variables;
+}
+
+function assignmentOf(name: string, quote: string): RegExp {
+  return new RegExp(`^[ \\t]*(export )?${name.replaceAll('.', '\\.')}[ \\t]*[=:][ \\t]*${quote}`, 'm');
+}
+
+/** Replaces `$NAME`, `${NAME}` and the forms with `-`, `+` and `?`, as Compose does. */
+export function interpolate(
+  text: string,
+  valueOf: (name: string) => string | undefined,
+  refuse: (cause: string) => never,
+): string {
+  // The text so far, and above it that of each `${NAME:-` which is still open.
+  const open = [{ name: '', operator: '', text: '' }];
+  const tokens = /\$\$|\$([a-z_]\w*)|\$\{([a-z_]\w*)(:?[-+?]|(?=\}))|[^$}]+|./gis;
+  for (const [token, plain, name, operator = ''] of text.matchAll(tokens)) {
+    if (name !== undefined) open.push({ name, operator, text: '' });
+    else if (token === '}' && open.length > 1) {
+      const closed = open.pop()!;
+      open.at(-1)!.text += chosen(valueOf(closed.name), closed.operator, closed.text);
+    } else open.at(-1)!.text += plain === undefined ? token.replace('$$', '$') : (valueOf(plain) ?? '');
+    if (open.length > maxNesting) refuse(`nests variables more than ${maxNesting} deep`);
+    if (open.at(-1)!.text.length > maxValueLength) refuse('has more than 100,000 characters');
+  }
+  return open.length === 1 ? open[0]!.text : refuse('has a "${" without its "}"');
+}
+
+function chosen(value: string | undefined, operator: string, other: string): string {
+  const isSet = operator.startsWith(':') ? Boolean(value) : value !== undefined;
+  if (operator.endsWith('+')) return isSet ? other : '';
+  return operator.endsWith('-') && !isSet ? other : (value ?? '');
+}
+
+const envName = /(^|[._-])env([._-]|$)/i;
+const code = /\.([cm]?[jt]sx?|json|ya?ml|md|sh|vault|keys|me|enc|gpg|bak|orig)$/;
+const example = /example|sample|template|tmpl|tpl|dist|default|schema/i;
+const otherUse = /test|e2e|(^|[._-])ci\b|mongo|document|mysql|maria|sqlite/i;
+
+/** The file in a folder that shows best which variables the application needs. */
+export function exampleFile(project: Project): string | undefined {
+  const rank = (path: string): number =>
+    (example.test(posix.basename(path)) ? 0 : /dev|local|docker/.test(path) ? 10 : 20) +
+    (otherUse.test(path) ? 30 : 0) +
+    (/prod|stag/.test(path) ? 2 : 0) +
+    (path.includes('/') ? 1 : 0);
+  const [best] = envFiles(project)
+    .filter((path) => !project.isPrivate(path))
+    .sort((a, b) => rank(a) - rank(b) || a.length - b.length);
+  return best;
+}
+
+/** The user's own files, which give names only. */
+export function privateFiles(project: Project): string[] {
+  return envFiles(project).filter((path) => project.isPrivate(path) && !otherUse.test(path));
+}
+
+function envFiles(project: Project): string[] {
+  return project.files.filter(
+    (path) =>
+      /^((envs?|config|environments?|\.?docker)\/)?[^/]+$/.test(path) &&
+      envName.test(posix.basename(path)) &&
+      !code.test(path) &&
+      project.has(path),
+  );
+}

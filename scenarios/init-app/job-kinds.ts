@@ -1,0 +1,38 @@
+/** Tells from a command whether it applies migrations or adds seed data. */
+import { plainTool } from './program-files.ts';
+import type { Step } from './steps.ts';
+
+/** The words of each tool that apply all migrations. The first is the usual one. */
+export const applying = new Map([
+  ['knex', ['migrate:latest']],
+  ['typeorm', ['migration:run', 'migrations:run', 'schema:sync']],
+  ['sequelize', ['db:migrate']],
+  ['mikro-orm', ['migration:up', 'migration:fresh', 'schema:create', 'schema:update', 'schema:fresh']],
+  ['node-pg-migrate', ['up']],
+  ['db-migrate', ['up']],
+  ['kysely', ['migrate:latest', 'latest']],
+  ['graphile-migrate', ['migrate']],
+  ['postgrator', ['max']],
+  ['ley', ['up']],
+]);
+
+/** These need a native binary. Their migrations are files of plain SQL. */
+export const nativeTool = /^(prisma|drizzle-kit|dbmate|flyway|atlas|goose|psql|supabase)$/;
+
+export const undoing =
+  /(^|[^a-z])(create|generate|gen|make|new|add|down|revert|rollback|undo|redo|drop|reset|fresh|refresh|remove|clear|show|status|list|check|test|e2e|studio|watch|unlock|document|mongo)([^a-z]|$)/i;
+
+export function isMigration({ file, tool = '', args }: Step): boolean {
+  if (file === undefined) return args.some((word) => applying.get(plainTool(tool))?.includes(word));
+  const words = [file.split('/').slice(-2).join('/'), ...args].join(' ');
+  return (
+    /migrat|(init|setup|sync|create)[_-]?(db|database|tables|schema)/i.test(words) &&
+    !/seed/i.test(words) &&
+    !args.some((word) => undoing.test(word))
+  );
+}
+
+export function isSeed({ file, tool = '', args }: Step): boolean {
+  const words = [file ?? tool, ...args].join(' ');
+  return /seed/i.test(words) && !undoing.test(args.join(' ')) && !nativeTool.test(tool) && tool !== 'k6';
+}

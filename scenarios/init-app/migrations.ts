@@ -1,0 +1,196 @@
+/** Finds how the database gets its tables and its first rows. */
+import { posix } from 'node:path';
+import { z } from 'zod';
+import type { Container } from './compose.ts';
+import { applying, isMigration, isSeed, nativeTool, undoing } from './job-kinds.ts';
+import { packagesOf, type Manifest } from './manifest.ts';
+import { plainTool, sourceOf } from './program-files.ts';
+import type { Project } from './project.ts';
+import { externalApi } from './server-kinds.ts';
+import { optionIn } from './shell.ts';
+import type { Sources } from './sources.ts';
+import type { Step, StepFinder } from './steps.ts';
+
+export interface Migrations {
+  /** Files of plain SQL, for `postgres({ schema })`. */
+  readonly schema: readonly string[];
+  /** A folder of SQL files that also have a part to undo them. */
+  readonly upAndDown?: string;
+  readonly jobs: readonly Step[];
+  readonly notes: readonly string[];
+}
+
+interface Reading {
+  readonly project: Project;
+  readonly manifest: Manifest;
+  readonly sources: Sources;
+  readonly finder: StepFinder;
+}
+
+/** @param started what the application's own commands run before it */
+export function findMigrations(reading: Reading, started: readonly Step[], database?: Container): Migrations {
+  const { project, sources } = reading;
+  const initial = initialFiles(project, database);
+  const migrations = firstFound(
+    () => started.filter(isMigration).slice(0, 1),
+    () =>
+      fromScripts(
+        reading,
+        /migrat|schema|(db|database).*(init|setup|sync|up)|(init|setup).?db/i,
+        isMigration,
+      ),
+    () => usualCommand(reading),
+  );
+  const selfMigrating = sources.first(
+    /\bmigrate\(\w+, ?\{\s*migrationsFolder|migrationsRun: true|\.runMigrations\(|\.migrate\.latest\(|migrateToLatest\(|sequelize\.sync\(|synchronize: true/,
+  );
+  const files = migrations.length > 0 || selfMigrating !== undefined ? [] : sqlFiles(reading, initial.schema);
+  const hasUndo = files.some((file) =>
+    /^-- ?(migrate:down|\+(goose|migrate) down|down migration)/im.test(project.peek(file)),
+  );
+  const seeds = firstFound(
+    () => started.filter(isSeed).slice(0, 1),
+    () => fromScripts(reading, /seed/i, isSeed),
+    () => prismaSeed(reading),
+  );
+  const outside = seeds.map((seed) => externalApiOf(reading, seed)).find(Boolean);
+  const hasTables = migrations.length + files.length + initial.schema.length > 0;
+  return {
+    schema: [...initial.schema, ...(hasUndo ? [] : files)],
+    ...(hasUndo && { upAndDown: posix.dirname(files[0]!) }),
+    jobs: [...migrations, ...(outside === undefined && hasTables ? seeds : [])],
+    notes: [
+      ...initial.notes,
+      ...(hasTables ? [] : [withoutTables(reading, selfMigrating?.file)]),
+      ...(outside === undefined
+        ? []
+        : [
+            `The seed script is left out, because it calls ${outside}. To have first rows, add a script to setup.`,
+          ]),
+    ],
+  };
+}
+
+function firstFound<T>(...searches: readonly (() => T[])[]): T[] {
+  for (const search of searches) {
+    const found = search();
+    if (found.length > 0) return found;
+  }
+  return [];
+}
+
+function fromScripts({ manifest, finder }: Reading, name: RegExp, isWanted: (step: Step) => boolean): Step[] {
+  const rank = (script: string): number =>
+    (/run|up|latest|deploy|all/.test(script) ? 0 : 100) +
+    (/prod|docker/.test(script) ? 200 : 0) +
+    script.length;
+  const scripts = Object.keys(manifest.scripts)
+    .filter((script) => name.test(script) && !undoing.test(script) && !/^(pre|post)(?!gres)/.test(script))
+    .sort((a, b) => rank(a) - rank(b));
+  return firstFound(
+    ...scripts.map((script) => () => finder.stepsOf(['npm', 'run', script]).map(withVerb).filter(isWanted)),
+  );
+}
+
+/** A script such as `"migrate": "node-pg-migrate"` leaves the verb to its caller. */
+function withVerb(step: Step): Step {
+  const [verb] = applying.get(plainTool(step.tool ?? '')) ?? [];
+  const hasVerb = step.args.some((word, at) => !word.startsWith('-') && !step.args[at - 1]?.startsWith('-'));
+  return verb === undefined || hasVerb || isMigration(step) ? step : { ...step, args: [...step.args, verb] };
+}
+
+/** No script applies the migrations, but the project has a tool and files for it. */
+function usualCommand({ project, manifest, sources, finder }: Reading): Step[] {
+  if (!project.files.some((path) => /(^|\/)migrations?\/.*\.([cm]?[jt]s|sql)$/.test(path))) return [];
+  const packages = packagesOf(manifest);
+  const knexfile = project.files.find((path) => /(^|\/)knexfile\.\w+$/.test(path));
+  const dataSource = sources.first(/export (default|const \w+(: \w+)? =) new DataSource\(/)?.file;
+  const commands = [
+    ['@adonisjs/lucid', ['node', 'ace', 'migration:run', '--force']],
+    ['knex', knexfile && ['knex', 'migrate:latest', '--knexfile', knexfile]],
+    ['typeorm', dataSource && ['typeorm', 'migration:run', '-d', dataSource]],
+    ['sequelize-cli', ['sequelize', 'db:migrate']],
+    ['@mikro-orm/cli', ['mikro-orm', 'migration:up']],
+    ['node-pg-migrate', ['node-pg-migrate', 'up']],
+    ['db-migrate', ['db-migrate', 'up']],
+    ['kysely-ctl', ['kysely', 'migrate:latest']],
+  ] as const;
+  const [, command] = commands.find(([name, words]) => words && packages.includes(name)) ?? [];
+  return command ? finder.stepsOf(command) : [];
+}
+
+function prismaSeed({ manifest, finder, project }: Reading): Step[] {
+  const inManifest = z.object({ seed: z.string() }).safeParse(manifest['prisma']).data?.seed;
+  const command = inManifest ?? /seed: ['"`](.+)['"`]/.exec(project.peek('prisma.config.ts'))?.[1];
+  return finder.stepsOf(command ?? '').filter(({ file }) => file !== undefined);
+}
+
+function externalApiOf({ manifest, sources }: Reading, { file = '' }: Step): string | undefined {
+  const imports = (sources.texts.get(file) ?? '').match(/(from |require\()['"].*['"]/g) ?? [];
+  return packagesOf(manifest).find(
+    (name) => externalApi.test(name) && imports.some((one) => one.includes(name)),
+  );
+}
+
+/** What the image of PostgreSQL runs at its first start. */
+function initialFiles(project: Project, database?: Container): Pick<Migrations, 'schema' | 'notes'> {
+  const mounted = (database?.mounts ?? [])
+    .filter(({ target }) => target.includes('docker-entrypoint-initdb.d'))
+    .sort((a, b) => (a.target < b.target ? -1 : 1))
+    .flatMap(({ source }) => (project.has(source) ? [source] : project.filesIn(source)))
+    .filter((file) => /\.(sql|sh)$/.test(file));
+  const schema = mounted.filter((file) => isPlainSql(project, file));
+  const notes = mounted
+    .filter((file) => !schema.includes(file))
+    .map(
+      (file) =>
+        `${file} is left out: postgres() runs plain SQL in one database. If it makes tables or extensions, put those statements into a file for schema.`,
+    );
+  return { schema, notes };
+}
+
+function isPlainSql(project: Project, file: string): boolean {
+  return (
+    file.endsWith('.sql') && !/^\\|\b(CREATE|DROP|ALTER|ON) DATABASE\b|FROM stdin/im.test(project.peek(file))
+  );
+}
+
+/** The migrations of Prisma, Drizzle, dbmate and their kind, or one file with all tables. */
+function sqlFiles({ project, manifest, sources, finder }: Reading, taken: readonly string[]): string[] {
+  const usable = (path: string): boolean =>
+    path.endsWith('.sql') &&
+    !taken.includes(path) &&
+    !/(^|[._/-])(down|undo|rollback)\.sql$|\/U\d+__/.test(path);
+  const drizzle = [...sources.texts].find(([file]) => /(^|\/)drizzle\.config\./.test(file))?.[1];
+  const named = Object.keys(manifest.scripts)
+    .filter((name) => /migrat/.test(name) && !undoing.test(name))
+    .flatMap((name) => finder.stepsOf(['npm', 'run', name]))
+    .filter(({ tool = '' }) => nativeTool.test(tool))
+    .map(({ args }) => optionIn(args, /^(-d|--migrations-dir|--dir)$/));
+  const folders = [
+    drizzle && (/\bout: ['"`](.+?)['"`]/.exec(drizzle)?.[1] ?? 'drizzle'),
+    ...named,
+    ...project.files.filter(usable).map((path) => /^(.*\/)?migrations?(?=\/)/.exec(path)?.[0]),
+  ].filter((folder): folder is string => Boolean(folder) && !/test|mysql|sqlite|clickhouse/.test(folder!));
+  const whole = (path: string): boolean =>
+    /(^|\/)[^/]*(schema|structure|init|tables|setup|database|db)[^/]*$/.test(path) &&
+    !/test|mysql|sqlite/.test(path) &&
+    isPlainSql(project, path) &&
+    /CREATE TABLE/i.test(project.peek(path));
+  return firstFound(
+    ...[...new Set(folders)].map((folder) => () => project.filesIn(folder).filter(usable)),
+    () => (taken.length > 0 ? [] : project.files.filter((path) => usable(path) && whole(path)).slice(0, 1)),
+  );
+}
+
+function withoutTables({ manifest, project }: Reading, selfMigrating: string | undefined): string {
+  if (selfMigrating !== undefined)
+    return `No command for migrations was found, but ${selfMigrating} makes the tables. If the application runs that file at its start, both replicas do so at once.`;
+  const packages = packagesOf(manifest);
+  const how = packages.includes('drizzle-kit')
+    ? 'Write them as SQL with "npx drizzle-kit generate", and name those files in postgres({ schema }).'
+    : sourceOf(project, 'prisma/schema.prisma') !== undefined
+      ? 'Write them as SQL with "npx prisma migrate dev", and name those files in postgres({ schema }).'
+      : 'If the application does not make its tables, name a file of SQL in postgres({ schema }), or add a job to setup.';
+  return `No migrations were found, so the database begins empty. ${how}`;
+}

@@ -1,0 +1,95 @@
+/** The text of an application's scenario. */
+import { posix } from 'node:path';
+import type { App, AppProgram, AppServer } from './app.ts';
+import { fields, indented, key, list, object, quote } from './literals.ts';
+
+/** @param folder where the scenario is, relative to the project */
+export function scenarioText(app: App, folder: string): string {
+  const path = (file: string): string => quote(posix.join(posix.relative(folder, '.'), file));
+  const shared = [...(app.modules.size > 0 ? ['modules'] : []), ...(app.addons.length > 0 ? ['addons'] : [])];
+  const program = ({ run, args, env }: AppProgram, ...more: readonly string[]): string =>
+    object([
+      `run: ${path(run)}`,
+      ...(args.length > 0 ? [`args: ${list(args.map(quote))}`] : []),
+      ...more,
+      env.size > 0 ? `env: ${object(['...env', ...fields(env)])}` : 'env',
+      ...shared,
+    ]);
+  const server = ({ kind, host, options, schema }: AppServer): string => {
+    const all = [
+      ...fields(Object.entries(options)),
+      ...(schema.length > 0 ? [`schema: ${list(schema.map(path))}`] : []),
+    ];
+    return `${key(host)}: ${kind}(${all.length > 0 ? object(all) : ''}),`;
+  };
+  const hosts = [
+    ...app.servers.map(server),
+    `${app.main.host}: ${program(app.main, 'replicas: 2', ...fields([['ready', app.ready]]))},`,
+    ...app.workers.map((worker) => `${key(worker.host)}: ${program(worker)},`),
+  ];
+  const jobs = [
+    ...(app.upAndDown ? ["{ run: './migrate.mjs' }"] : []),
+    ...app.setup.map((job) => program(job)),
+  ];
+  const options = [
+    "client: './client.mjs',",
+    ...(app.document ? ["login: 'login',"] : []),
+    ...(jobs.length > 0 ? ['// These jobs run once, before all seeds.', `setup: ${list(jobs)},`] : []),
+    `node: ${app.node},`,
+  ];
+  const { document } = app;
+  const workload =
+    document === undefined
+      ? 'calls({ visit: {} })'
+      : 'file' in document
+        ? `openApi(${path(document.file)}, { url: ${quote(app.url)} })`
+        : `openApi(${quote(app.url + document.path)})`;
+  const imports = new Set([
+    document ? 'openApi' : 'calls',
+    'healthy',
+    'production',
+    'scenario',
+    'services',
+    ...app.servers.map(({ kind }) => kind),
+  ]);
+  return `import { ${[...imports].sort().join(', ')} } from 'stormglass';
+
+${constants(app).join('\n\n')}
+
+export default scenario({
+  name: ${quote(app.name)},
+  clients: 3,
+  durationMs: 5_000,
+  process: services(
+    // Each key is a host name.
+    {
+${indented(hosts.join('\n'), 3)}
+    },
+    {
+${indented(options.join('\n'), 3)}
+    },
+  ),
+  workload: ${workload},
+  faults: production(),
+  properties: healthy(),
+});
+`;
+}
+
+function constants({ env, open, modules, addons }: App): string[] {
+  const variables = [
+    ...fields(env).map((field) => `${field},`),
+    ...open.map((name) => `// ${key(name)}: '',`),
+  ];
+  return [
+    `// Keys and passwords are made up. Addresses name the hosts below.\nconst env = {\n${indented(variables.join('\n'))}\n};`,
+    ...(modules.size > 0
+      ? [`// Stand-ins for native addons.\nconst modules = ${object(fields(modules))};`]
+      : []),
+    ...(addons.length > 0
+      ? [
+          `// These native addons may load. A run that loads one may have another hash on another machine.\nconst addons = ${list(addons.map(quote))};`,
+        ]
+      : []),
+  ];
+}

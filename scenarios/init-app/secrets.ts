@@ -1,0 +1,125 @@
+/** Replaces whatever looks like a key or a password by a made-up value. */
+import { keyPrefix, madeUp, madeUpKey } from './made-up.ts';
+
+const secretWord =
+  /^(\w*(SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|APIKEY|PRIVATEKEY|ACCESSKEY)S?|(DB|PG|REQUIRE)?PASS|PWD?|KEYS?|SALT|PEPPER|CREDENTIALS?|AUTH|AUTHORIZATION|IV|PIN|SIG|SIGNATURE|HASH)$/;
+const settingWord =
+  /^(EXP\w*|TTL|TIME\w*|AGE|LIFE\w*|DURATION|LENGTH|LEN|SIZE|ROUNDS?|COST|MIN|MAX|LIMIT|NAME|HEADER|PREFIX|ALG\w*|TYPE|MODE|METHOD|STRATEGY|PROVIDERS?|DRIVER|ISSUER|AUDIENCE|DOMAIN|HOST|PORT|URL|URI|ENDPOINT|ROUTE|PATH|FILE|DIR|ENABLED?|DISABLED?|REQUIRED|USER(NAME)?|EMAIL|SUBJECT|REGEX|FIELD)$/;
+const setting = /^(true|false|yes|no|on|off|\d{1,3}|\d{1,6} ?(ms|s|m|h|d|w|y|mins?|minutes?|hours?|days?))$/i;
+const path = /^(\.{1,2}\/|\/(run|etc|var|app|usr)\/)|\.(pem|key|crt|json|p8)$/;
+const placeholder = /^(|[*.x?-]+|<.*>|\[.*\])$/i;
+
+export function isSecretName(name: string): boolean {
+  const words = name
+    .replace(/([a-z])([A-Z])/g, '$1_$2')
+    .toUpperCase()
+    .split(/[^A-Z\d]+/);
+  const last = words.findLastIndex((word) => secretWord.test(word));
+  // These also begin the names of whole groups of settings, as in AUTH_LOGIN_PAGE.
+  const isGroup = /^(AUTH|HASH|AUTHORIZATION)$/.test(words[last] ?? '') && last < words.length - 1;
+  return last >= 0 && !isGroup && !words.slice(last + 1).some((word) => settingWord.test(word));
+}
+
+/** A long run of letters and digits in which they change often, as they do in no name. */
+function looksRandom(word: string): boolean {
+  if (keyPrefix.test(word) && word.length >= 16) return true;
+  if (/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(word)) return true;
+  return (
+    word.split(/[-_/]/).some((part) => {
+      const changes = part.match(/\d[a-z]|[a-z]\d/gi)?.length ?? 0;
+      const humps = part.match(/[a-z][A-Z]/g)?.length ?? 0;
+      return part.length >= 16 && (2 * changes + humps) * 4 >= part.length;
+    }) ||
+    (word.length >= 32 && [/\d/, /[a-z]/, /[A-Z]/].every((kind) => kind.test(word)))
+  );
+}
+
+export class Secrets {
+  readonly #madeUp = new Map<string, string>();
+  readonly #labels = new Set<string>();
+  readonly #hosts: ReadonlySet<string>;
+
+  constructor(hosts: ReadonlySet<string>) {
+    this.#hosts = hosts;
+  }
+
+  /** The same secret always gets the same value. It depends only on the label and on the secret's shape. */
+  replace(label: string, secret: string): string {
+    const key = placeholder.test(secret) ? `${label}=` : secret;
+    if (!this.#madeUp.has(key)) {
+      let unique = label;
+      while (this.#labels.has(unique)) unique += '+';
+      this.#labels.add(unique);
+      this.#madeUp.set(key, madeUp(unique, secret));
+    }
+    return this.#madeUp.get(key)!;
+  }
+
+  /** The value of a variable, without secrets. */
+  concealed(name: string, value: string): string {
+    const key = madeUpKey(name, value);
+    if (key !== undefined) return key;
+    const isUrl = /^[\w+]+:\/\//.test(value);
+    if (isSecretName(name) && !isUrl && !setting.test(value) && !path.test(value))
+      return this.replace(name, value);
+    return /ALPHABET|CHARSET/i.test(name) ? value : this.#within(name, value);
+  }
+
+  concealedArguments(words: readonly string[]): string[] {
+    return words.map((word, at) => {
+      const option =
+        /^--[\w-]+$/.test(words[at - 1] ?? '') && !word.startsWith('-') ? words[at - 1]! : 'argument';
+      return this.withoutKnown(this.concealed(option, word));
+    });
+  }
+
+  /** Replaces the secrets that were seen elsewhere. A plain word such as `postgres` has other uses. */
+  withoutKnown(text: string): string {
+    const results = [...this.#madeUp.values()];
+    if (results.includes(text)) return text;
+    return [...this.#madeUp]
+      .filter(([secret]) => secret.length >= 6 && !/^[a-z]{1,11}$/.test(secret) && !this.#hosts.has(secret))
+      .filter(([secret]) => text.includes(secret) && !results.some((result) => result.includes(secret)))
+      .sort(([a], [b]) => b.length - a.length)
+      .reduce((result, [secret, other]) => result.replaceAll(secret, other), text);
+  }
+
+  #within(label: string, text: string): string {
+    const isOurs = (word: string): boolean =>
+      [...this.#madeUp.values()].some((one) => one.includes(word) || word.includes(one));
+    const replace = (secret: string): string => this.replace(label, secret);
+    return text
+      .replace(
+        /(:\/\/[^:/@\s]*:)([^\s,]*)@/g,
+        (_, before: string, password: string) =>
+          `${before}${password === '' ? '' : encodeURIComponent(replace(decoded(password)))}@`,
+      )
+      .replace(
+        /(https?:\/\/)([^:/@\s]+)@/g,
+        (_, scheme: string, key: string) => `${scheme}${encodeURIComponent(replace(key))}@`,
+      )
+      .replace(
+        /(?<![\w-]|:\/\/)([\w-]+)(["']? ?[=:] ?|(?<=--[\w-]+) )("[^"]+"|'[^']+'|(?:Bearer |Basic )?[^\s"'&;,}@]+)/g,
+        (whole, name: string, between: string, value: string) => {
+          const [, before = '', secret = '', after = ''] = /^(["']|Bearer |Basic )?(.*?)(["']?)$/s.exec(
+            value,
+          )!;
+          return isSecretName(name) && !setting.test(secret) && !isOurs(secret) && !this.#hosts.has(name)
+            ? name + between + before + replace(secret) + after
+            : whole;
+        },
+      )
+      .replace(/[\w+/-]{16,}={0,2}/g, (word, at: number, whole: string) => {
+        const parts = /:\/\/|^\.{0,2}\/\w+\/|\.[a-z]{2,4}$/.test(whole) || at > 0 ? word.split('/') : [word];
+        return parts.map((part) => (looksRandom(part) && !isOurs(part) ? replace(part) : part)).join('/');
+      });
+  }
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}

@@ -1,0 +1,130 @@
+/** Finds the servers that an application needs, and those among them that are not simulated. */
+import type { Container } from './compose.ts';
+import type { Variables } from './env-files.ts';
+import {
+  externalApi,
+  imageName,
+  notSimulated,
+  schemeOf,
+  serverKinds,
+  serverOfContainer,
+  serverOfUrl,
+  serverOfVariable,
+  sideTool,
+  simulated,
+  unsupportedContainer,
+  type ServerKind,
+} from './server-kinds.ts';
+import { optionIn, simpleCommands } from './shell.ts';
+
+export interface Server {
+  readonly kind: ServerKind;
+  readonly host: string;
+  readonly container?: Container;
+}
+
+/** A name that `services()` takes, and that is not among the taken ones. It is added to them. */
+export function hostName(wanted: string, taken: Set<string>): string {
+  const plain =
+    wanted
+      .toLowerCase()
+      .replace(/[^a-z\d]+/g, '-')
+      .replace(/^[^a-z]+|-$/g, '')
+      .slice(0, 40) || 'host';
+  let name = plain;
+  for (let number = 2; taken.has(name); number += 1) name = `${plain}${number}`;
+  taken.add(name);
+  return name;
+}
+
+export function findServers(
+  containers: readonly Container[],
+  packages: readonly string[],
+  variables: Variables,
+  taken: Set<string>,
+): Server[] {
+  const servers = serverKinds.flatMap((kind): Server[] => {
+    const { host } = simulated[kind];
+    const declared = containers.filter((one) => serverOfContainer(one) === kind);
+    if (declared.length > 0)
+      return declared.map((container) => ({ kind, container, host: hostName(container.name, taken) }));
+    return isUsed(kind, packages, variables) ? [{ kind, host: hostName(host, taken) }] : [];
+  });
+  const order: readonly ServerKind[] = ['postgres', 'redis', 'smtp'];
+  return servers.sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+}
+
+function isUsed(kind: ServerKind, packages: readonly string[], variables: Variables): boolean {
+  const own = [...variables].filter(([name]) => serverOfVariable(name) === kind);
+  if (own.some(([name, value]) => /^[A-Z]+_ENABLED?$/.test(name) && /^(false|0|no|off)$/i.test(value ?? '')))
+    return false;
+  if ([...variables.values()].some((value) => serverOfUrl(value) === kind)) return true;
+  const hasAddress = own.some(([name]) => /HOST|URL|URI|SERVER/.test(name));
+  const hasClient = packages.some((name) => simulated[kind].package.test(name));
+  if (kind === 'smtp') return hasClient && hasAddress;
+  return hasClient || own.some(([name]) => /^(REDIS|POSTGRES).*(HOST|URL)/.test(name));
+}
+
+/** The options of `redis()` that the command of its container sets, without the password. */
+export function redisOptions({ container }: Server): {
+  appendonly?: true;
+  appendfsync?: string;
+  notifyKeyspaceEvents?: string;
+} {
+  const words = redisWords(container);
+  const appendfsync = optionIn(words, /^--appendfsync$/) ?? '';
+  const notifyKeyspaceEvents = optionIn(words, /^--notify-keyspace-events$/) ?? '';
+  return {
+    ...(optionIn(words, /^--appendonly$/) === 'yes' && { appendonly: true }),
+    ...(/^(always|everysec|no)$/.test(appendfsync) && { appendfsync }),
+    ...(/^[KEg$lshzxetmdnA]+$/.test(notifyKeyspaceEvents) && { notifyKeyspaceEvents }),
+  };
+}
+
+export function redisWords(container: Container | undefined): string[] {
+  const { command = [], env = new Map<string, string | null>() } = container ?? {};
+  return [command, env.get('REDIS_ARGS') ?? '', env.get('REDIS_EXTRA_FLAGS') ?? '']
+    .flat()
+    .flatMap((text) => simpleCommands(text, env).flat());
+}
+
+/** Says what the application may need and the scenario lacks. */
+export function notesOnServers(
+  foreign: readonly Container[],
+  packages: readonly string[],
+  variables: Variables,
+): string[] {
+  const missing = notSimulated.flatMap(({ title, package: client, scheme }) => {
+    const container = foreign.find((one) => unsupportedContainer(one) === title);
+    const [variable] = [...variables].find(([, value]) => scheme.test(schemeOf(value))) ?? [];
+    const dependency = packages.find((name) => client.test(name));
+    const sign = container
+      ? `the service "${container.name}" of the compose file`
+      : variable
+        ? `the variable ${variable}`
+        : dependency && `the package ${dependency}`;
+    const instead = /SQL|Mongo/.test(title) ? 'switch it to PostgreSQL' : 'switch that part off';
+    return sign
+      ? [
+          `${title} is not simulated (${sign}). If the application needs it, ${instead}, or write a fake: docs/servers/other-servers.md.`,
+        ]
+      : [];
+  });
+  const unknown = foreign
+    .filter((one) => serverOfContainer(one) === undefined && unsupportedContainer(one) === undefined)
+    .filter((one) => !sideTool.test(imageName(one)) && !sideTool.test(one.name))
+    .map(
+      ({ name }) =>
+        `The service "${name}" of the compose file is left out. If the application calls it, add it as a service or as a stub().`,
+    );
+  const apis = packages.filter((name) => externalApi.test(name));
+  return [
+    ...missing,
+    ...unknown,
+    ...(apis.length === 0
+      ? []
+      : [
+          `A run has no internet, so calls through ${apis.join(', ')} fail. To answer them, see docs/servers/http-stubs.md.`,
+        ]),
+  ];
+}

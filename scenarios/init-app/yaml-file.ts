@@ -1,0 +1,91 @@
+/** Reads YAML or JSON within limits, and knows the line of each value. */
+import { CST, isNode, Lexer, parseDocument, visit, type Document } from 'yaml';
+import { badFile, lineAt } from './project.ts';
+
+const maxDepth = 50;
+const maxValues = 100_000;
+
+export interface YamlFile {
+  readonly data: unknown;
+  /** The line of the value at this path, or of the nearest one above it. */
+  lineOf(path: readonly PropertyKey[]): number;
+}
+
+/** Compose's own tags say how files merge. Their values stay as they are. */
+const customTags = ['!reset', '!override'].flatMap((tag) => [
+  { tag, resolve: (text: string) => (tag === '!reset' ? null : text) },
+  { tag, collection: 'seq' as const },
+  { tag, collection: 'map' as const },
+]);
+
+/** @throws InputError BAD_PROJECT_FILE */
+export function parseYaml(path: string, text: string): YamlFile {
+  const refuse = (offset: number, cause: string): never => {
+    throw badFile(path, lineAt(text, offset), cause);
+  };
+  checkDepth(text, refuse);
+  // The check for unique keys takes quadratic time.
+  const document = parseDocument(text, { merge: true, prettyErrors: false, uniqueKeys: false, customTags });
+  const [error] = document.errors;
+  // What follows a colon is text of the file, which may be a secret.
+  if (error !== undefined) refuse(error.pos[0], `this is not valid YAML: ${error.message.split(/[:;] /)[0]}`);
+  keepSpelling(document);
+  checkAliases(document, refuse);
+  const lineOf = (keys: readonly PropertyKey[]): number => {
+    const node: unknown = document.getIn(keys, true);
+    if (isNode(node)) return lineAt(text, node.range?.[0] ?? 0);
+    return keys.length === 0 ? 1 : lineOf(keys.slice(0, -1));
+  };
+  try {
+    return { data: document.toJS({ maxAliasCount: -1 }), lineOf };
+  } catch (cause) {
+    throw badFile(path, null, (cause as Error).message);
+  }
+}
+
+type Refuse = (offset: number, cause: string) => never;
+
+/** Before the parser, whose recursion a deep file would end. */
+function checkDepth(text: string, refuse: Refuse): void {
+  let [offset, depth, tokens] = [0, 0, 0];
+  for (const token of new Lexer().lex(text)) {
+    const type = CST.tokenType(token);
+    if (type === 'flow-map-start' || type === 'flow-seq-start') depth += 1;
+    if (type === 'flow-map-end' || type === 'flow-seq-end') depth -= 1;
+    if (depth > maxDepth) refuse(offset, `it is nested more than ${maxDepth} deep`);
+    if (type === 'scalar' && (tokens += 1) > maxValues) refuse(offset, 'it has more than 100,000 values');
+    if (type !== 'scalar' && type !== 'doc-mode' && type !== 'flow-error-end') offset += token.length;
+  }
+}
+
+/** A variable is text: `1.10` and `007` must not become numbers. */
+function keepSpelling(document: Document): void {
+  visit(document, {
+    Scalar(_, node) {
+      if (typeof node.value === 'number' || typeof node.value === 'boolean') node.value = node.source;
+    },
+  });
+}
+
+/** Counts what the aliases would expand to, without expanding them. */
+function checkAliases(document: Document, refuse: Refuse): void {
+  const anchors = new Map<string, unknown>();
+  const sizes = new Map<unknown, number>();
+  let total = 0;
+  visit(document, {
+    Node(_, node, above) {
+      const offset = node.range?.[0] ?? 0;
+      if (above.length > 2 * maxDepth) refuse(offset, `it is nested more than ${maxDepth} deep`);
+      let size = 1;
+      if ('resolve' in node) {
+        const target = anchors.get(node.source);
+        if (target === undefined) refuse(offset, 'this alias has no anchor before it');
+        if (above.some((one) => one === target)) refuse(offset, 'this alias is inside its own anchor');
+        size = sizes.get(target)!;
+      } else if (node.anchor !== undefined) anchors.set(node.anchor, node);
+      for (const one of [...above, node]) sizes.set(one, (sizes.get(one) ?? 0) + size);
+      total += size;
+      if (total > maxValues) refuse(offset, 'with its aliases, it has more than 100,000 values');
+    },
+  });
+}
