@@ -436,6 +436,8 @@ export type ProgramObservation =
       how?: 'done' | 'exit' | 'signal' | 'threw' | 'unhandled-rejection' | 'failed-assertion';
       signal?: string;
       error?: { name: string; message: string; place: string; details: readonly string[] };
+      /** Of an exit that a restart follows: its place, the program's last lines, and what it lacked. */
+      details?: readonly string[];
       afterSigterm?: boolean;
       restarts?: boolean;
     }

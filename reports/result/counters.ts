@@ -32,3 +32,8 @@ function merged<T>(
   const names = [...new Set([...left.keys(), ...right.keys()])].sort((x, y) => (x < y ? -1 : 1));
   return Object.fromEntries(names.map((name) => [name, add(left.get(name), right.get(name))]));
 }
+
+/** Whether native addons were allowed. A seed may then have several hashes. */
+export function hadAddons(counters: Counters | undefined): boolean {
+  return counters?.['addons'] !== undefined;
+}

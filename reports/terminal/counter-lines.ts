@@ -4,6 +4,7 @@ import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { hanging, label } from '../words/figures.ts';
 import { computedLines } from './computed-lines.ts';
 import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
+import { addonLines, inVainLines } from './program-lines.ts';
 import { callLines, crashLines, excusedLines, ignoredLines } from './service-lines.ts';
 import { pairLines, unsweptLines } from './sweep-lines.ts';
 
@@ -19,12 +20,14 @@ const formats: { readonly [section: string]: Format } = {
   unswept: unsweptLines,
   calls: callLines,
   crashes: crashLines,
+  'in-vain': inVainLines,
   notes: noteLines,
   sometimes: sometimesLines,
   judged: unjudgedLines,
   excused: excusedLines,
   ignored: ignoredLines,
   computed: computedLines,
+  addons: addonLines,
 };
 
 export function counterLines({ scenarios }: CampaignTally): string[] {

@@ -15,6 +15,7 @@ export interface ReplayFacts {
   };
   readonly replayed: RunFacts & {
     readonly events: number;
+    readonly hadAddons?: boolean;
     readonly violation: { readonly property: string; readonly event: number } | null;
   };
 }
@@ -43,7 +44,8 @@ export function replayAnswer({ recorded, replayed }: ReplayFacts): ReplayAnswer 
   if (same && violated === recorded.property) return 'same';
   // A run that ends where the host's patience does has no hash, and the machine's speed decides whether it
   // comes to that.
-  if (recorded.digest === replayed.digest && recorded.hash !== null) return 'nondeterministic';
+  const mustBeSame = recorded.hash !== null && replayed.hadAddons !== true;
+  if (recorded.digest === replayed.digest && mustBeSame) return 'nondeterministic';
   if (violated === undefined) return 'holds-now';
   return violated === recorded.property ? 'still-violates' : 'violates-another';
 }
@@ -78,6 +80,8 @@ export function formatReplay(facts: ReplayFacts): string {
 }
 
 function changed({ recorded, replayed }: ReplayFacts): string {
+  if (replayed.hadAddons === true && recorded.digest === replayed.digest)
+    return 'The run has native addons, and differs from the recorded one';
   const [then, now] = [recorded.parts, replayed.parts];
   const made = 'the repro was made';
   if (then?.stormglass === now?.stormglass)

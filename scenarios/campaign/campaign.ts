@@ -5,6 +5,7 @@
  * starts, so that no scenario is left out.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { hadAddons } from '../../reports/result/counters.ts';
 import { addLedTo, addSeed, emptyTally, noCounts } from '../../reports/result/tally.ts';
 import { exact } from '../../reports/words/figures.ts';
 import type { Finding } from '../../properties/finding.ts';
@@ -331,8 +332,8 @@ class Campaign {
     const verify = verifyEvery > 0 && this.#ordinal(task) % verifyEvery === 0;
     const { ref } = this.#description(task);
     const reply = await worker.ask({ type: 'run', ref, seed, verify, ...(locate && { locate }) }, watchdogMs);
-    if (reply.type === 'ran') return { type: 'ran', reply, ended: true, verified: verify };
-    return { type: 'failed', ...failureIn(reply) };
+    if (reply.type !== 'ran') return { type: 'failed', ...failureIn(reply) };
+    return { type: 'ran', reply, ended: true, verified: verify && !hadAddons(reply.result.counters) };
   }
 
   /**

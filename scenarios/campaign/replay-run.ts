@@ -4,6 +4,7 @@
  */
 import type { Finding } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
+import { hadAddons } from '../../reports/result/counters.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import type { ReplayFacts } from '../../reports/terminal/replay-answer.ts';
 import type { WorldPlan } from '../../sim/plan.ts';
@@ -236,6 +237,7 @@ export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed):
       hash: ended ? result.hash : null,
       checkpoints: result.checkpoints,
       events: result.events,
+      hadAddons: hadAddons(result.counters),
       violation: again === undefined ? null : { property: again.property, event: again.seq },
     },
   };

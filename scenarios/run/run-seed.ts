@@ -140,14 +140,15 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
   }
   const judgeMs = performance.now() - judgedFrom;
   for (const one of counting) one.end?.(world.nowUs, watchers.findings.length > 0);
-  const counters = watchers.counters.taken();
   const succeeded = tally.counts.ok;
   const { findings, undecided, unserved } = review.end({
     world,
     plan,
     findings: watchers.findings,
     succeeded,
+    count,
   });
+  const counters = watchers.counters.taken();
   const [first] = findings;
   const led =
     first === undefined || options.tellStory === false ? null : ledTo(scenario, plan, options, first);

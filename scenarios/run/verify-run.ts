@@ -4,6 +4,7 @@ import { lockstep, type Divergence } from '../../sim/lockstep.ts';
 import type { World } from '../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
+import { addonsIn } from '../runtimes/addons.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import type { SystemRuntime } from '../runtimes/system-runtime.ts';
 import { aroundPlan } from './around-plan.ts';
@@ -24,7 +25,7 @@ export type RunChoices = Pick<RunOptions, 'decisions' | 'resolutions'> & { reado
 /**
  * Steps two worlds of the same run in lockstep, to find code that depends on anything but the seed. State
  * that outlives a run (a counter in a module) may affect both worlds alike, so they are also compared with
- * the run that was judged.
+ * the run that was judged. A run with native addons has no such promise, and is not checked.
  * @param onProgress called now and then with the virtual time, so that a worker can show that it is alive
  * @param judged hash of that run if it reached its end, else null
  * @param events of that run. One that settles has ended there; by default, it ends with its load
@@ -36,6 +37,7 @@ export function verifyRun(
   judged: string | null = null,
   events?: number,
 ): Verification {
+  if (addonsIn(scenario.system).length > 0) return { same: true };
   const settles = settlesFromUs(plan) !== null;
   let twin: World | null = null;
   const make = (): World => {

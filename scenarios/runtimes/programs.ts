@@ -1,12 +1,19 @@
 /** The runtime of ordinary programs, which `services()` runs. */
 import type { Handlers } from '../../properties/property.ts';
-import { inUtc, outside, takeSimulatorError, undoLatePatches, withPrograms } from '../../sim/guest/index.ts';
+import {
+  caughtRefusals,
+  inUtc,
+  outside,
+  takeSimulatorError,
+  undoLatePatches,
+  withPrograms,
+} from '../../sim/guest/index.ts';
 import { checkBlame } from './blame.ts';
 import { checkNode } from './check-node.ts';
 import { doubtsOf } from './doubts.ts';
 import { LaterListener } from './later-listener.ts';
 import type { EndedRun, Reviewed, SystemRuntime, WorldReview } from './system-runtime.ts';
-import { whyUnserved, withReason } from './unserved.ts';
+import { soughtInVain, statesOf, whyUnserved, withDetails, withReason } from './unserved.ts';
 import { withValueInSentence } from './value-in-sentence.ts';
 
 /** Programs load their packages on each host, and handle an event in about a quarter of a millisecond. */
@@ -49,12 +56,18 @@ function beginWorld(listener: Handlers | undefined): WorldReview {
   };
 }
 
-function review({ world, plan, findings, succeeded }: EndedRun): Reviewed {
+function review({ world, plan, findings, succeeded, count }: EndedRun): Reviewed {
+  const refusals = caughtRefusals();
   checkBlame(findings, world.thrown);
   const hosts = plan.world.servers + plan.world.clients;
-  const unserved = succeeded === 0 ? whyUnserved(world, hosts) : null;
+  const states = statesOf(world, hosts);
+  const unserved = succeeded === 0 ? whyUnserved(states) : null;
+  if (findings.length === 0)
+    for (const text of soughtInVain(states.slice(0, plan.world.servers))) count('in-vain', text);
   const undecided = doubtsOf(findings, hosts, undoLatePatches());
   if (undecided.length > 0) return { findings: [], undecided, unserved };
-  const explained = findings.map((found) => (unserved === null ? found : withReason(found, unserved)));
+  const explained = findings.map((found) =>
+    withDetails(unserved === null ? found : withReason(found, unserved), refusals),
+  );
   return { findings: explained.map((found) => withValueInSentence(found, plan)), undecided, unserved };
 }

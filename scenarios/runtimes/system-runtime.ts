@@ -1,4 +1,5 @@
 /** What depends on how the processes of a system run: synchronously on ports, or as ordinary programs. */
+import type { Count } from '../../properties/counters.ts';
 import type { Finding } from '../../properties/finding.ts';
 import type { Handlers } from '../../properties/property.ts';
 import type { SeedOutcome } from '../../reports/result/tally.ts';
@@ -59,6 +60,8 @@ export interface EndedRun {
   readonly findings: readonly Finding[];
   /** The number of operations of clients that succeeded. */
   readonly succeeded: number;
+  /** Adds to the counters of the run. */
+  readonly count: Count;
 }
 
 export interface PlannedRun {

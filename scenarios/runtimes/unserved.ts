@@ -6,15 +6,38 @@ import type { Finding } from '../../properties/finding.ts';
 import type { MachineState } from '../../sim/guest/index.ts';
 import type { World } from '../../sim/world.ts';
 
-/** Names the service or client, and the next step, after a run; null if neither is the reason. */
-export function whyUnserved(world: World, hosts: number): string | null {
-  const states = Array.from({ length: hosts }, (_, host) => world.describe(host) as MachineState | null);
+export function statesOf(world: World, hosts: number): readonly (MachineState | null)[] {
+  return Array.from({ length: hosts }, (_, host) => world.describe(host) as MachineState | null);
+}
+
+/** Names the service or client, and what is known of it, after a run; null if neither is the reason. */
+export function whyUnserved(states: readonly (MachineState | null)[]): string | null {
   for (const state of states) {
     const port = state?.missed?.[0];
-    if (port !== undefined)
-      return `${state!.program} refused connections to port ${port}, ${reasonOf(state!, port)}`;
+    if (port === undefined) continue;
+    const reason = `${state!.program} refused connections to port ${port}, ${reasonOf(state!, port)}`;
+    const facts = state!.listening.length > 0 ? [] : (state!.whyNotUp ?? []);
+    // The reason has the end and its place.
+    const more = state!.ending === null ? facts : facts.slice(1).filter((line) => !line.startsWith('at '));
+    return more.length === 0 ? reason : `${reason}. ${more.map(inSentence).join(' ').replace(/\.$/, '')}`;
   }
   return states.find((state) => state?.strangers?.[0] !== undefined)?.strangers[0] ?? null;
+}
+
+/** Indented lines are those that the program printed. */
+function inSentence(line: string): string {
+  return line.startsWith(' ') ? `"${line.trim()}"` : line;
+}
+
+/** A sentence for each host or local port that a program did not find, without its full stop. */
+export function soughtInVain(states: readonly (MachineState | null)[]): readonly string[] {
+  return states.flatMap((state) =>
+    (state?.inVain ?? []).map((name) =>
+      name.startsWith('localhost:')
+        ? `${state!.program} found nothing that listens at ${name}; each service has its own host`
+        : `${state!.program} looked for "${name}", which is not a host here`,
+    ),
+  );
 }
 
 /**
@@ -22,16 +45,20 @@ export function whyUnserved(world: World, hosts: number): string | null {
  * failed has reasons of its own.
  */
 export function withReason(finding: Finding, unserved: string): Finding {
-  if (finding.property === 'process-alive') return finding;
+  const hasOwn = finding.property === 'process-alive' || finding.property === 'no-crashes';
+  return hasOwn ? finding : withDetails(finding, [`${unserved}.`]);
+}
+
+export function withDetails(finding: Finding, lines: readonly string[]): Finding {
   const { details = [] } = finding;
-  const reason = `${unserved}.`;
-  return details.includes(reason) ? finding : { ...finding, details: [...details, reason] };
+  const added = lines.filter((line) => !details.includes(line));
+  return added.length === 0 ? finding : { ...finding, details: [...details, ...added] };
 }
 
 function reasonOf({ file, ending, listening }: MachineState, port: number): string {
   if (ending !== null) return `because its program had ended: ${ending}`;
   if (listening.includes(port))
     return `because ${file} listens there only for its own host (localhost): listen on 0.0.0.0`;
-  if (listening.length === 0) return `because ${file} listens on no port: call listen(${port}) there`;
+  if (listening.length === 0) return `because ${file} listens on no port`;
   return `because ${file} listens on port ${listening.join(', ')}: connect to that one, or call listen(${port}) there`;
 }

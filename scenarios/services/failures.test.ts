@@ -75,6 +75,7 @@ const programs: { readonly [file: string]: readonly [text: string, ...told: stri
     'at <anonymous> (windows-lines.mjs:3)',
     'This value ends with a carriage return, as each line of a file with Windows line ends does.',
     String.raw`try: text.split(/\r?\n/) where the file is read, or save the file with the line ends of Linux`,
+    String.raw`"shop\r" is not a host here; the hosts are shop.`,
   ],
   'stops-serving.mjs': [
     `import { createServer } from 'node:http';
@@ -101,7 +102,50 @@ const programs: { readonly [file: string]: readonly [text: string, ...told: stri
     'threw: TypeError: Invalid URL',
     'at <anonymous> (environment.mjs:2)',
     'It read variables that are not in its environment: REDIS_URL (environment.mjs:1).',
-    'try: env: { NAME: … } for its service',
+  ],
+  'names-a-variable.mjs': [
+    `const { DEBUG, SET_LATER, TOKEN } = process.env;
+     process.env.SET_LATER = '1';
+     throw new Error('TOKEN and SET_LATER are required');`,
+    'threw: Error: TOKEN and SET_LATER are required',
+    'at <anonymous> (names-a-variable.mjs:3)',
+    'It read variables that are not in its environment: TOKEN (names-a-variable.mjs:1).',
+    'try: env: { TOKEN: … } for its service',
+  ],
+  'prints-a-stack.mjs': [
+    `const open = (depth) => (depth > 0 ? open(depth - 1) : new Error('the licence file is missing'));
+     console.log(open(8).stack);
+     for (let i = 1; i <= 6; i += 1) console.log('closed', i);
+     process.stderr.write('bye');
+     process.exit(1);`,
+    'ended itself with exit code 1.',
+    'at <anonymous> (prints-a-stack.mjs:5)',
+    'It printed last:',
+    '  Error: the licence file is missing',
+    '  …',
+    ...[3, 4, 5, 6].map((i) => `  closed ${i}`),
+    '  bye',
+  ],
+  // As pino does.
+  'writes-in-the-background.mjs': [
+    `import { write } from 'node:fs';
+     write(1, JSON.stringify({ err: { message: 'no licence', stack: 'x'.repeat(600) }, msg: 'cannot start' }), () => {});
+     process.exit(1);`,
+    'ended itself with exit code 1.',
+    'at <anonymous> (writes-in-the-background.mjs:3)',
+    'It printed last:',
+    '  cannot start: no licence',
+  ],
+  // Neither a restart nor the variable would help.
+  'looks-in-vain.mjs': [
+    `import { connect } from 'node:net';
+     try { process.getBuiltinModule('vm').measureMemory(process.env.DEBUG); } catch {}
+     connect(27017, 'mongodb').on('error', () => connect(6379).on('error', () => process.exit(1)));`,
+    'ended itself with exit code 1.',
+    'at <anonymous> (looks-in-vain.mjs:3)',
+    'Earlier, a refusal was caught in shop (looks-in-vain.mjs:2): node:vm.measureMemory cannot be simulated. If the program needs that: Leave it out in simulated runs.',
+    '"mongodb" is not a host here; the hosts are shop.',
+    'It found nothing that listens at localhost:6379. Each service has its own host; the hosts are shop.',
   ],
   'imports.ts': [
     `import { createServer } from 'node:http';

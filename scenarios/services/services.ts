@@ -159,7 +159,14 @@ export function services(
     services: Object.entries(given).map(([name, one]) => {
       const hosts = names.get(name)!;
       const versions = typeof one === 'string' ? [one] : [one.run, ...(one.versions ?? [])];
-      return { name, hosts, kind: kindOf(programs[hosts[0]!]!), versions };
+      const { addons = [] } = programs[hosts[0]!]!;
+      return {
+        name,
+        hosts,
+        kind: kindOf(programs[hosts[0]!]!),
+        versions,
+        ...(addons.length > 0 && { addons }),
+      };
     }),
     codec: machineCodec,
     process: (ports, configuration) =>

@@ -22,6 +22,7 @@ const server = createServer((_, response) => response.end('paid'));
 `;
 const programs = {
   'silent.mjs': server,
+  'waits.mjs': `console.log('connecting'); setInterval(() => fetch('http://db').catch(() => {}), 100);`,
   'other-port.mjs': `${server}server.listen(3000);`,
   'ends.mjs': `${server}process.exit(0);`,
   'late.mjs': `${server}setTimeout(() => server.listen(8080), 2_500);`,
@@ -50,7 +51,11 @@ function shop(file: keyof typeof programs, more: Partial<ScenarioSpec> = {}): Sc
 }
 
 test.each([
-  ['silent.mjs', 'FILE listens on no port: call listen(8080) there'],
+  ['silent.mjs', 'FILE listens on no port. It ended, because it had nothing left to do'],
+  [
+    'waits.mjs',
+    'FILE listens on no port. It printed last: "connecting" "db" is not a host here; the hosts are shop',
+  ],
   ['other-port.mjs', 'FILE listens on port 3000: connect to that one, or call listen(8080) there'],
   ['ends.mjs', 'its program had ended: process.exit: exit code 0, at <anonymous> (FILE:3)'],
 ] as const)('%s', async (file, reason) => {

@@ -37,9 +37,15 @@ export type { Path } from './load/transform.ts';
 
 /* Explain an error of a program, and decide who is to blame. */
 export { adviceForCauses, isAssertion, withCauses } from './blame/advice.ts';
+export { whyNotUp } from './kernel/why-not-up.ts';
 export { blameSimulatorFor } from './blame/causes.ts';
 export { formatError, valuesOf } from './blame/failure.ts';
-export { internalError, noteSimulatorError, takeSimulatorError } from './errors/simulator-errors.ts';
+export {
+  caughtRefusals,
+  internalError,
+  noteSimulatorError,
+  takeSimulatorError,
+} from './errors/simulator-errors.ts';
 export { framesIn, realStack } from './errors/stack.ts';
 
 /* Follow requests in a recorded run. */

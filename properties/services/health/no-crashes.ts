@@ -4,6 +4,7 @@ import { evidence, side } from '../../finding.ts';
 import type { Property } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { exceptedBy, healthCheck, howToAllow, serviceOf, type Exceptions } from './check.ts';
+import { neverUp } from './never-up.ts';
 
 type Death = ObservationOf<'exited'> | ObservationOf<'workerDied'>;
 
@@ -33,7 +34,18 @@ export function noCrashes(options: Exceptions): Property {
           details: [...details, ...howToAllow('crashes', place || service)],
         });
       };
-      return { on: { exited: (o, e) => o.restarts === true && judge(o, e), workerDied: judge } };
+      const starts = neverUp(context, isExcepted);
+      return {
+        on: {
+          ...starts.on,
+          exited(o, e) {
+            starts.on.exited?.(o, e);
+            if (o.restarts === true) judge(o, e);
+          },
+          workerDied: judge,
+        },
+        end: starts.end,
+      };
     },
   };
 }

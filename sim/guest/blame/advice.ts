@@ -3,6 +3,8 @@ import { nearest } from '../../../core/text/nearest.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { missingOf } from '../load/resolve.ts';
 import { missingIn } from '../node/process/environment.ts';
+import type { Setbacks } from '../program/setbacks.ts';
+import { isOwnPort, noHost, printedLast, setbackLines } from './setback-words.ts';
 
 /** How a program ended. */
 export type Ending = 'exit' | 'assertion' | 'uncaughtException' | 'unhandledRejection';
@@ -14,18 +16,29 @@ export interface Situation {
   readonly env: unknown;
   /** The last lines that the program printed. */
   readonly lastLines: readonly string[];
-  /** Whether it used the network. Otherwise it ends again after each start. */
-  readonly usedNetwork: boolean;
+  readonly setbacks: Setbacks;
+  readonly isListening: boolean;
+  /** Whether its service starts it again. */
+  readonly restarts: boolean;
 }
 
 const CAUSES_MAX = 4;
 
 export function adviceFor(error: unknown, ending: Ending, situation: Situation): readonly string[] {
-  return [
-    ...adviceForEnding(error, ending, situation),
-    ...adviceForCauses(error, situation.hosts),
-    ...adviceForEnvironment(missingIn(situation.env)),
+  const { hosts, lastLines, setbacks, isListening } = situation;
+  const forCauses = adviceForCauses(error, hosts);
+  // A server has got past what it missed while it started, and faults close the ports of others.
+  const closedPorts = new Set([...setbacks.closedPorts].filter((one) => !isListening || isOwnPort(one)));
+  const inVain = setbackLines({ ...setbacks, closedPorts }, hosts);
+  const isLacking = setbacks.unknownHosts.size > 0 || [...closedPorts].some(isOwnPort);
+  const lines = [
+    ...(ending === 'exit' ? printedLast(lastLines) : []),
+    ...(isLacking || forCauses.length > 0 ? [] : adviceForEnding(error, ending, situation)),
+    ...forCauses,
+    ...inVain,
+    ...adviceForEnvironment(error, situation, forCauses.length + inVain.length > 0),
   ];
+  return lines.filter((line, i) => line.startsWith(' ') || lines.indexOf(line) === i);
 }
 
 /** An error, its cause, the cause of that, and so on. */
@@ -45,16 +58,14 @@ export function isAssertion(error: unknown): boolean {
   return isError(error) && error.name.startsWith('AssertionError');
 }
 
-function adviceForEnding(error: unknown, ending: Ending, situation: Situation): readonly string[] {
-  const { lastLines, usedNetwork } = situation;
-  if (ending === 'exit') {
-    return [
-      ...(lastLines.length === 0 ? [] : ['It printed last:', ...lastLines.map((line) => `  ${line}`)]),
-      ...(usedNetwork
-        ? ['try: restartMs: 1000 for its service, which starts it again as a supervisor would']
-        : []),
-    ];
-  }
+function adviceForEnding(
+  error: unknown,
+  ending: Ending,
+  { isListening, setbacks, restarts }: Situation,
+): readonly string[] {
+  // Otherwise nothing shows that another start would go better.
+  if (ending === 'exit' && !restarts && (isListening || setbacks.closedPorts.size > 0))
+    return ['try: restartMs: 1000 for its service, which starts it again as a supervisor would'];
   if (ending !== 'unhandledRejection') return [];
   return isAssertion(error)
     ? ['Nothing waited for this assertion.', 'try: await its promise']
@@ -76,7 +87,7 @@ function adviceForOne(error: unknown, hosts: readonly string[]): readonly string
     code,
     hostname,
   } = (error ?? {}) as Partial<NodeJS.ErrnoException & { hostname: string }>;
-  if (message.includes('\r')) {
+  if (/\r(?!\n)/.test(message)) {
     return [
       'This value ends with a carriage return, as each line of a file with Windows line ends does.',
       String.raw`try: text.split(/\r?\n/) where the file is read, or save the file with the line ends of Linux`,
@@ -94,11 +105,6 @@ function adviceForOne(error: unknown, hosts: readonly string[]): readonly string
   return missing?.package == null ? [] : [`try: npm install ${missing.package}`];
 }
 
-/** Without its full stop. */
-export function noHost(name: string, hosts: readonly string[]): string {
-  return `"${name}" is not a host here; the hosts are ${hosts.join(', ')}`;
-}
-
 function adviceForHost(name: string, hosts: readonly string[]): readonly string[] {
   // A fault has taken it out of DNS.
   if (hosts.includes(name)) return [];
@@ -106,10 +112,23 @@ function adviceForHost(name: string, hosts: readonly string[]): readonly string[
   return [`${noHost(name, hosts)}.`, ...(near === undefined ? [] : [`try: connect to ${near}`])];
 }
 
-function adviceForEnvironment(names: readonly string[]): readonly string[] {
-  if (names.length === 0) return [];
+/**
+ * Most variables that a program misses are optional. So only one that its last words name gets advice.
+ * @param isExplained whether other lines say what the program lacked
+ */
+function adviceForEnvironment(
+  error: unknown,
+  { env, lastLines, isListening }: Situation,
+  isExplained: boolean,
+): readonly string[] {
+  const missing = missingIn(env);
+  const words = new Set([...lastLines, isError(error) ? error.message : ''].join(' ').split(/\W+/));
+  const named = missing.filter(({ name }) => words.has(name));
+  const shown = named.length > 0 || isExplained || isListening ? named : missing;
+  if (shown.length === 0) return [];
+  const list = shown.map(({ name, place }) => `${name} (${place})`).join(', ');
   return [
-    `It read variables that are not in its environment: ${names.join(', ')}.`,
-    'try: env: { NAME: … } for its service',
+    `It read variables that are not in its environment: ${list}.`,
+    ...named.slice(0, 1).map(({ name }) => `try: env: { ${name}: … } for its service`),
   ];
 }

@@ -15,7 +15,7 @@ const refused = {
   "require('node:sqlite')": 'Make the database a service of its own.',
   "require('vm').measureMemory()": 'Leave it out in simulated runs.',
   "require('v8').promiseHooks.onInit(() => {})": 'Leave it out in simulated runs.',
-  "process.dlopen({}, './none.node')": 'Leave it out in simulated runs.',
+  "process.dlopen({}, '/app/none.node')": 'with the option modules of its service.',
 };
 
 test('a program that uses something that is not simulated gets an error with an alternative', async () => {

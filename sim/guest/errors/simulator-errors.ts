@@ -12,9 +12,13 @@ import type { Guest } from '../program/guest.ts';
 
 /** How long the start of a program lasts, unless it listens earlier. */
 const STARTS_IN_MS = 1_000;
+/** Of the refusals that reports name. */
+const KEPT_MAX = 8;
+const EARLIER_MAX = 2;
 
 /** By the text of the error, because programs wrap errors, and send their texts to others. */
 const errors = new Map<string, CannotRun>();
+const refusalsOfRun = new Map<string, CannotRun>();
 /** The first one that was no probe. */
 let serious: CannotRun | null = null;
 
@@ -22,8 +26,32 @@ let serious: CannotRun | null = null;
 export function noteSimulatorError(text: string, cause: CannotRun): void {
   const guest = currentGuest();
   if (guest === null) return;
-  if (!errors.has(text)) errors.set(text, cause);
-  if (!isStarting(guest)) serious ??= cause;
+  const { refusals } = guest.machine.setbacks;
+  const told = withEarlier(cause, refusals);
+  if (!errors.has(text)) errors.set(text, told);
+  if (!isStarting(guest)) serious ??= told;
+  if (cause.code !== 'UNSUPPORTED' || refusals.size >= KEPT_MAX) return;
+  refusals.set(text, cause);
+  if (!refusalsOfRun.has(text)) refusalsOfRun.set(text, cause);
+}
+
+/** A package that was refused its addon may try a download next. Then the first refusal matters. */
+function withEarlier(cause: CannotRun, earlier: ReadonlyMap<string, CannotRun>): CannotRun {
+  const others = [...earlier.values()].filter(({ next }) => next !== cause.next).slice(-EARLIER_MAX);
+  if (others.length === 0) return cause;
+  return new CannotRun(cause.code, cause.message, [cause.next, ...others.map(caughtRefusal)].join(' '));
+}
+
+/** Sentences about a refusal after which a program went on. */
+export function caughtRefusal({ message, next }: CannotRun): string {
+  // The file of a package is of no use to its user.
+  const short = message.replace(/ \([^)]*\/node_modules\/[^)]*\):/, ':');
+  return `Earlier, a refusal was caught in ${short} If the program needs that: ${next}`;
+}
+
+/** Those of all programs, as `caughtRefusal` tells them. */
+export function caughtRefusals(): readonly string[] {
+  return [...refusalsOfRun.values()].slice(0, KEPT_MAX).map(caughtRefusal);
 }
 
 /** The one that an error or a printed line quotes. */
@@ -41,6 +69,7 @@ export function notePrinted(text: string): void {
 export function takeSimulatorError(): CannotRun | null {
   const first = serious;
   errors.clear();
+  refusalsOfRun.clear();
   serious = null;
   return first;
 }

@@ -12,7 +12,8 @@ export function exited(end: ProgramEnd, afterSigterm: boolean, restarts: boolean
   const known = { kind: 'exited', code, message, afterSigterm, restarts };
   if (signal !== undefined) return { ...known, how: 'signal', signal };
   if (failure === null) return { ...known, how: 'done' };
-  if (failure.how === 'exited') return { ...known, how: 'exit' };
+  if (failure.how === 'exited')
+    return { ...known, how: 'exit', ...(restarts && { details: detailsOf(failure) }) };
   return { ...known, how: failure.how ?? 'threw', error: errorOf(failure) };
 }
 
@@ -20,6 +21,10 @@ export function exited(end: ProgramEnd, afterSigterm: boolean, restarts: boolean
 export function workerDied({ failure }: ProgramEnd): Observation | null {
   if (failure === null || failure.how === 'exited') return null;
   return { kind: 'workerDied', how: failure.how ?? 'threw', error: errorOf(failure) };
+}
+
+function detailsOf({ stack, advice }: ProgramFailure): readonly string[] {
+  return [...framesIn(stack).slice(0, 1), ...advice];
 }
 
 function errorOf({ name, message, stack, advice }: ProgramFailure): object {

@@ -19,7 +19,7 @@ import type { Endpoints } from '../../streams/endpoints.ts';
 import { lanOf } from '../../streams/lan.ts';
 import { Fleet } from '../../supervisor.ts';
 import type { Supervisor } from '../../supervisor.ts';
-import { noHost } from '../blame/advice.ts';
+import { isOwnPort, noHost } from '../blame/setback-words.ts';
 import { projectOf } from '../checkout/project.ts';
 import { interceptRealGlobals } from '../environment/real-globals.ts';
 import { framesIn } from '../errors/stack.ts';
@@ -32,6 +32,7 @@ import type { Machine } from '../program/machine.ts';
 import { ProcessTable } from '../program/process-table.ts';
 import type { ProgramFailure } from '../program/program-failure.ts';
 import type { Program } from '../program/program.ts';
+import { Setbacks } from '../program/setbacks.ts';
 import { timingOf } from '../program/timing.ts';
 import { currentCause, workOn } from '../trace/tracing.ts';
 import { runWaiting } from './after-event.ts';
@@ -41,6 +42,7 @@ import type { ProgramHost } from './program-host.ts';
 import { Replacement } from './replacement.ts';
 import { checkDrain } from './run-scope.ts';
 import { RunningProgram } from './running-program.ts';
+import { howItEnded, whyNotUp } from './why-not-up.ts';
 
 /** The only timer key that the kernel uses. */
 const TIMER = 0;
@@ -67,6 +69,10 @@ export interface MachineState {
   readonly connections: readonly object[];
   /** A sentence for each name that the program looked up and that no host has, without its full stop. */
   readonly strangers: readonly string[];
+  /** The names of those, and the ports of its own host where it found nothing: `localhost:6379`. */
+  readonly inVain?: readonly string[];
+  /** Sentences about a program that listens nowhere. */
+  readonly whyNotUp?: readonly string[];
 }
 
 export class Kernel implements Process, ProgramHost {
@@ -78,6 +84,8 @@ export class Kernel implements Process, ProgramHost {
   /** The program of the service. Only a deployment of another version replaces it. */
   service: RunningProgram;
   machine: Machine;
+  /** Sentences about the last time that this program ended by itself. */
+  lastEnd: readonly string[] = [];
   /** The processes and threads that it has started, and that have not ended. */
   #others: readonly RunningProgram[] = [];
   /** Programs that ended during this event. Promises of their last callback may still be running. */
@@ -169,8 +177,9 @@ export class Kernel implements Process, ProgramHost {
     const hosts = [...this.service.program.names.keys()];
     const unknownHosts = [...this.unknownHosts].map((name) => noHost(name, hosts));
     const { exitCode } = this.service.life;
-    const { listData } = this.machine;
-    return {
+    const { listData, setbacks } = this.machine;
+    const inVain = [...this.unknownHosts, ...[...setbacks.closedPorts].filter(isOwnPort)];
+    const state = {
       // Only read if people want to see it, because databases have to look it up.
       ...(listData !== null && {
         get holds() {
@@ -186,6 +195,11 @@ export class Kernel implements Process, ProgramHost {
       connections,
       strangers: unknownHosts,
     };
+    // Result documents and views of a host show only what can be listed.
+    return Object.defineProperties(state, {
+      inVain: { value: inVain },
+      whyNotUp: { get: () => whyNotUp(this) },
+    });
   }
 
   listData(isWanted: (name: string) => boolean): readonly string[] | null {
@@ -242,7 +256,6 @@ export class Kernel implements Process, ProgramHost {
     if (this.#supervisor.phase === 'starting')
       this.ports.emit({ kind: 'deployed', file: basename(this.#entry) });
     this.#ending = null;
-    this.networkStack.hasSent = false;
     this.endpoints.forgetMissed();
     this.service.boot();
   }
@@ -275,6 +288,7 @@ export class Kernel implements Process, ProgramHost {
       project: projectOf(main),
       main,
       processes: new ProcessTable(process, () => PIDS * (ports.boot + 1) + (this.#children += 1)),
+      setbacks: new Setbacks(),
       listData: null,
       socketPorts: new Map(),
       addresses: new Map(),
@@ -289,6 +303,7 @@ export class Kernel implements Process, ProgramHost {
         ', ',
       );
     const { isStopping } = this.#replacement;
+    if (!isStopping) this.lastEnd = howItEnded(this.service, end);
     const restartUs = restartUsAfter(end, this.service.program, isStopping);
     this.ports.emit(exited(end, isStopping, restartUs !== null));
     this.#stop();

@@ -11,6 +11,7 @@
 import { isError } from '../../../core/text/realms.ts';
 import type { Ending } from '../blame/advice.ts';
 import { unhandledRejection } from '../errors/errors.ts';
+import { flushOutput } from '../node/process/output.ts';
 import { emitExit } from '../node/process/process.ts';
 import { LISTENER_FAILED } from '../node/process/uncaught.ts';
 import { Exit } from '../program/exit.ts';
@@ -105,6 +106,7 @@ export class LifeCycle implements Life {
   exit(code: number, signal?: string): void {
     const state = this.#state;
     if (state.name === 'failing') return;
+    flushOutput(this.#guest);
     const [port] = this.#guest.sockets.ownPorts;
     // A script may end after its work. A server must not.
     const isClean = code === 0 && port === undefined;

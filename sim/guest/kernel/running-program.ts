@@ -134,6 +134,10 @@ export class RunningProgram implements ChildGuest {
     return this.life.isAlive ? this.#pending.loop.nextAtUs : Infinity;
   }
 
+  get lastLines(): readonly string[] {
+    return this.#log.lastLines;
+  }
+
   /** Gives its event loop one turn. */
   turn(): void {
     if (!this.life.isAlive) return;
@@ -263,7 +267,9 @@ export class RunningProgram implements ChildGuest {
     const host = hostOfAddress(plain);
     if (host !== null) return [host];
     const hosts = this.program.names.get(plain) ?? [];
-    if (hosts.length === 0) this.#host.unknownHosts.add(name);
+    if (hosts.length > 0) return hosts;
+    this.#host.unknownHosts.add(name);
+    this.machine.setbacks.unknownHosts.add(name);
     return hosts;
   }
   print(level: 'log' | 'warn' | 'error', text: string): void {
@@ -344,7 +350,9 @@ export class RunningProgram implements ChildGuest {
       hosts: [...this.program.names.keys()],
       env: (this.globals['process'] as NodeJS.Process).env,
       lastLines,
-      usedNetwork: this.#host.networkStack.hasSent || this.sockets.listening.length > 0,
+      restarts: this.program.restartMs !== null,
+      setbacks: this.machine.setbacks,
+      isListening: this.sockets.listening.length > 0,
     });
   }
 }

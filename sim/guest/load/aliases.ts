@@ -5,6 +5,7 @@
 import type { TsConfigResult } from 'get-tsconfig';
 import { createPathsMatcher, getTsconfig } from 'get-tsconfig';
 import { dirname, join, resolve } from 'node:path';
+import { packageOf } from '../checkout/packages.ts';
 
 interface Aliases {
   readonly config: TsConfigResult;
@@ -57,6 +58,26 @@ function findAssigns(folder: string): boolean {
     return !(useDefineForClassFields ?? hasFields);
   } catch {
     return false;
+  }
+}
+
+const requiring = new Map<string, boolean>();
+
+/** Whether the project's compiler turns the imports of this file into calls of `require`. */
+export function compilesToRequire(file: string): boolean {
+  if (!/\.tsx?$/.test(file) || packageOf(file)?.manifest.type === 'module') return false;
+  const folder = dirname(file);
+  let requires = requiring.get(folder);
+  if (requires === undefined)
+    requiring.set(folder, (requires = /^(commonjs|node)/i.test(moduleOption(folder))));
+  return requires;
+}
+
+function moduleOption(folder: string): string {
+  try {
+    return getTsconfig(folder, 'tsconfig.json', parsedFiles)?.config.compilerOptions?.module ?? '';
+  } catch {
+    return '';
   }
 }
 

@@ -78,6 +78,8 @@ interface Made {
   readonly requireOf: (module: Module) => Require;
   /** A `module` that was not loaded by `require`. */
   readonly standIn: (file: string, exports: unknown, isMain?: boolean) => Module;
+  /** Whether the program has replaced a function that decides what `require` returns. */
+  readonly redirectsRequire: () => boolean;
 }
 
 export function makeModuleClass(loader: Loader): Made {
@@ -152,13 +154,14 @@ export function makeModuleClass(loader: Loader): Made {
     loader.begins(module);
   };
 
+  const redirectsRequire = (): boolean =>
+    Class.prototype.require !== requireIn ||
+    Class._load !== load ||
+    Class._resolveFilename !== resolveFilename;
+
   /** Whether the program sees or changes what is loaded. */
   const isWatched = (): boolean =>
-    Class.prototype.require !== requireIn ||
-    Class.prototype._compile !== compile ||
-    Class._load !== load ||
-    Class._resolveFilename !== resolveFilename ||
-    Class._extensions['.js'] !== javaScript;
+    redirectsRequire() || Class.prototype._compile !== compile || Class._extensions['.js'] !== javaScript;
 
   const load = (request: string, parent?: Parent, isMain?: boolean): unknown => {
     if (request.startsWith('node:') && !isReplaced(files, request))
@@ -294,7 +297,12 @@ export function makeModuleClass(loader: Loader): Made {
       loader.register(specifier, parent, options),
     SourceMap,
   }) as unknown as ModuleClass;
-  return { Module: Object.assign(named('Module', Class), { Module: Class }), requireOf, standIn };
+  return {
+    Module: Object.assign(named('Module', Class), { Module: Class }),
+    requireOf,
+    standIn,
+    redirectsRequire,
+  };
 }
 
 /** The folders in which Node looks for a request; null: it is a module of Node. */

@@ -7,6 +7,7 @@ import { isDrainReplaced } from '../engine/drain.ts';
 import { verdictOf } from '../names/verdicts.ts';
 import type { Globals } from '../program/guest.ts';
 import type { EntryModule } from '../program/program.ts';
+import { compilesToRequire } from './aliases.ts';
 import type { Code } from './code.ts';
 import { globalNames } from './global-parameters.ts';
 import type { Graph } from './graph.ts';
@@ -50,6 +51,7 @@ export class Modules {
   readonly #Module: ModuleClass;
   readonly #requireOf: (module: CommonJs) => Require;
   readonly #standIn: ReturnType<typeof makeModuleClass>['standIn'];
+  readonly #redirectsRequire: () => boolean;
   /** Set once the program has registered hooks. */
   #hooks: Hooks | null = null;
 
@@ -61,7 +63,7 @@ export class Modules {
     this.#files = files;
     this.#makeBuiltin = makeBuiltin;
     this.#loads = loads;
-    const { Module, requireOf, standIn } = makeModuleClass({
+    const { Module, requireOf, standIn, redirectsRequire } = makeModuleClass({
       files,
       builtin: (name) => this.builtin(name),
       loads,
@@ -77,6 +79,7 @@ export class Modules {
     this.#Module = Module;
     this.#requireOf = requireOf;
     this.#standIn = standIn;
+    this.#redirectsRequire = redirectsRequire;
     this.#builtins.set('module', Module);
   }
 
@@ -236,9 +239,32 @@ export class Modules {
     const filename = fileOf(target);
     const resolve = (specifier: string): string => urlOf(this.#files.resolve(filename, specifier, 'import'));
     const meta = { dirname: dirname(filename), filename, resolve, url: urlOf(target) };
-    const importNow = (specifier: string): object => this.#namespaceOf(target, specifier);
+    const importNow = (specifier: string): object =>
+      this.#isRequired(filename, specifier)
+        ? this.#required(filename, specifier)
+        : this.#namespaceOf(target, specifier);
     const importLater = (specifier: unknown): Promise<unknown> => this.#import(target, String(specifier));
     return [exports, importNow, importLater, resolve, meta];
+  }
+
+  /** TypeScript that its project compiles to CommonJS must pass the program's hooks of `require`. */
+  #isRequired(from: string, specifier: string): boolean {
+    if (!this.#redirectsRequire() || !compilesToRequire(this.#files.real(from))) return false;
+    const target = this.#files.find(from, specifier, 'import');
+    if (target === null || !this.#isModule(target)) return true;
+    // `require` may find a second instance of a package that is already imported, or none. It cannot wait.
+    const isImported = this.#loaded.has(target) && target.includes('/node_modules/');
+    return !isImported && this.#files.find(from, specifier, 'require') !== null && !this.#link(target);
+  }
+
+  #required(from: string, specifier: string): object {
+    const exports = this.requireOf(from)(specifier);
+    // In a cycle, only the module's own namespace gets the names that it exports later.
+    const target = this.#files.find(from, specifier, 'require') ?? '';
+    const own = exports === this.#Module._cache[target]?.exports ? this.#loaded.get(target) : undefined;
+    if (own !== undefined) return own.exports as object;
+    const isCompiled = (exports as { readonly __esModule?: unknown } | null)?.__esModule === true;
+    return isCompiled ? (exports as object) : importedOf(exports, this.#Module._cache[target]?.loaded);
   }
 
   async #import(from: string, specifier: string): Promise<unknown> {

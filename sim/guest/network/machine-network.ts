@@ -19,8 +19,6 @@ export interface Datagram {
 export type ReceiveDatagram = (from: number, datagram: Datagram) => void;
 
 export class MachineNetwork extends NetworkStack {
-  /** Whether it has sent anything since the program started. */
-  hasSent = false;
   readonly #datagrams = new Map<number, ReceiveDatagram>();
 
   /** The stack that the last process of this machine has left, or a new one. */
@@ -47,7 +45,6 @@ export class MachineNetwork extends NetworkStack {
   }
 
   override send(to: number, message: unknown): void {
-    this.hasSent = true;
     if (to === this.ports.node) {
       // Messages of a machine to itself use no link, which could lose them.
       this.alarm(LOOPBACK_US, () => this.receive(to, message));

@@ -5,12 +5,14 @@
 import type { Alarm } from '../../streams/connection.ts';
 import type { Project } from '../checkout/project.ts';
 import type { ProcessTable } from './process-table.ts';
+import type { Setbacks } from './setbacks.ts';
 
 export interface Machine {
   readonly project: Project;
   /** The real path of the service's first file. */
   readonly main: string;
   readonly processes: ProcessTable;
+  readonly setbacks: Setbacks;
   /** The port that stands for the path of each Unix socket. */
   readonly socketPorts: Map<string, number>;
   /** Where programs listen, and the addresses that their clients have chosen, by port. */

@@ -52,7 +52,11 @@ export function makeContentCalls({ volume, files, at, trace }: Surroundings) {
 
   function* write(file: number, bytes: Uint8Array, position: unknown): Steps<number> {
     const descriptor = descriptorOf(file);
-    return yield* call('write', () => files.write(descriptor, bytes, positionOf(position)));
+    const act = (): number => files.write(descriptor, bytes, positionOf(position));
+    if (!files.isLog(descriptor)) return yield* call('write', act);
+    // Node's threads write at once, so a line survives a `process.exit` that follows it.
+    const written = act();
+    return yield* call('write', () => written);
   }
 
   const syncing = (name: string) => (file: number) => sync(name, descriptorOf(file));

@@ -165,6 +165,10 @@ export class OpenFiles {
     return bytes;
   }
 
+  isLog(descriptor: number): boolean {
+    return this.#inherited.get(descriptor) === 'log';
+  }
+
   /** @returns the number of bytes that fit */
   write(descriptor: number, bytes: Uint8Array, position: number | null): number {
     const inherited = this.#inherited.get(descriptor);

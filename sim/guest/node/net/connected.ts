@@ -7,6 +7,7 @@ import { lanOf } from '../../../streams/lan.ts';
 import { unsupported } from '../../errors/errors.ts';
 import type { Parcel, Passed } from '../../network/shared-socket.ts';
 import { brokenCodes as broken, SharedConnection, SharedSocket } from '../../network/shared-socket.ts';
+import type { Guest } from '../../program/guest.ts';
 import type { ActiveHandle } from '../../program/active-resources.ts';
 import { processOf } from '../../program/process-table.ts';
 import { currentCause, workOn } from '../../trace/tracing.ts';
@@ -67,14 +68,17 @@ export abstract class Connected extends Stream implements ActiveHandle {
     options: ConnectOptions = {},
   ): Connection {
     const { guest, code } = this.around;
+    const { closedPorts } = guest.machine.setbacks;
     const events: ConnectionEvents = {
       ...this.#events,
       connected: () => {
+        if (closedPorts.size > 0) closedPorts.delete(addressText(guest, host, port));
         connection.events = this.#events;
         this.trail?.learns('connected');
         this.complete(request, 0);
       },
       closed: (why) => {
+        if (why === 'refused') closedPorts.add(addressText(guest, host, port));
         this.trail?.learns(why!);
         this.complete(request, code(broken[why!]));
       },
@@ -268,4 +272,10 @@ export abstract class Connected extends Stream implements ActiveHandle {
   trace(): void {
     if (this.#connection !== null) this.trail?.uses(this.#connection.address, !this.#isAccepted);
   }
+}
+
+/** `db:5432` */
+function addressText({ ports, program }: Guest, host: number, port: number): string {
+  const [name] = [...program.names].find(([, hosts]) => hosts.includes(host)) ?? ['a client'];
+  return `${host === ports.node ? 'localhost' : name}:${port}`;
 }

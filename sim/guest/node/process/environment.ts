@@ -36,8 +36,12 @@ export function makeEnvironment(values: { readonly [name: string]: string }): ob
   return environment;
 }
 
-/** Missing names that the program's own files read: `PORT (/home/me/shop.ts:3)`. */
-export function missingIn(environment: unknown): readonly string[] {
+/** Names that the program's own files read, and that are still missing. A place is `/home/me/shop.ts:3`. */
+export function missingIn(
+  environment: unknown,
+): readonly { readonly name: string; readonly place: string }[] {
   const lookedFor = missing.get(environment as object) ?? new Map<string, string>();
-  return [...lookedFor].filter(([, place]) => place !== '').map(([name, place]) => `${name} (${place})`);
+  return [...lookedFor].flatMap(([name, place]) =>
+    place === '' || name in (environment as object) ? [] : { name, place },
+  );
 }

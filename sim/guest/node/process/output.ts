@@ -1,9 +1,23 @@
 /** `process.stdout` and `process.stderr`. Each whole line appears in the story of a run. */
 import { Writable } from 'node:stream';
 import type { Guest } from '../../program/guest.ts';
+import { perBoot } from '../../program/per-boot.ts';
+
+/** Each prints what one stream has of an unfinished line. */
+const flushesOf = perBoot((): (() => void)[] => []);
+
+/** The last words of a program may have no line end. */
+export function flushOutput(guest: Guest): void {
+  for (const flush of flushesOf(guest)) flush();
+}
 
 export function makeOutput(guest: Guest, level: 'log' | 'error', fd: number): Writable {
   let begun = '';
+  const flush = (): void => {
+    if (begun !== '') guest.print(level, begun);
+    begun = '';
+  };
+  flushesOf(guest).push(flush);
   const out = new Writable({
     decodeStrings: false,
     write(chunk, _encoding, callback) {
@@ -13,7 +27,7 @@ export function makeOutput(guest: Guest, level: 'log' | 'error', fd: number): Wr
       callback();
     },
     final(callback) {
-      if (begun !== '') guest.print(level, begun);
+      flush();
       callback();
     },
   });

@@ -1,6 +1,6 @@
 /**
- * New contexts of `node:vm`. The engine gives each its own `Date`, `Math` and so on, which would reach the real
- * machine. So a context gets those of its program.
+ * New contexts of `node:vm`. The engine gives each its own `Date`, `Math` and so on, which would reach the
+ * real machine. So a context gets those of its program.
  */
 import vm from 'node:vm';
 import type { Guest } from '../../program/guest.ts';

@@ -1,6 +1,6 @@
 /**
- * Code that a program runs in its own context. All programs of a thread share the real one, where a declaration
- * would outlast the run. So the code runs inside a function, as the program's files do.
+ * Code that a program runs in its own context. All programs of a thread share the real one, where a
+ * declaration would outlast the run. So the code runs inside a function, as the program's files do.
  */
 import vm from 'node:vm';
 import { globalNames } from '../../load/global-parameters.ts';
