@@ -33,12 +33,11 @@ export function realFile(path: string, { size, mtimeMs }: Stats, main: string): 
   return file;
 }
 
-/** Up to `length` bytes, as they are on the disk. */
-export function readPart(path: string, offset: number, length: number): Uint8Array {
-  const bytes = new Uint8Array(length);
+/** Reads bytes as they are on the disk. @returns the part of `into` that it has filled */
+export function readPart(path: string, offset: number, into: Uint8Array): Uint8Array {
   const file = openSync(path, 'r');
   try {
-    return bytes.subarray(0, readSync(file, bytes, 0, length, offset));
+    return into.subarray(0, readSync(file, into, 0, into.length, offset));
   } finally {
     closeSync(file);
   }
@@ -46,7 +45,7 @@ export function readPart(path: string, offset: number, length: number): Uint8Arr
 
 function startOf(path: string): string {
   try {
-    return Buffer.from(readPart(path, 0, START_BYTES)).toString('latin1');
+    return Buffer.from(readPart(path, 0, new Uint8Array(START_BYTES))).toString('latin1');
   } catch {
     // A program may list a file that the user cannot read.
     return '';

@@ -20,6 +20,7 @@ import { interceptBuffers } from '../node/buffer/buffer.ts';
 import { interceptKeyExport } from '../node/crypto/encrypted-key.ts';
 import { interceptFiles } from '../node/fetch/files.ts';
 import { interceptForms } from '../node/fetch/form-data.ts';
+import { reuseLargeBuffers } from '../node/fs/large-buffers.ts';
 import { interceptLocale } from '../node/intl/locale.ts';
 import { parseJson } from '../node/language/language.ts';
 import { interceptPerformance } from '../node/performance/perf-hooks.ts';
@@ -71,6 +72,7 @@ export function interceptRealGlobals(): void {
   intercept(util as unknown as Holder, 'deprecate', ({ globals }) => deprecateIn(globals) as Call);
   intercept(JSON as unknown as Holder, 'parse', () => parseJson as Call);
   intercept(AbortSignal as unknown as Holder, 'timeout', ({ globals }) => globals['abortAfter'] as Call);
+  reuseLargeBuffers();
   interceptBuffers();
   interceptProcess();
   interceptErrorNumbers();

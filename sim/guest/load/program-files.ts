@@ -18,6 +18,8 @@ import type { Asks } from './resolve.ts';
 import { findFrom, findInFolders, notFound } from './resolve.ts';
 import { fileOf, targetOf } from './urls.ts';
 
+type Targets = Map<string, string | null>;
+
 const known = new WeakMap<Project, ProgramFiles>();
 
 export function filesOf(project: Project): ProgramFiles {
@@ -30,7 +32,8 @@ export class ProgramFiles {
   readonly #project: Project;
   /* Each boot of a program asks the same again. */
   readonly #reals = new Map<string, string>();
-  readonly #found = new Map<string, string | null>();
+  /** By parent and specifier. A key that joins them would have to be built and hashed for each `require`. */
+  readonly #found = { require: new Map<string, Targets>(), import: new Map<string, Targets>() };
   readonly #graphs = new Map<string, Graph>();
 
   constructor(project: Project) {
@@ -60,11 +63,12 @@ export class ProgramFiles {
 
   /** The same; null if there is none. */
   find(parent: string, specifier: string, asks: Asks): string | null {
-    const key = `${asks}\n${parent}\n${specifier}`;
-    let target = this.#found.get(key);
+    let targets = this.#found[asks].get(parent);
+    if (targets === undefined) this.#found[asks].set(parent, (targets = new Map() as Targets));
+    let target = targets.get(specifier);
     if (target === undefined) {
       target = this.#first(specifier, (real) => findFrom(this.real(parent), real, asks));
-      this.#found.set(key, target);
+      targets.set(specifier, target);
     }
     const guest = currentGuest();
     if (target?.startsWith('/') && guest !== null && hasLines(guest))

@@ -15,6 +15,7 @@ import type { Start } from './forms.ts';
 import { makeForms } from './forms.ts';
 import { HostWatches } from './host-watches.ts';
 import { Image } from './image.ts';
+import { noteFilled } from './large-buffers.ts';
 import { makeListings } from './listing.ts';
 import { makeNameCalls } from './names.ts';
 import { OpenFiles } from './open-files.ts';
@@ -71,7 +72,7 @@ export function makeFileBindings(guest: Guest, streams: Surroundings, real: Bind
   const surroundings = { volume, files, at, trace };
 
   const forms = makeForms(guest, real, newAsyncId);
-  const content = makeContentCalls(surroundings);
+  const content = makeContentCalls(surroundings, (bytes) => noteFilled(guest, bytes));
   const names = makeNameCalls(surroundings, ports.random);
   const watching = { volume, at, streams };
   const fs: Binding = {

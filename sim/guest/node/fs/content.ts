@@ -22,7 +22,11 @@ export interface Surroundings {
 /** How much is read or copied at once. */
 const CHUNK_BYTES = 512 * 1024;
 
-export function makeContentCalls({ volume, files, at, trace }: Surroundings) {
+/** @param filled told of the bytes that a read has put into a buffer of the program */
+export function makeContentCalls(
+  { volume, files, at, trace }: Surroundings,
+  filled: (bytes: Uint8Array) => void,
+) {
   function* open(path: Path, flags: number, mode: number): Steps<number> {
     const text = textOf(path);
     const full = at(text);
@@ -85,8 +89,10 @@ export function makeContentCalls({ volume, files, at, trace }: Surroundings) {
       position: unknown,
     ): Steps<number> {
       const descriptor = descriptorOf(file);
-      const bytes = yield* call('read', () => files.read(descriptor, length, positionOf(position)));
-      viewOf(buffer).set(bytes, offset);
+      const into = viewOf(buffer).subarray(offset, offset + length);
+      const bytes = yield* call('read', () => files.read(descriptor, length, positionOf(position), into));
+      if (bytes.buffer !== into.buffer) into.set(bytes);
+      filled(into.subarray(0, bytes.length));
       return bytes.length;
     },
     *readBuffers(file: number, buffers: readonly ArrayBufferView[], position: unknown): Steps<number> {

@@ -88,14 +88,17 @@ export class Image {
       .map((path) => path.slice(prefix.length));
   }
 
-  /** A copy of up to `length` bytes of a file. */
-  read(path: string, offset: number, length: number): Uint8Array {
+  /**
+   * A copy of up to `length` bytes of a file.
+   * @param into memory for that many, which it may use
+   */
+  read(path: string, offset: number, length: number, into?: Uint8Array): Uint8Array {
     const bytes = Math.min(length, (this.entry(path)?.size ?? 0) - offset);
     if (bytes <= 0) return new Uint8Array();
     const content = this.#contents.get(path);
-    return (
-      content?.slice(offset, offset + bytes) ?? readPart(this.#project.mounts.real(path)!, offset, bytes)
-    );
+    if (content !== undefined) return content.slice(offset, offset + bytes);
+    const real = this.#project.mounts.real(path)!;
+    return readPart(real, offset, into?.subarray(0, bytes) ?? new Uint8Array(bytes));
   }
 
   #look(path: string): ImageEntry | null {

@@ -143,8 +143,11 @@ export class OpenFiles {
     this.#files.length = 0;
   }
 
-  /** @param position null: the current position */
-  read(descriptor: number, length: number, position: number | null): Uint8Array {
+  /**
+   * @param position null: the current position
+   * @param into memory for `length` bytes, which the result may use
+   */
+  read(descriptor: number, length: number, position: number | null, into?: Uint8Array): Uint8Array {
     const inherited = this.#inherited.get(descriptor);
     if (inherited !== undefined) return readNow(inherited, length) ?? refuseWaiting(descriptor);
     const file = this.#file(descriptor);
@@ -154,7 +157,7 @@ export class OpenFiles {
     const from = position ?? file.position;
     const bytes =
       file.handle === null
-        ? this.#volume.readImage(file.path, from, length)
+        ? this.#volume.readImage(file.path, from, length, into)
         : this.#volume.disk.read(file.handle, from, length);
     if (position === null) file.position += bytes.length;
     if (file.use?.hasRead === false && file.use.after === undefined) {

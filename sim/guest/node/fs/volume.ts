@@ -64,8 +64,8 @@ export class Volume {
     return existing(this.locate(path, follows));
   }
 
-  readImage(path: string, offset: number, length: number): Uint8Array {
-    return this.#image.read(path, offset, length);
+  readImage(path: string, offset: number, length: number, into?: Uint8Array): Uint8Array {
+    return this.#image.read(path, offset, length, into);
   }
 
   /** The names in a folder, in the order of their code units. */
