@@ -20,7 +20,7 @@ export function initApp(given: string, { compose, entry }: Choices, outlet: Outl
   const folder = checkedFolder(given);
   const project = new Project(process.cwd());
   const local = (path: string): string => slashed(relative('.', path));
-  const app = readApp(project, { compose: compose?.map(local), entry: entry && local(entry) });
+  const app = readApp(project, folder, { compose: compose?.map(local), entry: entry && local(entry) });
   const files = appFiles(app, folder, slashed(relative(project.top, project.root)));
   const { written, configured } = writeNew('app', folder, files, '*.scenario.mjs');
   const scenario = `${folder}/${scenarioFile}`;

@@ -35,7 +35,7 @@ const loaders = [
   '@mapbox/node-pre-gyp',
 ];
 
-export function findAddons(project: Project, manifest: Manifest, sources: Sources): Addons {
+export function findAddons(project: Project, manifest: Manifest, sources: Sources, isNext: boolean): Addons {
   const direct = Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies });
   const found = new Map(direct.map((name) => [name, installed(project.root, name)]));
   const indirect = [...found.values()].flatMap((parent) =>
@@ -49,7 +49,9 @@ export function findAddons(project: Project, manifest: Manifest, sources: Source
     ]),
   ];
   const replaced = [...standIns].filter(([name]) => all.includes(name));
-  const allowed = all.filter((name) => computing.test(name));
+  // Next.js compiles such a file with SWC when it starts.
+  const compiles = isNext && project.files.some((file) => /^next\.config\.m?ts$/.test(file));
+  const allowed = [...all.filter((name) => computing.test(name)), ...(compiles ? ['next'] : [])];
   const refused = direct.filter(
     (name) =>
       !standIns.has(name) &&

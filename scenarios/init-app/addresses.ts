@@ -13,16 +13,22 @@ export interface Self {
 }
 
 export interface Pointed {
-  readonly variables: Variables;
+  readonly variables: Map<string, string | null>;
   /** The server that each variable describes. */
-  readonly servers: ReadonlyMap<string, Server>;
+  readonly described: ReadonlyMap<string, Server>;
 }
 
 const local = /^(localhost|127\.0\.0\.1|0\.0\.0\.0|\[?::1?\]?|host\.docker\.internal)$/i;
-export const hostVariable = /(HOST(NAME)?|_SERVER|_ADDR(ESS)?|_ENDPOINT)$/i;
-export const urlVariable = /(URL|URI|DSN|CONNECTION_?STRING)$/i;
+const hostVariable = /(HOST(NAME)?|_SERVER|_ADDR(ESS)?|_ENDPOINT)$/i;
+const urlVariable = /(URL|URI|DSN|CONNECTION_?STRING)$/i;
 export const listenVariable = /^((APP|API|SERVER|HTTP|LISTEN|BIND|FASTIFY)_)?(HOST|ADDRESS|IP)$/;
 const tlsSwitch = /(SSL|TLS|SECURE|ENCRYPT(ION)?)(_?(ENABLED?|MODE|REQUIRED?))?$/i;
+
+export function isAddress(name: string, value: string | null): boolean {
+  // MAIL_SERVER=SES names a provider.
+  if (/_SERVER$/i.test(name) && /^[A-Z]+$/.test(value ?? '')) return false;
+  return urlVariable.test(name) || hostVariable.test(name) || schemeOf(value) !== '';
+}
 
 export function pointAtHosts(given: Variables, servers: readonly Server[], self: Self): Pointed {
   const variables = new Map<string, string | null>();
@@ -32,7 +38,7 @@ export function pointAtHosts(given: Variables, servers: readonly Server[], self:
     if (server !== undefined) described.set(name, server);
     variables.set(name, server === undefined ? forSelf(name, value, self) : forServer(name, value, server));
   }
-  return { variables, servers: described };
+  return { variables, described };
 }
 
 interface UrlParts {
@@ -56,8 +62,7 @@ function serverOf(name: string, all: Variables, servers: readonly Server[]): Ser
   // `DB_HOST` says which server `DB_PORT` and `DB_PASSWORD` belong to.
   const prefix = /^(.*?)(HOST(NAME)?|PORT|PASS(WORD)?)$/.exec(name)?.[1];
   const sibling = (ending: string): string => (prefix ? (all.get(prefix + ending) ?? '') : '');
-  const isAddress = urlVariable.test(name) || hostVariable.test(name) || schemeOf(value) !== '';
-  const address = urlParts(isAddress ? value : sibling('HOST'));
+  const address = urlParts(isAddress(name, value) ? value : sibling('HOST'));
   const port = address.port || sibling('PORT');
   if (schemeOf(value) !== '' && serverOfUrl(value) === undefined) return undefined;
   const kind = serverOfUrl(value) ?? serverOfVariable(name);
@@ -77,15 +82,18 @@ function forServer(name: string, value: string | null, server: Server): string |
   const { host, kind } = server;
   const { port } = simulated[kind];
   if (serverOfUrl(value) !== undefined) return urlOf(server, value!);
-  if (urlVariable.test(name) || hostVariable.test(name)) {
+  if (isAddress(name, value)) {
     if (/^[\w.-]+:\d+$/.test(value ?? '')) return `${host}:${port}`;
-    if (hostVariable.test(name) || (/^[\w.-]+$/.test(value ?? '') && local.test(value!))) return host;
+    if (hostVariable.test(name) || local.test(value ?? '')) return host;
     // An empty one may be the other way to name the server, or a link for the text of a mail.
     return value === '' || (kind === 'smtp' && !/SMTP/i.test(name)) ? value : urlOf(server, '');
   }
   if (/PORT$/i.test(name) && !/CLIENT|UI|WEB|HTTP|ADMIN|SUPPORT|REPORT|TRANSPORT/i.test(name))
     return String(port);
-  if (tlsSwitch.test(name) && !/IGNORE|DISABLE|NO_/i.test(name)) return withoutTls(value);
+  if (tlsSwitch.test(name) && !/IGNORE|DISABLE|NO_/i.test(name))
+    return withoutTls(value ?? (/MODE$/i.test(name) ? 'disable' : 'false'));
+  // The simulated Redis has no other users.
+  if (kind === 'redis' && /USER(_?NAME)?$/i.test(name)) return value && 'default';
   const isName = /(USER(_?NAME)?|(DB|DATABASE)(_?NAME)?)$/i.test(name);
   return kind === 'postgres' && isName && !value ? 'app' : value;
 }
@@ -105,14 +113,14 @@ export function urlOf({ kind, host }: Server, given: string): string {
 }
 
 /** The simulated servers speak no TLS. */
-function withoutTls(value: string | null): string | null {
+function withoutTls(value: string): string {
   const off = new Map([
     ['true', 'false'],
     ['1', '0'],
     ['yes', 'no'],
     ['on', 'off'],
-  ]).get(value?.toLowerCase() ?? '');
-  return off ?? (/^(require|prefer|verify-.*)$/.test(value ?? '') ? 'disable' : value);
+  ]).get(value.toLowerCase());
+  return off ?? (/^(require|prefer|verify-.*)$/.test(value) ? 'disable' : value);
 }
 
 function forSelf(name: string, value: string | null, self: Self): string | null {

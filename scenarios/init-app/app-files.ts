@@ -2,8 +2,9 @@
  * The files that `init app` writes. They are JavaScript, because a build of the application would compile
  * TypeScript beside it, and might then put its own files elsewhere.
  */
-import type { App } from './app.ts';
-import { quote } from './literals.ts';
+import type { App, Forwarded } from './app.ts';
+import { object, quote } from './literals.ts';
+import { localhostFile } from './localhost.ts';
 import { scenarioText } from './scenario-text.ts';
 import { standInFiles } from './stand-ins.ts';
 import { workflowText } from './workflow-text.ts';
@@ -19,7 +20,7 @@ export const workflowFile = 'nightly.yml';
 
 /** @param folder where they go, relative to the project; their paths are relative to it */
 export function appFiles(app: App, folder: string, inRepository: string): AppFile[] {
-  const { document, upAndDown } = app;
+  const { document, upAndDown, forwarded } = app;
   return [
     {
       path: scenarioFile,
@@ -31,6 +32,15 @@ export function appFiles(app: App, folder: string, inRepository: string): AppFil
       : { path: 'client.mjs', about: 'how a client logs in: fill it in', text: loggingIn(app) },
     ...(upAndDown
       ? [{ path: 'migrate.mjs', about: 'applies your SQL migrations', text: migrating(upAndDown) }]
+      : []),
+    ...(forwarded
+      ? [
+          {
+            path: localhostFile,
+            about: 'leads localhost to the hosts of the scenario',
+            text: forwarding(forwarded),
+          },
+        ]
       : []),
     ...standInFiles.filter(({ path }) => [...app.modules.values()].includes(`./${path}`)),
     {
@@ -97,5 +107,31 @@ for (const file of files.sort((a, b) => parseInt(a) - parseInt(b))) {
   await database.${query}(text.split(/^-- ?(?:migrate:down|\\+\\w+ down|down migration)/im)[0]);
 }
 await database.end();
+`;
+}
+
+function forwarding(forwarded: readonly Forwarded[]): string {
+  const targets = forwarded.map(({ from, host, port }) => `${from}: { host: ${quote(host)}, port: ${port} }`);
+  return `// On your machine, the application and its servers share localhost. In a run, each has a host of its own.
+// If variables give all addresses, delete this file and its entry in NODE_OPTIONS.
+const { Server, Socket } = require('node:net');
+
+const servers = ${targets.length === 0 ? '{}' : object(targets)};
+const isLocal = (host) => ['localhost', '127.0.0.1', '::1'].includes(host);
+
+const { connect } = Socket.prototype;
+Socket.prototype.connect = function (...args) {
+  const [first, second] = args.flat();
+  const options = typeof first === 'object' ? first : { port: first, host: typeof second === 'string' && second };
+  const server = isLocal(options.host || 'localhost') && servers[options.port];
+  if (!server) return connect.apply(this, args);
+  return connect.call(this, { ...options, ...server }, args.flat().find((one) => typeof one === 'function'));
+};
+
+const { listen } = Server.prototype;
+Server.prototype.listen = function (...args) {
+  const open = (one) => (isLocal(one) ? '0.0.0.0' : isLocal(one?.host) ? { ...one, host: '0.0.0.0' } : one);
+  return listen.apply(this, args.map(open));
+};
 `;
 }

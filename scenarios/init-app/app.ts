@@ -19,6 +19,13 @@ export interface AppProgram {
   readonly env: Values;
 }
 
+/** A port of localhost, and where it leads. */
+export interface Forwarded {
+  readonly from: number;
+  readonly host: string;
+  readonly port: number;
+}
+
 export interface App {
   readonly name: string;
   /** The files that told most. */
@@ -37,6 +44,8 @@ export interface App {
   readonly document: { readonly file: string } | { readonly path: string } | undefined;
   /** SQL files that `migrate.mjs` applies, before the other jobs. */
   readonly upAndDown: { readonly folder: string; readonly driver: string; readonly host: string } | undefined;
+  /** Undefined if the application needs no help with localhost. */
+  readonly forwarded: readonly Forwarded[] | undefined;
   readonly setup: readonly AppProgram[];
   /** A replacement is a package, or a file beside the scenario. */
   readonly modules: Values;

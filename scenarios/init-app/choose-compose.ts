@@ -17,7 +17,7 @@ const composeName = /(^|\/)((docker-)?compose([._-][^/]*)?|[^/]*[._-]compose)\.(
 /**
  * Takes the file with the most servers that are simulated. Among equals, Compose's own default wins.
  * @param given the files that the user has named
- * @throws InputError BAD_PROJECT_FILE, NO_SUCH_FILE
+ * @throws InputError BAD_PROJECT_FILE, NO_COMPOSE_FILE
  */
 export function chooseCompose(project: Project, known: Variables, given: readonly string[]): Compose {
   const read = (files: readonly string[]): Compose => ({
@@ -26,7 +26,7 @@ export function chooseCompose(project: Project, known: Variables, given: readonl
   });
   const missing = given.find((file) => !project.has(file));
   if (missing !== undefined) {
-    throw new InputError('NO_SUCH_FILE', `--compose names ${missing}, but there is no such file.`, [
+    throw new InputError('NO_COMPOSE_FILE', `--compose names ${missing}, but there is no such file.`, [
       'try: npx stormglass init app --compose docker-compose.yml',
     ]);
   }

@@ -15,9 +15,14 @@ function bytesOf(label: string, count: number): Buffer {
 export function madeUp(label: string, secret: string): string {
   const prefix = (keyPrefix.exec(secret)?.[0] ?? usualPrefix(label)).replace('_live_', '_test_');
   const rest = secret.replace(keyPrefix, '');
-  const isCipher = /ENCRYPT|CIPHER|AES|(^|_)IV$/i.test(label) && [16, 24].includes(rest.length);
+  // A cipher takes keys of certain lengths only, and many programs read them as hex.
+  const isCipher = /ENCRYPT|CIPHER|AES|(^|_)(ENC|IV)(_|$)/i.test(label);
   const isHex = /^[\da-f]{16,}$/i.test(rest);
-  const length = Math.min(512, isCipher || isHex ? rest.length : Math.max(usualLength, rest.length));
+  const ofCipher = [16, 24, 64].includes(rest.length) ? rest.length : usualLength;
+  const length = Math.min(
+    512,
+    isHex ? rest.length : isCipher ? ofCipher : Math.max(usualLength, rest.length),
+  );
   const hex = bytesOf(label, length).toString('hex');
   if (/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(rest))
     return hex.replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
@@ -25,6 +30,7 @@ export function madeUp(label: string, secret: string): string {
   if (isHex) return prefix + hex.slice(0, length);
   if (/^[A-Za-z\d+/]{22,512}={0,2}$/.test(rest) && rest.length % 4 === 0 && /[=+/]/.test(rest))
     return prefix + bytesOf(label, Buffer.byteLength(rest, 'base64')).toString('base64');
+  if (isCipher) return prefix + hex.slice(0, length);
   return `${prefix}${/PASS|PWD/i.test(label) ? 'Made-up_1' : 'madeUp1'}${hex}`.slice(
     0,
     prefix.length + length,

@@ -80,7 +80,7 @@ export function findPrograms(
   const tried = (entry === undefined ? commands : [['--entry', ['node', entry]] as const]).map(
     ([from, command]) => ({ from, steps: finder.stepsOf(command) }),
   );
-  const chosen = tried.find(({ steps }) => steps.some(isLasting));
+  const chosen = tried.find(({ steps }) => steps.some(isLasting) && !endsWithMissingFile(steps));
   if (chosen === undefined) throw noEntry(project, manifest, entry);
   const lasting = chosen.steps.filter(isLasting);
   const step = lasting.findLast(({ file }) => !workerName.test(file ?? '')) ?? lasting.at(-1)!;
@@ -145,6 +145,15 @@ function commandOf(container: Container | undefined, image: Image): CommandLine 
     typeof entrypoint === 'string' ? (simpleCommands(entrypoint, new Map())[0] ?? []) : entrypoint;
   if (typeof command !== 'string') return [...words, ...command];
   return [...words.map((word) => `'${word.replaceAll("'", `'\\''`)}'`), command].join(' ');
+}
+
+export function isNext({ main }: Programs): boolean {
+  return main.step.tool === 'next';
+}
+
+/** Such as `node server.js` in an image, where only the build makes that file. */
+function endsWithMissingFile(steps: readonly Step[]): boolean {
+  return /\.[cm]?js$/.test(steps.at(-1)?.tool ?? '');
 }
 
 /** Whether it may be a server or a worker. */

@@ -1,18 +1,12 @@
-/** Finds the servers that an application needs, and those among them that are not simulated. */
+/** Finds the servers that an application needs. */
 import type { Container } from './compose.ts';
 import type { Variables } from './env-files.ts';
 import {
-  externalApi,
-  imageName,
-  notSimulated,
-  schemeOf,
   serverKinds,
   serverOfContainer,
   serverOfUrl,
   serverOfVariable,
-  sideTool,
   simulated,
-  unsupportedContainer,
   type ServerKind,
 } from './server-kinds.ts';
 import { optionIn, simpleCommands } from './shell.ts';
@@ -86,45 +80,4 @@ export function redisWords(container: Container | undefined): string[] {
   return [command, env.get('REDIS_ARGS') ?? '', env.get('REDIS_EXTRA_FLAGS') ?? '']
     .flat()
     .flatMap((text) => simpleCommands(text, env).flat());
-}
-
-/** Says what the application may need and the scenario lacks. */
-export function notesOnServers(
-  foreign: readonly Container[],
-  packages: readonly string[],
-  variables: Variables,
-): string[] {
-  const missing = notSimulated.flatMap(({ title, package: client, scheme }) => {
-    const container = foreign.find((one) => unsupportedContainer(one) === title);
-    const [variable] = [...variables].find(([, value]) => scheme.test(schemeOf(value))) ?? [];
-    const dependency = packages.find((name) => client.test(name));
-    const sign = container
-      ? `the service "${container.name}" of the compose file`
-      : variable
-        ? `the variable ${variable}`
-        : dependency && `the package ${dependency}`;
-    const instead = /SQL|Mongo/.test(title) ? 'switch it to PostgreSQL' : 'switch that part off';
-    return sign
-      ? [
-          `${title} is not simulated (${sign}). If the application needs it, ${instead}, or write a fake: docs/servers/other-servers.md.`,
-        ]
-      : [];
-  });
-  const unknown = foreign
-    .filter((one) => serverOfContainer(one) === undefined && unsupportedContainer(one) === undefined)
-    .filter((one) => !sideTool.test(imageName(one)) && !sideTool.test(one.name))
-    .map(
-      ({ name }) =>
-        `The service "${name}" of the compose file is left out. If the application calls it, add it as a service or as a stub().`,
-    );
-  const apis = packages.filter((name) => externalApi.test(name));
-  return [
-    ...missing,
-    ...unknown,
-    ...(apis.length === 0
-      ? []
-      : [
-          `A run has no internet, so calls through ${apis.join(', ')} fail. To answer them, see docs/servers/http-stubs.md.`,
-        ]),
-  ];
 }

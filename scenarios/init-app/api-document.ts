@@ -1,0 +1,102 @@
+/** Finds the OpenAPI document of an application: a file, or the path at which it offers one. */
+import type { Variables } from './env-files.ts';
+import type { Project } from './project.ts';
+import { joinedPath, mountOf } from './routes.ts';
+import type { Sources } from './sources.ts';
+
+export type ApiDocument =
+  { readonly file: string } | { readonly path: string } | { readonly unknownIn: string };
+
+const argument = String.raw`\s*([^,\n]{1,120}?)\s*`;
+/** Calls that offer a document, each with its path as the group. */
+const generating = [
+  new RegExp(String.raw`SwaggerModule\.setup\(${argument},`),
+  new RegExp(String.raw`\.doc(?:31)?\(${argument},\s*[{(\w]`),
+  new RegExp(String.raw`\.get\(${argument},\s*openAPI(?:Specs|RouteHandler)\(`),
+];
+const showing = new RegExp(
+  String.raw`\.(?:use|get)\(${argument},[^;]{0,200}?\bswagger\w*\.(?:serve|setup)`,
+  'i',
+);
+
+/** What a framework makes from the code is preferred, because a file may be older than the code. */
+export function findApiDocument(
+  project: Project,
+  sources: Sources,
+  variables: Variables,
+): ApiDocument | undefined {
+  const at = (file: string, expressions: readonly string[]): ApiDocument => {
+    const parts = expressions.map((expression) => valueOf(expression, { file, sources, variables }, 0));
+    const path = joinedPath(parts.map((part) => part ?? '?'));
+    return /^[\w./-]+$/.test(path) ? { path } : { unknownIn: file };
+  };
+  const generated = ofFramework(sources);
+  const offered = generated && at(generated.file, generated.path);
+  if (offered !== undefined && 'path' in offered) return offered;
+  const file =
+    project.files.find((path) => !/test|fixture/.test(path) && isDocument(project, path)) ??
+    sources.first(
+      /(?:module\.exports =|export default) \{\s*(?:openapi|swagger): ['"][23][^]*?\bpaths: \{\s*['"]/,
+    )?.file;
+  if (file !== undefined) return { file };
+  const page = sources.first(showing);
+  return page === undefined ? offered : at(page.file, [`'${mountOf(sources, page.file)}'`, page.groups[0]!]);
+}
+
+/** The file that offers the document, and the expressions that make its path. */
+function ofFramework(sources: Sources): { file: string; path: string[] } | undefined {
+  const fastify = sources.first(/['"]@fastify\/swagger-ui['"]/)?.file;
+  const call = generating.map((offer) => sources.first(offer)).find(Boolean);
+  if (call === undefined) {
+    const prefix = /routePrefix: ([^,\n}]+)/.exec(sources.texts.get(fastify ?? '') ?? '')?.[1];
+    return fastify === undefined ? undefined : { file: fastify, path: [prefix ?? "'documentation'"] };
+  }
+  const hasPrefix = sources.texts.get(call.file)!.includes('useGlobalPrefix: true');
+  const prefix = hasPrefix ? sources.first(/setGlobalPrefix\(\s*([^,)\n]+)/)?.groups[0] : undefined;
+  return { file: call.file, path: [prefix ?? "''", call.groups[0]!] };
+}
+
+function isDocument(project: Project, path: string): boolean {
+  if (!/\.(ya?ml|json)$/.test(path) || !/api|swagger|spec|doc/i.test(path) || project.isPrivate(path))
+    return false;
+  const text = project.peek(path);
+  // A file that is too large to look into counts by its name.
+  if (text === '') return /(openapi|swagger)\.\w+$/.test(path);
+  return (
+    /(^|[{,])\s{0,9}["']?(openapi|swagger)["']?: ?["']?[23]/m.test(text) &&
+    /\bpaths["']?:(\s|#.*\n|\{)*["']?\//.test(text)
+  );
+}
+
+interface Scope {
+  readonly file: string;
+  readonly sources: Sources;
+  readonly variables: Variables;
+}
+
+/** The text of a string, a constant, a variable or a setting. */
+function valueOf(given: string, scope: Scope, depth: number): string | undefined {
+  const { file, sources, variables } = scope;
+  const expression = given.trim().replace(/ as \w+$|[,!]$/, '');
+  const inner = (text: string | undefined): string | undefined =>
+    text === undefined || depth > 3 ? undefined : valueOf(text, scope, depth + 1);
+  const [, literal] = /^['"`]([^'"`]*)['"`]$/.exec(expression) ?? [];
+  if (literal !== undefined) {
+    const parts = literal.split(/\$\{(.*?)\}/).map((part, at) => (at % 2 === 0 ? part : inner(part)));
+    return parts.includes(undefined) ? undefined : parts.join('');
+  }
+  if (/^\w+$/.test(expression)) {
+    const declaration = new RegExp(String.raw`\b(?:const|let) ${expression}(?:: \w+)? =\s*([^;\n]+)`);
+    return inner(declaration.exec(sources.texts.get(file)!)?.[1] ?? sources.first(declaration)?.groups[0]);
+  }
+  // `env.swagger.route` and `get('app.apiPrefix')` mostly stand for SWAGGER_ROUTE and API_PREFIX.
+  const keys = (/\(['"]([\w.]+)['"]/.exec(expression)?.[1] ?? /^[\w.]*/.exec(expression)![0]).split('.');
+  const words = keys.map((key) => key.replace(/([a-z])([A-Z])/g, '$1_$2').toUpperCase());
+  const names = words.map((_, at) => words.slice(at).join('_'));
+  const [, settings = ''] =
+    [...sources.texts].find(([path]) => path.includes(`/${keys.at(-2)}.config.`)) ?? [];
+  return (
+    names.map((name) => variables.get(name) ?? sources.variables.get(name)).find(Boolean) ??
+    inner(new RegExp(String.raw`\b${keys.at(-1)}: (['"].*)`).exec(settings)?.[1])
+  );
+}

@@ -1,0 +1,61 @@
+/** Gathers the variables of an application from the project's files and from its code. */
+import { isAddress, listenVariable } from './addresses.ts';
+import { merged, type Variables } from './env-files.ts';
+import { isNext, type Programs } from './programs.ts';
+import { serverOfUrl, serverOfVariable } from './server-kinds.ts';
+import type { Server } from './servers.ts';
+
+const documentSwitch = /^ENABLE_(SWAGGER|(API_)?DOCS|OPENAPI)$|^(SWAGGER|(API_)?DOCS?|OPENAPI)_ENABLED?$/;
+const signingSecret = /(JWT|SESSION|COOKIE|AUTH|TOKEN|APP|ENCRYPTION|CSRF).*_(SECRET|KEY)$|^SECRET(_KEY)?$/;
+const connection = /(PORT|USER(NAME)?|PASS(WORD)?|DB|DATABASE|NAME)$/;
+
+/** @param personal the names in the user's own files */
+export function givenVariables(
+  examples: Variables,
+  programs: Programs,
+  personal: readonly Variables[],
+): Variables {
+  const { image, main } = programs;
+  const all = merged(
+    main.step.loaded,
+    examples,
+    image.env,
+    main.container?.env ?? new Map(),
+    main.step.env,
+    ...personal,
+  );
+  for (const name of all.keys()) if (documentSwitch.test(name)) all.set(name, 'true');
+  if (isNext(programs)) return all.set('NODE_ENV', 'production').set('NEXT_TELEMETRY_DISABLED', '1');
+  // A run has the sources, and no TLS. In production, a program often wants a build and TLS. One that needs
+  // no build, and runs beside its database in Compose, wants neither.
+  const isProven = main.container !== undefined && !/ts$/.test(main.step.file ?? '');
+  return all.set('NODE_ENV', examples.get('NODE_ENV') || (isProven && all.get('NODE_ENV')) || 'development');
+}
+
+/**
+ * The names that the code reads and a run needs, although no file gives them. Others may turn features on.
+ * @param read the variables of the code, with its defaults
+ */
+export function neededByCode(read: Variables, given: Variables, servers: readonly Server[]): Variables {
+  const kindOf = (name: string) =>
+    serverOfUrl(given.get(name) ?? read.get(name) ?? null) ?? serverOfVariable(name);
+  const addressed = new Set(
+    [...given]
+      .filter(([name, value]) => isAddress(name, value) && value !== '')
+      .map(([name]) => kindOf(name)),
+  );
+  const isNeeded = (name: string, fallback: string | null): boolean => {
+    const kind = kindOf(name);
+    if (given.has(name) || /TEST|REPLICA|SENTINEL|CLUSTER|SHADOW/.test(name)) return false;
+    if (listenVariable.test(name)) return /^(localhost|127\.0\.0\.1)$/.test(fallback ?? '');
+    if (kind === undefined) return fallback === null && signingSecret.test(name);
+    if (addressed.has(kind) || !servers.some((server) => server.kind === kind)) return false;
+    return (
+      isAddress(name, fallback) ||
+      name.endsWith('PORT') ||
+      (kind === 'postgres' && fallback === null && connection.test(name))
+    );
+  };
+  const needed = [...read].filter(([name, fallback]) => isNeeded(name, fallback));
+  return new Map(needed.map(([name, fallback]) => [name, serverOfUrl(fallback) ? fallback : null]));
+}

@@ -1,0 +1,92 @@
+/** Says what an application may need and its scenario lacks, and what to do. */
+import type { ApiDocument } from './api-document.ts';
+import type { Container } from './compose.ts';
+import type { Variables } from './env-files.ts';
+import type { Manifest } from './manifest.ts';
+import type { Programs } from './programs.ts';
+import type { Project } from './project.ts';
+import {
+  externalApi,
+  imageName,
+  notSimulated,
+  schemeOf,
+  serverOfContainer,
+  sideTool,
+  unsupportedContainer,
+} from './server-kinds.ts';
+import type { Sources } from './sources.ts';
+
+const manual = 'node_modules/stormglass/docs';
+
+/** @param foreign the services of the compose file that are not the application */
+export function notesOnServers(
+  foreign: readonly Container[],
+  { dependencies }: Manifest,
+  variables: Variables,
+  hasPostgres: boolean,
+): string[] {
+  const packages = Object.keys(dependencies);
+  const missing = notSimulated.flatMap(({ title, package: client, scheme }) => {
+    const container = foreign.find((one) => unsupportedContainer(one) === title);
+    const [variable] = [...variables].find(([, value]) => scheme.test(schemeOf(value))) ?? [];
+    const dependency = packages.find((name) => client.test(name));
+    const sign = [
+      container && `the service "${container.name}" of the compose file`,
+      variable && `the variable ${variable}`,
+      dependency && `the package ${dependency}`,
+    ].find(Boolean);
+    if (sign === undefined) return [];
+    const isSql = title.includes('SQL');
+    if (isSql && hasPostgres)
+      return [`${title} is not simulated (${sign}). Check that env chooses PostgreSQL.`];
+    const instead = isSql ? 'switch it to PostgreSQL' : 'switch that part off';
+    return [
+      `${title} is not simulated (${sign}). If the application needs it, ${instead}, or write a fake: ${manual}/servers/other-servers.md`,
+    ];
+  });
+  const unknown = foreign
+    .filter((one) => serverOfContainer(one) === undefined && unsupportedContainer(one) === undefined)
+    .filter((one) => !sideTool.test(imageName(one)) && !sideTool.test(one.name))
+    .map(
+      ({ name }) =>
+        `The service "${name}" of the compose file is left out. If the application calls it, add it as a service or as a stub().`,
+    );
+  const apis = packages.filter((name) => externalApi.test(name));
+  const offline = `A run has no internet, so calls through ${apis.join(', ')} fail. To answer them: ${manual}/servers/http-stubs.md`;
+  return [...missing, ...unknown, ...(apis.length === 0 ? [] : [offline])];
+}
+
+/** The scenario runs TypeScript without a build. A few things exist only in the build. */
+export function notesOnBuild(project: Project, sources: Sources, { main }: Programs): string[] {
+  if (!/ts$/.test(main.step.file ?? '')) return [];
+  const [file] =
+    [...sources.texts].find(
+      ([, text]) =>
+        /(entities|migrations): \[\s*['"`](\.\/)?(dist|build)\//.test(text) &&
+        !/['"`](\.\/)?src\/.*\*/.test(text),
+    ) ?? [];
+  const hasPlugin = project.peek('nest-cli.json').includes('@nestjs/swagger');
+  const advice = 'build the application, and name the built file in run';
+  return [
+    ...(file === undefined
+      ? []
+      : [`${file} loads files of the build, but the scenario runs the sources. So ${advice}.`]),
+    ...(hasPlugin
+      ? [`The plugin of @nestjs/swagger describes requests only in a build. If calls lack fields, ${advice}.`]
+      : []),
+  ];
+}
+
+export function notesOnDocument(document: ApiDocument | undefined, url: string): string[] {
+  if (document === undefined || !('unknownIn' in document)) return [];
+  return [
+    `${document.unknownIn} offers an OpenAPI document, but does not show its address. To make calls from it, write workload: openApi('${url}/ITS-PATH').`,
+  ];
+}
+
+export function notesOnNode({ wanted, seen }: { readonly wanted: number; readonly seen: number }): string[] {
+  if (wanted <= parseInt(process.versions.node, 10)) return [];
+  return [
+    `The project asks for Node ${wanted}, but on this Node its programs see ${seen}. To change that, run on Node ${wanted} and write node: ${wanted}.`,
+  ];
+}
