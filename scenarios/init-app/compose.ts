@@ -1,7 +1,15 @@
 /** Reads the services of a compose file, with its override, `include` and `extends`. */
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { interpolate, merged, namesOnly, readEnvFile, type Variables } from './env-files.ts';
+import {
+  Budget,
+  checkCount,
+  interpolate,
+  merged,
+  namesOnly,
+  readEnvFile,
+  type Variables,
+} from './env-files.ts';
 import { badFile, type Project } from './project.ts';
 import { parseYaml } from './yaml-file.ts';
 
@@ -94,19 +102,32 @@ export function readCompose(project: Project, paths: readonly string[], known: V
 
 function parseFile(project: Project, path: string, known: Variables) {
   const { data, lineOf } = parseYaml(path, project.read(path));
+  const budget = new Budget();
   const filled = (value: unknown, at: readonly PropertyKey[]): unknown => {
     const refuse = (cause: string): never => {
       throw badFile(path, lineOf(at), `this value ${cause}`);
     };
-    if (typeof value === 'string') return interpolate(value, (name) => known.get(name) ?? undefined, refuse);
+    if (typeof value === 'string')
+      return budget.take(
+        interpolate(value, (name) => known.get(name) ?? undefined, refuse),
+        refuse,
+      );
     if (Array.isArray(value)) return value.map((one, index) => filled(one, [...at, index]));
     if (typeof value !== 'object' || value === null) return undefined;
     return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, filled(one, [...at, key])]));
   };
-  const result = fileSchema.safeParse(filled(data, []) ?? {});
+  const all = filled(data, []) ?? {};
+  const result = fileSchema.safeParse(isFirstVersion(all) ? { services: all } : all);
   if (result.success) return { ...result.data, lineOf };
   const at = result.error.issues[0]?.path ?? [];
   throw badFile(path, lineOf(at), `${at.join('.') || 'the file'} does not have a form that Compose takes`);
+}
+
+/** It has its services at the top. */
+function isFirstVersion(file: object): boolean {
+  const isService = ([name, one]: [string, unknown]): boolean =>
+    !name.startsWith('x-') && typeof one === 'object' && ('image' in one! || 'build' in one!);
+  return !('services' in Object(file)) && Object.entries(file).some(isService);
 }
 
 function beside(file: string, path: string): string {
@@ -118,13 +139,14 @@ function containerOf(project: Project, path: string, name: string, service: Serv
   const fromFiles = [env_file]
     .flat()
     .map((file) => beside(path, typeof file === 'string' ? file : file.path))
-    .filter((file) => project.has(file))
+    .filter((file, at, all) => project.has(file) && all.lastIndexOf(file) === at)
     .map((file) => readEnvFile(project, file));
   const pairs = Array.isArray(environment)
     ? environment.map((pair) => pair.split(/=(.*)/s))
     : Object.entries(environment);
   // An empty value mostly comes from a `${NAME}` that only the user's own .env fills.
   const env = merged(...fromFiles, new Map(pairs.map(([key = '', value]) => [key, value || null])));
+  checkCount(path, env.size);
   const bare = { name, aliases: [name], ports: [], mounts: [], needs: [], profiles: [] };
   if (project.isPrivate(path)) return { ...bare, env: namesOnly(env) };
   const { image, command, entrypoint, container_name, hostname } = service;

@@ -15,6 +15,8 @@ export interface Image {
 
 export const noImage: Image = { env: new Map() };
 
+const maxLength = 50_000;
+
 /** Variables for the build and for the tools of the image. */
 const ofTheImage =
   /^(PATH|HOME|CI|HUSKY|LANG|LC_ALL|DEBIAN_FRONTEND|(PNPM|YARN|NPM|COREPACK)_.*|.*_VERSION)$/i;
@@ -33,10 +35,13 @@ export function findDockerfile(project: Project): string | undefined {
  */
 export function readDockerfile(project: Project, path: string, target?: string): Image {
   if (!project.has(path) || project.isPrivate(path)) return noImage;
+  const text = project.read(path);
+  if (text.length > maxLength)
+    throw badFile(path, null, `it has ${text.length} characters, and the limit is 50,000`);
   const stages = new Map<string, Image>();
   const buildArguments = new Map<string, string>();
   let [stage, image] = ['', noImage];
-  for (const instruction of DockerfileParser.parse(project.read(path)).getInstructions()) {
+  for (const instruction of DockerfileParser.parse(text).getInstructions()) {
     const fill = (text: string): string =>
       interpolate(
         text,

@@ -1,12 +1,13 @@
 /** Files of variables, such as `.env.example`, and `${NAME:-default}` in their values. */
 import { posix } from 'node:path';
 import { parse } from 'dotenv';
-import { badFile, lineAt, type Project } from './project.ts';
+import { badFile, lineAt, maxBytes, type Project } from './project.ts';
 
 /** Null: only the name is known. */
 export type Variables = ReadonlyMap<string, string | null>;
 
-const maxValueLength = 100_000;
+const maxValueLength = 20_000;
+const maxVariables = 1_000;
 const maxNesting = 20;
 
 /** Later values win, but a name alone does not replace a value. */
@@ -23,11 +24,15 @@ export function namesOnly(variables: Variables): Variables {
 
 /** @throws InputError BAD_PROJECT_FILE */
 export function readEnvFile(project: Project, path: string): Variables {
-  // dotenv's expression takes quadratic time for long runs of blank lines.
   const text = project.read(path);
-  const given = new Map(Object.entries(parse(text.replace(/\n\s*\n/g, '\n').replace(/[ \t]{80,}/g, ' '))));
+  const given = new Map(Object.entries(parse(withoutBlanks(text))));
+  checkCount(path, given.size);
   if (project.isPrivate(path)) return namesOnly(given);
-  const variables = new Map<string, string>();
+  // dotenv would skip such a line without a word.
+  const slip = /^[A-Z][A-Z\d]*_\w+[ \t]+[^=:#\s]+$/m.exec(text);
+  if (slip !== null && ![...given.values()].some((value) => value.includes(slip[0])))
+    throw badFile(path, lineAt(text, slip.index), 'this line has no "=" between its name and its value');
+  const [variables, budget] = [new Map<string, string>(), new Budget()];
   for (const [name, value] of given) {
     const start = (): number => Math.max(0, text.search(assignmentOf(name, '')));
     const refuse = (cause: string): never => {
@@ -38,9 +43,30 @@ export function readEnvFile(project: Project, path: string): Variables {
     const isLiteral = !value.includes('$') || assignmentOf(name, "'").test(text);
     const valueOf = (other: string): string | undefined =>
       variables.get(other) ?? (other === name ? undefined : given.get(other));
-    variables.set(name, isLiteral ? value : interpolate(value, valueOf, refuse));
+    variables.set(name, budget.take(isLiteral ? value : interpolate(value, valueOf, refuse), refuse));
   }
   return variables;
+}
+
+/** dotenv takes quadratic time for long runs of them. */
+function withoutBlanks(text: string): string {
+  return text.replace(/\s{80,}/g, (blanks) => (blanks.includes('\n') ? '\n' : ' '));
+}
+
+/** @throws InputError BAD_PROJECT_FILE */
+export function checkCount(path: string, variables: number): void {
+  if (variables > maxVariables)
+    throw badFile(path, null, `it has ${variables} variables, and the limit is 1,000`);
+}
+
+/** Bounds what the values of one file grow to when their variables are replaced. */
+export class Budget {
+  #left = maxBytes;
+
+  take(value: string, refuse: (cause: string) => never): string {
+    if (value.length > maxValueLength) refuse('has more than 20,000 characters');
+    return (this.#left -= value.length) < 0 ? refuse('makes the file larger than 1 MB') : value;
+  }
 }
 
 function assignmentOf(name: string, quote: string): RegExp {
@@ -55,7 +81,7 @@ export function interpolate(
 ): string {
   // The text so far, and above it that of each `${NAME:-` which is still open.
   const open = [{ name: '', operator: '', text: '' }];
-  const tokens = /\$\$|\$([a-z_]\w*)|\$\{([a-z_]\w*)(:?[-+?]|(?=\}))|[^$}]+|./gis;
+  const tokens = /\$\$|\$([a-z_]\w*)|\$\{([a-z_]\w*)(:?[-+?]|(?=\}|$))|[^$}]+|./gis;
   for (const [token, plain, name, operator = ''] of text.matchAll(tokens)) {
     if (name !== undefined) open.push({ name, operator, text: '' });
     else if (token === '}' && open.length > 1) {
@@ -63,7 +89,7 @@ export function interpolate(
       open.at(-1)!.text += chosen(valueOf(closed.name), closed.operator, closed.text);
     } else open.at(-1)!.text += plain === undefined ? token.replace('$$', '$') : (valueOf(plain) ?? '');
     if (open.length > maxNesting) refuse(`nests variables more than ${maxNesting} deep`);
-    if (open.at(-1)!.text.length > maxValueLength) refuse('has more than 100,000 characters');
+    if (open.at(-1)!.text.length > maxValueLength) refuse('has more than 20,000 characters');
   }
   return open.length === 1 ? open[0]!.text : refuse('has a "${" without its "}"');
 }

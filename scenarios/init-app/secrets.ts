@@ -5,9 +5,17 @@ const secretWord =
   /^(\w*(SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|APIKEY|PRIVATEKEY|ACCESSKEY)S?|(DB|PG|REQUIRE)?PASS|PWD?|KEYS?|SALT|PEPPER|CREDENTIALS?|AUTH|AUTHORIZATION|IV|PIN|SIG|SIGNATURE|HASH)$/;
 const settingWord =
   /^(EXP\w*|TTL|TIME\w*|AGE|LIFE\w*|DURATION|LENGTH|LEN|SIZE|ROUNDS?|COST|MIN|MAX|LIMIT|NAME|HEADER|PREFIX|ALG\w*|TYPE|MODE|METHOD|STRATEGY|PROVIDERS?|DRIVER|ISSUER|AUDIENCE|DOMAIN|HOST|PORT|URL|URI|ENDPOINT|ROUTE|PATH|FILE|DIR|ENABLED?|DISABLED?|REQUIRED|USER(NAME)?|EMAIL|SUBJECT|REGEX|FIELD)$/;
-const setting = /^(true|false|yes|no|on|off|\d{1,3}|\d{1,6} ?(ms|s|m|h|d|w|y|mins?|minutes?|hours?|days?))$/i;
-const path = /^(\.{1,2}\/|\/(run|etc|var|app|usr)\/)|\.(pem|key|crt|json|p8)$/;
+const switchWord = /^(USE|ENABLE|DISABLE|REQUIRE|ALLOW|SKIP|SHOW|HIDE|IS)$/;
+const booleanOrTime =
+  /^(true|false|yes|no|on|off|0|1|\d{1,6} ?(ms|s|m|h|d|w|y|mins?|minutes?|hours?|days?))$/i;
+const path = /^(\.{1,2}\/|\/(run|etc|var|app|usr)\/)[\w./-]+$|^[\w./-]+\.(pem|crt|json|p8)$/;
 const placeholder = /^(|[*.x?-]+|<.*>|\[.*\])$/i;
+
+const urlPassword = /(:\/\/[^:/@\s]{0,99}:)(?!\d+(?:[/,\s]|$))((?:(?![,\s]\w+:\/\/).){1,999})@/g;
+const urlKey = /(https?:\/\/)([^:/@\s]+)@/g;
+/** `token=a`, `"password": "a"` and `--key a`. */
+const pair =
+  /(?<![\w-]|:\/\/)(?=[\w-]{0,60}?(?:secret|pass|pwd|token|key|auth|sig|salt|cred))([\w-]{1,80})(["']? ?[=:] ?|(?<=--[\w-]{1,80}) )("[^"]+"|'[^']+'|(?:Bearer |Basic )?[^\s"'&;,}]+)/gi;
 
 export function isSecretName(name: string): boolean {
   const words = name
@@ -17,7 +25,19 @@ export function isSecretName(name: string): boolean {
   const last = words.findLastIndex((word) => secretWord.test(word));
   // These also begin the names of whole groups of settings, as in AUTH_LOGIN_PAGE.
   const isGroup = /^(AUTH|HASH|AUTHORIZATION)$/.test(words[last] ?? '') && last < words.length - 1;
-  return last >= 0 && !isGroup && !words.slice(last + 1).some((word) => settingWord.test(word));
+  return (
+    last >= 0 &&
+    !isGroup &&
+    !switchWord.test(words[0]!) &&
+    !words.slice(last + 1).some((word) => settingWord.test(word))
+  );
+}
+
+/** A number is a setting in TOKEN_VALIDITY or SALT, but not in PASSWORD. */
+function isSecret(name: string, value: string): boolean {
+  const isAmount =
+    /^\d{1,10}$/.test(value) && !/(SECRET|PASS\w*|PWD?|TOKEN|KEY|PIN|AUTH|ID)(_?\d+)?$/i.test(name);
+  return isSecretName(name) && !isAmount && !booleanOrTime.test(value) && !path.test(value);
 }
 
 /** A long run of letters and digits in which they change often, as they do in no name. */
@@ -60,8 +80,7 @@ export class Secrets {
     const key = madeUpKey(name, value);
     if (key !== undefined) return key;
     const isUrl = /^[\w+]+:\/\//.test(value);
-    if (isSecretName(name) && !isUrl && !setting.test(value) && !path.test(value))
-      return this.replace(name, value);
+    if (isSecret(name, value) && !isUrl) return this.replace(name, value);
     return /ALPHABET|CHARSET/i.test(name) ? value : this.#within(name, value);
   }
 
@@ -85,34 +104,25 @@ export class Secrets {
   }
 
   #within(label: string, text: string): string {
+    const ours = (): string[] => [...this.#madeUp.values()];
     const isOurs = (word: string): boolean =>
-      [...this.#madeUp.values()].some((one) => one.includes(word) || word.includes(one));
-    const replace = (secret: string): string => this.replace(label, secret);
+      ours().some((one) => word.includes(one) || (word.length >= 16 && one.includes(word)));
+    const inUrl = (_: string, before: string, secret: string): string =>
+      `${before}${encodeURIComponent(this.replace(label, decoded(secret)))}@`;
+    const inPair = (whole: string, name: string, between: string, value: string): string => {
+      const [, before = '', secret = '', after = ''] = /^(["']|Bearer |Basic )?(.*?)(["']?)$/s.exec(value)!;
+      if (!isSecret(name, secret) || isOurs(decoded(secret))) return whole;
+      return name + between + before + this.replace(label, secret) + after;
+    };
+    // Base64 has slashes, but in a URL or a path they part the words.
+    const hasPath = /:\/\/|^\.{0,2}\/\w+\/|\.[a-z]{2,4}$/.test(text);
+    const inWord = (word: string): string =>
+      looksRandom(word) && !isOurs(word) ? this.replace(label, word) : word;
     return text
-      .replace(
-        /(:\/\/[^:/@\s]*:)([^\s,]*)@/g,
-        (_, before: string, password: string) =>
-          `${before}${password === '' ? '' : encodeURIComponent(replace(decoded(password)))}@`,
-      )
-      .replace(
-        /(https?:\/\/)([^:/@\s]+)@/g,
-        (_, scheme: string, key: string) => `${scheme}${encodeURIComponent(replace(key))}@`,
-      )
-      .replace(
-        /(?<![\w-]|:\/\/)([\w-]+)(["']? ?[=:] ?|(?<=--[\w-]+) )("[^"]+"|'[^']+'|(?:Bearer |Basic )?[^\s"'&;,}@]+)/g,
-        (whole, name: string, between: string, value: string) => {
-          const [, before = '', secret = '', after = ''] = /^(["']|Bearer |Basic )?(.*?)(["']?)$/s.exec(
-            value,
-          )!;
-          return isSecretName(name) && !setting.test(secret) && !isOurs(secret) && !this.#hosts.has(name)
-            ? name + between + before + replace(secret) + after
-            : whole;
-        },
-      )
-      .replace(/[\w+/-]{16,}={0,2}/g, (word, at: number, whole: string) => {
-        const parts = /:\/\/|^\.{0,2}\/\w+\/|\.[a-z]{2,4}$/.test(whole) || at > 0 ? word.split('/') : [word];
-        return parts.map((part) => (looksRandom(part) && !isOurs(part) ? replace(part) : part)).join('/');
-      });
+      .replace(urlPassword, inUrl)
+      .replace(urlKey, inUrl)
+      .replace(pair, inPair)
+      .replace(hasPath ? /[\w+-]{16,}={0,2}/g : /[\w+/-]{16,}={0,2}/g, inWord);
   }
 }
 

@@ -3,7 +3,8 @@ import { CST, isNode, Lexer, parseDocument, visit, type Document } from 'yaml';
 import { badFile, lineAt } from './project.ts';
 
 const maxDepth = 50;
-const maxValues = 100_000;
+const maxAliases = 1_000;
+const maxValues = 20_000;
 
 export interface YamlFile {
   readonly data: unknown;
@@ -27,6 +28,7 @@ export function parseYaml(path: string, text: string): YamlFile {
   // The check for unique keys takes quadratic time.
   const document = parseDocument(text, { merge: true, prettyErrors: false, uniqueKeys: false, customTags });
   const [error] = document.errors;
+  if (error?.code === 'RESOURCE_EXHAUSTION') refuse(error.pos[0], `it is nested more than ${maxDepth} deep`);
   // What follows a colon is text of the file, which may be a secret.
   if (error !== undefined) refuse(error.pos[0], `this is not valid YAML: ${error.message.split(/[:;] /)[0]}`);
   keepSpelling(document);
@@ -53,7 +55,8 @@ function checkDepth(text: string, refuse: Refuse): void {
     if (type === 'flow-map-start' || type === 'flow-seq-start') depth += 1;
     if (type === 'flow-map-end' || type === 'flow-seq-end') depth -= 1;
     if (depth > maxDepth) refuse(offset, `it is nested more than ${maxDepth} deep`);
-    if (type === 'scalar' && (tokens += 1) > maxValues) refuse(offset, 'it has more than 100,000 values');
+    if (/scalar|alias|start|seq-item|key/.test(type ?? '') && (tokens += 1) > 2 * maxValues)
+      refuse(offset, 'it has more than 20,000 values');
     if (type !== 'scalar' && type !== 'doc-mode' && type !== 'flow-error-end') offset += token.length;
   }
 }
@@ -71,13 +74,14 @@ function keepSpelling(document: Document): void {
 function checkAliases(document: Document, refuse: Refuse): void {
   const anchors = new Map<string, unknown>();
   const sizes = new Map<unknown, number>();
-  let total = 0;
+  let [total, aliases] = [0, 0];
   visit(document, {
     Node(_, node, above) {
       const offset = node.range?.[0] ?? 0;
       if (above.length > 2 * maxDepth) refuse(offset, `it is nested more than ${maxDepth} deep`);
       let size = 1;
       if ('resolve' in node) {
+        if ((aliases += 1) > maxAliases) refuse(offset, 'it has more than 1,000 aliases');
         const target = anchors.get(node.source);
         if (target === undefined) refuse(offset, 'this alias has no anchor before it');
         if (above.some((one) => one === target)) refuse(offset, 'this alias is inside its own anchor');
@@ -85,7 +89,7 @@ function checkAliases(document: Document, refuse: Refuse): void {
       } else if (node.anchor !== undefined) anchors.set(node.anchor, node);
       for (const one of [...above, node]) sizes.set(one, (sizes.get(one) ?? 0) + size);
       total += size;
-      if (total > maxValues) refuse(offset, 'with its aliases, it has more than 100,000 values');
+      if (total > maxValues) refuse(offset, 'with its aliases, it has more than 20,000 values');
     },
   });
 }

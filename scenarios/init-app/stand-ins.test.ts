@@ -1,0 +1,25 @@
+import { createRequire } from 'node:module';
+import { compileFunction } from 'node:vm';
+import { expect, test } from 'vitest';
+import { standInFiles } from './stand-ins.ts';
+
+interface Argon2 {
+  hash(password: string, options?: object): Promise<string>;
+  verify(hash: string, password: string): Promise<boolean>;
+}
+
+const argon2 = {} as Argon2;
+compileFunction(standInFiles[0]!.text, ['exports', 'require'])(argon2, createRequire(import.meta.url));
+
+test('the stand-in for argon2 verifies a hash of the addon', async () => {
+  const hash =
+    '$argon2id$v=19$m=1024,t=2,p=4$zk3n/HuRNF+rygd6Yp+2sA$wv9UbDRev4I90TL7iToyKFxGftshdMscQO2IZrPIia8';
+  expect([await argon2.verify(hash, 'right'), await argon2.verify(hash, 'wrong')]).toEqual([true, false]);
+});
+
+test('it writes hashes in the same format, each with its own salt', async () => {
+  const hash = await argon2.hash('right', { type: 1, memoryCost: 65_536 });
+  expect(hash).toMatch(/^\$argon2i\$v=19\$m=8,t=1,p=1\$/);
+  expect(hash).not.toBe(await argon2.hash('right', { type: 1 }));
+  expect([await argon2.verify(hash, 'right'), await argon2.verify(hash, '')]).toEqual([true, false]);
+});
