@@ -113,7 +113,7 @@ const layers = {
     ['author'],
     ['services', 'run', 'recording'],
     // Whatever exists only for the built-in replica. Services and own protocols need none of it.
-    ['raft', 'production'],
+    ['raft', 'production', 'set-up', 'open-api'],
     ['project'],
     ['replay', 'explore', 'init-app'],
     ['shrink'],

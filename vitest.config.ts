@@ -19,7 +19,7 @@ const changeProcess = [
  * that process.
  */
 const runPrograms = [
-  '{sim/guest,sim/servers,scenarios/services,scenarios/production,scenarios/explain,scenarios/replay/print}/**/*.test.ts',
+  '{sim/guest,sim/servers,scenarios/services,scenarios/production,scenarios/open-api,scenarios/explain,scenarios/replay/print}/**/*.test.ts',
   'scenarios/{run/final-calls,shrink/programs}.test.ts',
 ];
 

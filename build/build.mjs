@@ -27,6 +27,7 @@ const programs = [
     'campaign/worker',
     'golden/main',
     'self-test/main',
+    'set-up/main',
     'real-bugs/main',
     'raft/kill/main',
     'raft/kill/replica-process',

@@ -1,11 +1,18 @@
 /** Ends a run without a verdict: the simulation cannot go on, and its processes are not the reason. */
 export class CannotRun extends Error {
   /**
-   * `BAD_SCHEMA` and `BAD_STUB` are mistakes in the user's files. `UNSUPPORTED`: a program needs something
-   * that is not simulated. `UNSUPPORTED_NODE`: Stormglass does not work on this Node. Commands end with exit
-   * code 2 for these, and with 3 for `CANNOT_RUN`, a failure of Stormglass.
+   * `BAD_SCHEMA`, `BAD_SETUP`, `BAD_OPENAPI` and `BAD_STUB` are mistakes in the user's files. `UNSUPPORTED`:
+   * a program needs something that is not simulated. `UNSUPPORTED_NODE`: Stormglass does not work on this
+   * Node. Commands end with exit code 2 for these, and with 3 for `CANNOT_RUN`, a failure of Stormglass.
    */
-  readonly code: 'BAD_SCHEMA' | 'BAD_STUB' | 'UNSUPPORTED' | 'UNSUPPORTED_NODE' | 'CANNOT_RUN';
+  readonly code:
+    | 'BAD_SCHEMA'
+    | 'BAD_SETUP'
+    | 'BAD_OPENAPI'
+    | 'BAD_STUB'
+    | 'UNSUPPORTED'
+    | 'UNSUPPORTED_NODE'
+    | 'CANNOT_RUN';
   /** What the user can do, as a sentence. */
   readonly next: string;
   constructor(code: CannotRun['code'], message: string, next: string) {

@@ -57,6 +57,8 @@ export class Supervisor {
   rollout: Rollout | null = null;
   /** Whether a program has ever listened here. Then its successor is ready only when it listens. */
   hasListened = false;
+  /** The ports on which its programs listen now. */
+  listening = (): readonly number[] => [];
   /** Gives the kernel an event. */
   wake = (): void => {};
 

@@ -1,4 +1,5 @@
 /** Hears a run of programs, and keeps for each call the requests and the writes that it led to. */
+import { shownCall } from '../../core/text/call-names.ts';
 import type { Envelope, ObservationOf, Outcome } from '../../core/observe.ts';
 import type { About, Evidence } from '../finding.ts';
 import { addAt } from '../map-entries.ts';
@@ -105,7 +106,7 @@ export class CallLog {
     completed: ({ id, outcome }, { at, node }) => {
       const call = this.#byId.get(id);
       if (call === undefined || (call.open -= 1) > 0) return;
-      const text = `${outcome === 'ok' ? 'returned from' : 'failed in'} ${call.name}()`;
+      const text = `${outcome === 'ok' ? 'returned from' : 'failed in'} ${shownCall(call.name)}`;
       call.end = { at, node, text, observation: { kind: 'completed', id } };
       call.outcome = outcome;
     },

@@ -419,6 +419,9 @@ export function untriedIn({ about, faults, touched, reach }: ScenarioTally): rea
   ];
 }
 
+/** Begins the reason why clients have waited in place of calling. */
+export const NOT_READY = 'the clients could not begin';
+
 /**
  * Why runs that violated nothing say nothing: nobody was served who asked, no process did anything, or no
  * model knows what was asked for. Null where they do say something.
@@ -430,6 +433,7 @@ export function whyIdle(counts: CountData, unserved?: string): string | null {
   if (asked > 0 && operationsOk === 0) {
     return `none of ${counted(asked, 'operation')} succeeded${unserved === undefined ? '' : `: ${unserved}`}`;
   }
+  if (asked === 0 && unserved?.startsWith(NOT_READY) === true) return unserved;
   if (counts.activeRuns === 0) return 'no process did anything';
   return counts.operationsShown > 0 && counts.operationsJudged === 0 ? 'no model knows what was asked' : null;
 }

@@ -1,4 +1,5 @@
 /** The lines of the summary about calls, hidden crashes, grace times and ignored findings. */
+import { isRoute, shownCall } from '../../core/text/call-names.ts';
 import type { Counts } from '../result/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { counted, exact } from '../words/figures.ts';
@@ -16,12 +17,13 @@ export function callLines(counts: Counts): Lines {
     const [ok = 0, fail = 0, info = 0, open = 0] = ['ok', 'fail', 'info', 'open'].map(
       (how) => counts[`${how} ${name}`],
     );
-    return { name: `${oneLine(name, nameMax)}()`, ok, fail, info, open };
+    return { name: `${shownCall(oneLine(name, nameMax))}`, ok, fail, info, open };
   });
   const figures = functions.map(
     ({ name, ok, fail, info }) => `${name} ${exact(ok)} done, ${exact(fail)} failed, ${exact(info)} unknown`,
   );
   return [
+    ...routeLines(functions.filter(({ name }) => isRoute(name))),
     ...some(figures).map((text, i) => [i === 0 ? 'calls' : '', text] as const),
     ...warnings(
       functions
@@ -37,6 +39,11 @@ export function callLines(counts: Counts): Lines {
         ),
     ),
   ];
+}
+
+function routeLines(routes: readonly { readonly ok: number }[]): Lines {
+  const reached = routes.filter(({ ok }) => ok > 0).length;
+  return routes.length === 0 ? [] : [['routes', `${exact(reached)} of ${exact(routes.length)} succeeded`]];
 }
 
 /** With `no-crashes`, they are violations or exceptions. */

@@ -1,4 +1,5 @@
 /** The lines of the summary that say what `production()` has tried, and what is left. */
+import { shownCall } from '../../core/text/call-names.ts';
 import type { Counts } from '../result/counters.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/observation-words.ts';
@@ -27,7 +28,7 @@ export function pairLines(counts: Counts): readonly Line[] {
 export function unsweptLines(counts: Counts): readonly Line[] {
   return Object.keys(counts).map((name) => [
     'warning',
-    `the sweep knows no step of ${oneLine(name)}(). It follows a call only through answered requests of HTTP, gRPC, Redis and PostgreSQL`,
+    `the sweep knows no step of ${shownCall(oneLine(name))}. It follows a call only through answered requests of HTTP, gRPC, Redis and PostgreSQL`,
   ]);
 }
 

@@ -175,13 +175,20 @@ function withUsualDuration(written: WrittenSpec): ScenarioSpec {
   return (isUsual ? { ...written, durationMs: USUAL_DURATION_MS } : written) as ScenarioSpec;
 }
 
+function withGeneratedWorkload(spec: ScenarioSpec): ScenarioSpec {
+  if (spec.workload?.forSystem === undefined || typeof spec.process !== 'object') return spec;
+  const client = spec.process.client ?? spec.process.emptyClient;
+  const system = client === undefined ? spec.process : { ...spec.process, client };
+  return { ...spec, process: system, workload: spec.workload.forSystem(system) };
+}
+
 /**
  * Checks a scenario and fills in the defaults.
  * @returns a scenario whose `plan(seed)` draws everything that is decided before a run starts
  * @throws ScenarioError (`BAD_SCENARIO`) with the field, its value, and what to write instead
  */
 export function scenario(written: WrittenSpec): Scenario {
-  const spec = withUsualDuration(written);
+  const spec = withGeneratedWorkload(withUsualDuration(written));
   const name = spec.name;
   if (typeof name !== 'string' || !/^[A-Za-z0-9][A-Za-z0-9/-]*$/.test(name)) {
     throw new ScenarioError(

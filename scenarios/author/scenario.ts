@@ -49,6 +49,8 @@ export type Ask = (operation: unknown, group?: number) => number;
 export interface ClientProcess extends Process {
   /** @param group group that the operation is for; 0 if the system has only one */
   invoke(id: number, operation: unknown, group: number): void;
+  /** Whether the planned operations must still wait, because the system is starting. */
+  readonly isWaiting?: () => boolean;
   /**
    * Calls a function that judges the system at the end (`atEnd`).
    * @param ended receives the thrown error, or null, and what to do about it. With `obstacle`, such as `db
@@ -97,6 +99,8 @@ export interface System<C = unknown> {
     ask: Ask,
     groups: readonly Group[],
   ): ClientProcess;
+  /** Takes the place of `client` for a workload that needs no module of the user. @internal */
+  readonly emptyClient?: System<C>['client'];
   /** Without a codec, messages are hashed as plain data and cannot be sent as bytes. */
   readonly codec?: Codec;
   /**
@@ -156,6 +160,8 @@ export interface Afterwards {
 export interface Workload {
   /** Client functions that the operations call by name. */
   readonly functions?: readonly string[];
+  /** A generated workload may have to ask the system. It needs no module of the user. @internal */
+  forSystem?(system: System): Workload;
   draw(context: {
     readonly client: number;
     readonly clients: number;

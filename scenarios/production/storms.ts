@@ -28,7 +28,7 @@ export interface Storm {
 
 const own = ({ kind }: ServiceFacts): boolean => kind === 'program';
 /** Others keep stubs and balancers running. */
-const operated = ({ kind }: ServiceFacts): boolean => kind !== 'stub' && kind !== 'balancer';
+const operated = ({ kind }: ServiceFacts): boolean => !['stub', 'smtp', 'balancer'].includes(kind);
 const isDatabase = (service: ServiceFacts): boolean => operated(service) && !own(service);
 /** Sentinels know Redis and each other by address. */
 const movable: Storm['hits'] = (one, _, all) =>

@@ -24,7 +24,7 @@ const IN_FLIGHT_MAX = 120;
  */
 const ID_SPAN = 1_000_000;
 const FIRST_ASKED = 500_001;
-/** While a deployment keeps clients quiet, they look this often whether they may go on. */
+/** While a deployment or the start keeps clients quiet, they look this often whether they may go on. */
 const QUIET_US = 50_000;
 
 /** The id of the planned operation of a client at this position. */
@@ -163,7 +163,7 @@ export class Load {
     if (this.#isClosed()) this.close();
     const planned = this.#plan.operations[this.#next];
     if (planned === undefined) return;
-    if (supervisorOf(ports)?.fleet.isQuiet === true)
+    if (supervisorOf(ports)?.fleet.isQuiet === true || client.isWaiting?.() === true)
       return this.#invokeNextAt(ports, ports.clock.monotonicUs() + QUIET_US);
     this.#next += 1;
     const id = this.#client * ID_SPAN + this.#next;

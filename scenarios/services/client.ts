@@ -6,8 +6,8 @@
  * |---|---|
  * | resolves | `ok`, with its value |
  * | rejects because a connection was refused before anything was sent, or with an error whose `outcome` is
- * `'fail'` | `fail`: it had no effect | | rejects with another error | `info`: the services may have executed
- * it, or may still do so |
+ * `'fail'` | `fail`: it had no effect |
+ * | rejects with another error | `info`: the services may have executed it, or may still do so |
  *
  * A failed assertion in a call is a violation that the author checks for: the program ends, which violates
  * `process-alive`.
@@ -26,15 +26,21 @@ import {
 } from '../../sim/guest/index.ts';
 import type { ClientProcess, Done } from '../author/scenario.ts';
 import { CheckTraffic } from './check-traffic.ts';
+import type { ClientState } from '../runtimes/unserved.ts';
+import { Callee } from './callee.ts';
+import type { ClientSettings } from './callee.ts';
 import { signOf } from './error-signs.ts';
 
 /** How long a check's own requests may last after it has ended. */
 const LOOK_US = 10_000;
 const LOOKS_MAX = 1_000;
 
-type Exported = (fields: object) => unknown;
-
-export function clientOf(ports: Ports, done: Done, program: Program): ClientProcess {
+export function clientOf(
+  ports: Ports,
+  done: Done,
+  program: Program,
+  settings: ClientSettings,
+): ClientProcess {
   const kernel = new Kernel(ports, program);
   const client = kernel.service;
   const traffic = new CheckTraffic(ports.clock.monotonicUs, (host) => nameOf(host, program));
@@ -43,19 +49,20 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
     const { name, message } = formatError(error);
     client.print('warn', `${called}: ${name}: ${message}`);
   };
-  const functionNamed = async (name: string): Promise<Exported> => {
-    const { main } = client;
-    await main?.ready;
-    const exported = (main?.exports as { readonly [name: string]: unknown } | undefined)?.[name];
-    if (typeof exported === 'function') return exported as Exported;
-    throw new Error(`the clients' module exports no function "${name}"`);
-  };
+  const callee = new Callee(client, settings, warn);
+  const [start, describe] = [kernel.start.bind(kernel), kernel.describe.bind(kernel)];
   return Object.assign(kernel, {
+    start() {
+      start();
+      if (callee.isWaiting) kernel.call(() => void callee.begin());
+    },
+    isWaiting: () => callee.isWaiting,
+    describe: (): ClientState => Object.assign(describe(), callee.obstacles),
     invoke(id: number, operation: unknown) {
       const { f, function: called = f, ...fields } = operation as { f: string; function?: string };
       const { sentData } = kernel.endpoints;
       kernel.call(() => {
-        void workOn(client, `call ${id}`, () => functionNamed(called).then((call) => call(fields))).then(
+        void workOn(client, `call ${id}`, () => callee.call(called, fields)).then(
           (value) => done(id, 'ok', value ?? null),
           (error: unknown) => {
             if (isAssertion(error)) {
@@ -66,7 +73,7 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
             const hasSent = kernel.endpoints.sentData > sentData || kernel.endpoints.hasUnsent;
             ports.note?.({ kind: 'callRejected', id, error: errorText(error), sign: signOf(error) });
             warn(called, error);
-            done(id, outcomeOf(error, hasSent), null);
+            done(id, callee.isOfLogin(error) ? 'fail' : outcomeOf(error, hasSent), null);
           },
         );
       });
@@ -82,7 +89,7 @@ export function clientOf(ports: Ports, done: Done, program: Program): ClientProc
         else ended(null);
       };
       kernel.call(() => {
-        void workOn(client, `check ${name}`, () => functionNamed(name).then((call) => call({}))).then(
+        void workOn(client, `check ${name}`, () => callee.call(name, {})).then(
           // Its last requests begin after this promise.
           () => client.immediate(() => endWithRequests(LOOKS_MAX)),
           (error: unknown) => {

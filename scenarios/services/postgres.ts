@@ -10,8 +10,8 @@ import type { Service } from './services.ts';
 
 /** How a PostgreSQL server starts. */
 export interface PostgresOptions {
-  /** A file with SQL for a new database, relative to the file that calls `postgres()`. */
-  readonly schema?: string;
+  /** Files with SQL for a new database, in their order, relative to the file that calls `postgres()`. */
+  readonly schema?: string | readonly string[];
 }
 
 /**
@@ -30,6 +30,10 @@ export function postgres(options: PostgresOptions = {}): Service {
   }
   const run = serverProgram('postgres');
   if (options.schema === undefined) return { run };
-  const file = fileOfCaller(postgres, options.schema);
-  return { run, env: { SCHEMA: readSource(file), SCHEMA_FILE: shownPath(file) } };
+  const files = [options.schema].flat().map((path) => fileOfCaller(postgres, path));
+  const schema = files.map((file) => ({
+    text: readSource(file).replace(/^\uFEFF/, ''),
+    file: shownPath(file),
+  }));
+  return { run, env: { SCHEMA: JSON.stringify(schema) } };
 }

@@ -10,7 +10,7 @@ export { undoLatePatches } from './monkey-patches/monkey-patches.ts';
 export { machineCodec } from './network/codec.ts';
 export type { CommandAnswer, CommandCall, CommandStub } from './program/command-stub.ts';
 export type { Guest } from './program/guest.ts';
-export type { Program, StandIn } from './program/program.ts';
+export type { Program, SetUpData, StandIn } from './program/program.ts';
 
 /* Run code that belongs to no program. */
 export { afterEvent, runWaiting } from './kernel/after-event.ts';

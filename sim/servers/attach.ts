@@ -26,6 +26,8 @@ export function attachServer(guest: Guest): void {
     postgres: makePostgresHost(guest),
     stub: makeStubHost(guest),
     showData: (list) => void (guest.machine.listData = list),
+    setUpData: () => guest.program.setUp?.read(),
+    saveData: (save) => void (guest.machine.saveData = save),
     isDraining: (address) => guest.hostsOf(address).some((host) => fleet?.isDraining(host)),
     noteRefusal(answer, instead) {
       const message = `${guest.program.name} answered: ${answer}.`;

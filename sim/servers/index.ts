@@ -5,4 +5,5 @@ export { prepare } from './postgres/package.ts';
 export { inTrial } from './trial.ts';
 export type { Trial } from './trial.ts';
 export { Settings } from './redis/settings.ts';
+export type { Mail } from './smtp/mail.ts';
 export type { Answers, StubAnswer, StubRequest } from './stub/routes.ts';

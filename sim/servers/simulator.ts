@@ -16,6 +16,10 @@ export interface Simulator {
    * keys, tables or paths by name.
    */
   showData(list: (isWanted?: (name: string) => boolean) => readonly string[]): void;
+  /** What `save` has returned at the end of the set-up; undefined without one. */
+  setUpData(): unknown;
+  /** Lets a set-up keep the server's data for the runs. */
+  saveData(save: () => unknown): void;
   /**
    * The server has refused something that a real one does. A violation after that may be no mistake of its
    * clients.

@@ -1,4 +1,5 @@
 /** Finds calls that still hang long after the faults are over. */
+import { shownCall } from '../../../core/text/call-names.ts';
 import { side } from '../../finding.ts';
 import type { Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
@@ -35,10 +36,10 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
         const [silent] = silenced;
         const hang =
           silent === undefined
-            ? { rule: 'never-ends', message: `A call of ${name}() never ends. ${waited}` }
+            ? { rule: 'never-ends', message: `A call of ${shownCall(name)} never ends. ${waited}` }
             : {
                 rule: 'no-time-limit',
-                message: `A call of ${name}() has no time limit. ${waited} A connection from ${nameOf(silent.client)} to ${nameOf(silent.server)} had gone silent.`,
+                message: `A call of ${shownCall(name)} has no time limit. ${waited} A connection from ${nameOf(silent.client)} to ${nameOf(silent.server)} had gone silent.`,
               };
         context.fail({
           ...hang,
@@ -46,8 +47,8 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
           expected: side('it ends', `A call gets an answer, or fails by a time limit.`),
           observed: side('it hangs', `It began at ${seconds(fromUs)}.`),
           evidence: [
-            { at: fromUs, node, text: `called ${name}()`, operation: id },
-            { at, node, text: `still waited for ${name}()` },
+            { at: fromUs, node, text: `called ${shownCall(name)}`, operation: id },
+            { at, node, text: `still waited for ${shownCall(name)}` },
           ],
           details: [
             'try: give each wait a time limit, also that for the body of an answer',

@@ -1,4 +1,5 @@
 /** Finds a function of the clients that never works again after the faults are over. */
+import { shownCall } from '../../../core/text/call-names.ts';
 import { side, type Evidence } from '../../finding.ts';
 import type { Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
@@ -42,11 +43,11 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
           silence === null
             ? {
                 rule: 'never-works-again',
-                message: `${name}() never works again. ${when}, ${tried}. ${lastCall}`,
+                message: `${shownCall(name)} never works again. ${when}, ${tried}. ${lastCall}`,
               }
             : {
                 rule: 'after-silence',
-                message: `${name}() does not recover after a connection ${silence} has gone silent. ${when}, ${tried}. ${lastCall}`,
+                message: `${shownCall(name)} does not recover after a connection ${silence} has gone silent. ${when}, ${tried}. ${lastCall}`,
               };
         context.fail({
           ...failure,
@@ -86,5 +87,5 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
 }
 
 function failureOf({ id: operation, name, client: node, toUs: at, trouble }: EndedCall): Evidence {
-  return { at, node, text: `called ${name}(), which ${trouble!.text}`, operation };
+  return { at, node, text: `called ${shownCall(name)}, which ${trouble!.text}`, operation };
 }

@@ -2,6 +2,7 @@
  * Finds a 5xx, a reset or a time-out that no fault explains. Only what reaches a client counts: between
  * services, a retry may put it right.
  */
+import { shownCall } from '../../../core/text/call-names.ts';
 import { shapeOf } from '../../data/step.ts';
 import { side } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
@@ -84,14 +85,14 @@ function report(context: WatchContext, call: EndedCall, { kind, text }: Trouble,
   const faults = weather.delayUsSince(call.fromUs, 1) > 0 ? 'only short delays were' : 'no fault was';
   context.fail({
     rule: kind,
-    message: `Although ${faults} in force, ${name}() of ${namesOf(context)(node)} ${text}`.replace(
+    message: `Although ${faults} in force, ${shownCall(name)} of ${namesOf(context)(node)} ${text}`.replace(
       /\.?$/,
       '.',
     ),
     about: { operation },
     expected: side('it is served', 'No host was down, and no fault had broken a connection.'),
     observed: side(kinds[kind], `The call began at ${seconds(call.fromUs)}.`),
-    evidence: [{ at, node, text: `called ${name}(), which ${text}`, operation }],
+    evidence: [{ at, node, text: `called ${shownCall(name)}, which ${text}`, operation }],
     details: howToAllow('errors', name),
   });
 }

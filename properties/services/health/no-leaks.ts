@@ -1,4 +1,5 @@
 /** Finds connections, timers, listeners and open transactions that grow over rounds of calls and rest. */
+import { shownCall } from '../../../core/text/call-names.ts';
 import type { OpenResources, ObservationOf } from '../../../core/observe.ts';
 import { side, type Violation } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
@@ -107,7 +108,7 @@ function reported(
   const grown = counts.findIndex((count) => count > counts[0]!);
   const call = callOf(at(rounds[grown]!).cause);
   const where = lines.length === 0 ? '' : ` They are ${made} at ${lines.join(', through ')}.`;
-  const by = call === undefined ? '' : ` Calls of ${call.name}() add to them.`;
+  const by = call === undefined ? '' : ` Calls of ${shownCall(call.name)} add to them.`;
   return {
     rule: resource,
     message: `${namesOf(context)(node)} leaks ${things}: ${counts.at(-1)! - counts[0]!} more after ${last.calls} calls of each function.${where}${by}`,
@@ -119,7 +120,14 @@ function reported(
     evidence: [
       ...(call === undefined
         ? []
-        : [{ at: call.fromUs, node: call.client, text: `called ${call.name}()`, operation: call.id }]),
+        : [
+            {
+              at: call.fromUs,
+              node: call.client,
+              text: `called ${shownCall(call.name)}`,
+              operation: call.id,
+            },
+          ]),
       {
         at: rounds[grown]!.at,
         node,

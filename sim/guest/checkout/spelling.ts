@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { slashed } from '../../platform/real-paths.ts';
+import { unrecorded } from '../../platform/real-reads.ts';
 
 const listings = new Map<string, ReadonlySet<string>>();
 /** Folders whose whole path is right. */
@@ -12,7 +13,7 @@ export function isListed(path: string): boolean {
   const [folder, name] = [dirname(path), basename(path)];
   if (listings.get(folder)?.has(name) === true) return true;
   try {
-    const names = new Set(readdirSync(folder));
+    const names = new Set(unrecorded(() => readdirSync(folder)));
     listings.set(folder, names);
     return names.has(name);
   } catch {

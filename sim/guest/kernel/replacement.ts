@@ -36,6 +36,7 @@ export class Replacement {
   constructor(kernel: Replaced, supervisor: Supervisor) {
     this.#kernel = kernel;
     this.#supervisor = supervisor;
+    supervisor.listening = () => kernel.networkStack.endpoints.listening;
     // A crash has done the work of the signals.
     if (supervisor.phase !== 'serving') supervisor.startNext();
   }

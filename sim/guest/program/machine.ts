@@ -19,6 +19,8 @@ export interface Machine {
   readonly addresses: Map<number, string>;
   /** Lists the keys, rows or requests of a built-in server, for people who look into a run. */
   listData: ((isWanted?: (name: string) => boolean) => readonly string[]) | null;
+  /** The data of a built-in server, at the end of a set-up. It must be fit for `v8.serialize`. */
+  saveData?: () => unknown;
   /** Sets a deadline of the machine. Its callback runs as no program. */
   later(us: number, callback: () => void): Alarm;
 }

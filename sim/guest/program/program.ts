@@ -35,6 +35,8 @@ export interface Program {
   readonly staysAlive?: boolean;
   /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */
   readonly prepare?: ((guest: Guest) => void) | undefined;
+  /** For a built-in server: the data that the set-up has left in it. */
+  readonly setUp?: SetUpData | undefined;
   /** The module to run in place of `entry`. */
   readonly entryModule?: EntryModule;
   /** Gets an uncaught error, which is then not printed. It runs as the program. */
@@ -47,6 +49,13 @@ export interface StandIn {
   readonly standIn: string;
   /** The real path of a file from which the stand-in is found. */
   readonly from: string;
+}
+
+export interface SetUpData {
+  /** Differs between different data. */
+  readonly id: string;
+  /** What `Machine.saveData` has returned. */
+  read(): unknown;
 }
 
 export interface EntryModule {

@@ -5,12 +5,13 @@
  * and isolation are PostgreSQL's own.
  */
 import { heartbeat } from '../../heartbeat.ts';
-import type { OpenFile } from './files.ts';
-import { DataFiles } from './files.ts';
+import type { OpenFile, SavedFiles } from './files.ts';
+import { DataFiles, saveFiles } from './files.ts';
 import type { Answer } from './host.ts';
 import type { Range } from './libraries.ts';
 import type { PostgresModule, Surroundings } from './module.ts';
 import { noWorld, PROCESS } from './module.ts';
+import { query } from './protocol.ts';
 import type { Schema } from './schema.ts';
 import { checkSchema } from './schema.ts';
 
@@ -148,8 +149,8 @@ export interface Database {
   readonly used: Set<number>;
 }
 
-/** Each takes a tenth of a second when a thread starts its first server. */
-export const BACKENDS = 20;
+/** A thread starts these once, for all its worlds. A world that needs more starts them itself. */
+const BACKENDS = 20;
 
 export class Backends {
   readonly #module: PostgresModule;
@@ -160,16 +161,14 @@ export class Backends {
   #running: { readonly database: Database; backend: number } | null = null;
 
   /** @param schema the first statements of each database */
-  constructor(module: PostgresModule, schema: Schema) {
+  constructor(module: PostgresModule, schema: readonly Schema[]) {
     this.#module = module;
-    if (schema.text !== '') checkSchema(schema, module.query(schema.text));
+    for (const file of schema) checkSchema(file, module.query(file.text));
     module.query('CHECKPOINT');
     this.#memory = new Memory(module);
     const backends = [this.#memory.suspend()];
     while (backends.length < BACKENDS) {
       this.#memory.start(PROCESS + backends.length);
-      // The next backend reads the log as after a crash, and must find all data.
-      module.query('CHECKPOINT');
       backends.push(this.#memory.suspend());
       heartbeat();
     }
@@ -193,6 +192,28 @@ export class Backends {
       files: own,
       backends: backends.map((one) => ({ ...one, files: own.opened(one.files) })),
     };
+  }
+
+  /** Starts one more backend in a database that has run. @returns its number */
+  addBackend(database: Database): number {
+    const backend = database.backends.length;
+    // The thread's first backends have started without a world, too.
+    this.#module.surroundings = noWorld;
+    this.#change(database, 0);
+    this.#suspend(database, 0, database);
+    this.#running = null;
+    this.#memory.start(PROCESS + backend);
+    this.#spare = [];
+    this.#running = { database, backend };
+    database.backends.push(this.#memory.suspend());
+    heartbeat();
+    return backend;
+  }
+
+  /** The files of a database whose sessions have ended. Another server can start from them. */
+  save(database: Database, surroundings: Surroundings): SavedFiles {
+    this.run(database, 0, query('CHECKPOINT'), surroundings);
+    return saveFiles(this.#module.files);
   }
 
   /** Lets a backend answer messages of its client. */

@@ -8,6 +8,6 @@ export function database(schema = ''): Host {
   return {
     file: serverProgram('postgres'),
     prepare: attachServer,
-    env: { SCHEMA: schema, SCHEMA_FILE: 'schema.sql' },
+    env: { SCHEMA: JSON.stringify([{ text: schema, file: 'schema.sql' }]) },
   };
 }

@@ -41,6 +41,9 @@ export interface FileSystem {
   getDevice(number: number): Device;
 }
 
+/** A data directory by paths inside it, folders before their files. Null is a folder. */
+export type SavedFiles = ReadonlyMap<string, Uint8Array | null>;
+
 const PLACE = '/pglite/data';
 let folders = 0;
 
@@ -107,6 +110,29 @@ export class DataFiles {
       Object.assign(own, { contents: node.contents, usedBytes: node.usedBytes, isShared: true });
       this.#copied.set(node, own);
     }
+  }
+}
+
+/** The data directory that is in place. */
+export function saveFiles(files: FileSystem): SavedFiles {
+  const saved = new Map<string, Uint8Array | null>();
+  const add = (path: string, node: FileNode): void => {
+    if (!files.isDir(node.mode)) {
+      saved.set(path, (node.contents as Uint8Array | null)?.slice(0, node.usedBytes) ?? new Uint8Array());
+      return;
+    }
+    saved.set(path, null);
+    for (const [name, inner] of Object.entries(node.contents as { readonly [name: string]: FileNode }))
+      add(`${path}/${name}`, inner);
+  };
+  add('', files.lookupPath(PLACE).node);
+  return saved;
+}
+
+export function restoreFiles(files: FileSystem, saved: SavedFiles): void {
+  for (const [path, bytes] of saved) {
+    if (bytes !== null) files.writeFile(PLACE + path, bytes);
+    else if (!files.analyzePath(PLACE + path).exists) files.mkdir(PLACE + path, 0o700);
   }
 }
 

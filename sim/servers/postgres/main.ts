@@ -8,6 +8,7 @@ import { Connection } from './connection.ts';
 import { LockWaits } from './locks.ts';
 import { query, refusal } from './protocol.ts';
 import { rowsIn } from './rows.ts';
+import type { Schema } from './schema.ts';
 
 const PORT = 5432;
 const FOLDER = '/var/lib/postgresql';
@@ -18,7 +19,7 @@ const free: number[] = [];
 const starting = start();
 createServer((socket) => {
   void starting.then((state) => {
-    const backend = free.shift();
+    const backend = free.shift() ?? state.server.addBackend();
     if (backend !== undefined) new Connection(state, socket, backend, () => void free.push(backend));
     else socket.on('error', () => undefined).end(refusal('53300', 'sorry, too many clients already'));
   });
@@ -29,8 +30,7 @@ console.log('database system is ready to accept connections');
 
 async function start(): Promise<ServerState> {
   const host = simulator()!.postgres;
-  const { SCHEMA: text = '', SCHEMA_FILE: file = '' } = process.env;
-  const server = await host.open({ text, file });
+  const server = await host.open(JSON.parse(process.env['SCHEMA'] ?? '[]') as readonly Schema[]);
   // Undo transactions that were open when the last program ended.
   for (const backend of server.inUse()) {
     server.run(backend, query('ROLLBACK'));

@@ -8,7 +8,8 @@ import { dirname, join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { CannotRun } from '../../cannot-run.ts';
 import { unpackExtensions } from './extensions.ts';
-import type { FileSystem } from './files.ts';
+import type { FileSystem, SavedFiles } from './files.ts';
+import { restoreFiles } from './files.ts';
 import { Libraries } from './libraries.ts';
 import { dataDirectory, findPackage } from './package.ts';
 import { query } from './protocol.ts';
@@ -96,8 +97,10 @@ export class PostgresModule {
   /** Called once, just before a new backend registers in shared memory. */
   #joins: (() => void) | null = null;
   #hasCountedFiles = false;
+  #isJoining = false;
 
-  static async load(): Promise<PostgresModule> {
+  /** @param saved a data directory. Default: that of a new server */
+  static async load(saved: SavedFiles | null = null): Promise<PostgresModule> {
     const found = findPackage();
     const module = new PostgresModule();
     const { PGlite, MemoryFS } = evaluate(found.main, () => module.surroundings.nowMs);
@@ -128,6 +131,7 @@ export class PostgresModule {
       // They must have the same address in all backends, so they are loaded before the first one starts.
       for (const name of LIBRARIES) module.#open(`/pglite/lib/postgresql/${name}.so`);
       unpackExtensions(found.folder, module.files);
+      if (saved !== null) restoreFiles(module.files, saved);
       module.libraries.reserve(module.#exports['calloc']!);
       for (const name of ['random', 'urandom']) module.#drawBytesOf(`/dev/${name}`);
       module.pristine = module.memory.slice(0, module.heapEnd);
@@ -140,10 +144,12 @@ export class PostgresModule {
       pgliteWasmModule: binary,
       initdbWasmModule: binary,
       fsBundle: blobOf(bundle),
-      loadDataDir: blobOf(dataDirectory()),
+      ...(saved === null && { loadDataDir: blobOf(dataDirectory()) }),
       startParams: [...module.#arguments],
     });
     await db.waitReady;
+    if (module.memory[module.#underPostmaster] !== 1)
+      throw new Error('This build of PGlite keeps its variables elsewhere.');
     return module;
   }
 
@@ -168,9 +174,12 @@ export class PostgresModule {
     const { Module } = this.#db;
     Module._pgl_setPGliteActive(1);
     this.#hasCountedFiles = false;
+    this.#looks = 0;
+    this.waitedMs = 0;
     this.#joins = () => {
       join();
       this.#setWord(this.addressOf('MyProcPid'), pid);
+      this.#setJoining(true);
     };
     Module.callMain([...this.#arguments, '-D', '/pglite/data', 'postgres']);
     if (this.#joins !== null) throw new Error('PostgreSQL could not start another backend.');
@@ -178,6 +187,20 @@ export class PostgresModule {
     // The first backend has the number of the process, so a signal to it would reach this one, and end it.
     // `signal()` calls the handler instead.
     this.#exports['pqsignal_be']!(SIGUSR1, SIG_IGN);
+  }
+
+  /**
+   * A backend that is alone would now recover the database from its log, and spoil the work of the others. So
+   * it counts as a child of a postmaster until it opens its first file (`InitPostgres` in postinit.c).
+   */
+  #setJoining(isJoining: boolean): void {
+    this.#isJoining = isJoining;
+    this.memory[this.#underPostmaster] = Number(isJoining);
+  }
+
+  /** The address of `IsUnderPostmaster`. It is not exported, but its neighbour in globals.c is. */
+  get #underPostmaster(): number {
+    return this.addressOf('IsBinaryUpgrade') - 1;
   }
 
   /** Tells the current backend that another one has left it a message. */
@@ -249,7 +272,7 @@ export class PostgresModule {
   }
 
   #imports(real: Record<string, Imported>): Record<string, Imported> {
-    const { __syscall_dup: duplicate } = real;
+    const { __syscall_dup: duplicate, __syscall_openat: open } = real;
     this.libraries = new Libraries(
       () => this.memory,
       real,
@@ -260,6 +283,10 @@ export class PostgresModule {
       __syscall_dup: (file) => {
         this.#hasCountedFiles = true;
         return duplicate!(file!);
+      },
+      __syscall_openat: (...args) => {
+        if (this.#isJoining) this.#setJoining(false);
+        return open!(...args);
       },
       emscripten_date_now: () => this.#nowMs(),
       emscripten_get_now: () => this.#nowMs(),
@@ -336,13 +363,16 @@ const RANDOM_STATE_BYTES = 16;
 /** The result of `getpid` in Emscripten. */
 export const PROCESS = 42;
 
+/** The default of PostgreSQL. */
+export const CONNECTIONS = 100;
+
 /** Small, because each world keeps all of it. */
 const settings = Object.entries({
   deadlock_timeout: `${LOCK_ALARM_MS}ms`,
   log_startup_progress_interval: 0,
   shared_buffers: '1MB',
   min_dynamic_shared_memory: '4MB',
-  max_connections: 24,
+  max_connections: CONNECTIONS,
   max_wal_senders: 0,
   max_prepared_transactions: 0,
   autovacuum: 'off',

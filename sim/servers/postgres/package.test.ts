@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { once } from './once.ts';
+import { once } from '../../platform/once.ts';
 import { dataDirectory, initdb, prepare } from './package.ts';
 
 let folder = '';

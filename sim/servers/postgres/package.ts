@@ -12,8 +12,8 @@ import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { CannotRun } from '../../cannot-run.ts';
+import { once } from '../../platform/once.ts';
 import { realFolder } from '../../platform/real-paths.ts';
-import { once } from './once.ts';
 
 /** The only release series whose memory layout `backends.ts` supports. */
 const SERIES = /^0\.6\./;

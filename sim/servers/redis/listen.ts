@@ -7,6 +7,7 @@ import { commands } from './commands/index.ts';
 import { Connections } from './connections.ts';
 import { commandsOf } from './rewriting.ts';
 import { Server } from './server.ts';
+import { installSetUp, setUpDataOf } from './set-up.ts';
 import { Settings } from './settings.ts';
 import { Snapshots } from './snapshots.ts';
 import { keysIn } from './value-text.ts';
@@ -18,12 +19,14 @@ export function listen(words: readonly string[], ready: () => void): NetServer {
   const connections = new Connections();
   const server = new Server(commands, settings, connections.flushed);
 
+  installSetUp(settings);
   const loader = new Client(server, 0, '', '', true);
   const replay = (words: string[]): boolean => server.replay(loader, words);
   const snapshots = new Snapshots(settings, () => commandsOf(server.databases));
   if (settings.get('appendonly') === 'yes') server.journal = new AppendOnlyFile(settings, replay);
   else snapshots.restore(replay);
   server.snapshots = snapshots;
+  simulator()?.saveData(() => setUpDataOf(server));
   simulator()?.showData((isWanted) => keysIn(server, isWanted));
 
   const net = connections.accept(server, () => {

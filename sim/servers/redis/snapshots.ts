@@ -11,7 +11,7 @@ import { RedisError } from './errors.ts';
 import { requestOf } from './requests.ts';
 import type { Settings } from './settings.ts';
 
-const NAME = 'dump.rdb';
+export const SNAPSHOT = 'dump.rdb';
 /** The delay before the next attempt after a failure. */
 const RETRY_MS = 5_000;
 
@@ -50,7 +50,7 @@ export class Snapshots {
   }
 
   get #path(): string {
-    return join(this.#settings.get('dir'), NAME);
+    return join(this.#settings.get('dir'), SNAPSHOT);
   }
   get #newPath(): string {
     return `${this.#path}.new`;

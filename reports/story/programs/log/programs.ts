@@ -1,4 +1,5 @@
 /** What programs did besides their requests: calls of clients, printed lines, timers, ends and restarts. */
+import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
 import type { Observation, ObservationOf } from '../../../../core/observe.ts';
 import { countWhile, type RunRecord } from '../../../../properties/run/run-record.ts';
 import { preciseDuration } from '../../../words/figures.ts';
@@ -59,18 +60,20 @@ function ofCall(observation: Observation, functions: Map<number, string>, before
     const { f, function: name = f, ...fields } = (op ?? {}) as { readonly [name: string]: unknown };
     const values = Object.entries(fields).map(([field, value]) => `${field}: ${shortValue(value)}`);
     functions.set(id, String(name));
-    return { kind: 'call', cause: `call ${id}`, text: `called ${String(name)}(${values.join(', ')})` };
+    // The request of a route is a step of its own, with the values that were sent.
+    const text = `called ${String(name)}${isRoute(String(name)) ? '' : `(${values.join(', ')})`}`;
+    return { kind: 'call', cause: `call ${id}`, text };
   }
   if (observation.kind !== 'completed') return null;
   const { id, outcome, value } = observation as ObservationOf<'completed'>;
   const [name, cause] = [functions.get(id) ?? 'its call', `call ${id}`];
   if (outcome === 'ok') {
     const result = value === null ? '' : `: ${cut(JSON.stringify(value) ?? String(value), valueMax)}`;
-    return { kind: 'result', cause, text: `returned from ${name}()${result}` };
+    return { kind: 'result', cause, text: `returned from ${shownCall(name)}${result}` };
   }
   const printed = before?.kind === 'printed' ? (before as ObservationOf<'printed'>).text : '';
   const error = printed.startsWith(`${name}: `) ? oneLine(printed.slice(name.length)) : '';
-  return { kind: 'result', cause, text: `failed in ${name}()${error}`, isBad: true };
+  return { kind: 'result', cause, text: `failed in ${shownCall(name)}${error}`, isBad: true };
 }
 
 function ofProgram(record: RunRecord, observation: Observation, atUs: number): Said | null {

@@ -11,18 +11,29 @@ const sleeper = new Int32Array(new SharedArrayBuffer(4));
 
 /** Calls `make` unless the file exists, or another process makes it. */
 export function once(file: string, make: () => void): void {
+  while (!existsSync(file)) tryLocked(file, make);
+}
+
+/** Waits until no other process works on the file, and then calls `work`. */
+export function withLock<T>(file: string, work: () => T): T {
+  for (;;) {
+    const done = tryLocked(file, work);
+    if (done !== null) return done.result;
+  }
+}
+
+/** @returns null after a short wait, if another process has the lock */
+function tryLocked<T>(file: string, work: () => T): { readonly result: T } | null {
   const lock = `${file}.lock`;
-  while (!existsSync(file)) {
-    if (!take(lock)) {
-      if (isHeld(lock)) Atomics.wait(sleeper, 0, 0, LOOK_MS);
-      else rmSync(lock, { force: true });
-      continue;
-    }
-    try {
-      make();
-    } finally {
-      rmSync(lock, { force: true });
-    }
+  if (!take(lock)) {
+    if (isHeld(lock)) Atomics.wait(sleeper, 0, 0, LOOK_MS);
+    else rmSync(lock, { force: true });
+    return null;
+  }
+  try {
+    return { result: work() };
+  } finally {
+    rmSync(lock, { force: true });
   }
 }
 

@@ -1,0 +1,106 @@
+/** The routes of a document, in one form for OpenAPI 2 and 3. */
+import type { ApiDocument, Part } from './document.ts';
+import { isPart, listOf } from './document.ts';
+
+export interface Route {
+  /** `GET /links/{id}` */
+  readonly name: string;
+  readonly method: string;
+  readonly path: string;
+  readonly parameters: readonly Parameter[];
+  readonly body: { readonly type: string; readonly schema: Part } | null;
+}
+
+export interface Parameter {
+  readonly name: string;
+  readonly place: string;
+  readonly isRequired: boolean;
+  readonly schema: Part;
+}
+
+const methods = ['get', 'post', 'put', 'patch', 'delete', 'head'];
+/** In the order of preference. */
+const bodyTypes = [/json/, /x-www-form-urlencoded/, /multipart\/form-data/, /./];
+
+export function routesOf(document: ApiDocument): readonly Route[] {
+  const paths = Object.entries(document.root['paths'] as Part).filter(([path]) => path.startsWith('/'));
+  return paths.flatMap(([written, given]) => {
+    const item = document.follow(given);
+    // Documents that are written by hand often keep the parameters of Express.
+    const path = written.replace(/\/:(\w+)\??/g, '/{$1}');
+    return methods
+      .filter((method) => isPart(item[method]))
+      .map((method) => routeOf(document, path, item, method));
+  });
+}
+
+/** What the document puts before each path: `/api/v1`, or nothing. */
+export function basePathOf({ root }: ApiDocument): string {
+  const [server] = listOf(root['servers']).filter(isPart);
+  const variables = (server?.['variables'] ?? {}) as { readonly [name: string]: Part | undefined };
+  const url = String(server?.['url'] ?? root['basePath'] ?? '').replace(/\{(\w+)\}/g, (_, name: string) =>
+    String(variables[name]?.['default'] ?? ''),
+  );
+  return url.replace(/^(\w+:)?\/\/[^/]*|^[^/]*/, '').replace(/\/+$/, '');
+}
+
+function routeOf(document: ApiDocument, path: string, item: Part, method: string): Route {
+  const operation = document.follow(item[method]);
+  const listed = [...listOf(item['parameters']), ...listOf(operation['parameters'])];
+  const unlisted = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name]) => ({ name, in: 'path' }));
+  // A later one replaces an earlier one.
+  const byName = new Map<string, Parameter>();
+  for (const one of [...unlisted, ...listed].map((given) => parameterOf(document, document.follow(given))))
+    byName.set(`${one.place} ${one.name}`, one);
+  const parameters = [...byName.values()];
+  const consumes = listOf(operation['consumes'] ?? document.root['consumes']).map(String);
+  const body = bodyOf(document, operation) ?? bodyOfVersion2(parameters, consumes);
+  return {
+    name: `${method.toUpperCase()} ${path}`,
+    method: method.toUpperCase(),
+    path,
+    parameters,
+    body: method === 'get' || method === 'head' ? null : body,
+  };
+}
+
+function parameterOf(document: ApiDocument, given: Part): Parameter {
+  const { name, in: place, required, schema, ...others } = given;
+  // Version 2 has the fields of a schema in the parameter itself.
+  const whole = schema === undefined ? others : { ...document.follow(schema), ...exampleIn(document, given) };
+  return { name: String(name), place: String(place), isRequired: required === true, schema: whole };
+}
+
+function bodyOf(document: ApiDocument, operation: Part): Route['body'] {
+  const content = document.follow(document.follow(operation['requestBody'])['content']);
+  const type = preferred(Object.keys(content));
+  if (type === undefined) return null;
+  const media = document.follow(content[type]);
+  const schema = { ...document.follow(media['schema']), ...exampleIn(document, media) };
+  return { type: type.includes('*') ? 'application/json' : type, schema };
+}
+
+function bodyOfVersion2(parameters: readonly Parameter[], consumes: readonly string[]): Route['body'] {
+  const whole = parameters.find(({ place }) => place === 'body');
+  if (whole !== undefined) return { type: preferred(consumes) ?? 'application/json', schema: whole.schema };
+  const fields = parameters.filter(({ place }) => place === 'formData');
+  if (fields.length === 0) return null;
+  const hasFile = fields.some(({ schema }) => schema['type'] === 'file');
+  return {
+    type: hasFile ? 'multipart/form-data' : 'application/x-www-form-urlencoded',
+    schema: {
+      properties: Object.fromEntries(fields.map(({ name, schema }) => [name, schema])),
+      required: fields.filter(({ isRequired }) => isRequired).map(({ name }) => name),
+    },
+  };
+}
+
+function preferred(types: readonly string[]): string | undefined {
+  return bodyTypes.flatMap((pattern) => types.filter((type) => pattern.test(type)))[0];
+}
+
+/** The example of a parameter or a body, as the field of a schema. */
+function exampleIn(document: ApiDocument, { example, examples }: Part): Part {
+  const found = example ?? document.follow(Object.values(document.follow(examples))[0])['value'];
+  return found === undefined ? {} : { example: found };
+}

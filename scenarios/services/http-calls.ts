@@ -1,0 +1,165 @@
+/** Sends the calls of `openApi()` with the `fetch` of a client's program. */
+import type { Guest } from '../../sim/guest/index.ts';
+import { FILE, KnownValues, ownersOf } from './known-values.ts';
+
+interface Fields {
+  readonly [name: string]: unknown;
+}
+
+/** The argument of a call whose name is a route. Any value may be a `Known`. */
+export interface HttpCall {
+  /** What stands before the path of the route. */
+  readonly base: string;
+  readonly path?: Fields;
+  readonly query?: Fields;
+  readonly headers?: Fields;
+  /** The media type of the body. Default: JSON. */
+  readonly type?: string;
+  readonly body?: unknown;
+}
+
+/** The name of a call that returns the status and the text of a `url`. */
+export const DOWNLOAD = 'download a document';
+
+/** The service has answered with an error. */
+export class StatusError extends Error {
+  readonly status: number;
+  /** After a 4xx, the call had no effect. */
+  readonly outcome: 'fail' | undefined;
+
+  constructor(status: number, text: string) {
+    super(`status ${status} ${text.replace(/\s+/g, ' ').slice(0, SHOWN_MAX)}`.trim());
+    this.name = 'Error';
+    this.status = status;
+    this.outcome = status < 500 ? 'fail' : undefined;
+  }
+}
+
+const SHOWN_MAX = 200;
+/** A picture of one pixel, because most uploads take only pictures. */
+const PNG =
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
+
+export class HttpCalls {
+  readonly #client: Guest;
+  readonly #known = new KnownValues();
+  /** By the planned request. A fault that repeats a call must send the same values. */
+  readonly #filled = new Map<string, HttpCall>();
+  #headers: Fields = {};
+
+  constructor(client: Guest) {
+    this.#client = client;
+  }
+
+  /** @param session what the login has returned */
+  logIn(session: unknown): void {
+    const { headers = {}, ...values } = (session ?? {}) as { readonly headers?: Fields };
+    this.#headers = lowerCased(headers);
+    this.#known.learn(values, [], false);
+  }
+
+  async download(url: string): Promise<{ status: number; text: string }> {
+    const answer = await this.#web.fetch(url, { headers: this.#headers as Record<string, string> });
+    return { status: answer.status, text: await answer.text() };
+  }
+
+  /** @param route `POST /links/{id}`. @throws StatusError */
+  async send(route: string, planned: HttpCall): Promise<{ status: number }> {
+    const [method, template] = route.split(/ (.*)/) as [string, string];
+    const key = JSON.stringify([route, planned]);
+    const call = this.#filled.get(key) ?? (this.#known.filled(planned, method === 'DELETE') as HttpCall);
+    this.#filled.set(key, call);
+    const { type = 'application/json' } = call;
+    const body = call.body === undefined ? null : this.#encoded(call.body, type);
+    const headers = {
+      accept: 'application/json, */*;q=0.8',
+      // `fetch` adds the boundary of a form itself.
+      ...(body !== null && !type.startsWith('multipart/') && { 'content-type': type }),
+      ...lowerCased(call.headers ?? {}),
+      ...this.#headers,
+    };
+    const answer = await this.#web.fetch(urlOf(template, call), {
+      method,
+      headers,
+      body,
+      redirect: 'manual',
+    });
+    const text = await textOf(answer);
+    if (answer.status >= 400) throw new StatusError(answer.status, text);
+    this.#learn(method, ownersOf(template), call, answer.headers.get('location'), text);
+    return { status: answer.status };
+  }
+
+  #learn(
+    method: string,
+    owners: readonly string[],
+    call: HttpCall,
+    location: string | null,
+    text: string,
+  ): void {
+    if (method === 'DELETE') return this.#known.forget(Object.values(call.path ?? {}).at(-1), owners);
+    const isMade = method === 'POST';
+    const data = parsed(text);
+    this.#known.learn(call.body, owners, false);
+    if (isMade && location !== null) this.#known.learn({ id: location.split('/').at(-1) }, owners, true);
+    const isBareId = isMade && typeof data !== 'object' && /\d/.test(text) && !/\s/.test(text);
+    this.#known.learn(isBareId ? { id: data } : data, owners, isMade);
+  }
+
+  #encoded(body: unknown, type: string): NonNullable<RequestInit['body']> {
+    const { Blob, FormData } = this.#web;
+    const picture = (): Blob => new Blob([Buffer.from(PNG, 'base64')], { type: 'image/png' });
+    if (type.includes('json')) return JSON.stringify(body);
+    if (body === FILE) return picture();
+    if (typeof body !== 'object' || body === null) return String(body);
+    if (!type.startsWith('multipart/')) return String(new URLSearchParams(pairsOf(body as Fields)));
+    const form = new FormData();
+    for (const [name, value] of pairsOf(body as Fields)) {
+      if (value === FILE) form.append(name, picture(), 'picture.png');
+      else form.append(name, value);
+    }
+    return form;
+  }
+
+  get #web(): typeof globalThis {
+    return this.#client.globals['globalThis'] as typeof globalThis;
+  }
+}
+
+function urlOf(template: string, { base, path = {}, query = {} }: HttpCall): string {
+  const filled = template.replace(/\{([^}]+)\}/g, (_, name: string) =>
+    encodeURIComponent(String(path[name])),
+  );
+  const search = String(new URLSearchParams(pairsOf(query)));
+  return `${base}${filled}${search === '' ? '' : `?${search}`}`;
+}
+
+/** A list repeats its name. */
+function pairsOf(fields: Fields): [string, string][] {
+  return Object.entries(fields).flatMap(([name, value]) =>
+    [value]
+      .flat()
+      .map((one): [string, string] => [name, typeof one === 'object' ? JSON.stringify(one) : String(one)]),
+  );
+}
+
+/** A stream of events has no end. */
+async function textOf(answer: Response): Promise<string> {
+  if (answer.headers.get('content-type')?.startsWith('text/event-stream') !== true) return answer.text();
+  await answer.body?.cancel();
+  return '';
+}
+
+function lowerCased(headers: Fields): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(headers).map(([name, value]) => [name.toLowerCase(), String(value)]),
+  );
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}

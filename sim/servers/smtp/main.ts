@@ -1,0 +1,58 @@
+/** The program of a mail server. It takes every mail, delivers none, and lists them over HTTP. */
+import { createServer } from 'node:http';
+import { createRequire } from 'node:module';
+import process from 'node:process';
+import { buffer } from 'node:stream/consumers';
+import type PostalMime from 'postal-mime';
+import type * as Smtp from 'smtp-server';
+import { simulator } from '../simulator.ts';
+import type { Mail } from './mail.ts';
+
+const { SMTP_PORTS = '', SMTP_SERVER = '', MAIL_PARSER = '' } = process.env;
+const { SMTPServer } = createRequire(SMTP_SERVER)(SMTP_SERVER) as typeof Smtp;
+const mails: Mail[] = [];
+
+simulator()?.showData(() => mails.map(({ to, subject }) => `${to.join(', ')}: ${subject}`));
+
+for (const port of SMTP_PORTS.split(' ')) {
+  const server = new SMTPServer({
+    authOptional: true,
+    allowInsecureAuth: true,
+    disabledCommands: ['STARTTLS'],
+    disableReverseLookup: true,
+    onAuth: ({ username }, _session, accept) => accept(null, { user: username ?? '' }),
+    onData(stream, { envelope }, done) {
+      const from = envelope.mailFrom === false ? '' : envelope.mailFrom.address;
+      const to = envelope.rcptTo.map(({ address }) => address);
+      buffer(stream)
+        .then((bytes) => keep(from, to, bytes))
+        .then(() => done(), done);
+    },
+  });
+  // Faults break its connections.
+  server.on('error', () => {}).listen(Number(port));
+}
+
+createServer((request, response) => {
+  const { pathname, searchParams } = new URL(request.url ?? '/', 'http://mail');
+  const to = searchParams.get('to');
+  if (pathname !== '/messages') return void response.writeHead(404).end('Ask for /messages.');
+  const wanted = mails.filter((mail) => to === null || mail.to.includes(to));
+  response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(wanted));
+}).listen(80);
+
+async function keep(from: string, to: readonly string[], bytes: Uint8Array): Promise<void> {
+  const parser = createRequire(MAIL_PARSER)(MAIL_PARSER) as typeof PostalMime;
+  const { subject = '', text = '', html = '', headers, attachments } = await parser.parse(bytes);
+  mails.push({
+    from,
+    to,
+    subject,
+    text,
+    html,
+    headers: Object.fromEntries(headers.map(({ key, value }) => [key, value])),
+    attachments: attachments.map(({ filename }) => filename ?? ''),
+  });
+  // eslint-disable-next-line no-console
+  console.log(`mail to ${to.join(', ')}: ${subject}`);
+}
