@@ -34,20 +34,26 @@ const kinds: readonly (readonly [RegExp, Make])[] = [
   [/^(byte|base64)$/, (id) => btoa(id)],
 ];
 
-/** @param id differs in each call */
-export function drawText(schema: Part, name: string, id: string, random: Words): string {
+/**
+ * @param names of the field, and of what it belongs to: the `name` of a domain may have to be a domain
+ * @param id differs in each call
+ */
+export function drawText(schema: Part, names: readonly string[], id: string, random: Words): string {
   const { minLength = 0, maxLength = Infinity } = schema as { minLength?: number; maxLength?: number };
-  const snake = name
-    .replace(/([a-z0-9])([A-Z])/g, '$1_$2')
-    .replaceAll('-', '_')
-    .toLowerCase();
-  const [make] = [String(schema['format']), snake].flatMap((word) =>
+  const [make] = [String(schema['format']), ...names.map(snakeCase)].flatMap((word) =>
     kinds.filter(([pattern]) => pattern.test(word)).map(([, one]) => one),
   );
   const text = make?.(id, random) ?? plain(id, random);
   // The id stands at the end of a plain text.
   const fitted = text.length > maxLength ? text.slice(text.length - maxLength) : text;
   return matching(fitted.padStart(Math.min(minLength, 10_000), 'x'), schema['pattern'], random);
+}
+
+function snakeCase(name: string): string {
+  return name
+    .replace(/([a-z0-9])([A-Z])/g, '$1_$2')
+    .replaceAll('-', '_')
+    .toLowerCase();
 }
 
 /** Some fields take only letters, and do not say so. */

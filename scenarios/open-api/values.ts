@@ -80,7 +80,8 @@ export class Values {
     if (type === 'boolean') return this.#random.below(2) === 0;
     if (type === 'integer' || type === 'number') return this.#number(schema);
     if (type === 'file' || schema['format'] === 'binary') return FILE;
-    return drawText(schema, spot.name, this.#id, this.#random);
+    const names = this.#random.below(3) === 0 ? [spot.name, spot.owner] : [spot.name];
+    return drawText(schema, names, this.#id, this.#random);
   }
 
   /** Addresses must mostly be new, or each sign-up but the first would fail. */
