@@ -99,7 +99,7 @@ test('a command that the simulated Redis refuses is no violation', async () => {
 test('a package that finds no native addon for the simulated machine is no violation', async () => {
   const files = { 'node_modules/fast/index.js': `throw new Error('No build for linux-x64');` };
   expect(await outcomeOf(`require('fast');`, { files })).toMatch(
-    /^UNSUPPORTED app \(app\.cjs:1\): fast found no native addon .* addons: \[.fast.\], .* modules:/,
+    /^UNSUPPORTED app \(app\.cjs:1\): fast could not load its native addon .* addons: \[.fast.\], .* modules:/,
   );
 });
 

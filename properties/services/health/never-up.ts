@@ -37,7 +37,8 @@ export function neverUp(
         exits.set(e.node, {
           count: (before?.count ?? 0) + 1,
           periodUs: Math.max(before?.periodUs ?? 0, e.at - sinceUs),
-          last: [o, e],
+          // The world uses its envelope again.
+          last: [o, { ...e }],
           isExcused: inForce.size > 0 || calmSinceUs > sinceUs,
         });
       },

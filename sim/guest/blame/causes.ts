@@ -63,21 +63,22 @@ function causeInSimulator(guest: Guest, error: unknown): CannotRun | null {
       simulatorErrorIn(text) ?? (one instanceof SyntaxError ? missingIn(guest, text, stack) : null);
     if (cause !== null) return cause;
     if (ofAddon.test(text) && framesIn(stack)[0]?.includes('/node_modules/') === true)
-      return placed(guest, addonNotFound(guest, text, stack), stack);
+      return addonNotFound(guest, text, stack);
   }
   return isOwnCode(guest.program.entry) && isError(error) ? crashOfServer(guest, error) : null;
 }
 
 /** A loader has found no build, or has replaced our refusal with its own error. */
-function addonNotFound({ program }: Guest, text: string, stack: string): CannotRun {
+function addonNotFound(guest: Guest, text: string, stack: string): CannotRun {
   const names = framesIn(stack).flatMap(
     (frame) => /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(frame)?.[1] ?? [],
   );
   const name = names.find((one) => !isLoader.test(one)) ?? names[0]!;
-  const what = `${name} found no native addon that it can load (${text.trim().split('\n')[0]!})`;
-  return program.addons?.includes(name) === true
-    ? new CannotRun('UNSUPPORTED', what, adviceForBrokenAddon(name))
-    : new CannotRun('UNSUPPORTED', what, adviceForAddon(name));
+  const next =
+    guest.program.addons?.includes(name) === true ? adviceForBrokenAddon(name) : adviceForAddon(name);
+  const refusal = [...guest.machine.setbacks.refusals.values()].find((one) => one.next === next);
+  const what = `${name} could not load its native addon (${text.trim().split('\n')[0]!})`;
+  return refusal ?? placed(guest, new CannotRun('UNSUPPORTED', what, next), stack);
 }
 
 /** For a program that has called `process.exit`: it may have printed only the message of an error. */

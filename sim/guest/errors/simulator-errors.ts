@@ -14,7 +14,6 @@ import type { Guest } from '../program/guest.ts';
 const STARTS_IN_MS = 1_000;
 /** Of the refusals that reports name. */
 const KEPT_MAX = 8;
-const EARLIER_MAX = 2;
 
 /** By the text of the error, because programs wrap errors, and send their texts to others. */
 const errors = new Map<string, CannotRun>();
@@ -37,9 +36,20 @@ export function noteSimulatorError(text: string, cause: CannotRun): void {
 
 /** A package that was refused its addon may try a download next. Then the first refusal matters. */
 function withEarlier(cause: CannotRun, earlier: ReadonlyMap<string, CannotRun>): CannotRun {
-  const others = [...earlier.values()].filter(({ next }) => next !== cause.next).slice(-EARLIER_MAX);
-  if (others.length === 0) return cause;
-  return new CannotRun(cause.code, cause.message, [cause.next, ...others.map(caughtRefusal)].join(' '));
+  const name = packageIn(cause);
+  const first = [...earlier.values()].find((one) => name !== undefined && packageIn(one) === name);
+  if (first === undefined || first.next === cause.next) return cause;
+  const then = cause.message.slice(cause.message.indexOf('): ') + '): '.length);
+  return new CannotRun(
+    first.code,
+    `${first.message} ${name} caught that, and met the next limit: ${then}`,
+    first.next,
+  );
+}
+
+/** The package whose line a refusal names. */
+function packageIn({ message }: CannotRun): string | undefined {
+  return /^\S+ \([^)]*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(message)?.[1];
 }
 
 /** Sentences about a refusal after which a program went on. */

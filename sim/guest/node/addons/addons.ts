@@ -1,6 +1,7 @@
 /** `process.dlopen`: loads an allowed addon in the helper process, and gives the program its mirror. */
 import { Buffer } from 'node:buffer';
 import { toNamespacedPath } from 'node:path';
+import { dirname } from 'node:path/posix';
 import types from 'node:util/types';
 import { CannotRun } from '../../../cannot-run.ts';
 import { unsupported } from '../../errors/errors.ts';
@@ -15,6 +16,7 @@ import { timingOf } from '../../program/timing.ts';
 import { Connection } from './connection.ts';
 import { adviceForAddon, adviceForBrokenAddon, namesOfAddon } from './permission.ts';
 import { callersOf, showRealMachine } from './real-machine.ts';
+import { realPlatform } from './real-platform.ts';
 import type { Answer, Call, Invocation, Later, Outcome, Wire } from './wire.ts';
 import { makeWire } from './wire.ts';
 
@@ -22,6 +24,7 @@ import { makeWire } from './wire.ts';
 const TAKES_US = [1_000, 20_000] as const;
 const CALLERS = 20;
 const DLOPEN_FAILED = { code: 'ERR_DLOPEN_FAILED' };
+const missesFile = /no such file|file is missing|unable to open|ENOENT/i;
 
 let connection: Connection | null = null;
 let boots = 0;
@@ -31,7 +34,7 @@ const endedBoots: number[] = [];
 /** Call it once for each boot, before the first module. */
 export function prepareAddons(guest: Guest): void {
   const { addons = [] } = guest.program;
-  if (addons.length > 0) showRealMachine(guest);
+  if (addons.length > 0) showRealMachine(guest, realPlatform());
   (guest.globals['process'] as NodeJS.Process).dlopen = (module, path) => {
     const file = filesOf(guest.machine.project).real(path);
     const names = namesOfAddon(file, callersOf(guest, CALLERS));
@@ -94,8 +97,24 @@ class Addons {
     for (const [at, bytes] of answer.written) buffers[at]!.set(bytes);
     const value = this.#wire.decode(answer.value);
     if (answer.later.length > 0) this.#deliver(answer.later);
-    if (answer.isError) throw value;
-    return value;
+    if (!answer.isError) return value;
+    this.#examine(value);
+    throw value;
+  }
+
+  /** An addon does not see the simulated disk. A file that it misses there is not the program's mistake. */
+  #examine(error: unknown): void {
+    if (!types.isNativeError(error) || !missesFile.test(error.message)) return;
+    const { existsSync } = this.#guest.builtin('fs');
+    const path = error.message.match(/[^\s'":]+\/[^\s'":]+/g)?.find((one) => existsSync(dirname(one)));
+    if (path === undefined) return;
+    const what = `${this.#subject} looked for ${path} on the real disk, because it cannot see the simulated one.`;
+    const next = 'Give it buffers in place of paths, or replace it with the option modules of its service.';
+    noteSimulatorError(error.message, new CannotRun('UNSUPPORTED', what, next));
+  }
+
+  get #subject(): string {
+    return `${this.#guest.program.name}: the native addon of ${[...this.#names].join(' or ')}`;
   }
 
   #ask(request: Invocation | { readonly kind: 'load'; readonly file: string }): Answer {
@@ -111,7 +130,7 @@ class Addons {
     if (got.kind !== 'lost') return got;
     const error = new CannotRun(
       'UNSUPPORTED',
-      `${this.#guest.program.name}: the native addon of ${[...this.#names].join(' or ')} ${got.why}.`,
+      `${this.#subject} ${got.why}.`,
       'Only addons that compute a result can run. Replace it with the option modules of its service.',
     );
     this.#guest.cannotRun(error);
@@ -130,12 +149,14 @@ class Addons {
   #callbackOf(event: Later): () => unknown {
     if (event.kind === 'settle') {
       const value = this.#wire.decode(event.value);
+      this.#examine(value);
       return () => {
         this.#promises.get(event.id)!(event.isError, value);
         this.#promises.delete(event.id);
       };
     }
     const [target, self, ...args] = this.#wire.decode(event.values) as [Call, ...unknown[]];
+    this.#examine(args[0]);
     if (event.kind === 'construct') return () => Reflect.construct(target, args) as unknown;
     return () => Reflect.apply(target, self, args);
   }

@@ -7,13 +7,12 @@ import { callSites } from '../../errors/stack.ts';
 import { filesOf } from '../../load/program-files.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Holder } from '../../program/intercept.ts';
-import { realPlatform } from './real-platform.ts';
+import type { Platform } from './real-platform.ts';
 
 /** By real path. */
 const loaders = new Map<string, boolean>();
 
-export function showRealMachine(guest: Guest): void {
-  const { platform, arch, modules, isMusl } = realPlatform();
+export function showRealMachine(guest: Guest, { platform, arch, modules, isMusl }: Platform): void {
   const process = guest.globals['process'] as NodeJS.Process;
   const os = guest.builtin('os');
   const show = (holder: object, name: string, real: unknown): void => {
