@@ -344,5 +344,7 @@ function problemOf(error: unknown): Reply {
     error instanceof Error ? error : new Error(String(error));
   const { code, message, next, stack: trace = message } = known;
   if (typeof code !== 'string' || typeof next !== 'string') return { type: 'failed', message, trace };
-  return { type: 'refused', problem: { code, message, next: [`try: ${next}`], trace } };
+  // Indented lines are details, such as what a program printed last.
+  const [first = '', ...details] = message.split('\n  ');
+  return { type: 'refused', problem: { code, message: first, next: [...details, `try: ${next}`], trace } };
 }

@@ -190,7 +190,8 @@ function setUpOf(
     const name = `setup-${i + 1}`;
     const { env = {}, ...job } = checkJob(name, one);
     checkZone(name, env);
-    return { ...filesOf(name, job, from), name, env, restartMs: null, node };
+    const command = [job.run, ...(job.args ?? [])].join(' ');
+    return { ...filesOf(name, job, from), command, name, env, restartMs: null, node };
   });
   const servers = programs.flatMap((program, host) => {
     const { entry, name, env, argv, restartMs } = program;

@@ -24,10 +24,13 @@ import { checkWritable } from '../input/whole-file.ts';
 /** A program as plain data. Its hosts have other numbers in the set-up. */
 export type PlainProgram = Omit<Program, 'names' | 'prepare' | 'setUp'>;
 
+/** `command`: its file as the scenario names it, and its arguments. */
+export type Job = PlainProgram & { readonly command: string };
+
 export interface SetUpOrder {
   /** The built-in servers. `kind` names their program, and `service` stands for all its replicas. */
   readonly servers: readonly (PlainProgram & { readonly kind: string; readonly service: string })[];
-  readonly jobs: readonly PlainProgram[];
+  readonly jobs: readonly Job[];
 }
 
 /** The content of a cache file. */

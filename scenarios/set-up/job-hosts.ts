@@ -6,7 +6,7 @@ import { attachServer, serverProgram } from '../../sim/servers/index.ts';
 import type { System } from '../author/scenario.ts';
 import { LOAD_TIMER } from '../runtimes/load-timer.ts';
 import { programRuntime } from '../runtimes/programs.ts';
-import type { PlainProgram, SetUpOrder } from '../services/set-up.ts';
+import type { Job, SetUpOrder } from '../services/set-up.ts';
 
 /** A job looks this often whether it is its turn. Before the first look, the servers have started. */
 const LOOK_US = 100_000;
@@ -50,7 +50,7 @@ export class JobHosts {
   }
 
   /** The first job that has not ended well. */
-  get job(): PlainProgram | undefined {
+  get job(): Job | undefined {
     return this.#order.jobs.find((_, i) => this.#kernelOfJob(i)?.service.life.exitCode !== 0);
   }
 

@@ -5,10 +5,9 @@ import type { Finding } from '../../properties/finding.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { prepare } from '../../sim/servers/index.ts';
 import { scenario } from '../author/define.ts';
-import { shownPath } from '../input/shown-path.ts';
 import { EndlessError, orSayWhere } from '../run/endless.ts';
 import { runSeed } from '../run/run-seed.ts';
-import type { PlainProgram, SetUpOrder, SetUpResult } from '../services/set-up.ts';
+import type { SetUpOrder, SetUpResult } from '../services/set-up.ts';
 import { JobHosts } from './job-hosts.ts';
 
 const SEED = 1;
@@ -64,18 +63,14 @@ function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): Readonl
 
 function failed({ job }: JobHosts, { message, details = [] }: Finding): CannotRun {
   const lines = [
-    `The set-up failed${job === undefined ? '' : ` in ${commandOf(job)}`}: ${message}`,
+    `The set-up failed${job === undefined ? '' : ` in ${job.command}`}: ${message}`,
     ...details,
   ];
   return new CannotRun('BAD_SETUP', lines.join('\n  '), MEND);
 }
 
 function unfinished(hosts: JobHosts): CannotRun {
-  const what = `The set-up job ${commandOf(hosts.job!)} has not ended after ${LENGTH_MS / 60_000} simulated minutes.`;
+  const what = `The set-up job ${hosts.job!.command} has not ended after ${LENGTH_MS / 60_000} simulated minutes.`;
   const next = 'A job must end by itself: close its connections, or call process.exit(0) after its work.';
   return new CannotRun('BAD_SETUP', [what, ...hosts.whyRunning()].join('\n  '), next);
-}
-
-function commandOf({ entry, argv }: PlainProgram): string {
-  return [shownPath(entry), ...argv].join(' ');
 }
