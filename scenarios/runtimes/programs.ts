@@ -8,6 +8,7 @@ import {
   undoLatePatches,
   withPrograms,
 } from '../../sim/guest/index.ts';
+import { withDatabases } from '../../sim/servers/index.ts';
 import { checkBlame } from './blame.ts';
 import { checkNode } from './check-node.ts';
 import { doubtsOf } from './doubts.ts';
@@ -36,7 +37,7 @@ export const programRuntime: SystemRuntime = {
   aroundRun: (work) =>
     inUtc(() => {
       checkNode();
-      return withPrograms(work);
+      return withDatabases(() => withPrograms(work));
     }),
   observer: outside,
   beginWorld,

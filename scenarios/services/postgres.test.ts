@@ -43,3 +43,11 @@ test('a mistake in the schema is reported with the name of its file', async () =
   const world = scenario({ name: 'wrong', durationMs: 100, process, properties: [] });
   await expect(inMacrotask(() => runSeed(world, 1))).rejects.toThrow('wrong.sql, line 1: ');
 });
+
+test('a seed has the same hash in the memory that other databases have left', async () => {
+  const hashOf = async (seed: number): Promise<string> =>
+    (await inMacrotask(() => runSeed(bank('careful'), seed, { until: 400 }))).hash;
+  const [first, other, again] = [await hashOf(2), await hashOf(3), await hashOf(2)];
+  expect(again).toBe(first);
+  expect(other).not.toBe(first);
+});

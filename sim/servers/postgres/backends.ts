@@ -5,6 +5,7 @@
  * and isolation are PostgreSQL's own.
  */
 import { heartbeat } from '../../heartbeat.ts';
+import { Copies } from './copies.ts';
 import type { OpenFile, SavedFiles } from './files.ts';
 import { DataFiles, saveFiles } from './files.ts';
 import type { Answer } from './host.ts';
@@ -14,6 +15,7 @@ import { noWorld, PROCESS } from './module.ts';
 import { query } from './protocol.ts';
 import type { Schema } from './schema.ts';
 import { checkSchema } from './schema.ts';
+import { endWithRun } from './scope.ts';
 
 /** The size of PGlite's stack. Between statements, only its first bytes are used. */
 const STACK_BYTES = 8 << 20;
@@ -25,6 +27,10 @@ const STACK_KEPT_BYTES = 16_384;
 const SHARED_MAGIC = 679_834_894;
 const SEGMENTS_MAGIC = 0x9a50_3d32;
 const SEGMENT_BYTES = 24;
+/** The linker puts all constants before all variables. This is one of the last that has a name. */
+const LAST_CONSTANT = 'pg_number_of_ones';
+/** Before the constants. A write through a null pointer would end there. */
+const FIRST_BYTES = 4096;
 
 /** The saved state of a backend while another one runs. */
 export interface Suspended {
@@ -38,13 +44,20 @@ export class Memory {
   readonly #stackTop: number;
   readonly #shared: Range;
   readonly #segments: Range;
+  /** The same in all backends, so nobody copies them. */
+  readonly #constants: Range;
+  readonly #copies = new Copies();
   #others: Uint8Array[] = [];
-  /** Backends have used the memory up to here. */
+  /** From here on, the memory is all zeros, unless the running backend has taken more. */
   #top = 0;
 
   constructor(module: PostgresModule) {
     this.#module = module;
     this.#stackTop = module.addressOf('__heap_base');
+    this.#constants = { from: FIRST_BYTES, to: module.addressOf(LAST_CONSTANT) };
+    const constantsOf = (memory: Uint8Array): Uint8Array => memory.subarray(FIRST_BYTES, this.#constants.to);
+    if (Buffer.compare(constantsOf(module.memory), constantsOf(module.pristine)) !== 0)
+      throw new Error('This build of PGlite keeps its constants elsewhere.');
     // Memory that was never used would become resident if it were searched.
     const words = new Uint32Array(module.memory.buffer, 0, Math.ceil(module.heapEnd / 4));
     // The other place with this mark is a copy of the header.
@@ -83,7 +96,9 @@ export class Memory {
     const module = this.#module;
     this.#ownParts(0).forEach(({ from }, i) => module.memory.set(memory[i]!, from));
     module.libraries.usedBytes = memory.at(-1)!.length;
-    module.memory.fill(0, module.heapEnd, Math.max(this.#top, module.heapEnd));
+    const end = module.heapEnd;
+    module.memory.fill(0, end, this.#top);
+    this.#top = end;
     module.files.streams = [...files];
     module.alarmAtMs = alarmAtMs;
   }
@@ -102,15 +117,14 @@ export class Memory {
     module.start(pid, () => this.share(shared));
   }
 
-  /** Allocating memory costs more than copying. */
+  /** @param copies results of `shared` or `suspend` that nobody will read again */
+  free(copies: readonly Uint8Array[]): void {
+    this.#copies.free(copies);
+  }
+
   #copy(ranges: readonly Range[], into: readonly Uint8Array[]): Uint8Array[] {
-    const { memory } = this.#module;
-    return ranges.map(({ from, to }, i) => {
-      const old = into[i];
-      if (old?.length !== to - from) return memory.slice(from, to);
-      old.set(memory.subarray(from, to));
-      return old;
-    });
+    this.free(into);
+    return ranges.map(({ from, to }) => this.#copies.of(this.#module.memory.subarray(from, to)));
   }
 
   /**
@@ -123,7 +137,8 @@ export class Memory {
     const starts = [this.#stackTop - STACK_KEPT_BYTES, ...common.map(({ to }) => to)];
     const ends = [...common.map(({ from }) => from), heapEnd];
     return [
-      { from: 0, to: this.#stackTop - STACK_BYTES },
+      { from: 0, to: this.#constants.from },
+      { from: this.#constants.to, to: this.#stackTop - STACK_BYTES },
       ...starts.map((from, i) => ({ from, to: ends[i]! })),
       used,
     ];
@@ -186,12 +201,31 @@ export class Backends {
     // The new files get their time from it.
     this.#module.surroundings = noWorld;
     const own = files.copy();
-    return {
+    const database: Database = {
       shared,
       used: new Set(),
       files: own,
       backends: backends.map((one) => ({ ...one, files: own.opened(one.files) })),
     };
+    endWithRun(() => this.#end(database));
+    return database;
+  }
+
+  /** Frees all that a database has for itself. */
+  #end(database: Database): void {
+    // They lead to its world.
+    this.#module.surroundings = noWorld;
+    if (this.isBroken) return;
+    if (this.#running?.database === database) {
+      database.backends[this.#running.backend] = this.#memory.suspend(this.#spare);
+      database.files.putAway();
+      this.#running = null;
+    }
+    for (const backend of database.used) this.#memory.free(database.backends[backend]!.memory);
+    if (database.shared !== this.#template.shared) this.#memory.free(database.shared);
+    database.backends.length = 0;
+    database.shared = [];
+    database.files.remove();
   }
 
   /** Starts one more backend in a database that has run. @returns its number */

@@ -83,8 +83,15 @@ export class DataFiles {
   copy(): DataFiles {
     const own = new DataFiles(this.#files);
     own.#copyFolder(this.#files.lookupPath(this.#folder).node, own.#folder);
-    left.register(own, { files: this.#files, folder: own.#folder });
+    left.register(own, { files: this.#files, folder: own.#folder }, own);
     return own;
+  }
+
+  /** Removes a copy that is not in use. */
+  remove(): void {
+    left.unregister(this);
+    remove(this.#files, this.#folder);
+    this.#copied.clear();
   }
 
   /** The open files of a backend, for this copy of the files. */

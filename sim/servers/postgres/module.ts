@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import process from 'node:process';
 import { compileFunction } from 'node:vm';
 import { CannotRun } from '../../cannot-run.ts';
 import { unpackExtensions } from './extensions.ts';
@@ -395,9 +396,23 @@ function evaluate(file: string, now: () => number): PgliteModule {
   // An import would finish at an unpredictable time.
   const text = readFileSync(file, 'utf8').replace(/\bimport\(/g, 'load(');
   const names = ['module', 'exports', 'require', '__filename', '__dirname', 'Date', 'Math', 'load'];
-  const run = compileFunction(text, names, { filename: file });
+  // During an event, `process` is the program's. PGlite would keep it, and so that world.
+  const ownProcess = Object.create(process, { exitCode: { writable: true } }) as object;
+  const ownGlobal = Object.create(globalThis, { process: { value: ownProcess }, navigator: {} }) as object;
+  const run = compileFunction(text, [...names, 'process', 'globalThis'], { filename: file });
   const chance = Object.create(Math, { random: { value: () => 0.5 } }) as Math;
-  const own = [module, module.exports, require, file, dirname(file), Clock, chance, load];
+  const own = [
+    module,
+    module.exports,
+    require,
+    file,
+    dirname(file),
+    Clock,
+    chance,
+    load,
+    ownProcess,
+    ownGlobal,
+  ];
   Reflect.apply(run, null, own);
   return module.exports as PgliteModule;
 }

@@ -1,0 +1,32 @@
+/** Memory for the saved states of backends. It is reused, because to allocate it costs more than to copy. */
+
+/** Sizes are rounded up to this, so that a copy keeps its memory while a heap grows a little. */
+const STEP_BYTES = 1 << 18;
+const SPARE_BYTES_MAX = 1 << 28;
+
+export class Copies {
+  /** By size. */
+  readonly #spare = new Map<number, ArrayBufferLike[]>();
+  #spareBytes = 0;
+
+  of(bytes: Uint8Array): Uint8Array {
+    const size = Math.ceil(bytes.length / STEP_BYTES) * STEP_BYTES;
+    const spare = this.#spare.get(size)?.pop();
+    if (spare !== undefined) this.#spareBytes -= size;
+    const copy = new Uint8Array(spare ?? new ArrayBuffer(size), 0, bytes.length);
+    copy.set(bytes);
+    return copy;
+  }
+
+  /** @param copies results of `of` that nobody will read again */
+  free(copies: readonly Uint8Array[]): void {
+    for (const { buffer } of copies) {
+      const size = buffer.byteLength;
+      if (this.#spareBytes + size > SPARE_BYTES_MAX) continue;
+      this.#spareBytes += size;
+      const spare = this.#spare.get(size);
+      if (spare === undefined) this.#spare.set(size, [buffer]);
+      else spare.push(buffer);
+    }
+  }
+}

@@ -1,0 +1,22 @@
+/**
+ * Ends the databases of a run with it. Each has tens of megabytes, and the collector frees them late: the
+ * engine keeps closures of ended programs, and so their worlds.
+ */
+let endings: (() => void)[] | null = null;
+
+/** The databases that are created during `work` cannot be used after it. */
+export function withDatabases<T>(work: () => T): T {
+  const outer = endings;
+  const own: (() => void)[] = (endings = []);
+  try {
+    return work();
+  } finally {
+    endings = outer;
+    for (const end of own) end();
+  }
+}
+
+/** Outside of `withDatabases`, the collector decides. */
+export function endWithRun(end: () => void): void {
+  endings?.push(end);
+}
