@@ -7,6 +7,9 @@ const typeOfEnum = `(type) => {
   return values.every((one) => one === 'string') ? String : values.every((one) => one === 'number') ? Number : Object;
 }`.replaceAll(/\s*\n\s*/g, ' ');
 
+/** The value of a field that has decorators, but must not exist. */
+export const onlyDeclared = '__onlyDeclared';
+
 /**
  * @param code of jiti, which leaves decorated fields to a plugin that it does not have
  * @param assigns whether fields are assigned: one without a value does not exist
@@ -28,14 +31,9 @@ export function withDecorators(code: string, assigns: boolean): string {
       /return (\w+)\((\w+), (\w+), (\w+)\) \|\| \4;/,
       "return 'initializer' in $4 ? ($1($2, $3, void 0), $4) : $1($2, $3, $4) || $4;",
     );
-  if (!assigns) return text;
-  const empty = new Set(
-    [
-      ...text.matchAll(
-        /(_descriptor\d*) = _applyDecoratedDescriptor\([^[]*\[[^\]]*\], \{[^}]*initializer: null \}/g,
-      ),
-    ].map(([, name]) => name),
-  );
+  const value = assigns ? 'null' : String.raw`function \(\) \{return ${onlyDeclared};\}`;
+  const described = String.raw`(_descriptor\d*) = _applyDecoratedDescriptor\([^[]*\[[^\]]*\], \{[^}]*initializer: ${value} \}`;
+  const empty = new Set([...text.matchAll(new RegExp(described, 'g'))].map(([, name]) => name));
   return text.replace(
     /[\p{ID_Continue}$]+ = _initializerWarningHelper\((_descriptor\d*), this\);/gu,
     (field, name: string) => (empty.has(name) ? '' : field),

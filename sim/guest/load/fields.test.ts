@@ -13,7 +13,7 @@ const program = `
   const Watched = () => (prototype: object, key: string) => {
     Object.defineProperty(prototype, key, { set: (value) => console.log('set', key, value), get: () => 'got', configurable: true });
   };
-  class Base { plain = 1; }
+  class Base { plain = 1; inherited = 6; }
   class Account extends Base {
     @Log() static kind = 'account';
     @Log() name!: string;
@@ -22,12 +22,14 @@ const program = `
     other = 4;
     @Watched() watched = 5;
     declare plain: number;
+    @Log() declare inherited: number;
+    @Log() declare absent: number;
     constructor(@Log() readonly first: number, private second = 2) { super(); this.other += this.second; }
     @Log() method(@Log() text: string) { return text; }
     @Log() get getter() { return 1; }
   }
   const account = new Account(1);
-  console.log(Object.keys(account), 'name' in account, account.watched, account.age, account.plain, account.other);
+  console.log(Object.keys(account), 'name' in account, account.watched, account.age, account.plain, account.inherited, account.other);
   console.log(Account.kind, account.method('text'), seen.sort());
   class Rows {
     constructor(private readonly db: { rows: number[] } | undefined) {}

@@ -3,12 +3,13 @@
  * constructor, then the others. Babel does it the other way round, so `private rows = this.db.rows` would not
  * find its `db`.
  */
+import { onlyDeclared } from './decorators.ts';
 import type { Node } from './transform.ts';
 
 interface Member extends Node {
   readonly kind?: string;
   readonly static?: boolean;
-  readonly declare?: boolean;
+  declare?: boolean;
   readonly abstract?: boolean;
   readonly computed?: boolean;
   readonly key: Node;
@@ -28,6 +29,14 @@ interface ClassBody {
 export function arrangeFields(node: Node, isDerived: boolean, assigns: boolean): void {
   const own = node as unknown as ClassBody;
   const maker = own.body.find(({ kind }) => kind === 'constructor');
+  // Babel refuses `@Column() declare name: string`. It gets a value that marks it, and is then taken out.
+  const declared = own.body.filter(
+    (member) => member.declare === true && (member.decorators ?? []).length > 0,
+  );
+  for (const member of declared) {
+    member.declare = false;
+    if (!assigns) member.value = named(onlyDeclared);
+  }
   if (!assigns) {
     const names = (maker?.params ?? []).flatMap(({ type, parameter }) =>
       type === 'TSParameterProperty' ? [parameter!.name ?? parameter!.left!.name!] : [],
