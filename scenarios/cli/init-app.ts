@@ -25,6 +25,7 @@ export function initApp(given: string, { compose, entry }: Choices, outlet: Outl
   const { written, configured } = writeNew('app', folder, files, '*.scenario.mjs');
   const scenario = `${folder}/${scenarioFile}`;
   const install = app.missingPackages.length === 0 ? [] : [addCommand(app.manager, app.missingPackages)];
+  const builds = app.builds.filter(({ isDone }) => !isDone).map(({ command }) => command);
   outlet.say([
     ...paragraphs('Read:', [app.read.join(', ')]),
     ...paragraphs('Hosts:', hostsOf(app)),
@@ -37,7 +38,7 @@ export function initApp(given: string, { compose, entry }: Choices, outlet: Outl
     ...(configured === undefined
       ? []
       : paragraphs('Yours:', [`${configured} stays as it is; add '${scenario}' to its scenarios`])),
-    ...[...install, ...app.builds].map((command, at) => (at === 0 ? 'First:' : '').padEnd(column) + command),
+    ...[...install, ...builds].map((command, at) => (at === 0 ? 'First:' : '').padEnd(column) + command),
     `Then:       npx stormglass run${configured === undefined ? '' : ` --scenario ${scenario}`} --seeds 5`,
     `At night:   move ${folder}/${workflowFile} to .github/workflows/`,
   ]);

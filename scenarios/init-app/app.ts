@@ -55,7 +55,7 @@ export interface App {
   /** What a run needs and the project lacks. */
   readonly missingPackages: readonly string[];
   /** Commands that make files which a run needs. */
-  readonly builds: readonly string[];
+  readonly builds: readonly { readonly command: string; readonly isDone: boolean }[];
   /** What could not be used, and what to do. */
   readonly notes: readonly string[];
 }

@@ -6,7 +6,7 @@ import { merged, type Variables } from './env-files.ts';
 import { environmentOf, type Environment } from './environment.ts';
 import { neededByCode } from './given-variables.ts';
 import { findLocalhost, forwardedPorts, localhostFile } from './localhost.ts';
-import type { Manifest } from './manifest.ts';
+import { packagesOf, type Manifest } from './manifest.ts';
 import { fileOfTool, plainTool, sourceOf } from './program-files.ts';
 import type { Programs } from './programs.ts';
 import type { Project } from './project.ts';
@@ -59,8 +59,11 @@ export class Launcher {
     for (const { container } of servers) this.#secrets.concealedArguments(redisWords(container));
     this.#whyLocalhost = findLocalhost(found, reached, values);
     this.forwarded = this.#whyLocalhost === undefined ? undefined : forwardedPorts(servers);
-    if (this.forwarded)
-      this.#variables.set('NODE_OPTIONS', this.#nodeOptions([`--require ./${folder}/${localhostFile}`]));
+    const preloads = [
+      ...(looksForCompiler(found) ? ['--require ts-node/register'] : []),
+      ...(this.forwarded ? [`--require ./${folder}/${localhostFile}`] : []),
+    ];
+    if (preloads.length > 0) this.#variables.set('NODE_OPTIONS', this.#nodeOptions(preloads));
     this.environment = this.#environmentOf(this.#variables);
   }
 
@@ -107,6 +110,13 @@ export class Launcher {
   #nodeOptions(more: readonly string[]): string {
     return [this.#variables.get('NODE_OPTIONS'), ...more].filter(Boolean).join(' ');
   }
+}
+
+/** These load the project's TypeScript only under ts-node. In a run, its preload only marks the process. */
+function looksForCompiler({ manifest, programs }: Found): boolean {
+  const looking =
+    /^(typeorm-(extension|seeding)|@mikro-orm\/core|@fastify\/autoload|fastify-(autoload|cli))$/;
+  return /ts$/.test(programs.main.step.file ?? '') && packagesOf(manifest).some((name) => looking.test(name));
 }
 
 function argumentsOf(project: Project, { tool, args }: Step): string[] {

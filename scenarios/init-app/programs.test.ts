@@ -60,7 +60,7 @@ CMD ["node", "/srv/app/dist/web.js"]`,
     expect(appOf(files, { scripts: { dev: 'next dev --turbo' }, ...needing('next') })).toMatchObject({
       main: { run: 'node_modules/next/n', args: ['start'] },
       addons: ['next'],
-      builds: ['npx next build'],
+      builds: [{ command: 'npx next build', isDone: false }],
     });
   });
 

@@ -98,8 +98,8 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     manager: packageManagerOf(project, manifest),
     missingPackages: [...new Set(needed)].filter((name) => !packages.includes(name.replace(/(.)@.*/, '$1'))),
     builds: [
-      ...(packages.includes('@prisma/client') ? ['npx prisma generate'] : []),
-      ...(isNext(programs) ? ['npx next build'] : []),
+      ...(packages.includes('@prisma/client') ? [{ command: 'npx prisma generate', isDone: false }] : []),
+      ...(isNext(programs) ? [{ command: 'npx next build', isDone: project.has('.next/BUILD_ID') }] : []),
     ],
     notes: [
       ...notesOnServers(

@@ -21,7 +21,7 @@ export function workflowText(app: App, scenario: string, project: string): strin
     ].join('\n'),
     3,
   );
-  const build = app.builds.map((command) => `\n      - run: ${command}`).join('');
+  const build = app.builds.map(({ command }) => `\n      - run: ${command}`).join('');
   const cache = (job: string): string => `path: ${inRepository('stormglass-failing')}
           key: stormglass-failing-\${{ github.run_id }}-\${{ github.run_attempt }}-${job}`;
   const restore = (job: string): string => `- uses: actions/cache/restore@v5
