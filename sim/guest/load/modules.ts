@@ -15,7 +15,14 @@ import { checkNames, findGraph } from './graph.ts';
 import { Hooks } from './hooks.ts';
 import type { Module as CommonJs, ModuleClass, Require } from './module-class.ts';
 import { makeModuleClass } from './module-class.ts';
-import { importedOf, importedOfBuiltin, newNamespace, requiredOf, syncBuiltin } from './namespace.ts';
+import {
+  hasCompiledDefault,
+  importedOf,
+  importedOfBuiltin,
+  newNamespace,
+  requiredOf,
+  syncBuiltin,
+} from './namespace.ts';
 import { preloadsOf } from './preloads.ts';
 import type { ProgramFiles } from './program-files.ts';
 import type { Import } from './transform.ts';
@@ -279,6 +286,7 @@ export class Modules {
     if (this.#isModule(target)) return this.#load(target).exports as object;
     if (!target.startsWith('/')) return this.#facadeOf(target);
     const exports = this.#loadCommonJs(target);
+    if (hasCompiledDefault(exports) && compilesToRequire(this.#files.real(from))) return exports;
     return importedOf(exports, this.#Module._cache[fileOf(target)]?.loaded);
   }
 

@@ -28,6 +28,11 @@ export function importedOf(exports: unknown, isComplete = true): object {
   return namespace;
 }
 
+/** Whether a compiler has made CommonJS of a module with a default export. Only compiled code finds that. */
+export function hasCompiledDefault(exports: unknown): exports is object {
+  return (exports as Names | null | undefined)?.['__esModule'] === true && 'default' in (exports as object);
+}
+
 /** The exports of one of Node's modules. A program changes them for itself (`syncBuiltin`). */
 export function importedOfBuiltin(exports: unknown): object {
   const namespace = Object.create(exports as object, {

@@ -27,3 +27,19 @@ test.each([
   );
   expect(lines).toEqual([`${name} user of order //`]);
 });
+
+test('TypeScript that is compiled to CommonJS gets the build of a package that require gets', async () => {
+  const files = {
+    'package.json': '{}',
+    'tsconfig.json': '{ "compilerOptions": { "module": "commonjs" } }',
+    'node_modules/both/package.json': '{ "exports": { "import": "./a.mjs", "require": "./b.cjs" } }',
+    'node_modules/both/a.mjs': `export default 'imported';`,
+    'node_modules/both/b.cjs': `exports.__esModule = true; exports.default = 'required';`,
+    'node_modules/modern/package.json': '{ "exports": { "import": "./a.mjs" } }',
+    'node_modules/modern/a.mjs': `export default 'modern';`,
+    'other.mts': `export { default } from 'both';`,
+    'main.ts': `import both from 'both'; import modern from 'modern'; import other from './other.mts';
+      console.log(both, modern, other);`,
+  };
+  expect((await runProgram(files, { file: 'main.ts' })).lines).toEqual(['required modern imported']);
+});

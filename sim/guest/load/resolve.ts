@@ -11,7 +11,7 @@ import type { Manifest, Package } from '../checkout/packages.ts';
 import { foldersOfPackages, manifestIn, packageOf } from '../checkout/packages.ts';
 import { isSpelled, takeAsSpelled } from '../checkout/spelling.ts';
 import { isBuiltin } from '../names/is-builtin.ts';
-import { aliasedPaths, formatAlias } from './aliases.ts';
+import { aliasedPaths, compilesToRequire, formatAlias } from './aliases.ts';
 
 /** How a file is imported. Some packages have different files for each. */
 export type Asks = 'require' | 'import';
@@ -72,6 +72,14 @@ function notExported(file: string, rest: string): string {
 
 /** @returns the real path of a file, or the name of a Node module without `node:`; null: there is none */
 export function findFrom(parent: string, specifier: string, asks: Asks): string | null {
+  // A package may have one build for `import` and one for `require`, each with state of its own.
+  const isRequired = asks === 'import' && !/^([./]|node:|file:)/.test(specifier) && compilesToRequire(parent);
+  return (
+    (isRequired ? cachedSearch(parent, specifier, 'require') : null) ?? cachedSearch(parent, specifier, asks)
+  );
+}
+
+function cachedSearch(parent: string, specifier: string, asks: Asks): string | null {
   const key = `${asks}\n${dirname(parent)}\n${specifier}`;
   let target = found.get(key);
   if (target === undefined) found.set(key, (target = search(parent, specifier, asks)));
