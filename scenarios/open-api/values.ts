@@ -47,7 +47,7 @@ export class Values {
     this.#id = unique();
     this.#optional = this.#one([0, 0, 1, 2]);
     this.#examples = random.below(3);
-    this.#reuses = random.below(3) === 0;
+    this.#reuses = random.below(2) === 0;
   }
 
   sendsOptional(): boolean {

@@ -100,7 +100,7 @@ export class HttpCalls {
     if (method === 'DELETE') return this.#known.forget(Object.values(call.path ?? {}).at(-1), owners);
     const isMade = method === 'POST';
     const data = parsed(text);
-    this.#known.learn(call.body, owners, false);
+    this.#known.learn(withoutIds(call.body), owners, isMade);
     if (isMade && location !== null) this.#known.learn({ id: location.split('/').at(-1) }, owners, true);
     const isBareId = isMade && typeof data !== 'object' && /\d/.test(text) && !/\s/.test(text);
     this.#known.learn(isBareId ? { id: data } : data, owners, isMade);
@@ -141,6 +141,12 @@ function pairsOf(fields: Fields): [string, string][] {
       .flat()
       .map((one): [string, string] => [name, typeof one === 'object' ? JSON.stringify(one) : String(one)]),
   );
+}
+
+/** The ids in a request are of older things. */
+function withoutIds(body: unknown): Fields {
+  const fields = typeof body === 'object' && body !== null ? Object.entries(body) : [];
+  return Object.fromEntries(fields.filter(([name]) => !/ids?$/i.test(name)));
 }
 
 /** A stream of events has no end. */
