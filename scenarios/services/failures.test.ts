@@ -136,6 +136,14 @@ const programs: { readonly [file: string]: readonly [text: string, ...told: stri
     'It printed last:',
     '  cannot start: no licence',
   ],
+  'logs-in-a-thread.mjs': [
+    `import { Worker } from 'node:worker_threads';
+     new Worker('require("fs").writeSync(1, "no licence")', { eval: true }).on('exit', () => process.exit(1));`,
+    'ended itself with exit code 1.',
+    'at <anonymous> (logs-in-a-thread.mjs:2)',
+    'It printed last:',
+    '  no licence',
+  ],
   // Neither a restart nor the variable would help.
   'looks-in-vain.mjs': [
     `import { connect } from 'node:net';

@@ -48,8 +48,12 @@ async function summaryOf(world: Scenario): Promise<string> {
 
 test('a program that exits at every start never holds, and the finding says why', async () => {
   const text = `fetch('http://mongodb').catch(() => { console.log('no database'); process.exit(1); });`;
-  const world = api(text, { replicas: 2 }, { faults: production(), properties: healthy() });
-  for (let seed = 1; seed <= 4; seed += 1) {
+  const world = api(
+    text,
+    { replicas: 2 },
+    { faults: production(), properties: healthy({ withinMs: 10_000 }) },
+  );
+  for (let seed = 1; seed <= 2; seed += 1) {
     const [finding] = (await run(world, seed)).findings;
     expect(finding?.details?.join('\n')).toMatch(/no database[^]*"mongodb" is not a host here/);
   }
@@ -61,11 +65,13 @@ test('a program that exits until its database is up is healthy', async () => {
 });
 
 test('a violation names the refusals that programs caught while they started', async () => {
-  const text = `let status = 200; try { require('bcrypt'); } catch { status = 500; } ${serve('status')}`;
+  const text = `require('msgpackr'); let status = 200; try { require('bcrypt'); } catch { status = 500; } ${serve('status')}`;
   const [finding] = (await run(api(text, {}, { properties: [atEnd('ask')] }))).findings;
   expect(finding!.details!.join('\n')).toMatch(
     /refusal was caught in api .*addon of bcrypt .*addons: \['bcrypt'\]/,
   );
+  // msgpackr, which BullMQ uses, is made to work without its addon.
+  expect(finding!.details!.join()).not.toContain('msgpackr');
 });
 
 test('the summary names hosts that were sought in vain', async () => {

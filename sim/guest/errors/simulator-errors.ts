@@ -59,6 +59,11 @@ export function caughtRefusal({ message, next }: CannotRun): string {
   return `Earlier, a refusal was caught in ${short} If the program needs that: ${next}`;
 }
 
+/** The program is made to work without what was refused, so a later violation need not name it. */
+export function noteHarmless(text: string): void {
+  refusalsOfRun.delete(text);
+}
+
 /** Those of all programs, as `caughtRefusal` tells them. */
 export function caughtRefusals(): readonly string[] {
   return [...refusalsOfRun.values()].slice(0, KEPT_MAX).map(caughtRefusal);

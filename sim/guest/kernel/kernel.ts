@@ -289,6 +289,7 @@ export class Kernel implements Process, ProgramHost {
       main,
       processes: new ProcessTable(process, () => PIDS * (ports.boot + 1) + (this.#children += 1)),
       setbacks: new Setbacks(),
+      printed: [],
       listData: null,
       socketPorts: new Map(),
       addresses: new Map(),

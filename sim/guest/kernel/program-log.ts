@@ -3,6 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { notePrinted } from '../errors/simulator-errors.ts';
 import { redirects } from '../node/child-process/stdio.ts';
 import type { Guest } from '../program/guest.ts';
+import type { Machine } from '../program/machine.ts';
 import { printsFor } from '../trace/tracing.ts';
 
 const LINE_MAX = 500;
@@ -10,32 +11,28 @@ const LAST_LINES = 5;
 /** The message of an error may come long before the end: its fields and its causes follow. */
 const KEPT_LINES = 40;
 const frame = /^\s+at .*(:\d+\)?|<anonymous>\)?)( \{)?$/;
-const errorMessage = /(Error|Exception)( \[\w+\])?: |\berror: /;
+const errorMessage = /(Error|Exception)( \[\w+\])?: |\berror: |\b(ERROR|FATAL)\b/;
 
-export class ProgramLog {
-  /** Without the frames of stacks. */
-  readonly #kept: string[] = [];
-
-  /** They often give the reason why a program ends. The last message of an error is among them. */
-  get lastLines(): readonly string[] {
-    const lines = this.#kept.map((line) => plain(line).slice(0, LINE_MAX));
-    const from = Math.max(0, lines.length - LAST_LINES);
-    const at = lines.findLastIndex((line) => errorMessage.test(line));
-    if (at < 0 || at >= from) return lines.slice(from);
-    return [lines[at]!, ...(at === from - 1 ? [] : ['…']), ...lines.slice(from)];
+export function printLines(guest: Guest, level: 'log' | 'warn' | 'error', text: string): void {
+  notePrinted(text);
+  if (guest.program.process !== undefined && redirects(guest, level, text)) return;
+  printsFor(guest);
+  const { printed } = guest.machine;
+  for (const line of text.split('\n')) {
+    guest.ports.emit({ kind: 'printed', level, text: line.slice(0, LINE_MAX) });
+    if (line.trim() === '' || frame.test(line)) continue;
+    printed.push(line);
+    if (printed.length > KEPT_LINES) printed.shift();
   }
+}
 
-  print(guest: Guest, level: 'log' | 'warn' | 'error', text: string): void {
-    notePrinted(text);
-    if (guest.program.process !== undefined && redirects(guest, level, text)) return;
-    printsFor(guest);
-    for (const line of text.split('\n')) {
-      guest.ports.emit({ kind: 'printed', level, text: line.slice(0, LINE_MAX) });
-      if (line.trim() === '' || frame.test(line)) continue;
-      this.#kept.push(line);
-      if (this.#kept.length > KEPT_LINES) this.#kept.shift();
-    }
-  }
+/** They often give the reason why a program ends. They have the last message of an error, and no frames. */
+export function lastLinesOf({ printed }: Machine): readonly string[] {
+  const lines = printed.map((line) => plain(line).slice(0, LINE_MAX));
+  const from = Math.max(0, lines.length - LAST_LINES);
+  const at = lines.findLastIndex((line) => errorMessage.test(line));
+  if (at < 0 || at >= from) return lines.slice(from);
+  return [lines[at]!, ...(at === from - 1 ? [] : ['…']), ...lines.slice(from)];
 }
 
 interface Entry {

@@ -46,7 +46,7 @@ import { LifeCycle } from './life-cycle.ts';
 import { PendingWork } from './pending-work.ts';
 import { ProgramClock } from './program-clock.ts';
 import type { ProgramHost } from './program-host.ts';
-import { ProgramLog } from './program-log.ts';
+import { lastLinesOf, printLines } from './program-log.ts';
 
 /** The number of frames in Node's stacks. */
 const FRAMES = 10;
@@ -77,7 +77,6 @@ export class RunningProgram implements ChildGuest {
   main: Module | null = null;
   /** Whether `main` still awaits something at its top level. */
   #isAwaiting = false;
-  #log = new ProgramLog();
   /** The program's value. Invariant: `Error` has it during the program's callbacks, and only then. */
   #stackTraceLimit = FRAMES;
 
@@ -132,10 +131,6 @@ export class RunningProgram implements ChildGuest {
   /** When it wants its next turn. */
   get nextAtUs(): number {
     return this.life.isAlive ? this.#pending.loop.nextAtUs : Infinity;
-  }
-
-  get lastLines(): readonly string[] {
-    return this.#log.lastLines;
   }
 
   /** Gives its event loop one turn. */
@@ -274,7 +269,7 @@ export class RunningProgram implements ChildGuest {
   }
   print(level: 'log' | 'warn' | 'error', text: string): void {
     // Code that runs when the program ends continues to its next await.
-    if (!this.hasEnded) this.#log.print(this, level, text);
+    if (!this.hasEnded) printLines(this, level, text);
   }
 
   start(program: Program, afterUs: number, ended: (end: ProgramEnd) => void): ChildGuest {
@@ -293,7 +288,6 @@ export class RunningProgram implements ChildGuest {
     this.activeResources = new ActiveResources();
     this.cache = new Map();
     this.monkeyPatches = noPatches;
-    this.#log = new ProgramLog();
     this.#stackTraceLimit = FRAMES;
     this.#clock.begin();
     this.#modules = new Modules(
@@ -342,7 +336,7 @@ export class RunningProgram implements ChildGuest {
   }
 
   #failureOf(error: unknown, ending: Ending): ProgramFailure {
-    const { lastLines } = this.#log;
+    const lastLines = lastLinesOf(this.machine);
     // Also for a child or a program that restarts: others would be blamed for what follows.
     if (ending === 'exit') blameSimulatorForOutput(this, lastLines);
     else blameSimulatorFor(this, error);

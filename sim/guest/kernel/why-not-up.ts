@@ -2,6 +2,7 @@
 import { printedLast, setbackLines } from '../blame/setback-words.ts';
 import { framesIn } from '../errors/stack.ts';
 import type { ProgramEnd } from '../program/life.ts';
+import { lastLinesOf } from './program-log.ts';
 import type { RunningProgram } from './running-program.ts';
 
 interface Host {
@@ -27,6 +28,6 @@ export function howItEnded(service: RunningProgram, { failure, signal }: Program
   return [what, ...framesIn(stack).slice(0, 1), ...advice];
 }
 
-function factsOf({ lastLines, machine, program }: RunningProgram): readonly string[] {
-  return [...printedLast(lastLines), ...setbackLines(machine.setbacks, [...program.names.keys()])];
+function factsOf({ machine, program }: RunningProgram): readonly string[] {
+  return [...printedLast(lastLinesOf(machine)), ...setbackLines(machine.setbacks, [...program.names.keys()])];
 }

@@ -5,7 +5,7 @@ import { dirname } from 'node:path/posix';
 import types from 'node:util/types';
 import { CannotRun } from '../../../cannot-run.ts';
 import { unsupported } from '../../errors/errors.ts';
-import { noteSimulatorError } from '../../errors/simulator-errors.ts';
+import { noteHarmless, noteSimulatorError } from '../../errors/simulator-errors.ts';
 import { filesOf } from '../../load/program-files.ts';
 import { outside } from '../../program/current.ts';
 import { stopIfEnded } from '../../program/exit.ts';
@@ -14,7 +14,7 @@ import { trackResource } from '../../program/leaks.ts';
 import { perBoot } from '../../program/per-boot.ts';
 import { timingOf } from '../../program/timing.ts';
 import { Connection } from './connection.ts';
-import { adviceForAddon, adviceForBrokenAddon, namesOfAddon } from './permission.ts';
+import { adviceForAddon, adviceForBrokenAddon, isOptional, namesOfAddon } from './permission.ts';
 import { callersOf, showRealMachine } from './real-machine.ts';
 import { realPlatform } from './real-platform.ts';
 import type { Answer, Call, Invocation, Later, Outcome, Wire } from './wire.ts';
@@ -37,17 +37,23 @@ export function prepareAddons(guest: Guest): void {
   if (addons.length > 0) showRealMachine(guest, realPlatform());
   (guest.globals['process'] as NodeJS.Process).dlopen = (module, path) => {
     const file = filesOf(guest.machine.project).real(path);
-    const names = namesOfAddon(file, callersOf(guest, CALLERS));
+    const callers = callersOf(guest, CALLERS);
+    const names = namesOfAddon(file, callers);
     const allowed = names.find((name) => addons.includes(name));
-    if (allowed === undefined) throw Object.assign(refusalOf(names[0], path), DLOPEN_FAILED);
+    if (allowed === undefined) throw Object.assign(refusalOf(names[0], path, callers), DLOPEN_FAILED);
     Object.assign(module, { exports: addonsOf(guest).load(allowed, file) });
   };
 }
 
-function refusalOf(name: string | undefined, path: string): Error {
-  return name === undefined
-    ? unsupported(`the native addon ${path}`, 'Replace the file with the option modules of its service.')
-    : unsupported(`the native addon of ${name}`, adviceForAddon(name));
+function refusalOf(name: string | undefined, path: string, callers: readonly string[]): Error {
+  if (name === undefined)
+    return unsupported(
+      `the native addon ${path}`,
+      'Replace the file with the option modules of its service.',
+    );
+  const error = unsupported(`the native addon of ${name}`, adviceForAddon(name));
+  if (isOptional(name, callers)) noteHarmless(error.message);
+  return error;
 }
 
 const addonsOf = perBoot((guest) => new Addons(guest));

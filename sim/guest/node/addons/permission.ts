@@ -7,6 +7,7 @@ interface Described extends Manifest {
   readonly os?: unknown;
   readonly cpu?: unknown;
   readonly optionalDependencies?: object;
+  readonly peerDependenciesMeta?: object;
 }
 
 const platform = /-(linux|darwin|win32|freebsd).*/;
@@ -23,6 +24,12 @@ export function namesOfAddon(file: string, callers: readonly string[]): readonly
   if (name === undefined || (os === undefined && cpu === undefined && !platform.test(name))) return own;
   const owner = callers.map(manifestOf).find((one) => name in (one.optionalDependencies ?? {}));
   return [owner?.name ?? [], name.replace(platform, ''), own].flat();
+}
+
+/** Whether a package that asks for this one says that it works without it, as ws does of bufferutil. */
+export function isOptional(name: string, callers: readonly string[]): boolean {
+  const packages = callers.filter((file) => file.includes('/node_modules/')).map(manifestOf);
+  return packages.some((one) => name in { ...one.optionalDependencies, ...one.peerDependenciesMeta });
 }
 
 /** Folders inside a package may have a `package.json` without a name. */
