@@ -26,8 +26,6 @@ export interface ServiceFacts {
   readonly kind: string;
   /** Its `run` and its `versions`, as the scenario spells them. */
   readonly versions?: readonly string[];
-  /** The packages whose native addons it may load. */
-  readonly addons?: readonly string[];
 }
 
 /** The facts and tools for drawing the episodes of a fault class. */

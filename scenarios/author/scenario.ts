@@ -69,6 +69,8 @@ export interface System<C = unknown> {
   readonly runtime?: SystemRuntime;
   /** @deprecated To wrap a system of `services()`, spread it: `{ ...system, name }`. */
   readonly runsPrograms?: boolean;
+  /** The packages whose native addons its programs may load. With any, a seed may have several hashes. */
+  readonly addons?: readonly string[];
   /** Number of servers, if the system needs an exact one. */
   readonly servers?: number;
   /** Names of the functions that its clients have, if known before a run. */

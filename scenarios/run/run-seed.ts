@@ -117,6 +117,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
     () => running?.stop(),
   );
   const { count } = watchers.counters;
+  for (const name of scenario.system.addons ?? []) count('addons', name);
   const counting: readonly Counter[] = [
     ...(scenario.mixed?.mixes ?? []).map((mix) => mix.counter(scenario, plan, count)),
     ...serviceCounters(scenario.system.services, count),

@@ -3,7 +3,6 @@ import type { ObservationOf } from '../../core/observe.ts';
 import type { Count, Counter } from '../../properties/counters.ts';
 import { functionOf } from '../../properties/services/health/calls.ts';
 import type { ServiceFacts } from '../../sim/faults.ts';
-import { addonsIn } from '../runtimes/addons.ts';
 
 /** A call that is younger when its run ends may just be on its way. In a short run, half of its length. */
 const HANGS_US = 10_000_000;
@@ -13,9 +12,7 @@ export function serviceCounters(
   services: readonly ServiceFacts[] | undefined,
   count: Count,
 ): readonly Counter[] {
-  if (services === undefined) return [];
-  for (const name of addonsIn({ services })) count('addons', name);
-  return [callCounter(count), crashCounter(services, count)];
+  return services === undefined ? [] : [callCounter(count), crashCounter(services, count)];
 }
 
 /** Section `calls`: `ok pay`, `fail pay`, `info pay`, and `open pay` for calls that hang at the end. */

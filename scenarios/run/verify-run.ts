@@ -4,7 +4,6 @@ import { lockstep, type Divergence } from '../../sim/lockstep.ts';
 import type { World } from '../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
-import { addonsIn } from '../runtimes/addons.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 import type { SystemRuntime } from '../runtimes/system-runtime.ts';
 import { aroundPlan } from './around-plan.ts';
@@ -37,7 +36,7 @@ export function verifyRun(
   judged: string | null = null,
   events?: number,
 ): Verification {
-  if (addonsIn(scenario.system).length > 0) return { same: true };
+  if ((scenario.system.addons ?? []).length > 0) return { same: true };
   const settles = settlesFromUs(plan) !== null;
   let twin: World | null = null;
   const make = (): World => {

@@ -117,16 +117,16 @@ export function services(
         ? programRuntime
         : { ...programRuntime, aroundRun: (work) => (setUp.ensure(), programRuntime.aroundRun(work)) },
     runsPrograms: true,
+    addons: [...new Set([...all, ...(options.setup ?? [])].flatMap(addonsOf))],
     servers: programs.length,
     hostNames: programs.map((program) => program.name),
-    services: all.map(({ name, run, versions = [], addons = [] }) => {
+    services: all.map(({ name, run, versions = [] }) => {
       const hosts = names.get(name)!;
       return {
         name,
         hosts,
         kind: kindOf(programs[hosts[0]!]!),
         versions: [run, ...versions],
-        ...(addons.length > 0 && { addons }),
       };
     }),
     codec: machineCodec,
@@ -139,6 +139,10 @@ export function services(
 }
 
 const EMPTY = { file: '/app/client.cjs', text: '' };
+
+function addonsOf(program: string | SetupJob | Service): readonly string[] {
+  return typeof program === 'string' ? [] : (program.addons ?? []);
+}
 
 /** The program of each host, and the hosts of each name. */
 function hostsOf(
