@@ -193,10 +193,14 @@ export class PostgresModule {
   /**
    * A backend that is alone would now recover the database from its log, and spoil the work of the others. So
    * it counts as a child of a postmaster until it opens its first file (`InitPostgres` in postinit.c).
+   * Such a child leaves removed files to the checkpointer, and would wait for it for ever. So it also counts
+   * as the checkpointer (`InitSync` in sync.c).
    */
   #setJoining(isJoining: boolean): void {
     this.#isJoining = isJoining;
     this.memory[this.#underPostmaster] = Number(isJoining);
+    const type = this.addressOf('MyBackendType');
+    this.#setWord(type, isJoining ? B_CHECKPOINTER : B_STANDALONE_BACKEND);
   }
 
   /** The address of `IsUnderPostmaster`. It is not exported, but its neighbour in globals.c is. */
@@ -355,6 +359,9 @@ const LIBRARIES = ['plpgsql', 'dict_snowball'];
  * WebAssembly.
  */
 const WRAPPER = Buffer.from('0061736d0100000001070160027f7f017f02070101660166000007050101660000', 'hex');
+/** Of `BackendType` in miscadmin.h. */
+const B_STANDALONE_BACKEND = 8;
+const B_CHECKPOINTER = 11;
 const RTLD_NOW = 2;
 const RTLD_GLOBAL = 256;
 const SIGUSR1 = 10;

@@ -59,6 +59,14 @@ const programs: { readonly [what: string]: readonly [text: string, lines: readon
       "0 [ { s: 'kept' }, { s: 'x' } ]",
     ],
   ],
+  'every connection can empty and drop tables, and undo new ones': [
+    `await b.query('BEGIN; CREATE TABLE u (id serial PRIMARY KEY); ROLLBACK');
+     await b.query('TRUNCATE d');
+     console.log((await a.query('SELECT * FROM d')).rowCount);
+     await c.query('DROP TABLE d');
+     await a.query('SELECT * FROM d').catch(({ code }) => console.log(code));`,
+    ['0', '42P01'],
+  ],
   'statements end at their time limits, and so do their transactions': [
     `await a.query('BEGIN'); await set(a, 1);
      await b.query("SET lock_timeout = '200ms'"); await b.query('BEGIN'); await set(b, 2);
