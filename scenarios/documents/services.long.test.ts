@@ -8,7 +8,7 @@ import { projectOf, readPage } from './manual.test-support.ts';
 const project = projectOf(
   [
     ...examples.map(({ page }) => page),
-    'start/your-own-application',
+    'start/scenario-by-hand',
     'recipes/lost-update',
     'recipes/killed-worker',
     'guides/production',

@@ -1,0 +1,79 @@
+/** What `init app` writes runs as it is. */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { folderWith, needing } from '../init-app/project.test-support.ts';
+import { installPackage, program, runNode } from './installed-package.test-support.ts';
+
+test('with migrations, a password for Redis, argon2 and a fixed localhost', () => {
+  const server = `
+    import { createServer } from 'node:http';
+    import argon2 from 'argon2';
+    import { Redis } from 'ioredis';
+    import pg from 'pg';
+    const pool = new pg.Pool({ host: 'localhost', port: 15432, user: 'shop' });
+    const redis = new Redis(process.env.REDIS_URL);
+    createServer(async (_, response) => {
+      const hash = await argon2.hash('word');
+      await pool.query('INSERT INTO users VALUES ($1)', [hash]);
+      await redis.incr('users');
+      response.writeHead((await argon2.verify(hash, 'word')) ? 200 : 500).end();
+    }).listen(process.env.PORT, '127.0.0.1');`;
+  const files = {
+    'src/main.ts': server,
+    'db/migrations/1_users.sql':
+      '-- migrate:up\nCREATE TABLE users (hash text);\n-- migrate:down\nDROP TABLE users;',
+    '.env.example': 'PORT=8080\nREDIS_URL=redis://:word@localhost',
+    'compose.yml': 'services: { db: { image: postgres, ports: ["15432:5432"] } }',
+  };
+  const folder = folderWith(files, {
+    scripts: { start: 'node dist/main' },
+    ...needing('pg', 'ioredis', 'argon2'),
+  });
+  installPackage(folder, 'pg', 'ioredis', 'hash-wasm', '@electric-sql');
+  expect(runNode(folder, [program, 'init', 'app']).code).toBe(0);
+  const { code, out, err } = runNode(folder, [program, 'run', '--seeds', '1', '--workers', '1']);
+  expect(out + err).toMatch(/visit\(\) [1-9][\d,]* done, 0 failed, 0 unknown/);
+  expect(code).toBe(0);
+}, 240_000);
+
+test('the nightly workflow keeps a failure, tries it again, and forgets it once it is fixed', () => {
+  const serving = (status: number): string =>
+    `let n = 0; require('node:http').createServer((_, answer) => answer.writeHead(++n > 40 ? ${status} : 200).end()).listen(3000);`;
+  const folder = folderWith({ 'src/server.js': serving(500) });
+  installPackage(folder);
+  mkdirSync(join(folder, 'node_modules/.bin'), { recursive: true });
+  const command = `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"`;
+  writeFileSync(join(folder, 'node_modules/.bin/stormglass'), command, { mode: 0o755 });
+  runNode(folder, [program, 'init', 'app']);
+  const { jobs } = parse(readFileSync(join(folder, 'stormglass/nightly.yml'), 'utf8')) as {
+    jobs: { [job: string]: { steps: { name?: string; run?: string }[] } };
+  };
+  const summary = join(folder, 'summary.md');
+  /** The exit codes of the job's own scripts. */
+  const run = (job: string, SHARD = ''): (number | null)[] =>
+    jobs[job]!.steps.filter(({ name }) => name !== undefined).map((step) => {
+      const env = {
+        ...process.env,
+        SEEDS: '2',
+        SHARD,
+        SHARDS: '2',
+        GITHUB_RUN_NUMBER: '6',
+        GITHUB_STEP_SUMMARY: summary,
+      };
+      return spawnSync('bash', ['-eo', 'pipefail', '-c', step.run!], { cwd: folder, env }).status;
+    });
+  const kept = (): string[] => readdirSync(join(folder, 'stormglass-failing'));
+
+  expect(run('again')).toEqual([0]);
+  expect([...run('seeds', '1'), ...run('seeds', '2')]).toContain(1);
+  expect(run('report')).toEqual([0, 1]);
+  expect(readFileSync(summary, 'utf8')).toContain('no-errors');
+  expect(kept()).toContain('shop-11.json');
+  rmSync(join(folder, 'stormglass-out'), { recursive: true });
+  expect(run('again')).toEqual([1]);
+  writeFileSync(join(folder, 'src/server.js'), serving(200));
+  expect([run('again'), kept()]).toEqual([[0], []]);
+}, 600_000);
