@@ -59,6 +59,8 @@ describe('the fields of', () => {
     ['sentinel()', ['sentinel'], stormglass.sentinel],
     ['balancer()', ['balancer'], (wrong: object) => stormglass.balancer({ to: 'shop', ...wrong })],
     ['postgres()', ['postgres'], stormglass.postgres],
+    ['smtp()', ['smtp'], stormglass.smtp],
+    ['openApi()', ['../guides/openapi'], (wrong) => stormglass.openApi('http://api/docs', wrong)],
     ['stub()', ['http-stubs'], (wrong) => stormglass.stub('./bank.ts', wrong)],
   ])('%s', (name, pages, call) => {
     const text = pages.map((page) => pageOf(`../servers/${page}`)).join('\n');

@@ -49,6 +49,11 @@ export class SetUp {
     this.#order = order;
   }
 
+  /** The packages whose addons its jobs may load. */
+  get addons(): readonly string[] {
+    return this.#order.jobs.flatMap(({ addons = [] }) => addons);
+  }
+
   /** Call it before each run. Only the first call does any work. @throws CannotRun */
   ensure(): void {
     this.#data ??= dataIn(resultOf(this.#order));
