@@ -189,6 +189,7 @@ export default tseslint.config(
       'node_modules/**',
       'stormglass-out/**',
       'real-bugs-out/**',
+      'bench-out/**',
       'docs-out/**',
       'coverage/**',
     ],
@@ -278,5 +279,10 @@ export default tseslint.config(
       'scenarios/services/found/*/*',
     ],
     rules: { 'no-console': 'off' },
+  },
+  {
+    // Decorators read the types of parameters at run time.
+    files: ['scenarios/bench/application/**'],
+    rules: { '@typescript-eslint/consistent-type-imports': 'off' },
   },
 );

@@ -21,7 +21,8 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('each section', () => {
-  testSections(allSections.filter((section) => !slowSections.includes(section)));
+  // The application needs packages from the network.
+  testSections(allSections.filter((one) => !slowSections.includes(one) && one.name !== 'application'));
 
   test('is interrupted by its signal', async () => {
     for (const { name, measure } of allSections)

@@ -1,5 +1,6 @@
 /** The sections of the benchmark, in the order in which they run. */
 import type { Section } from './section.ts';
+import * as application from './sections/application.ts';
 import * as barriers from './sections/barriers.ts';
 import * as checker from './sections/checker.ts';
 import * as checkers from './sections/checkers.ts';
@@ -26,7 +27,7 @@ export const coreSections: readonly Section[] = [
 
 /** The sections of `npm run bench`. Some need files of the repository. */
 export const allSections: readonly Section[] = [
-  ...[standardChaos, coordinationChaos, simulator, manyWorlds, services],
+  ...[standardChaos, coordinationChaos, simulator, manyWorlds, services, application],
   ...coreSections,
   ...[checker, groups, host, shrink, profile],
 ];

@@ -1,22 +1,16 @@
 /** Installs the packages, and puts a bug's programs next to one version of its package. */
-import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { InputError } from '../input/input-error.ts';
+import { hasPackages, installPackages } from '../input/pinned-packages.ts';
 
 /** Relative to the package folder, which `npm run` makes the current one. */
 const source = 'scenarios/real-bugs';
 const out = 'real-bugs-out';
 const installed = join(out, 'packages');
-/** A copy of the lock, written when an installation is complete. */
-const stamp = join(installed, 'installed.json');
-
-const lock = (): string => readFileSync(join(source, 'packages/package-lock.json'), 'utf8');
+const packages = join(source, 'packages');
 
 export function isInstalled(): boolean {
-  return (
-    existsSync(stamp) && existsSync(join(installed, 'node_modules')) && readFileSync(stamp, 'utf8') === lock()
-  );
+  return hasPackages(packages, installed);
 }
 
 /**
@@ -25,20 +19,7 @@ export function isInstalled(): boolean {
  * @throws InputError CANNOT_INSTALL
  */
 export function install(): boolean {
-  rmSync(installed, { recursive: true, force: true });
-  cpSync(join(source, 'packages'), installed, { recursive: true });
-  // Optional dependencies are native addons here. Peers are pinned in package.json, for all versions alike.
-  const { status, signal } = spawnSync(
-    'npm ci --ignore-scripts --omit=optional --legacy-peer-deps --no-audit --no-fund --loglevel=error',
-    { cwd: installed, shell: true, stdio: ['ignore', 'ignore', 'inherit'] },
-  );
-  if (signal !== null) return false;
-  if (status !== 0)
-    throw new InputError('CANNOT_INSTALL', `npm could not install the packages in ${installed}.`, [
-      'try: see that npm reaches its registry, and run the command again',
-    ]);
-  writeFileSync(stamp, lock());
-  return true;
+  return installPackages(packages, installed);
 }
 
 /** Versions of packages, by their names. */
