@@ -33,6 +33,7 @@ export function isMigration({ file, tool = '', args }: Step): boolean {
 }
 
 export function isSeed({ file, tool = '', args }: Step): boolean {
-  const words = [file ?? tool, ...args].join(' ');
-  return /seed/i.test(words) && !undoing.test(args.join(' ')) && !nativeTool.test(tool) && tool !== 'k6';
+  const isProgram =
+    file !== undefined || applying.has(plainTool(tool)) || /^(typeorm-|nestjs-command)/.test(tool);
+  return isProgram && /seed/i.test([file ?? tool, ...args].join(' ')) && !undoing.test(args.join(' '));
 }

@@ -17,6 +17,7 @@ describe('the program that serves', () => {
     ['concurrently "tsc -w" "npm:inner"'],
     ['run-s missing inner'],
     ['yarn inner 2>&1'],
+    ['docker compose exec -T app npm run inner'],
     ['sh -c "./wait-for-it.sh db:5432 -- pnpm run inner"'],
   ])('is found in: %s', (start, files) => {
     const { main } = appOf({ ...sources, ...files }, { scripts: { start, inner: 'node dist/web.js' } });

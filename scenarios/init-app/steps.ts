@@ -78,6 +78,7 @@ export class StepFinder {
     if (/^(npm-run-all|run-[sp]|concurrently)$/.test(name)) return this.#several(name, args, setting);
     if (/^(ba|a|da|z)?sh$/.test(name)) return this.#shell(args, setting);
     if (name.endsWith('.sh') || name.includes('entrypoint')) return this.#shell(words, setting);
+    if (/^docker(-compose)?$/.test(name)) return this.#command(inContainer(args), setting);
     if (name === 'nodemon') return this.#nodemon(args, setting);
     if (/^pm2(-runtime|-dev|-docker)?$/.test(name)) return this.#pm2(args, setting);
     if (name === 'nest' && args[0] === 'start') return this.#node([nestEntry(this.#project, args)], setting);
@@ -184,6 +185,12 @@ export class StepFinder {
     const file = sourceOf(this.#project, path === '.' ? this.#manifest.main || 'index' : path);
     return [{ ...setting, ...(file === undefined ? { tool: posix.basename(path) } : { file }), args }];
   }
+}
+
+/** The command of `docker exec NAME …` and `docker compose run NAME …`. */
+function inContainer(words: readonly string[]): string[] {
+  const at = words.findIndex((word) => word === 'exec' || word === 'run');
+  return at < 0 ? [] : leadingOptions(words.slice(at + 1), /^(-[euwvp]|--(env|user|name))$/).rest.slice(1);
 }
 
 function withAssignments(setting: Setting, words: readonly string[]): Setting {
