@@ -14,7 +14,7 @@ import { currentGuest } from '../program/current.ts';
 import { caught } from '../trace/errors.ts';
 import { hasLines } from '../trace/tracing.ts';
 import { CAUGHT, withReportedCatches } from './catches.ts';
-import { isScript, withOwnImports } from './dynamic-imports.ts';
+import { isScript, withOwnImports, withPlainImports } from './dynamic-imports.ts';
 import { globalNames } from './global-parameters.ts';
 import { transformed } from './transform-cache.ts';
 import type { Import } from './transform.ts';
@@ -108,7 +108,7 @@ function wrapped(file: string, text: string): Code {
 }
 
 function compile(file: string, source = readSource(file), kind = kindOf(file)): Code {
-  const text = withPlainImport(source.replace(/^\uFEFF/, '').replace(/^#!/, '//'));
+  const text = withPlainImports(source.replace(/^\uFEFF/, '').replace(/^#!/, '//'));
   if (kind === 'commonjs' && extname(file) !== '.jsx' && !/ts/.test(extname(file)))
     return {
       imports: [],
@@ -118,17 +118,6 @@ function compile(file: string, source = readSource(file), kind = kindOf(file)): 
     };
   const { code, ...about } = transformed(file, text, kind === 'module');
   return { ...about, make: functionOf(file, code, kind, about.awaits) };
-}
-
-/**
- * Packages hide `import(…)` from compilers in `new Function`. There it would be the real one, which cannot
- * load a program's modules.
- */
-function withPlainImport(text: string): string {
-  return text.replace(
-    /new Function\((['"])(\w+)\1, *(['"])return import\(\2\);?\3\)/g,
-    '(($2) => import($2))',
-  );
 }
 
 let isInspected: (file: string) => boolean = () => false;

@@ -24,7 +24,7 @@ export function withDecorators(code: string, assigns: boolean): string {
     )
     .replace(
       /typeof ([\w.$]+) === "undefined" \? Object : \1(?![\w.$])/g,
-      (type) => `(${typeOfEnum})(${type})`,
+      (_, name: string) => `(${typeOfEnum})(${valueOf(name)})`,
     )
     // TypeScript passes no descriptor for a field, and does not look at the result.
     .replace(
@@ -38,4 +38,10 @@ export function withDecorators(code: string, assigns: boolean): string {
     /[\p{ID_Continue}$]+ = _initializerWarningHelper\((_descriptor\d*), this\);/gu,
     (field, name: string) => (empty.has(name) ? '' : field),
   );
+}
+
+/** `Express.Multer.File` is only a type: even the first part of its name has no value. */
+function valueOf(name: string): string {
+  const [first] = name.split('.');
+  return `typeof ${first} === "undefined" ? Object : ${name.replaceAll('.', '?.')} ?? Object`;
 }

@@ -12,6 +12,24 @@ const MENTION = /\bimport(?=\s*(?:\(|\/[*/]))/g;
  */
 const IMPORT = 'Object((specifier) => new Promise((r) => r(`${specifier}`)).then((s) => jitiImport(s)))';
 
+/** `Function` with plain texts as its parameters and its body, or `eval` with one text. */
+const HIDDEN =
+  /(?<![.\w$])(?:(?:new )?Function\(\s*((?:(?:'[\w$, ]*'|"[\w$, ]*"),\s*)*)|eval\(\s*(?=.import\())(['"`])((?:(?!\2)[^\\\n])*\bimport\((?:(?!\2)[^\\\n])*)\2,?\s*\)/g;
+
+/**
+ * Packages hide `import(…)` from compilers in `Function` or `eval`. There it would be the real one, which
+ * cannot load a program's modules.
+ */
+export function withPlainImports(text: string): string {
+  if (!text.includes('import(')) return text;
+  return text.replace(HIDDEN, (call, parameters: string | undefined, quote: string, code: string) => {
+    if (quote === '`' && code.includes('${')) return call;
+    const lines = call.replace(/[^\n]/g, '');
+    if (parameters === undefined) return `Object(${code.replace(/;\s*$/, '')}${lines})`;
+    return `Object(function (${parameters.replace(/['"\n]/g, '')}) { ${code} }${lines})`;
+  });
+}
+
 /** Lines keep their numbers. */
 export function withOwnImports(text: string): string {
   if (!mayImport(text)) return text;

@@ -50,7 +50,9 @@ const types = `
   interface Shape { a: number }
   type Id = string | null;
   class Owner {}
+  declare namespace Upload.Kinds { interface File { size: number } }
   class User {
+    @Field() file!: Upload.Kinds.File;
     @Field() role!: Role;
     @Field() level?: Level;
     @Field() mixed!: Mixed;

@@ -43,3 +43,21 @@ test('TypeScript that is compiled to CommonJS gets the build of a package that r
   };
   expect((await runProgram(files, { file: 'main.ts' })).lines).toEqual(['required modern imported']);
 });
+
+test('an import that a package hides from compilers loads a module of the program', async () => {
+  const files = {
+    'word.mjs': `export default 'tea';`,
+    'main.cjs': `
+      const imports = [
+        new Function('name', 'return import(name)')('./word.mjs'),
+        Function("return name => import(name)")()('./word.mjs'),
+        new Function(
+          'folder, name',
+          'return import(folder + name);',
+        )('./', 'word.mjs'),
+        eval('import("./word.mjs")'),
+      ];
+      Promise.all(imports).then((all) => console.log(all.map((one) => one.default).join()));`,
+  };
+  expect((await runProgram(files, { file: 'main.cjs' })).lines).toEqual(['tea,tea,tea,tea']);
+});
