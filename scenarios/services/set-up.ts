@@ -4,8 +4,8 @@
  * file that it writes, so a cached and a fresh set-up give the same hash.
  */
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { createHash, randomUUID } from 'node:crypto';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -90,13 +90,15 @@ function cached(file: string): SetUpResult | null {
 }
 
 function made(order: SetUpOrder, file: string): SetUpResult {
-  rmSync(file, { force: true });
+  // Not on its standard input: after a stat of a socket, Node's `realpathSync` does not follow links.
+  const ordered = `${file}.${randomUUID()}`;
+  writeFileSync(ordered, serialize(order));
   // Without a time limit: the process stops a job that loops for ever.
-  const { status, signal, stderr, error } = spawnSync(process.execPath, [main, file], {
+  const { status, signal, stderr, error } = spawnSync(process.execPath, [main, ordered, file], {
     cwd: realFolder(),
-    input: serialize(order),
-    stdio: ['pipe', 'ignore', 'pipe'],
+    stdio: ['ignore', 'ignore', 'pipe'],
   });
+  rmSync(ordered, { force: true });
   if (status === 0) return deserialize(readFileSync(file)) as SetUpResult;
   const printed = /^.*Error\b.*/m.exec(String(stderr))?.[0];
   const reason = error?.message ?? printed ?? `it ended with ${signal ?? `code ${status}`}`;

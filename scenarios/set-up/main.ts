@@ -1,12 +1,12 @@
-/** Reads a `SetUpOrder` from its standard input, and writes the `SetUpResult` to the given file. */
+/** Takes two files: it reads a `SetUpOrder` from the first, and writes the `SetUpResult` to the second. */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { recordReads } from '../../sim/platform/real-reads.ts';
 import type { SetUpOrder, SetUpResult } from '../services/set-up.ts';
 
-const file = process.argv[2]!;
-const order = deserialize(readFileSync(0)) as SetUpOrder;
+const [ordered, file] = process.argv.slice(2) as [string, string];
+const order = deserialize(readFileSync(ordered)) as SetUpOrder;
 // Caches follow from other files, and `/proc` has the processor time for the watchdog.
 const reads = recordReads(
   (path) => path.startsWith(dirname(file)) || /^\/proc\/|[\\/]\.cache[\\/]stormglass\b/.test(path),

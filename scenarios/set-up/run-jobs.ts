@@ -62,10 +62,7 @@ function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): Readonl
 }
 
 function failed({ job }: JobHosts, { message, details = [] }: Finding): CannotRun {
-  const lines = [
-    `The set-up failed${job === undefined ? '' : ` in ${job.command}`}: ${message}`,
-    ...details,
-  ];
+  const lines = [`The set-up failed${job === undefined ? '' : ` in ${job.command}`}: ${message}`, ...details];
   return new CannotRun('BAD_SETUP', lines.join('\n  '), MEND);
 }
 
