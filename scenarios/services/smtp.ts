@@ -20,7 +20,7 @@ const PORTS = [25, 587, 1025];
 const MAILBOX_PORT = 80;
 
 /**
- * An SMTP server that accepts any login and any mail, without TLS: `services({ mail: smtp(), … })`.
+ * An SMTP server that accepts any mail, without login and TLS: `services({ mail: smtp(), … })`.
  * `GET http://mail/messages` lists the mails. Requires the packages `smtp-server` and `postal-mime`.
  * @throws ScenarioError if a package is missing, or if the port is invalid
  */

@@ -134,7 +134,7 @@ test('smtp() keeps mails, decoded, for checks', async () => {
   const files = {
     'client.mjs': `
       import nodemailer from 'nodemailer';
-      const transport = nodemailer.createTransport({ host: 'mail', port: 2525, auth: { user: 'a', pass: 'b' } });
+      const transport = nodemailer.createTransport({ host: 'mail', port: 2525, auth: { user: 'a', pass: '' } });
       let sent;
       export async function look() {
         await (sent ??= transport.sendMail({ from: 'shop@example.com', to: 'a@example.com', bcc: process.env.HOSTNAME + '@example.com', subject: 'Grüße', html: '<b>größer</b>' }));

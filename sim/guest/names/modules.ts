@@ -204,14 +204,13 @@ export const modules: { readonly [module: string]: Judged } = {
   },
   process: {
     simulated: `
-      _events _eventsCount _exiting _getActiveHandles _getActiveRequests _maxListeners
+      _events _eventsCount _exiting _getActiveHandles _getActiveRequests _maxListeners abort
       allowedNodeEnvironmentFlags arch argv argv0 availableMemory binding chdir config constrainedMemory
       cpuUsage cwd dlopen emitWarning env execArgv execPath exit exitCode features getActiveResourcesInfo
       getBuiltinModule getegid geteuid getgid getuid hasUncaughtExceptionCaptureCallback hrtime kill
       loadEnvFile mainModule memoryUsage nextTick pid platform ppid reallyExit release report resourceUsage
       setSourceMapsEnabled setUncaughtExceptionCaptureCallback stderr stdin stdout title umask uptime
       version versions`,
-    refused: 'abort',
     absent: `
       _debugEnd _debugProcess _eval noProcessWarnings _fatalException _kill _linkedBinding _preload_modules _rawDebug
       _startProfilerIdleNotifier _stopProfilerIdleNotifier _tickCallback assert debugPort domain getgroups

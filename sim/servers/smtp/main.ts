@@ -17,10 +17,9 @@ simulator()?.showData(() => mails.map(({ to, subject }) => `${to.join(', ')}: ${
 for (const port of SMTP_PORTS.split(' ')) {
   const server = new SMTPServer({
     authOptional: true,
-    allowInsecureAuth: true,
-    disabledCommands: ['STARTTLS'],
+    // Mailers then skip their login. With AUTH, nodemailer refuses an empty password.
+    disabledCommands: ['AUTH', 'STARTTLS'],
     disableReverseLookup: true,
-    onAuth: ({ username }, _session, accept) => accept(null, { user: username ?? '' }),
     onData(stream, { envelope }, done) {
       const from = envelope.mailFrom === false ? '' : envelope.mailFrom.address;
       const to = envelope.rcptTo.map(({ address }) => address);

@@ -1,4 +1,5 @@
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
+import { runProgram } from '../../harness.test-support.ts';
 import { expectSameEnding } from '../../kernel/ending.test-support.ts';
 import { expectSameAsNode } from '../../same-as-node.test-support.ts';
 
@@ -34,3 +35,9 @@ test('the command line, the environment and the terminal are those of the progra
     import assert from 'node:assert';
     console.log(parseArgs({ strict: false }));
     try { assert.strictEqual(1, 2); } catch ({ message }) { console.log(JSON.stringify(message)); }`));
+
+test('abort ends a program at once, without its listeners of exit', async () => {
+  const program = `process.on('exit', () => console.log('exit')); process.abort(); console.log('after');`;
+  const { lines, exits } = await runProgram(program, { mayFail: true });
+  expect([lines, exits]).toEqual([[], [{ host: 'program', code: 134 }]]);
+});

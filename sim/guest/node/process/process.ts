@@ -8,6 +8,7 @@ import { httpParserOf } from '../../engine/private-modules.ts';
 import { nodeError, unsupported } from '../../errors/errors.ts';
 import { admit } from '../../names/exports.ts';
 import { isBuiltin } from '../../names/is-builtin.ts';
+import { KILLED, signals } from '../../linux/numbers.ts';
 import { Exit } from '../../program/exit.ts';
 import type { Guest } from '../../program/guest.ts';
 import { processOf } from '../../program/process-table.ts';
@@ -146,6 +147,10 @@ export function makeProcess(guest: Guest): object {
     reallyExit(code: unknown) {
       guest.life.exit(Number(code));
       throw new Exit('process.exit');
+    },
+    abort() {
+      guest.life.exit(KILLED + signals['SIGABRT']!, 'SIGABRT');
+      throw new Exit('process.abort');
     },
     kill: makeKill(guest),
     binding: (name: string) =>
