@@ -161,7 +161,10 @@ describe('errors', () => {
     ];
     // A configuration is loaded only if it exists under one of its names.
     const never = [...files, 'CONFIG_FILE_NOT_FOUND', 'CONFIG_FILE_KIND'];
-    return sorted(codes.filter((code) => !never.includes(code) && !/^(ERR_|STORMGLASS_|SIG)/.test(code)));
+    // Codes of Node and of the YAML parser, signals, and names of variables.
+    const foreign =
+      /^(ERR_|RESOURCE_EXHAUSTION|SIG|STORMGLASS_|CI_NODE_|JOB_COMPLETION|NEXT_TELE|NODE_(ENV|OPTIONS)|REDIS_)/;
+    return sorted(codes.filter((code) => !never.includes(code) && !foreign.test(code)));
   }
 
   test('the two pages have every error code', () => {

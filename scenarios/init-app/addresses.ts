@@ -94,6 +94,8 @@ function forServer(name: string, value: string | null, server: Server): string |
     return withoutTls(value ?? (/MODE$/i.test(name) ? 'disable' : 'false'));
   // The simulated Redis has no other users.
   if (kind === 'redis' && /USER(_?NAME)?$/i.test(name)) return value && 'default';
+  if (kind === 'postgres' && /_(DIALECT|TYPE|CLIENT|DRIVER)$/.test(name) && /^$|sqlite/.test(value ?? ''))
+    return name.endsWith('CLIENT') ? 'pg' : 'postgres';
   const isName = /(USER(_?NAME)?|(DB|DATABASE)(_?NAME)?)$/i.test(name);
   return kind === 'postgres' && isName && !value ? 'app' : value;
 }

@@ -14,6 +14,12 @@ const generating = [
   new RegExp(String.raw`\.doc(?:31)?\(${argument},\s*[{(\w]`),
   new RegExp(String.raw`\.get\(${argument},\s*openAPI(?:Specs|RouteHandler)\(`),
 ];
+/** Packages that have a path of their own. */
+const usualPaths = [
+  [/['"]hapi-swagger['"]/, 'swagger.json'],
+  [/\bnew SwaggerRouter\(/, 'swagger-json'],
+] as const;
+const sending = /\.get\(\s*(['"][\w./-]*(?:openapi|swagger|docs)[.-]json['"])/;
 const showing = new RegExp(
   String.raw`\.(?:use|get)\(${argument},[^;]{0,200}?\bswagger\w*\.(?:serve|setup)`,
   'i',
@@ -39,7 +45,7 @@ export function findApiDocument(
       /(?:module\.exports =|export default) \{\s*(?:openapi|swagger): ['"][23][^]*?\bpaths: \{\s*['"]/,
     )?.file;
   if (file !== undefined) return { file };
-  const page = sources.first(showing);
+  const page = sources.first(sending) ?? sources.first(showing);
   return page === undefined ? offered : at(page.file, [`'${mountOf(sources, page.file)}'`, page.groups[0]!]);
 }
 
@@ -48,8 +54,13 @@ function ofFramework(sources: Sources): { file: string; path: string[] } | undef
   const fastify = sources.first(/['"]@fastify\/swagger-ui['"]/)?.file;
   const call = generating.map((offer) => sources.first(offer)).find(Boolean);
   if (call === undefined) {
+    const usual = usualPaths.flatMap(([sign, path]) => {
+      const file = sources.first(sign)?.file;
+      return file === undefined ? [] : [{ file, path: [`'${path}'`] }];
+    });
+    if (fastify === undefined) return usual[0];
     const prefix = /routePrefix: ([^,\n}]+)/.exec(sources.texts.get(fastify ?? '') ?? '')?.[1];
-    return fastify === undefined ? undefined : { file: fastify, path: [prefix ?? "'documentation'"] };
+    return { file: fastify, path: [prefix ?? "'documentation'"] };
   }
   const hasPrefix = sources.texts.get(call.file)!.includes('useGlobalPrefix: true');
   const prefix = hasPrefix ? sources.first(/setGlobalPrefix\(\s*([^,)\n]+)/)?.groups[0] : undefined;

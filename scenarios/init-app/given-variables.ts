@@ -4,10 +4,11 @@ import { merged, type Variables } from './env-files.ts';
 import { isNext, type Programs } from './programs.ts';
 import { serverOfUrl, serverOfVariable } from './server-kinds.ts';
 import type { Server } from './servers.ts';
+import type { Sources } from './sources.ts';
 
 const documentSwitch = /^ENABLE_(SWAGGER|(API_)?DOCS|OPENAPI)$|^(SWAGGER|(API_)?DOCS?|OPENAPI)_ENABLED?$/;
 const signingSecret = /(JWT|SESSION|COOKIE|AUTH|TOKEN|APP|ENCRYPTION|CSRF).*_(SECRET|KEY)$|^SECRET(_KEY)?$/;
-const connection = /(PORT|USER(NAME)?|PASS(WORD)?|DB|DATABASE|NAME)$/;
+const connection = /(PORT|USER(NAME)?|PASS(WORD)?|DB|DATABASE|NAME|DIALECT|TYPE)$/;
 
 /** @param personal the names in the user's own files */
 export function givenVariables(
@@ -34,9 +35,12 @@ export function givenVariables(
 
 /**
  * The names that the code reads and a run needs, although no file gives them. Others may turn features on.
- * @param read the variables of the code, with its defaults
  */
-export function neededByCode(read: Variables, given: Variables, servers: readonly Server[]): Variables {
+export function neededByCode(
+  { variables: read, required }: Sources,
+  given: Variables,
+  servers: readonly Server[],
+): Variables {
   const kindOf = (name: string) =>
     serverOfUrl(given.get(name) ?? read.get(name) ?? null) ?? serverOfVariable(name);
   const addressed = new Set(
@@ -47,6 +51,7 @@ export function neededByCode(read: Variables, given: Variables, servers: readonl
   const isNeeded = (name: string, fallback: string | null): boolean => {
     const kind = kindOf(name);
     if (given.has(name) || /TEST|REPLICA|SENTINEL|CLUSTER|SHADOW/.test(name)) return false;
+    if (required.has(name)) return true;
     if (listenVariable.test(name)) return /^(localhost|127\.0\.0\.1)$/.test(fallback ?? '');
     if (kind === undefined) return fallback === null && signingSecret.test(name);
     if (addressed.has(kind) || !servers.some((server) => server.kind === kind)) return false;

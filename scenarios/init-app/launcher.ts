@@ -49,7 +49,7 @@ export class Launcher {
     this.#found = found;
     this.#self = { host: 'api', port, aliases, ports: [port, ...published] };
     this.url = `http://api:${port}`;
-    this.#variables = merged(given, neededByCode(sources.variables, given, servers));
+    this.#variables = merged(given, neededByCode(sources, given, servers));
     if (variable !== undefined) this.#variables.set(variable, port);
     this.#secrets = new Secrets(new Set(servers.map(({ host }) => host)));
     const { reached, values } = this.#environmentOf(this.#variables);

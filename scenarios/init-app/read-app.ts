@@ -133,7 +133,7 @@ function serverOf(server: Server, { environment }: Launcher, schema: readonly st
 function nodeOf(project: Project, { image }: Programs): { wanted: number; seen: number } {
   const running = parseInt(process.versions.node, 10);
   const said = projectNode(project.root);
-  const wanted = said.file === null ? Math.max(20, image.node ?? running) : said.major;
-  const major = Math.min(wanted, running);
-  return { wanted, seen: major - (major % 2) };
+  const even = (major: number): number => major - (major % 2);
+  const wanted = even(said.file === null ? Math.max(20, image.node ?? running) : said.major);
+  return { wanted, seen: Math.min(wanted, even(running)) };
 }

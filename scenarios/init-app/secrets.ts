@@ -2,7 +2,7 @@
 import { keyPrefix, madeUp, madeUpKey } from './made-up.ts';
 
 const secretWord =
-  /^(\w*(SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|APIKEY|PRIVATEKEY|ACCESSKEY)S?|(DB|PG|REQUIRE)?PASS|PWD?|KEYS?|SALT|PEPPER|CREDENTIALS?|AUTH|AUTHORIZATION|IV|PIN|SIG|SIGNATURE|HASH)$/;
+  /^(\w*(SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|(API|APP|SECRET|PRIVATE|ACCESS|MASTER|SIGNING|LICENSE)KEY)S?\d*|JWT|(DB|PG|REQUIRE)?PASS|PWD?|KEYS?|SALT|PEPPER|CREDENTIALS?|AUTH|AUTHORIZATION|IV|PIN|SIG|SIGNATURE|HASH)$/;
 const settingWord =
   /^(EXP\w*|TTL|TIME\w*|AGE|LIFE\w*|DURATION|LENGTH|LEN|SIZE|ROUNDS?|COST|MIN|MAX|LIMIT|NAME|HEADER|PREFIX|ALG\w*|TYPE|MODE|METHOD|STRATEGY|PROVIDERS?|DRIVER|ISSUER|AUDIENCE|DOMAIN|HOST|PORT|URL|URI|ENDPOINT|ROUTE|PATH|FILE|DIR|ENABLED?|DISABLED?|REQUIRED|USER(NAME)?|EMAIL|SUBJECT|REGEX|FIELD)$/;
 const switchWord = /^(USE|ENABLE|DISABLE|REQUIRE|ALLOW|SKIP|SHOW|HIDE|IS)$/;
@@ -22,14 +22,12 @@ export function isSecretName(name: string): boolean {
     .replace(/([a-z])([A-Z])/g, '$1_$2')
     .toUpperCase()
     .split(/[^A-Z\d]+/);
-  const last = words.findLastIndex((word) => secretWord.test(word));
   // These also begin the names of whole groups of settings, as in AUTH_LOGIN_PAGE.
-  const isGroup = /^(AUTH|HASH|AUTHORIZATION)$/.test(words[last] ?? '') && last < words.length - 1;
+  const isGroup = (word: string, at: number): boolean =>
+    /^(AUTH|HASH|AUTHORIZATION|JWT)$/.test(word) && at < words.length - 1;
+  const last = words.findLastIndex((word, at) => secretWord.test(word) && !isGroup(word, at));
   return (
-    last >= 0 &&
-    !isGroup &&
-    !switchWord.test(words[0]!) &&
-    !words.slice(last + 1).some((word) => settingWord.test(word))
+    last >= 0 && !switchWord.test(words[0]!) && !words.slice(last + 1).some((word) => settingWord.test(word))
   );
 }
 

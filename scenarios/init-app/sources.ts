@@ -25,6 +25,8 @@ export class Sources {
   readonly texts = new Map<string, string>();
   /** The variables that the code reads, with the defaults that it has for them. */
   readonly variables = new Map<string, string | null>();
+  /** Those that a schema of Joi demands. */
+  readonly required: ReadonlySet<string>;
 
   constructor(project: Project) {
     const files = project.files.filter((path) => source.test(path) && !notOfTheApplication.test(path));
@@ -34,6 +36,10 @@ export class Sources {
       if ((left -= text.length) < 0) break;
       this.texts.set(file, text);
     }
+    const demands = this.all(
+      /\b([A-Z][A-Z\d_]+): ?Joi(?:\s*\.(?!when)\w+\([^()\n]*\)){1,9}?\s*\.required\(/g,
+    );
+    this.required = new Set(demands.map(({ groups }) => groups[0]!));
     for (const { groups } of readings.flatMap((reading) => this.all(reading))) {
       const [name = '', text, number] = groups;
       this.variables.set(name, this.variables.get(name) ?? text ?? number ?? null);

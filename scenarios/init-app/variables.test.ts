@@ -59,6 +59,16 @@ SMTP_SECURE=true`,
     expect(app.forwarded).toBeUndefined();
   });
 
+  test('come with what a schema demands, and with the kind of the database', () => {
+    const code = 'PAY_KEY: Joi.string().min(9).required(), TITLE: Joi.string().required(), X: Joi.string()';
+    const app = appOf({ 'src/server.js': code, '.env.example': 'DB_HOST=\nDB_DIALECT=' }, needing('pg'));
+    expect([app.env.has('PAY_KEY'), app.open, app.env.get('DB_DIALECT')]).toEqual([
+      true,
+      ['TITLE'],
+      'postgres',
+    ]);
+  });
+
   test('that the code fixes are forwarded', () => {
     const app = appOf({ 'config/config.json': '{ "host": "127.0.0.1" }' }, needing('pg'));
     expect(app.forwarded).toEqual([{ from: 5432, host: 'db', port: 5432 }]);
@@ -74,6 +84,8 @@ describe('secrets', () => {
     'DATABASE_URL=postgres://me:hunter2x@localhost/db',
     'DATABASE_URL=postgres://me:a@b/hunter2x@localhost/db',
     'DATABASE_URL=postgres://me@localhost/db?password=hunter2x',
+    'AWS_SECRETKEY=hunter2x',
+    'SECRET_FOR_JWT_SIGNING=hunter2x',
     'ADMIN_PIN=hunter2x',
     'BROKER=amqp://me:a,b hunter2x@one,amqp://me:hunter2x@two',
     'BROKER=amqp://me:hunter2x@broker',
@@ -216,6 +228,7 @@ describe('files as people save them', () => {
 
   test.each<[string, Files]>([
     ['a BOM and CRLF', both((text) => `\ufeff${text.replaceAll('\n', '\r\n')}`)],
+    ['no-break spaces', { 'compose.yml': compose.replaceAll(' ', '\u00a0') }],
     ['UTF-16', both((text) => Buffer.from(`\ufeff${text}`, 'utf16le'))],
     ['Latin-1', both((text) => Buffer.from(text, 'latin1'))],
     [

@@ -20,7 +20,9 @@ const customTags = ['!reset', '!override'].flatMap((tag) => [
 ]);
 
 /** @throws InputError BAD_PROJECT_FILE */
-export function parseYaml(path: string, text: string): YamlFile {
+export function parseYaml(path: string, given: string): YamlFile {
+  // Text from a web page has no-break spaces, which YAML would take as a part of a key.
+  const text = given.replace(/^[\w \u00a0.-]*:?\u00a0?/gm, (start) => start.replaceAll('\u00a0', ' '));
   const refuse = (offset: number, cause: string): never => {
     throw badFile(path, lineAt(text, offset), cause);
   };
