@@ -38,18 +38,17 @@ export function offeredAt(address: string, system: System): ApiDocument {
   });
   const [text] = answers.flatMap((one) => (one.status === 200 ? (documentIn(one.text) ?? []) : []));
   if (text !== undefined) return ApiDocument.inText(text, address);
-  const [finding] = findings;
-  if (finding !== undefined) {
-    const why = [finding.message, ...(finding.details ?? [])].join('\n  ').replace(/\.$/, '');
-    refuse(address, `the system did not start: ${why}`, 'Correct the program, or its entry in services().');
-  }
+  const [[finding], [answer]] = [findings, answers];
+  if (answer !== undefined)
+    refuse(
+      address,
+      `there is no OpenAPI document at this address: the status was ${answer.status}`,
+      'Give openApi() another address, or a file. If the service offers its document only in development, set NODE_ENV in its `env`.',
+    );
   const why =
-    answers[0] === undefined ? (unserved ?? 'no answer came') : `the status was ${answers[0].status}`;
-  return refuse(
-    address,
-    `there is no OpenAPI document at this address: ${why}`,
-    'Give openApi() another address, or a file. If the service offers its document only in development, set NODE_ENV in its `env`.',
-  );
+    finding === undefined ? [unserved ?? 'no answer came'] : [finding.message, ...(finding.details ?? [])];
+  const what = `the document could not be asked for: ${why.join('\n  ').replace(/\.$/, '')}`;
+  return refuse(address, what, 'Correct the program, or its entry in services().');
 }
 
 /** The script of a Swagger UI page holds the document among its options. */
