@@ -242,6 +242,8 @@ export function verdictSentence(campaign: CampaignTally): string {
       const unjudged = [...new Set(campaign.scenarios.flatMap(unjudgedIn).map(({ property }) => property))];
       if (unjudged.length > 0)
         return `Not all was checked: nothing was violated in ${did}${cut} But ${unjudged.join(', ')} judged nothing.`;
+      if (campaign.scenarios.some((s) => idleIn(s) !== null))
+        return `Not all was checked: nothing was violated in ${did}${cut} See "not judged" below.`;
       const ignored = sum(campaign, (s) =>
         sumOf(Object.values(s.counters?.['ignored'] ?? {}), (times) => times),
       );
