@@ -85,21 +85,24 @@ interface Token {
 
 /** Space or a comment, and each kind of token. */
 const TOKEN =
-  /(?<space>\s+|--[^\n]*|\/\*.*?\*\/)|(?<word>[a-z_\u0080-\uffff][\w$\u0080-\uffff]*)|"(?<name>(?:[^"]|"")*)"|'(?<text>(?:[^']|'')*)'|(?<number>\d+(?:\.\d+)?)|\$(?<parameter>\d+)|(?<sign>::|[<>!=]+|[^\w\s$"'])/isy;
+  /(\s+|--[^\n]*|\/\*.*?\*\/)|([a-z_\u0080-\uffff][\w$\u0080-\uffff]*)|"((?:[^"]|"")*)"|'((?:[^']|'')*)'|(\d+(?:\.\d+)?)|\$(\d+)|(::|[<>!=]+|[^\w\s$"'])/isy;
+/** By the groups of `TOKEN`. Named groups would take most of the time. */
+const kinds = ['space', 'word', 'name', 'text', 'number', 'parameter', 'sign'] as const;
 
 function tokensOf(sql: string): readonly Token[] {
   const tokens: Token[] = [];
   const pattern = new RegExp(TOKEN);
   while (pattern.lastIndex < sql.length) {
-    const [kind, text] =
-      Object.entries(pattern.exec(sql)?.groups ?? {}).find(([, found]) => found !== undefined) ?? [];
-    if (kind === undefined || text === undefined) throw notSimple;
+    const found = pattern.exec(sql);
+    if (found === null) throw notSimple;
+    const group = found.findIndex((one: string | undefined, i) => i > 0 && one !== undefined);
+    const [kind, text] = [kinds[group - 1]!, found[group]!];
     // The text in `E'\n'` has rules of its own.
     if (kind === 'word' && /^(e|b|x|n)$/i.test(text) && sql[pattern.lastIndex] === "'") throw notSimple;
     if (kind === 'word') tokens.push({ kind, text: text.toLowerCase() });
     else if (kind === 'name') tokens.push({ kind, text: text.replaceAll('""', '"') });
     else if (kind === 'text') tokens.push({ kind, text: text.replaceAll("''", "'") });
-    else if (kind !== 'space') tokens.push({ kind: kind as Token['kind'], text });
+    else if (kind !== 'space') tokens.push({ kind, text });
   }
   return tokens;
 }

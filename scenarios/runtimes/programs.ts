@@ -12,6 +12,7 @@ import { withDatabases } from '../../sim/servers/index.ts';
 import { checkBlame } from './blame.ts';
 import { checkNode } from './check-node.ts';
 import { doubtsOf } from './doubts.ts';
+import { collectEndedWorlds } from './ended-worlds.ts';
 import { LaterListener } from './later-listener.ts';
 import type { EndedRun, Reviewed, SystemRuntime, WorldReview } from './system-runtime.ts';
 import { soughtInVain, statesOf, whyUnserved, withDetails, withReason } from './unserved.ts';
@@ -37,6 +38,7 @@ export const programRuntime: SystemRuntime = {
   aroundRun: (work) =>
     inUtc(() => {
       checkNode();
+      collectEndedWorlds();
       return withDatabases(() => withPrograms(work));
     }),
   observer: outside,

@@ -19,6 +19,7 @@ export { outside } from './program/current.ts';
 
 /* Check Node and the settings of a program before a run. */
 export { checkEngine } from './engine/check-engine.ts';
+export { collectGarbage } from './engine/heap.ts';
 export { ZONE_ADVICE } from './node/time/current-zone.ts';
 export { zoneNamed } from './node/time/time-zone.ts';
 export { namedNode, unnamedNode } from './program/seen-node.ts';

@@ -4,7 +4,7 @@
  */
 import type { Loader, Module, ModuleClass } from './module-class.ts';
 import type { TextFunctions } from './tables.ts';
-import { sharedFunctions } from './tables.ts';
+import { isTable, sharedFunctions } from './tables.ts';
 
 export class LateTables {
   readonly #loader: Loader;
@@ -18,6 +18,7 @@ export class LateTables {
 
   /** @returns null if the module is not such a package, or the program needs its own copy */
   callsOf(Module: ModuleClass, parent: Module, specifier: string, file: string): unknown {
+    if (!isTable(specifier)) return null;
     const { files } = this.#loader;
     const shared = sharedFunctions(files.real(parent.filename!), specifier, files.real(file), (makeBuiltin) =>
       this.#loader.evaluateAlone(file, makeBuiltin),

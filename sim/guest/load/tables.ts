@@ -25,6 +25,10 @@ export type TextFunctions = Readonly<Record<string, (text: unknown) => unknown>>
 const tables = new Map<string, TextFunctions | null>();
 const plain = new Map<string, boolean>();
 
+export function isTable(specifier: string): boolean {
+  return Object.hasOwn(packages, specifier);
+}
+
 /**
  * @param file a module that requires another one
  * @param evaluate evaluates a file without any program
@@ -36,7 +40,7 @@ export function sharedFunctions(
   target: string,
   evaluate: (makeBuiltin: (name: string) => unknown) => unknown,
 ): TextFunctions | null {
-  const names = Object.hasOwn(packages, specifier) ? packages[specifier]! : null;
+  const names = isTable(specifier) ? packages[specifier]! : null;
   if (names === null || !callsOnly(file, specifier, names)) return null;
   let shared = tables.get(target);
   if (shared === undefined) {
