@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { folderWith } from '../../sim/guest/harness.test-support.ts';
-import { openApi, scenario, services } from '../index.ts';
+import { healthy, openApi, scenario, services } from '../index.ts';
 import type { ServicesOptions, Workload } from '../index.ts';
 import type { Ran } from '../services/application.test-support.ts';
 import { calm, ranOf } from '../services/application.test-support.ts';
@@ -143,6 +143,28 @@ test('it needs no module of the user, and a 4xx is a call that failed', async ()
   const from = folderWith(files);
   const { calls } = await ranOf(worldOf(from, openApi(join(from, 'api.json'), { url }), {}));
   expect([...new Set(calls.map(({ outcome }) => outcome))]).toEqual(['fail']);
+});
+
+test('a 500 for a thing that is gone does not count as a route that never works again', async () => {
+  const from = folderWith({
+    'api.json': JSON.stringify({ paths: { '/offers': { post: {} }, '/offers/{id}': { get: {} } } }),
+    'api.mjs': `
+      import { createServer } from 'node:http';
+      // All offers end with the load.
+      createServer(({ method, url }, response) => {
+        const isOn = process.uptime() < 5;
+        if (method === 'POST') response.end(isOn ? '{ "id": "a1" }' : '{}');
+        else response.writeHead(isOn && url === '/offers/a1' ? 200 : 500).end();
+      }).listen(3000);`,
+  });
+  const process = services({ api: { run: 'api.mjs', ready: true } }, { from });
+  const workload = openApi(join(from, 'api.json'), { url });
+  const properties = healthy({ errors: false });
+  const ran = await ranOf(
+    scenario({ name: 'offers', clients: 1, durationMs: 5_000, process, workload, properties }),
+    2,
+  );
+  expect([reached(ran), ran.messages]).toEqual([['GET /offers/{id}', 'POST /offers'], []]);
 });
 
 test('a document gives the same calls however it is saved', () => {

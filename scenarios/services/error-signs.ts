@@ -3,7 +3,7 @@ import type { ObservationOf } from '../../core/observe.ts';
 import { isError } from '../../core/text/realms.ts';
 import { errorText, framesIn, withCauses } from '../../sim/guest/index.ts';
 import { ExportError } from './exports.ts';
-import { StatusError } from './http-calls.ts';
+import { RouteError } from './http-calls.ts';
 
 type Sign = ObservationOf<'callRejected'>['sign'];
 
@@ -17,7 +17,7 @@ const signs: readonly (readonly [Sign, RegExp])[] = [
 
 /** Call it during the program's event, because a stack is computed when it is first read. */
 export function signOf(error: unknown): Sign {
-  if (error instanceof StatusError) return 'own';
+  if (error instanceof RouteError) return 'own';
   const texts = withCauses(error).map(errorText);
   const [sign] = signs.find(([, words]) => texts.some((text) => words.test(text))) ?? [];
   return sign ?? (!(error instanceof ExportError) && isFromPackage(error) ? 'package' : 'own');

@@ -1,6 +1,6 @@
 /** Sends the calls of `openApi()` with the `fetch` of a client's program. */
 import type { Guest } from '../../sim/guest/index.ts';
-import { FILE, KnownValues, ownersOf } from './known-values.ts';
+import { FILE, hasGuess, KnownValues, ownersOf } from './known-values.ts';
 
 interface Fields {
   readonly [name: string]: unknown;
@@ -21,14 +21,15 @@ export interface HttpCall {
 /** The name of a call that returns the status and the text of a `url`. */
 export const DOWNLOAD = 'download a document';
 
-/** The service has answered with an error. */
-export class StatusError extends Error {
+/** The service has answered with an error, or the call was not made. */
+export class RouteError extends Error {
+  /** 0: the call was not made. */
   readonly status: number;
   /** After a 4xx, the call had no effect. */
   readonly outcome: 'fail' | undefined;
 
-  constructor(status: number, text: string) {
-    super(`status ${status} ${text.replace(/\s+/g, ' ').slice(0, SHOWN_MAX)}`.trim());
+  constructor(status: number, message: string) {
+    super(message);
     this.name = 'Error';
     this.status = status;
     this.outcome = status < 500 ? 'fail' : undefined;
@@ -36,6 +37,8 @@ export class StatusError extends Error {
 }
 
 const SHOWN_MAX = 200;
+/** Fewer than the failures from which `healthy()` takes a route for broken. */
+const GUESSES_MAX = 3;
 /** A picture of one pixel, because most uploads take only pictures. */
 const PNG =
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
@@ -45,6 +48,8 @@ export class HttpCalls {
   readonly #known = new KnownValues();
   /** By the planned request. A fault that repeats a call must send the same values. */
   readonly #filled = new Map<string, HttpCall>();
+  /** By route: how many calls in a row have found nothing at a path that no answer had given. */
+  readonly #badGuesses = new Map<string, number>();
   #headers: Fields = {};
 
   constructor(client: Guest) {
@@ -63,12 +68,15 @@ export class HttpCalls {
     return { status: answer.status, text: await answer.text() };
   }
 
-  /** @param route `POST /links/{id}`. @throws StatusError */
+  /** @param route `POST /links/{id}`. @throws RouteError */
   async send(route: string, planned: HttpCall): Promise<{ status: number }> {
     const [method, template] = route.split(/ (.*)/) as [string, string];
     const key = JSON.stringify([route, planned]);
     const call = this.#filled.get(key) ?? (this.#known.filled(planned, method === 'DELETE') as HttpCall);
     this.#filled.set(key, call);
+    const isGuess = hasGuess(planned.path ?? {}, call.path ?? {});
+    if (isGuess && (this.#badGuesses.get(route) ?? 0) >= GUESSES_MAX)
+      throw new RouteError(0, 'not sent, because no answer has given an id for its path');
     const { type = 'application/json' } = call;
     const body = call.body === undefined ? null : this.#encoded(call.body, type);
     const headers = {
@@ -85,7 +93,15 @@ export class HttpCalls {
       redirect: 'manual',
     });
     const text = await textOf(answer);
-    if (answer.status >= 400) throw new StatusError(answer.status, text);
+    // Another client may have deleted the thing. Many services answer that with a 500.
+    const mayBeGone = answer.status === 404 || answer.status >= 500;
+    if (mayBeGone) this.#known.forget(Object.values(call.path ?? {}).at(-1), ownersOf(template));
+    if (isGuess) this.#badGuesses.set(route, mayBeGone ? (this.#badGuesses.get(route) ?? 0) + 1 : 0);
+    if (answer.status >= 400)
+      throw new RouteError(
+        answer.status,
+        `status ${answer.status} ${text.replace(/\s+/g, ' ').slice(0, SHOWN_MAX)}`.trim(),
+      );
     this.#learn(method, ownersOf(template), call, answer.headers.get('location'), text);
     return { status: answer.status };
   }

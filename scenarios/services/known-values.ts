@@ -44,6 +44,11 @@ export function keysOf(name: string, owner: string): readonly string[] {
   return [...new Set([...keys, ...(own.endsWith('id') ? ['id'] : [`${own}id`])])];
 }
 
+/** Whether a drawn value stands in for one that no answer has given. */
+export function hasGuess(planned: object, filled: { readonly [name: string]: unknown }): boolean {
+  return Object.entries(planned).some(([name, one]) => (one as Known | null)?.otherwise === filled[name]);
+}
+
 export class KnownValues {
   /** By key, oldest first: what this client has made, and all that it has seen. */
   readonly #made = new Map<string, readonly unknown[]>();
