@@ -32,7 +32,9 @@ export function projectOf(entry: string): Project {
   let project = byEntry.get(entry);
   if (project === undefined) {
     const here = realPath(realFolder());
-    const isHere = (isIn(entry, here) && here !== dirname(here)) || isOwnCode(entry);
+    // A workspace keeps the tools of a project, such as knex or next, in a folder above it.
+    const isInstalled = packagesFor(here).some((packages) => isIn(entry, realPath(packages)));
+    const isHere = (isIn(entry, here) && here !== dirname(here)) || isInstalled || isOwnCode(entry);
     byEntry.set(entry, (project = projectIn(isHere ? here : (packageOf(entry)?.folder ?? dirname(entry)))));
   }
   return project;
