@@ -77,3 +77,20 @@ test('the nightly workflow keeps a failure, tries it again, and forgets it once 
   writeFileSync(join(folder, 'src/server.js'), serving(200));
   expect([run('again'), kept()]).toEqual([[0], []]);
 }, 600_000);
+
+test('a tool that a workspace has installed above the project starts in the project', () => {
+  const top = folderWith(
+    {
+      'node_modules/next/package.json': '{ "bin": { "next": "./cli.js" } }',
+      'node_modules/next/cli.js': "require(process.cwd() + '/web.js');",
+      'apps/web/package.json': JSON.stringify({ scripts: { start: 'next start' }, ...needing('next') }),
+      'apps/web/web.js': "require('node:http').createServer((_, answer) => answer.end()).listen(3000);",
+    },
+    { workspaces: ['apps/*'] },
+  );
+  const folder = join(top, 'apps/web');
+  installPackage(folder);
+  runNode(folder, [program, 'init', 'app']);
+  const { out, err } = runNode(folder, [program, 'run', '--seeds', '1', '--workers', '1']);
+  expect(out + err).toMatch(/visit\(\) [1-9][\d,]* done, 0 failed, 0 unknown/);
+}, 120_000);

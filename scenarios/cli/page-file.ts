@@ -1,6 +1,5 @@
 /** `replay --report FILE`: writes the report page of the replayed run. */
 import { existsSync, statSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { exact } from '../../reports/words/figures.ts';
 import { embeddedRepro } from '../../reports/page/embedded-repro.ts';
@@ -14,7 +13,7 @@ import { writeRunPage } from '../page/write-page.ts';
 import type { Replayed, ReplayOptions } from '../campaign/replay-run.ts';
 import { makeRepro } from '../replay/repro-file.ts';
 import { checkWritable } from '../input/whole-file.ts';
-import { maxWorkers } from '../campaign/campaign.ts';
+import { usualWorkers } from '../campaign/worker-count.ts';
 import { sayProblem, type Outlet } from '../output/outlet.ts';
 
 /** Exit code if the run held but its page could not be written. */
@@ -101,7 +100,7 @@ async function makeAndWrite(
     );
   }
   const { ref, watchdogMs } = what;
-  const workers = Math.min(maxWorkers, availableParallelism());
+  const workers = usualWorkers(true);
   const onRun = (done: number, of: number): void =>
     outlet.redraw(`  ▸ what if: ${exact(done)} of ${exact(of)} runs`);
   const recorded = what.isOtherSeed === true ? null : what.repro;
