@@ -1,5 +1,5 @@
 /** Hears a run of programs, and keeps for each call the requests and the writes that it led to. */
-import { shownCall } from '../../core/text/call-names.ts';
+import { isRoute, shownCall } from '../../core/text/call-names.ts';
 import type { Envelope, ObservationOf, Outcome } from '../../core/observe.ts';
 import type { About, Evidence } from '../finding.ts';
 import { addAt } from '../map-entries.ts';
@@ -173,7 +173,7 @@ export class CallLog {
     }
     const { f, function: called = f, ...fields } = (op ?? {}) as { readonly [name: string]: unknown };
     const values = Object.entries(fields).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
-    const words = `${String(called)}(${values.join(', ')})`;
+    const words = isRoute(String(called)) ? String(called) : `${String(called)}(${values.join(', ')})`;
     const began = { at, node, text: `called ${words}`, observation: { kind: 'invoked', id } };
     const about: { [name: string]: string | number } = { operation: id };
     const call = {

@@ -59,7 +59,6 @@ ${constants(app).join('\n\n')}
 export default scenario({
   name: ${quote(app.name)},
   clients: 3,
-  durationMs: 5_000,
   process: services(
     // Each key is a host name.
     {
