@@ -8,6 +8,8 @@ export class Copies {
   /** By size. */
   readonly #spare = new Map<number, ArrayBufferLike[]>();
   #spareBytes = 0;
+  /** A time limit may stop a run between any two steps. Memory that is freed twice must not be given twice. */
+  readonly #given = new WeakSet<ArrayBufferLike>();
 
   of(bytes: Uint8Array): Uint8Array {
     const size = Math.ceil(bytes.length / STEP_BYTES) * STEP_BYTES;
@@ -15,6 +17,7 @@ export class Copies {
     if (spare !== undefined) this.#spareBytes -= size;
     const copy = new Uint8Array(spare ?? new ArrayBuffer(size), 0, bytes.length);
     copy.set(bytes);
+    this.#given.add(copy.buffer);
     return copy;
   }
 
@@ -22,7 +25,7 @@ export class Copies {
   free(copies: readonly Uint8Array[]): void {
     for (const { buffer } of copies) {
       const size = buffer.byteLength;
-      if (this.#spareBytes + size > SPARE_BYTES_MAX) continue;
+      if (!this.#given.delete(buffer) || this.#spareBytes + size > SPARE_BYTES_MAX) continue;
       this.#spareBytes += size;
       const spare = this.#spare.get(size);
       if (spare === undefined) this.#spare.set(size, [buffer]);
