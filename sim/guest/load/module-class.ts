@@ -89,17 +89,23 @@ export function makeModuleClass(loader: Loader): Made {
   let main: Module | undefined;
 
   class Own {
-    id: string;
-    path: string;
-    exports: unknown = {};
-    filename: string | null = null;
-    loaded = false;
-    children: Module[] = [];
-    paths!: string[];
+    // Each boot has a new class, and the engine is slow to define the fields of many classes in one place.
+    declare id: string;
+    declare path: string;
+    declare exports: unknown;
+    declare filename: string | null;
+    declare loaded: boolean;
+    declare children: Module[];
+    declare paths: string[];
 
     constructor(id = '', parent?: Parent) {
       this.id = id;
       this.path = dirname(id);
+      this.exports = {};
+      this.filename = null;
+      this.loaded = false;
+      this.children = [];
+      this.paths = undefined as never;
       parents.set(this, parent);
       parent?.children.push(this);
     }

@@ -6,9 +6,10 @@ const prefixed = [...Object.keys(refusedModules), 'sea', 'test', 'test/reporters
 
 /** Those that need no `node:` before their names. */
 export const builtinModules: readonly string[] = moduleNames.filter((name) => !prefixed.includes(name));
+const unprefixed = new Set(builtinModules);
 
 export function isBuiltin(specifier: string): boolean {
   return specifier.startsWith('node:')
     ? isJudgedModule(specifier.slice('node:'.length))
-    : builtinModules.includes(specifier);
+    : unprefixed.has(specifier);
 }
