@@ -5,7 +5,8 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { collectGarbage } from '../../sim/guest/index.ts';
 
-const GROWTH_BYTES_MIN = 128 << 20;
+/** A collection also drops optimized code. Small worlds would run a quarter slower, and never need one. */
+const GROWTH_BYTES_MIN = 320 << 20;
 
 /** The least that the heap has had since the last collection. */
 let liveBytes = Infinity;

@@ -8,7 +8,7 @@ export class Copies {
   /** By size. */
   readonly #spare = new Map<number, ArrayBufferLike[]>();
   #spareBytes = 0;
-  /** A time limit may stop a run between any two steps. Memory that is freed twice must not be given twice. */
+  /** A time limit may stop a run between any two steps. What is freed twice must not be given twice. */
   readonly #given = new WeakSet<ArrayBufferLike>();
 
   of(bytes: Uint8Array): Uint8Array {
