@@ -36,6 +36,8 @@ export function notesOnServers(
       dependency && `the package ${dependency}`,
     ].find(Boolean);
     if (sign === undefined) return [];
+    if (title === 'S3')
+      return [`S3 is left out (${sign}). If the application needs it: ${manual}/servers/s3.md`];
     const isSql = title.includes('SQL');
     if (isSql && hasPostgres)
       return [`${title} is not simulated (${sign}). Check that env chooses PostgreSQL.`];
