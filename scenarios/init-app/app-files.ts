@@ -67,8 +67,9 @@ export async function visit() {
 
 function loggingIn({ url }: App): string {
   return `// Each client calls login() once. The headers that it returns go with all its calls.
-export async function login({ client }) {
-  const account = { email: \`user\${client}@example.com\`, password: 'Long-enough-1' };
+export async function login({ client, attempt }) {
+  // A new account each time: a generated call may have deleted the last one.
+  const account = { email: \`user\${client}x\${attempt}@example.com\`, password: 'Long-enough-1' };
   // Put in your routes:
   // await post('/auth/register', account);
   // const { token } = await post('/auth/login', account);

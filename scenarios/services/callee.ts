@@ -46,7 +46,7 @@ export class Callee {
     this.#warn = warn;
     this.#readiness = new Readiness(client);
     this.#http = new HttpCalls(client);
-    this.#login = login === null ? null : new Login(() => this.#logIn(login));
+    this.#login = login === null ? null : new Login((attempt) => this.#logIn(login, attempt));
     this.isWaiting = awaited.length > 0 || login !== null;
   }
 
@@ -90,12 +90,12 @@ export class Callee {
     return error !== null && error === this.#login?.error;
   }
 
-  async #logIn(name: string): Promise<void> {
+  async #logIn(name: string, attempt: number): Promise<void> {
     const logIn = await this.#functionNamed(name);
     const session = await new Promise((resolve, reject) => {
       const late = new Error(`${name}() timed out after ${LOGIN_US_MAX / 1e6} s`);
       const limit = this.#client.work(LOGIN_US_MAX, () => reject(late));
-      void (async () => logIn({ client: this.#settings.number }))()
+      void (async () => logIn({ client: this.#settings.number, attempt }))()
         .then(resolve, reject)
         .finally(() => limit.cancel());
     });

@@ -6,17 +6,18 @@ const REFUSALS = 2;
 export class Login {
   /** Why the last attempt failed; null: it did not. */
   error: unknown = null;
-  readonly #logIn: () => Promise<void>;
+  readonly #logIn: (attempt: number) => Promise<void>;
   #attempt: Promise<void> | null = null;
+  #attempts = 0;
   #refusals = 0;
 
-  constructor(logIn: () => Promise<void>) {
+  constructor(logIn: (attempt: number) => Promise<void>) {
     this.#logIn = logIn;
   }
 
   /** Rejects as the user's function does. */
   ensure(): Promise<void> {
-    return (this.#attempt ??= this.#logIn().then(
+    return (this.#attempt ??= this.#logIn((this.#attempts += 1)).then(
       () => {
         this.error = null;
       },

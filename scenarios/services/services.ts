@@ -24,8 +24,8 @@ export interface ServicesOptions {
   /** The module whose exported functions the clients call. */
   readonly client?: string;
   /**
-   * An export of that module, which each client calls before its first call, with `{ client }`: its number,
-   * from 0. It may return `{ headers }` for the calls of `openApi()`.
+   * An export of that module, which each client calls before its first call, with `{ client, attempt }`: its
+   * number from 0, and that of this login from 1. It may return `{ headers }` for the calls of `openApi()`.
    */
   readonly login?: string;
   /**

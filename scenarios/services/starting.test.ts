@@ -62,7 +62,7 @@ describe('login', () => {
     'idle.mjs': 'setInterval(() => {}, 1e6);',
     'client.mjs': `
       let [logins, count, me] = [0, 0];
-      export async function signIn({ client }) { logins += 1; ${login}; me = client; }
+      export async function signIn({ client, attempt }) { logins = attempt; ${login}; me = client; }
       export async function look() { count += 1; ${call}; return [me, logins]; }`,
   });
   const run = (files: Files) =>
