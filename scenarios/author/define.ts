@@ -154,7 +154,9 @@ function checkFunctions(name: string, system: System, called: readonly string[])
   bad(
     name,
     `${known.of} exports no function "${missing}"; it exports ${there}.`,
-    near === undefined ? `Write export async function ${missing}() { … } in ${known.of}.` : `Write ${near}.`,
+    near === undefined
+      ? `Write export async function ${missing.split('.').at(-1)}() { … } in ${missing.includes('.') ? 'the file of that service' : known.of}.`
+      : `Write ${near}.`,
   );
 }
 

@@ -3,6 +3,7 @@ import { Arg, DockerfileParser, Env, From, JSONInstruction, type Instruction } f
 import type { CommandLine } from './compose.ts';
 import { interpolate, type Variables } from './env-files.ts';
 import { badFile, type Project } from './project.ts';
+import { isSecretName } from './secrets.ts';
 
 export interface Image {
   readonly env: Variables;
@@ -52,7 +53,9 @@ export function readDockerfile(project: Project, path: string, target?: string):
       );
     if (instruction instanceof Arg) {
       for (const one of instruction.getProperties())
-        if (one.getValue() !== null) buildArguments.set(one.getName(), fill(one.getValue()!));
+        // A secret could reach a variable with a plain name.
+        if (one.getValue() !== null && !isSecretName(one.getName()))
+          buildArguments.set(one.getName(), fill(one.getValue()!));
     } else if (instruction instanceof From) {
       const base = fill(instruction.getImage() ?? '').toLowerCase();
       const node = /(?:^|\/)node(?:js)?:?(\d+)/.exec(base)?.[1];

@@ -27,6 +27,10 @@ export function readEnvFile(project: Project, path: string): Variables {
   const text = project.read(path);
   const given = new Map(Object.entries(parse(withoutBlanks(text))));
   checkCount(path, given.size);
+  // dotenv takes the last line of an unquoted key, which ends in "=", for a name.
+  const blocks = text.match(/-----BEGIN [^]*?-----END /g) ?? [];
+  for (const name of given.keys())
+    if (blocks.some((block) => block.includes(`\n${name}=`))) given.delete(name);
   if (project.isPrivate(path)) return namesOnly(given);
   // dotenv would skip such a line without a word.
   const slip = /^[A-Z][A-Z\d]*_\w+[ \t]+[^=:#\s]+$/m.exec(text);

@@ -1,5 +1,5 @@
 /** Makes the programs of a scenario from the steps of commands: their files, arguments and variables. */
-import type { Self } from './addresses.ts';
+import { pointAtHosts, type Self } from './addresses.ts';
 import type { AppProgram, Forwarded } from './app.ts';
 import type { Container } from './compose.ts';
 import { merged, type Variables } from './env-files.ts';
@@ -77,9 +77,17 @@ export class Launcher {
     if (file === undefined) this.#uninstalled.add(step.tool!);
     return {
       run: file ?? `node_modules/.bin/${plainTool(step.tool!)}`,
-      args: this.#secrets.concealedArguments(argumentsOf(project, step)),
+      args: this.#secrets.concealedArguments(argumentsOf(project, step).map((word) => this.#pointed(word))),
       env: new Map([...values].filter(([name, value]) => this.environment.values.get(name) !== value)),
     };
+  }
+
+  /** An argument may hold the URL of a server. */
+  #pointed(word: string): string {
+    return word.replace(/\b(postgres(ql)?|rediss?):\/\/.*/, (url) => {
+      const { variables } = pointAtHosts(new Map([['URL', url]]), this.#found.servers, this.#self);
+      return variables.get('URL') ?? url;
+    });
   }
 
   /** Call it after all programs are made. */

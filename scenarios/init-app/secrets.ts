@@ -2,17 +2,20 @@
 import { keyPrefix, madeUp, madeUpKey } from './made-up.ts';
 
 const secretWord =
-  /^(\w*(SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|(API|APP|SECRET|PRIVATE|ACCESS|MASTER|SIGNING|LICENSE)KEY)S?\d*|JWT|(DB|PG|REQUIRE)?PASS|PWD?|KEYS?|SALT|PEPPER|CREDENTIALS?|AUTH|AUTHORIZATION|IV|PIN|SIG|SIGNATURE|HASH)$/;
+  /^(\w*(SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|(API|APP|SECRET|PRIVATE|ACCESS|MASTER|SIGNING|LICENSE|JWT|ENCRYPTION|SESSION|COOKIE|AUTH|HMAC)KEY)S?\d*|JWT|(DB|PG|REQUIRE)?PASS|PWD?|KEYS?|SALT|PEPPER|CREDENTIALS?|CREDS|AUTH|AUTHORIZATION|IV|PIN|SIG|SIGNATURE|HASH)$/;
 const settingWord =
   /^(EXP\w*|TTL|TIME\w*|AGE|LIFE\w*|DURATION|LENGTH|LEN|SIZE|ROUNDS?|COST|MIN|MAX|LIMIT|NAME|HEADER|PREFIX|ALG\w*|TYPE|MODE|METHOD|STRATEGY|PROVIDERS?|DRIVER|ISSUER|AUDIENCE|DOMAIN|HOST|PORT|URL|URI|ENDPOINT|ROUTE|PATH|FILE|DIR|ENABLED?|DISABLED?|REQUIRED|USER(NAME)?|EMAIL|SUBJECT|REGEX|FIELD)$/;
 const switchWord = /^(USE|ENABLE|DISABLE|REQUIRE|ALLOW|SKIP|SHOW|HIDE|IS)$/;
 const booleanOrTime =
-  /^(true|false|yes|no|on|off|0|1|\d{1,6} ?(ms|s|m|h|d|w|y|mins?|minutes?|hours?|days?))$/i;
+  /^(true|false|yes|no|on|off|none|bcrypt|argon2\w{0,2}|0|1|\d{1,6} ?(ms|s|m|h|d|w|y|seconds?|mins?|minutes?|hours?|days?|weeks?))$/i;
 const path = /^(\.{1,2}\/|\/(run|etc|var|app|usr)\/)[\w./-]+$|^[\w./-]+\.(pem|crt|json|p8)$/;
 const placeholder = /^(|[*.x?-]+|<.*>|\[.*\])$/i;
 
-const urlPassword = /(:\/\/[^:/@\s]{0,99}:)(?!\d+(?:[/,\s]|$))((?:(?![,\s]\w+:\/\/).){1,999})@/g;
-const urlKey = /(https?:\/\/)([^:/@\s]+)@/g;
+const urlPassword = /(:\/\/[^:/\s]{0,99}:)(?!\d+(?:[/,\s]|$))((?:(?![,\s]\w+:\/\/).){1,999})@/g;
+const urlKey = /(https?:\/\/)([^:/@\s]+)@(?![^/\s]*@)/g;
+/** Whoever knows the last part of such an address can use it. */
+const secretAddress = /HOOK|SECRET/i;
+const lastPart = /(?<=:\/\/[^/]{1,255}\/.{0,999})[^/?]{8,}$/;
 /** `token=a`, `"password": "a"` and `--key a`. */
 const pair =
   /(?<![\w-]|:\/\/)(?=[\w-]{0,60}?(?:secret|pass|pwd|token|key|auth|sig|salt|cred))([\w-]{1,80})(["']? ?[=:] ?|(?<=--[\w-]{1,80}) )("[^"]+"|'[^']+'|(?:Bearer |Basic )?[^\s"'&;,}]+)/gi;
@@ -22,6 +25,8 @@ export function isSecretName(name: string): boolean {
     .replace(/([a-z])([A-Z])/g, '$1_$2')
     .toUpperCase()
     .split(/[^A-Z\d]+/);
+  if (/BASIC_?AUTH_?USERS|AUTH_BASIC$|(KEY|TOKEN|SECRET)_\w*VALUE$/i.test(name)) return true;
+  if (/^(PARTITION|SORT|PRIMARY|FOREIGN|ROUTING)_KEY$/i.test(name)) return false;
   // These also begin the names of whole groups of settings, as in AUTH_LOGIN_PAGE.
   const isGroup = (word: string, at: number): boolean =>
     /^(AUTH|HASH|AUTHORIZATION|JWT)$/.test(word) && at < words.length - 1;
@@ -79,6 +84,12 @@ export class Secrets {
     if (key !== undefined) return key;
     const isUrl = /^[\w+]+:\/\//.test(value);
     if (isSecret(name, value) && !isUrl) return this.replace(name, value);
+    const host = /^https?:\/\/([^/:]+)/.exec(value)?.[1] ?? '';
+    if (host.includes('.') && secretAddress.test(`${name} ${value}`))
+      return this.#within(
+        name,
+        value.replace(lastPart, (part) => this.replace(name, part)),
+      );
     return /ALPHABET|CHARSET/i.test(name) ? value : this.#within(name, value);
   }
 

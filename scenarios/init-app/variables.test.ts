@@ -320,3 +320,25 @@ describe('files as people save them', () => {
     expect(() => scenarioOf(files)).toThrow(message);
   });
 });
+
+test('secrets in rarer places are not copied, and settings with such names are', () => {
+  const app = appOf(
+    {
+      '.env': 'KEY=-----BEGIN PRIVATE KEY-----\nabc\nLEAK1abc=\n-----END PRIVATE KEY-----\n',
+      '.env.example': [
+        ...[
+          'MAIL=smtps://me@example.com:LEAK2abc@mail.example.com',
+          'JWTKEY=LEAK3abc',
+          'ADMIN_CREDS=LEAK4abc',
+        ],
+        ...['BASIC_AUTH_USERS=admin:LEAK5abc', 'ALERTS=https://hooks.example.com/services/LEAK6abcd'],
+        ...['AUTH=none', 'PARTITION_KEY=tenant_id'],
+      ].join('\n'),
+      Dockerfile: 'FROM node\nARG NPM_TOKEN=LEAK7abc\nENV X=$NPM_TOKEN\n',
+    },
+    { ...needing('pg'), scripts: { start: 'node server.js --db postgres://app@localhost:5544/app' } },
+  );
+  expect(everything(app)).not.toContain('LEAK');
+  expect(Object.fromEntries(app.env)).toMatchObject({ AUTH: 'none', PARTITION_KEY: 'tenant_id' });
+  expect(app.main.args.join(' ')).not.toContain('localhost');
+});

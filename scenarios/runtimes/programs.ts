@@ -67,6 +67,10 @@ function review({ world, plan, findings, succeeded, count }: EndedRun): Reviewed
   const unserved = succeeded === 0 ? whyUnserved(states) : null;
   if (findings.length === 0)
     for (const text of soughtInVain(states.slice(0, plan.world.servers))) count('in-vain', text);
+  if (findings.length === 0 && unserved === null)
+    for (const state of states)
+      if (state?.noLogin !== undefined)
+        count('in-vain', `a client was locked out at the end: ${state.noLogin}`);
   const undecided = doubtsOf(findings, hosts, undoLatePatches());
   if (undecided.length > 0) return { findings: [], undecided, unserved };
   const explained = findings.map((found) =>

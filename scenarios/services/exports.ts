@@ -10,6 +10,8 @@ import { formatError, isAssertion } from '../../sim/guest/index.ts';
 export const EXPORTS_PORT = 914;
 /** An error of the function is its own answer, and no failure of the server. */
 const REJECTED = 422;
+/** After SIGTERM, open calls have this long. */
+const DRAIN_MS = 2_500;
 
 interface Rejection {
   readonly name: string;
@@ -33,8 +35,21 @@ export function serveExports(guest: Guest): void {
       () => void answer(program, request.url!.slice(1), String(Buffer.concat(chunks)), response),
     );
   });
-  const listen = (): void => void server.listen(EXPORTS_PORT);
+  const listen = (): void => {
+    server.listen(EXPORTS_PORT);
+    closeAtSigterm(guest, server);
+  };
   guest.immediate(() => void Promise.resolve(program.main?.ready).then(listen, () => {}));
+}
+
+/** The server is ours, so it must neither keep the program alive, nor drop its calls. */
+function closeAtSigterm({ globals }: Guest, server: Http.Server): void {
+  const { process, setTimeout } = globals as unknown as typeof globalThis;
+  process.prependOnceListener('SIGTERM', () => {
+    const isHandled = process.listenerCount('SIGTERM') > 0;
+    server.close(() => isHandled || process.kill(process.pid, 'SIGTERM'));
+    setTimeout(() => server.closeAllConnections(), DRAIN_MS).unref();
+  });
 }
 
 async function answer(program: Kernel['service'], name: string, text: string, response: Http.ServerResponse) {

@@ -32,7 +32,7 @@ export class RouteError extends Error {
     super(message);
     this.name = 'Error';
     this.status = status;
-    this.outcome = status < 500 ? 'fail' : undefined;
+    this.outcome = status === 0 || (status >= 400 && status < 500) ? 'fail' : undefined;
   }
 }
 
@@ -59,7 +59,10 @@ export class HttpCalls {
   /** @param session what the login has returned */
   logIn(session: unknown): void {
     const { headers = {}, ...values } = (session ?? {}) as { readonly headers?: Fields };
-    this.#headers = lowerCased(headers);
+    // They may also be `Headers`, or a list of pairs.
+    this.#headers = lowerCased(
+      Symbol.iterator in headers ? Object.fromEntries(headers as Headers & Fields) : headers,
+    );
     this.#known.learn(values, [], false);
   }
 
@@ -97,7 +100,8 @@ export class HttpCalls {
     const mayBeGone = answer.status === 404 || answer.status >= 500;
     if (mayBeGone) this.#known.forget(Object.values(call.path ?? {}).at(-1), ownersOf(template));
     if (isGuess) this.#badGuesses.set(route, mayBeGone ? (this.#badGuesses.get(route) ?? 0) + 1 : 0);
-    if (answer.status >= 400)
+    // A redirect is no success: it may lead to the page of a login.
+    if (answer.status >= 300)
       throw new RouteError(
         answer.status,
         `status ${answer.status} ${text.replace(/\s+/g, ' ').slice(0, SHOWN_MAX)}`.trim(),

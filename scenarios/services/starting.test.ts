@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { whyIdle } from '../../reports/result/tally.ts';
 import type { Files } from '../../sim/guest/harness.test-support.ts';
 import { projectWith } from '../../sim/guest/harness.test-support.ts';
-import { atEnd, calls, scenario, services, smtp } from '../index.ts';
+import { atEnd, calls, deployments, healthy, scenario, services, smtp } from '../index.ts';
 import type { ScenarioSpec, Service, ServicesOptions } from '../index.ts';
 import type { Ran } from './application.test-support.ts';
 import { calm, ranOf } from './application.test-support.ts';
@@ -124,6 +124,23 @@ describe('exports', () => {
     );
     expect((await ranOf(judged)).messages).toEqual(['a job was lost']);
   });
+
+  test.each(['', `process.on('SIGTERM', () => {});`])(
+    'our server does not spoil a deployment: %s',
+    async (more) => {
+      const from = projectWith({
+        'queue.mjs': `${more} export const add = () => new Promise((done) => setTimeout(done, 50));`,
+      });
+      const process = services({ queue }, { from });
+      const [workload, faults] = [calls({ 'queue.add': {} }), [deployments({ everyMs: [1_000, 2_000] })]];
+      const properties = healthy({ errors: false });
+      const ran = await ranOf(
+        scenario({ name: 'queue', durationMs: 4_000, process, workload, faults, properties }),
+        2,
+      );
+      expect([ran.faults['deployment']! > 0, ran.messages, ran.suspicions]).toEqual([true, [], undefined]);
+    },
+  );
 
   test('their names are checked', () => {
     expect(() => worldOf(files, { queue }, { 'queue.ad': {} })).toThrow('exports no function "queue.ad"');
