@@ -131,7 +131,7 @@ describe('a campaign', () => {
     expect(format({ operationsShown: 0, operationsJudged: 0 })).toContain('All held');
     expect(format({ operationsOk: 0 }, [lostEntry])).not.toContain('succeeded');
     const alone = format({ operationsOk: 0 }, [], 1);
-    expect(alone).toContain('All held');
+    expect(alone).toContain('Not all was checked: nothing was violated');
     expect(alone).toContain('  not judged   crash-during-fsync: none of 3 operations succeeded\n');
   });
 
