@@ -451,12 +451,18 @@ export function idleIn({ seeds, kinds, counts, unserved }: ScenarioTally): strin
   return seeds === 0 || kinds.length > 0 ? null : whyIdle(counts, unserved?.why);
 }
 
+/** Why no client was served, if they waited in vain for a service or a login. */
+export function whyNotBegun(tally: ScenarioTally): string | null {
+  const why = tally.unserved?.why;
+  return why?.startsWith(NOT_READY) === true && idleIn(tally) !== null ? why : null;
+}
+
 /**
  * Whether runs that say nothing are judged. One seed, or a run that its author wrote (`exactly()`), may well
- * be short and have few operations.
+ * be short and have few operations. Clients that could not begin are judged in one seed, too.
  */
 export function idlenessJudged(tally: ScenarioTally): boolean {
-  return tally.seeds > 1 && tally.about.minSeeds < Number.MAX_SAFE_INTEGER;
+  return (tally.seeds > 1 || whyNotBegun(tally) !== null) && tally.about.minSeeds < Number.MAX_SAFE_INTEGER;
 }
 
 /** Untried faults and reaches, and runs that judged nothing, if there were enough seeds to say so. */

@@ -13,6 +13,7 @@ import {
   coverageMissed,
   idleIn,
   idlenessJudged,
+  whyNotBegun,
   missedIn,
   untriedIn,
 } from '../result/tally.ts';
@@ -255,8 +256,10 @@ export function verdictSentence(campaign: CampaignTally): string {
       return `Violated: ${counted(violations, 'kind')} of violation in ${exact(failingSeeds(campaign))} of ${did}${cut}`;
     case 'interrupted':
       return `Interrupted: ${violations === 0 ? 'what was run held' : `${counted(violations, 'kind')} of violation`}; ${did}${cut}`;
-    case 'coverage-not-met':
-      return `Coverage not met: nothing was violated, but something was never tried; ${did}${cut}`;
+    case 'coverage-not-met': {
+      const [notBegun] = campaign.scenarios.flatMap((tally) => whyNotBegun(tally) ?? []);
+      return `Coverage not met: ${notBegun ?? 'nothing was violated, but something was never tried'}; ${did}${cut}`;
+    }
     case 'undecided':
       if (runs === 0) return `Undecided: nothing was run.${cut}`;
       return open === 0

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
 import { slashed } from '../../sim/platform/real-paths.ts';
+import { decodeText } from '../input/decode-text.ts';
 import { InputError } from '../input/input-error.ts';
 import { ignoredBy } from './ignored.ts';
 
@@ -53,7 +54,7 @@ export class Project {
     const size = this.#size(path) ?? 0;
     if (size > maxBytes) throw badFile(path, null, `it has ${size} bytes, and the limit is 1 MB`);
     try {
-      return decode(readFileSync(resolve(this.root, path)));
+      return decodeText(readFileSync(resolve(this.root, path)));
     } catch (error) {
       throw badFile(path, null, `it cannot be read (${(error as NodeJS.ErrnoException).code})`);
     }
@@ -122,12 +123,4 @@ function entriesOf(folder: string) {
   } catch {
     return [];
   }
-}
-
-/** Windows' editors and PowerShell write a BOM, CRLF, UTF-16 or Latin-1. */
-function decode(bytes: Buffer): string {
-  const marked = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
-  const text = new TextDecoder(marked ?? 'utf-8').decode(bytes);
-  const isLatin = marked === undefined && text.includes('\ufffd') && !bytes.includes('\ufffd');
-  return (isLatin ? bytes.toString('latin1') : text).replace(/\r\n?/g, '\n');
 }

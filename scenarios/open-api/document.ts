@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { dirname, extname, resolve } from 'node:path';
 import type * as Yaml from 'yaml';
 import { CannotRun } from '../../sim/cannot-run.ts';
+import { decodeText } from '../input/decode-text.ts';
 import { shownPath } from '../input/shown-path.ts';
 
 /** Any object of a document. Real documents break the specification, so each field may hold anything. */
@@ -120,10 +121,7 @@ function contentOf(file: string): unknown {
 function textOf(file: string): string {
   const { size } = statSync(file);
   if (size > BYTES_MAX) refuseSize(shownPath(file), size);
-  const bytes = readFileSync(file);
-  // PowerShell redirects output to UTF-16. The decoder drops the BOM.
-  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)] ?? 'utf-8';
-  return new TextDecoder(encoding).decode(bytes);
+  return decodeText(readFileSync(file));
 }
 
 function refuseSize(place: string, size: number): never {

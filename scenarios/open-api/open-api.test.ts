@@ -215,6 +215,40 @@ test('version 2 has its base path, bodies and forms', () => {
   ]);
 });
 
+test('a request has the styles, cookies, unique items and servers that its route asks for', async () => {
+  const pair = { type: 'array', minItems: 2, uniqueItems: true, items: { enum: [1, 2] } };
+  const range = { required: ['from'], properties: { from: { const: 3 } } };
+  const parameters = [
+    { name: 'a', schema: pair, explode: false },
+    { name: 'b', schema: range, style: 'deepObject' },
+    { name: 'c', schema: range },
+    { name: 'd', ...json(range) },
+    { name: 'theme', in: 'cookie', schema: { const: 'dark blue' } },
+    { name: 'session', in: 'cookie', schema: { const: 'drawn' } },
+  ].map((one) => ({ in: 'query', required: true, ...one }));
+  const tags = { type: 'array', minItems: 3, uniqueItems: true, items: { type: 'string' } };
+  const post = { parameters, requestBody: json({ required: ['tags', 'note'], properties: { tags } }) };
+  const from = folderWith({
+    'api.json': JSON.stringify({
+      servers: [{ url: '/v1' }],
+      paths: { '/x': { servers: [{ url: '/v2' }], post } },
+    }),
+    'client.mjs': `export const login = () => ({ headers: { cookie: 'session=mine' } });`,
+    'api.mjs': `
+      import assert from 'node:assert';
+      import { createServer } from 'node:http';
+      import { json } from 'node:stream/consumers';
+      createServer(async (request, response) => {
+        const { tags, note } = await json(request);
+        assert.match(decodeURIComponent(request.url), /^.v2.x.a=(1,2|2,1)&b\\[from]=3&from=3&d={"from":3}$/);
+        assert.deepEqual([request.headers.cookie, new Set(tags).size, typeof note], ['session=mine; theme=dark%20blue', 3, 'string']);
+        response.end();
+      }).listen(3000);`,
+  });
+  const ran = await ranOf(worldOf(from, openApi(join(from, 'api.json'), { url })));
+  expect([reached(ran), ran.messages]).toEqual([['POST /x'], []]);
+});
+
 test('only and except choose routes, and a path in url replaces the base path', () => {
   const options = { url: `${url}/v2`, only: ['* /books*'], except: ['POST *', 'PUT *'] };
   const { operations } = planOf('api.json', files['api.json'], {}, options)[0]!;

@@ -88,9 +88,11 @@ function callsOf(document: ApiDocument, { url, only, except = [], ...options }: 
   const routes = all.filter((one) => wanted.includes(one) && !unwanted.includes(one));
   if (routes.length === 0) refuse(document.place, 'only and except leave no route', 'Name other routes.');
   const { origin, pathname } = new URL(url!);
-  const base = origin + (pathname === '/' && !url!.endsWith('/') ? basePathOf(document) : pathname);
+  const hasPath = pathname !== '/' || url!.endsWith('/');
+  const baseOf = (route: Route): string =>
+    origin + (hasPath ? pathname.replace(/\/$/, '') : (route.basePath ?? basePathOf(document.root)));
   const draw = (route: Route) => (context: CallContext) =>
-    drawRequest(document, route, base.replace(/\/$/, ''), context) as unknown as CallFields;
+    drawRequest(document, route, baseOf(route), context) as unknown as CallFields;
   return calls(Object.fromEntries(routes.map((route) => [route.name, draw(route)])), options);
 }
 

@@ -1,10 +1,13 @@
 /** Draws the request of one call of a route. */
 import type { CallContext } from '../services/calls.ts';
-import type { HttpCall } from '../services/http-calls.ts';
+import type { HttpCall, Joined } from '../services/http-calls.ts';
 import { ownersOf } from '../services/known-values.ts';
 import type { ApiDocument } from './document.ts';
-import type { Route } from './routes.ts';
+import { isPart } from './document.ts';
+import type { Parameter, Route } from './routes.ts';
 import { Values } from './values.ts';
+
+type Pair = readonly [name: string, value: unknown];
 
 /** The login and the client set these. */
 const OWN_HEADERS = /^(accept|authorization|content-(type|length)|cookie|host)$/i;
@@ -19,25 +22,44 @@ export function drawRequest(
   const values = new Values(document, context);
   const ownerAt = (path: string): string => ownersOf(path).at(-1) ?? '';
   const owner = ownerAt(route.path);
-  const drawn = (place: string): [string, unknown][] =>
+  const drawn = (place: string, pairs = asOnePair): Pair[] =>
     route.parameters
       .filter((one) => one.place === place && !(place === 'header' && OWN_HEADERS.test(one.name)))
       .filter(({ isRequired }) => isRequired || values.sendsOptional())
-      .map(({ name, schema }) => [name, values.any(schema, { name, owner, depth: 1 })]);
+      .flatMap((one) => pairs(one, values.any(one.schema, { name: one.name, owner, depth: 1 })));
   const inPath = route.parameters
     .filter(({ place, name }) => place === 'path' && route.path.includes(`{${name}}`))
-    .map(({ name, schema }): [string, unknown] => {
+    .map(({ name, schema }): Pair => {
       const spot = { name, owner: ownerAt(route.path.split(`{${name}}`)[0]!), depth: 1 };
       return [name, 'enum' in schema ? values.any(schema, spot) : values.known(schema, spot)];
     });
-  const [query, headers] = [drawn('query'), drawn('header')];
+  const [query, headers, cookies] = [drawn('query', inQuery), drawn('header'), drawn('cookie')];
   const { body } = route;
   return {
     base,
     ...(inPath.length > 0 && { path: Object.fromEntries(inPath) }),
     ...(query.length > 0 && { query: Object.fromEntries(query) }),
     ...(headers.length > 0 && { headers: Object.fromEntries(headers) }),
+    ...(cookies.length > 0 && { cookies: Object.fromEntries(cookies) }),
     ...(body !== null && body.type !== 'application/json' && { type: body.type }),
     ...(body !== null && { body: values.any(body.schema, { name: '', owner, depth: 0 }) }),
   };
+}
+
+function asOnePair({ name }: Parameter, value: unknown): Pair[] {
+  return [[name, value]];
+}
+
+function inQuery({ name, style }: Parameter, value: unknown): Pair[] {
+  const isObject = isPart(value) && !('$known' in value);
+  if (style === 'json') return [[name, Array.isArray(value) ? [value] : value]];
+  if (style === 'deep') return inBrackets(name, value);
+  if (style === 'exploded') return isObject ? Object.entries(value) : [[name, value]];
+  const items: unknown = isObject ? Object.entries(value).flat() : value;
+  return [[name, Array.isArray(items) ? ({ $joined: items, ...style } satisfies Joined) : value]];
+}
+
+function inBrackets(name: string, value: unknown): Pair[] {
+  if (typeof value !== 'object' || value === null || '$known' in value) return [[name, value]];
+  return Object.entries(value).flatMap(([key, inner]) => inBrackets(`${name}[${key}]`, inner));
 }

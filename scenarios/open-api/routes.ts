@@ -7,6 +7,8 @@ export interface Route {
   readonly name: string;
   readonly method: string;
   readonly path: string;
+  /** From `servers` of its own; null: those of the document count. */
+  readonly basePath: string | null;
   readonly parameters: readonly Parameter[];
   readonly body: { readonly type: string; readonly schema: Part } | null;
 }
@@ -16,8 +18,20 @@ export interface Parameter {
   readonly place: string;
   readonly isRequired: boolean;
   readonly schema: Part;
+  /** How a query holds an object or a list: `a=1&b=2`, `name[a]=1`, `name=1,2`, or as JSON. */
+  readonly style: 'exploded' | 'deep' | 'json' | { readonly separator: string };
 }
 
+/** By `style`, and by `collectionFormat` of version 2. */
+const separators: { readonly [style: string]: string } = {
+  form: ',',
+  csv: ',',
+  spaceDelimited: ' ',
+  ssv: ' ',
+  pipeDelimited: '|',
+  pipes: '|',
+  tsv: '\t',
+};
 const methods = ['get', 'post', 'put', 'patch', 'delete', 'head'];
 /** In the order of preference. */
 const bodyTypes = [/json/, /x-www-form-urlencoded/, /multipart\/form-data/, /./];
@@ -34,11 +48,11 @@ export function routesOf(document: ApiDocument): readonly Route[] {
   });
 }
 
-/** What the document puts before each path: `/api/v1`, or nothing. */
-export function basePathOf({ root }: ApiDocument): string {
-  const [server] = listOf(root['servers']).filter(isPart);
+/** What a document, a path or an operation puts before its paths: `/api/v1`, or nothing. */
+export function basePathOf(holder: Part): string {
+  const [server] = listOf(holder['servers']).filter(isPart);
   const variables = (server?.['variables'] ?? {}) as { readonly [name: string]: Part | undefined };
-  const url = String(server?.['url'] ?? root['basePath'] ?? '').replace(/\{(\w+)\}/g, (_, name: string) =>
+  const url = String(server?.['url'] ?? holder['basePath'] ?? '').replace(/\{(\w+)\}/g, (_, name: string) =>
     String(variables[name]?.['default'] ?? ''),
   );
   return url.replace(/^(\w+:)?\/\/[^/]*|^[^/]*/, '').replace(/\/+$/, '');
@@ -55,20 +69,38 @@ function routeOf(document: ApiDocument, path: string, item: Part, method: string
   const parameters = [...byName.values()];
   const consumes = listOf(operation['consumes'] ?? document.root['consumes']).map(String);
   const body = bodyOf(document, operation) ?? bodyOfVersion2(parameters, consumes);
+  const withServers = [operation, item].find((one) => listOf(one['servers']).length > 0);
   return {
     name: `${method.toUpperCase()} ${path}`,
     method: method.toUpperCase(),
     path,
+    basePath: withServers === undefined ? null : basePathOf(withServers),
     parameters,
     body: method === 'get' || method === 'head' ? null : body,
   };
 }
 
 function parameterOf(document: ApiDocument, given: Part): Parameter {
-  const { name, in: place, required, schema, ...others } = given;
-  // Version 2 has the fields of a schema in the parameter itself.
-  const whole = schema === undefined ? others : { ...document.follow(schema), ...exampleIn(document, given) };
-  return { name: String(name), place: String(place), isRequired: required === true, schema: whole };
+  const { name, in: place, required, content, ...others } = given;
+  const media = document.follow(Object.values(document.follow(content))[0]);
+  const schema = others['schema'] ?? media['schema'];
+  return {
+    name: String(name),
+    place: String(place),
+    isRequired: required === true,
+    // Version 2 has the fields of a schema in the parameter itself.
+    schema: schema === undefined ? others : { ...document.follow(schema), ...exampleIn(document, given) },
+    style: content === undefined ? styleOf(given) : 'json',
+  };
+}
+
+function styleOf({ type, collectionFormat = 'csv', style = 'form', explode }: Part): Parameter['style'] {
+  if (style === 'deepObject') return 'deep';
+  const isOfVersion2 = type === 'array';
+  const isExploded = isOfVersion2 ? collectionFormat === 'multi' : (explode ?? style === 'form') === true;
+  return isExploded
+    ? 'exploded'
+    : { separator: separators[String(isOfVersion2 ? collectionFormat : style)] ?? ',' };
 }
 
 function bodyOf(document: ApiDocument, operation: Part): Route['body'] {

@@ -14,6 +14,8 @@ import { drawText } from './texts.ts';
 const OPTIONAL_DEPTH_MAX = 3;
 const DEPTH_MAX = 8;
 const ITEMS_MAX = 100;
+/** For each item of a list whose items must differ. */
+const TRIES_MAX = 20;
 /** The most values in one request. */
 const VALUES_MAX = 5_000;
 
@@ -29,6 +31,8 @@ export interface Spot {
   /** The thing that it belongs to: `user` for the `id` of `/users/{id}`. */
   readonly owner: string;
   readonly depth: number;
+  /** Makes the texts in the items of a list differ. */
+  readonly suffix?: string;
 }
 
 export class Values {
@@ -81,7 +85,7 @@ export class Values {
     if (type === 'integer' || type === 'number') return this.#number(schema);
     if (type === 'file' || schema['format'] === 'binary') return FILE;
     const names = this.#random.below(3) === 0 ? [spot.name, spot.owner] : [spot.name];
-    return drawText(schema, names, this.#id, this.#random);
+    return drawText(schema, names, this.#id + (spot.suffix ?? ''), this.#random);
   }
 
   /** Addresses must mostly be new, or each sign-up but the first would fail. */
@@ -89,10 +93,13 @@ export class Values {
     return this.#random.below(/mail/i.test(name) ? 8 : 2) < this.#examples;
   }
 
-  #object(schema: Part, { name, owner, depth }: Spot): unknown {
+  #object(schema: Part, { name, owner, depth, suffix = '' }: Spot): unknown {
     if (depth > DEPTH_MAX) return {};
     const required = listOf(schema['required']);
-    const fields = Object.entries(this.#document.follow(schema['properties'])).filter(([field, inner]) => {
+    const described = this.#document.follow(schema['properties']);
+    const undescribed = required.filter((field) => !(String(field) in described));
+    const all = [...Object.entries(described), ...undescribed.map((field) => [String(field), {}] as const)];
+    const fields = all.filter(([field, inner]) => {
       const { readOnly, required: isRequired } = this.#document.follow(inner);
       if (readOnly === true) return false;
       return (
@@ -104,7 +111,7 @@ export class Values {
     return Object.fromEntries(
       fields.map(([field, inner]) => [
         field,
-        this.any(inner, { name: field, owner: name || owner, depth: depth + 1 }),
+        this.any(inner, { name: field, owner: name || owner, depth: depth + 1, suffix }),
       ]),
     );
   }
@@ -116,7 +123,13 @@ export class Values {
     if (tuple.length > 0) return tuple.map((one) => this.any(one, inner));
     const least = Math.max(numberIn(schema, 'minItems') ?? 0, 1);
     const length = Math.min(least, numberIn(schema, 'maxItems') ?? ITEMS_MAX, ITEMS_MAX);
-    return Array.from({ length }, () => this.any(schema['items'], inner));
+    if (schema['uniqueItems'] !== true) return Array.from({ length }, () => this.any(schema['items'], inner));
+    const items = new Map<string, unknown>();
+    for (let i = 0; items.size < length && i < length * TRIES_MAX; i += 1) {
+      const item = this.any(schema['items'], { ...inner, suffix: `${spot.suffix ?? ''}x${i}` });
+      items.set(JSON.stringify(item), item);
+    }
+    return [...items.values()];
   }
 
   /** A small multiple of its step, from 1 on if the schema allows. */
@@ -151,7 +164,7 @@ export class Values {
 
 function combined(first: Part, second: Part): Part {
   const all = { ...first, ...second };
-  if (!isPart(all['properties'])) return all;
+  if (!isPart(all['properties']) && !Array.isArray(all['required'])) return all;
   return {
     ...all,
     properties: { ...(first['properties'] as Part), ...(second['properties'] as Part) },
@@ -162,7 +175,7 @@ function combined(first: Part, second: Part): Part {
 function typeOf(schema: Part): string {
   const [type] = [schema['type']].flat().filter((one) => typeof one === 'string' && one !== 'null');
   if (type !== undefined) return String(type).toLowerCase();
-  if ('properties' in schema) return 'object';
+  if ('properties' in schema || Array.isArray(schema['required'])) return 'object';
   return 'items' in schema ? 'array' : 'string';
 }
 

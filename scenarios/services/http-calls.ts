@@ -13,9 +13,16 @@ export interface HttpCall {
   readonly path?: Fields;
   readonly query?: Fields;
   readonly headers?: Fields;
+  readonly cookies?: Fields;
   /** The media type of the body. Default: JSON. */
   readonly type?: string;
   readonly body?: unknown;
+}
+
+/** A list that a query holds as one value. */
+export interface Joined {
+  readonly $joined: readonly unknown[];
+  readonly separator: string;
 }
 
 /** The name of a call that returns the status and the text of a `url`. */
@@ -50,7 +57,7 @@ export class HttpCalls {
   readonly #filled = new Map<string, HttpCall>();
   /** By route: how many calls in a row have found nothing at a path that no answer had given. */
   readonly #badGuesses = new Map<string, number>();
-  #headers: Fields = {};
+  #headers: Record<string, string> = {};
 
   constructor(client: Guest) {
     this.#client = client;
@@ -67,7 +74,7 @@ export class HttpCalls {
   }
 
   async download(url: string): Promise<{ status: number; text: string }> {
-    const answer = await this.#web.fetch(url, { headers: this.#headers as Record<string, string> });
+    const answer = await this.#web.fetch(url, { headers: this.#headers });
     return { status: answer.status, text: await answer.text() };
   }
 
@@ -88,6 +95,7 @@ export class HttpCalls {
       ...(body !== null && !type.startsWith('multipart/') && { 'content-type': type }),
       ...lowerCased(call.headers ?? {}),
       ...this.#headers,
+      ...(call.cookies !== undefined && { cookie: cookieOf(call.cookies, this.#headers['cookie']) }),
     };
     const answer = await this.#web.fetch(urlOf(template, call), {
       method,
@@ -157,10 +165,23 @@ function urlOf(template: string, { base, path = {}, query = {} }: HttpCall): str
 /** A list repeats its name. */
 function pairsOf(fields: Fields): [string, string][] {
   return Object.entries(fields).flatMap(([name, value]) =>
-    [value]
-      .flat()
-      .map((one): [string, string] => [name, typeof one === 'object' ? JSON.stringify(one) : String(one)]),
+    [value].flat().map((one): [string, string] => [name, asText(one)]),
   );
+}
+
+function asText(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return String(value);
+  const { $joined: items, separator } = value as Partial<Joined>;
+  return items?.map(asText).join(separator) ?? JSON.stringify(value);
+}
+
+/** The cookies of the login go before drawn ones of the same name. */
+function cookieOf(drawn: Fields, ofLogin = ''): string {
+  const kept = ofLogin.split(/; */).filter((one) => one !== '');
+  const added = Object.entries(drawn)
+    .filter(([name]) => !kept.some((one) => one.startsWith(`${name}=`)))
+    .map(([name, value]) => `${name}=${encodeURIComponent(asText(value))}`);
+  return [...kept, ...added].join('; ');
 }
 
 /** The ids in a request are of older things. */

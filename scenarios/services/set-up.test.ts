@@ -90,6 +90,7 @@ test('a job that fails, or that never ends, is named, and is no violation', asyn
   const from = folderWith({
     ...files,
     'bad.mjs': `throw new Error('no such column');`,
+    'waits.mjs': `import { connect } from 'node:net'; setInterval(() => connect(80, 'vault').on('error', () => {}), 60_000);`,
     'idle.mjs': 'setInterval(() => {}, 60_000);',
   });
   await expect(ranOf(cafe(from, { setup: [{ run: 'bad.mjs', args: ['up'] }] }))).rejects.toMatchObject({
@@ -99,6 +100,10 @@ test('a job that fails, or that never ends, is named, and is no violation', asyn
   await expect(ranOf(cafe(from, { setup: ['idle.mjs'] }))).rejects.toThrow(
     /idle\.mjs has not ended after 10 simulated minutes/,
   );
+  await expect(ranOf(cafe(from, { setup: ['waits.mjs'] }))).rejects.toMatchObject({
+    message: expect.stringContaining('"vault" is not a host here'),
+    next: expect.stringMatching(/^Only the built-in servers run during the set-up/),
+  });
 });
 
 test('wrong jobs are refused at once', () => {

@@ -1,8 +1,7 @@
 /** A mail server as a service. */
-import { createRequire } from 'node:module';
-import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { realFolder, slashed } from '../../sim/platform/real-paths.ts';
+import { findOptional } from '../../sim/platform/optional-package.ts';
+import { slashed } from '../../sim/platform/real-paths.ts';
 import { serverProgram } from '../../sim/servers/index.ts';
 import { checkNames } from '../author/check-names.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
@@ -41,13 +40,8 @@ export function smtp(options: SmtpOptions = {}): Service {
 }
 
 function mainOf(name: string): string {
-  for (const from of [join(realFolder(), 'package.json'), import.meta.url]) {
-    try {
-      return slashed(createRequire(from).resolve(name));
-    } catch {
-      // It may be installed beside Stormglass.
-    }
-  }
+  const main = findOptional(name);
+  if (main !== null) return slashed(main);
   throw new ScenarioError(
     `smtp() needs the package ${name}.`,
     'Install it: npm install --save-dev smtp-server postal-mime',

@@ -54,9 +54,12 @@ export class JobHosts {
     return this.#order.jobs.find((_, i) => this.#kernelOfJob(i)?.service.life.exitCode !== 0);
   }
 
-  whyRunning(): readonly string[] {
+  /** What is known of that job, and whether it has failed to reach a host. */
+  whyRunning(): { readonly facts: readonly string[]; readonly missesHost: boolean } {
     const kernel = this.#kernelOfJob(this.#order.jobs.indexOf(this.job!));
-    return kernel === undefined ? [] : whyNotUp(kernel);
+    if (kernel === undefined) return { facts: [], missesHost: false };
+    const { unknownHosts, closedPorts } = kernel.service.machine.setbacks;
+    return { facts: whyNotUp(kernel), missesHost: unknownHosts.size + closedPorts.size > 0 };
   }
 
   /** The data of the servers, by their names. */

@@ -1,5 +1,5 @@
 /** Takes two files: it reads a `SetUpOrder` from the first, and writes the `SetUpResult` to the second. */
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { recordReads } from '../../sim/platform/real-reads.ts';
@@ -7,6 +7,8 @@ import type { SetUpOrder, SetUpResult } from '../services/set-up.ts';
 
 const [ordered, file] = process.argv.slice(2) as [string, string];
 const order = deserialize(readFileSync(ordered)) as SetUpOrder;
+// After Ctrl-C, its writer could not remove it.
+rmSync(ordered);
 // Caches follow from other files, and `/proc` has the processor time for the watchdog.
 const reads = recordReads(
   (path) => path.startsWith(dirname(file)) || /^\/proc\/|[\\/]\.cache[\\/]stormglass\b/.test(path),

@@ -38,7 +38,11 @@ export function noErrors(options: Exceptions): Property {
     watch(context) {
       const calls = Calls.of(context);
       const weather = Weather.of(context);
-      const judged = judgedBy(context, id, 'calls after the start-up with only short delays in force');
+      const judged = judgedBy(
+        context,
+        id,
+        'calls of a function that had worked before, with only short delays in force',
+      );
       const stubs =
         context.programs?.services.flatMap(({ kind, hosts }) => (kind === 'stub' ? hosts : [])) ?? [];
       /** When servers took requests. */

@@ -74,8 +74,8 @@ function addonNotFound(guest: Guest, text: string, stack: string): CannotRun {
     (frame) => /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(frame)?.[1] ?? [],
   );
   const name = names.find((one) => !isLoader.test(one)) ?? names[0]!;
-  const next =
-    guest.program.addons?.includes(name) === true ? adviceForBrokenAddon(name) : adviceForAddon(name);
+  const { addons = [] } = guest.program;
+  const next = addons.includes(name) ? adviceForBrokenAddon(name) : adviceForAddon(name, addons);
   const refusal = [...guest.machine.setbacks.refusals.values()].find((one) => one.next === next);
   const what = `${name} could not load its native addon (${text.trim().split('\n')[0]!})`;
   return refusal ?? placed(guest, new CannotRun('UNSUPPORTED', what, next), stack);

@@ -69,22 +69,11 @@ export function makeBuiltin(guest: Guest, name: string): unknown {
   if (name in streamClasses) return (real('stream') as Record<string, unknown>)[streamClasses[name]!];
   if (name in same) return same[name]!(guest);
   if (name in simulated) return admit(name, simulated[name]!(guest), seen);
-  if (name === 'buffer' && seen.major < 25) return admitShared(name, withSlowBuffer(real(name)), seen);
   if (ofThread.has(name)) return admitShared(name, real(name), seen);
   if (!isOwn(name)) return admit(name, {}, seen);
   // The library admits its public modules when it loads them. It needs all names of its private ones itself.
   const exports = guest.library(name);
   return name.startsWith('_') ? admitShared(name, exports, seen) : exports;
-}
-
-/** Node 25 has removed it. A package of jsonwebtoken reads its prototype when it loads. */
-function withSlowBuffer(exports: object): object {
-  if ('SlowBuffer' in exports) return exports;
-  function SlowBuffer(size: number): Buffer {
-    return Buffer.alloc(size);
-  }
-  Object.setPrototypeOf(SlowBuffer.prototype, Uint8Array.prototype);
-  return Object.assign(copyOf(exports), { SlowBuffer });
 }
 
 /** With the code that packages expect of an older Node. */

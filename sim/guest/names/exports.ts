@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import { privateIds } from '../engine/private-modules.ts';
 import { unsupported } from '../errors/errors.ts';
 import type { SeenNode } from '../program/seen-node.ts';
+import { removedFrom } from './removed.ts';
 import { isVisible, verdictOf, verdictsOf } from './verdicts.ts';
 
 type Names = Record<string, unknown>;
@@ -14,11 +15,13 @@ const instead: { readonly [name: string]: string } = {
   'worker_threads.moveMessagePortToContext': 'Send messages through a MessagePort.',
 };
 
+const ON_OLDER_NODE = 'The running Node has removed it: run Stormglass on Node 22.';
+
 /** What every function has. */
 const ofFunctions = ['length', 'name', 'prototype', 'arguments', 'caller'];
 
 /**
- * Removes the names that the program must not find, and puts in the refusals.
+ * Removes the names that the program must not find, and puts in the refusals and the removed names.
  * @param exports an object of this program alone
  */
 export function admit<T extends object>(module: string, exports: T, seen: SeenNode): T {
@@ -30,6 +33,8 @@ export function admit<T extends object>(module: string, exports: T, seen: SeenNo
     const value = refusal(`${module === 'process' ? '' : 'node:'}${module}.${name}`, nodes[name], advice);
     Object.defineProperty(exports, name, { value, writable: true, enumerable: true, configurable: true });
   }
+  for (const [name, value] of removedFrom(module, exports, seen))
+    Object.assign(exports, { [name]: value ?? refusal(`node:${module}.${name}`, () => {}, ON_OLDER_NODE) });
   return exports;
 }
 
@@ -38,7 +43,12 @@ export function admit<T extends object>(module: string, exports: T, seen: SeenNo
  * to those.
  */
 export function admitShared(module: string, exports: object, seen: SeenNode): object {
-  const isWhole = hiddenIn(module, exports, seen).length + refusedIn(module, seen).length === 0;
+  const changes = [
+    hiddenIn(module, exports, seen),
+    refusedIn(module, seen),
+    removedFrom(module, exports, seen),
+  ];
+  const isWhole = changes.every(({ length }) => length === 0);
   return isWhole || typeof exports === 'function' ? exports : admit(module, copyOf(exports), seen);
 }
 

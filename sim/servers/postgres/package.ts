@@ -6,14 +6,13 @@ import type { SpawnSyncReturns } from 'node:child_process';
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { CannotRun } from '../../cannot-run.ts';
 import { once } from '../../platform/once.ts';
-import { realFolder } from '../../platform/real-paths.ts';
+import { findOptional } from '../../platform/optional-package.ts';
 
 /** The only release series whose memory layout `backends.ts` supports. */
 const SERIES = /^0\.6\./;
@@ -32,18 +31,12 @@ export function findPackage(): Package {
 }
 
 function search(): Package {
-  for (const from of [join(realFolder(), 'package.json'), import.meta.url]) {
-    try {
-      const main = createRequire(from).resolve('@electric-sql/pglite');
-      const folder = dirname(dirname(main));
-      const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Package;
-      if (SERIES.test(version)) return { folder, version, main };
-      throw new RangeError(`postgres() runs with @electric-sql/pglite 0.6, not ${version}: ${INSTALL}`);
-    } catch (error) {
-      if (error instanceof RangeError) throw error;
-    }
-  }
-  throw new Error(`postgres() needs PGlite, which is PostgreSQL for Node: ${INSTALL}`);
+  const main = findOptional('@electric-sql/pglite');
+  if (main === null) throw new Error(`postgres() needs PGlite, which is PostgreSQL for Node: ${INSTALL}`);
+  const folder = dirname(dirname(main));
+  const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Package;
+  if (SERIES.test(version)) return { folder, version, main };
+  throw new RangeError(`postgres() runs with @electric-sql/pglite 0.6, not ${version}: ${INSTALL}`);
 }
 
 const script = `

@@ -45,7 +45,7 @@ test('a package allows its build for this platform, whose promises settle, also 
 test.each(['bcrypt', '@node-rs/argon2'])('the refusal of %s names it and both options', async (name) => {
   await expect(runProgram(`require('${name}')`, { file, addons: ['sharp'] })).rejects.toMatchObject({
     message: expect.stringContaining(`the native addon of ${name} cannot be simulated`) as string,
-    next: expect.stringMatching(`addons: \\['${name}'\\].* modules: `) as string,
+    next: expect.stringMatching(`allows only 'sharp'. Add '${name}' to its addons.* modules: `) as string,
   });
 });
 

@@ -40,18 +40,23 @@ export function prepareAddons(guest: Guest): void {
     const callers = callersOf(guest, CALLERS);
     const names = namesOfAddon(file, callers);
     const allowed = names.find((name) => addons.includes(name));
-    if (allowed === undefined) throw Object.assign(refusalOf(names[0], path, callers), DLOPEN_FAILED);
+    if (allowed === undefined) throw Object.assign(refusalOf(names[0], path, callers, addons), DLOPEN_FAILED);
     Object.assign(module, { exports: addonsOf(guest).load(allowed, file) });
   };
 }
 
-function refusalOf(name: string | undefined, path: string, callers: readonly string[]): Error {
+function refusalOf(
+  name: string | undefined,
+  path: string,
+  callers: readonly string[],
+  allowed: readonly string[],
+): Error {
   if (name === undefined)
     return unsupported(
       `the native addon ${path}`,
       'Replace the file with the option modules of its service.',
     );
-  const error = unsupported(`the native addon of ${name}`, adviceForAddon(name));
+  const error = unsupported(`the native addon of ${name}`, adviceForAddon(name, allowed));
   if (isOptional(name, callers)) noteHarmless(error.message);
   return error;
 }

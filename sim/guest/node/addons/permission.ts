@@ -40,9 +40,14 @@ function manifestOf(file: string): Described {
   return isTop ? found.manifest : manifestOf(found.folder);
 }
 
-export function adviceForAddon(name: string): string {
+/** @param allowed what the service allows already; a name there may be misspelt */
+export function adviceForAddon(name: string, allowed: readonly string[] = []): string {
   const key = /^\w+$/.test(name) ? name : `'${name}'`;
-  return `Allow it in its service with addons: ['${name}'], or replace it with modules: { ${key}: './stand-in.js' }.`;
+  const allow =
+    allowed.length === 0
+      ? `Allow it in its service with addons: ['${name}']`
+      : `Its service allows only ${allowed.map((one) => `'${one}'`).join(', ')}. Add '${name}' to its addons`;
+  return `${allow}, or replace it with modules: { ${key}: './stand-in.js' }.`;
 }
 
 export function adviceForBrokenAddon(name: string): string {

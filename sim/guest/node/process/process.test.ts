@@ -41,8 +41,3 @@ test('abort ends a program at once, without its listeners of exit', async () => 
   const { lines, exits } = await runProgram(program, { mayFail: true });
   expect([lines, exits]).toEqual([[], [{ host: 'program', code: 134 }]]);
 });
-
-test('a program that sees Node 20 has SlowBuffer on every Node', async () => {
-  const program = `import buffer from 'node:buffer'; console.log(buffer.SlowBuffer(2).length);`;
-  expect((await runProgram(program)).lines).toEqual(['2']);
-});

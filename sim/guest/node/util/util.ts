@@ -7,6 +7,7 @@ import { callSites } from '../../errors/stack.ts';
 import { KILLED } from '../../linux/numbers.ts';
 import { copyOf } from '../../names/exports.ts';
 import type { Guest } from '../../program/guest.ts';
+import { seenBy } from '../../program/seen-node.ts';
 import { makeDebuglog } from './debuglog.ts';
 
 export function makeUtil(guest: Guest): object {
@@ -40,5 +41,7 @@ export function makeUtil(guest: Guest): object {
   const own = copyOf(real);
   for (const [name, value] of Object.entries(simulated))
     if (name in real) Object.defineProperty(own, name, { value, writable: true });
+  // Node 23 has removed it.
+  if (seenBy(guest).major < 23) own['log'] = simulated.log;
   return own;
 }
