@@ -36,6 +36,7 @@ export type Command = NodeCommand | StubCommand;
 const shells = new Set(['sh', 'bash', 'dash']);
 /** A shell ends with this code if it does not find a command. */
 const NOT_FOUND = 127;
+const NO_OPTIONS = 'Usage: node [options] [ script.js ] [arguments]\n\nOptions:\n';
 const evaluates = /^(-e|-p|-pe|--eval|--print)(?:=([^]*))?$/;
 /** Options of Node whose value may be the next word. */
 const takesValue =
@@ -90,6 +91,9 @@ function nodeCommand(guest: Guest, line: CommandLine): Command {
       const { version } = guest.globals['process'] as NodeJS.Process;
       return { ...line, kind: 'stub', stub: () => `${version}\n` };
     }
+    // The tools of knex and gulp ask for these lists, to know which of their arguments are for Node.
+    if (option === '--v8-options' || option === '--help' || option === '-h')
+      return { ...line, kind: 'stub', stub: () => NO_OPTIONS };
     const [, flag, inline] = evaluates.exec(option) ?? [];
     const hasNext = (flag !== undefined && inline === undefined) || takesValue.test(option);
     const next = hasNext ? args.splice(0, 1) : [];

@@ -62,6 +62,12 @@ test('stubs answer synchronous calls', async () => {
   ]);
 });
 
+test('node lists no options when a tool asks for them', async () => {
+  const text = `for (const option of ['--help', '--v8-options'])
+    console.log(String(execSync('node ' + option)).trim().split('\\n').at(-1));`;
+  expect(await linesOf(text, commands())).toEqual(['Options:', 'Options:']);
+});
+
 test('a command without a stub is refused with its name, its line and the option', async () => {
   const folder = folderWith({ 'app.mjs': `${imports}spawn('git', ['status']);` });
   await expect(runHosts(folder, { app: 'app.mjs' })).rejects.toMatchObject({
