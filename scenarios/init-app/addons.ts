@@ -15,7 +15,9 @@ export interface Addons {
 }
 
 const standIns = new Map([
-  ['bcrypt', { module: 'bcryptjs', needs: 'bcryptjs' }],
+  ['bcrypt', { module: './bcrypt.cjs', needs: 'bcryptjs' }],
+  // It is no addon, but at its usual cost it takes most of a seed's time.
+  ['bcryptjs', { module: './bcrypt.cjs', needs: 'bcryptjs' }],
   ['@node-rs/bcrypt', { module: './bcrypt.cjs', needs: 'bcryptjs' }],
   ['argon2', { module: './argon2.cjs', needs: 'hash-wasm' }],
   ['@node-rs/argon2', { module: './argon2.cjs', needs: 'hash-wasm' }],

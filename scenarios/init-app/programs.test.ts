@@ -90,6 +90,7 @@ describe('workers', () => {
   test.each([
     [{ Procfile: 'web: node src/server.js\nworker: node src/w.js' }, {}],
     [{}, { scripts: { 'start:worker': 'node src/w.js', 'dev:worker': 'nodemon src/w.js' } }],
+    [{}, { scripts: { 'worker:csv': 'node src/w.js', 'queue:clean': 'node src/w.js --clean' } }],
   ])('come from a Procfile or a script', (files, manifest) => {
     expect(appOf({ ...files, 'src/w.js': '' }, manifest).workers).toMatchObject([{ run: 'src/w.js' }]);
   });
@@ -186,10 +187,26 @@ test('addons get stand-ins or leave to load, and one command installs what is mi
     'node_modules/odd/binding.gyp': '',
   };
   const app = appOf(files, needing('bcrypt', 'argon2', 'sharp', 'odd', 'mongoose', 'pg'));
-  expect(Object.fromEntries(app.modules)).toEqual({ bcrypt: 'bcryptjs', argon2: './argon2.cjs' });
+  expect(Object.fromEntries(app.modules)).toEqual({ bcrypt: './bcrypt.cjs', argon2: './argon2.cjs' });
   expect(app).toMatchObject({ addons: ['sharp'], manager: { name: 'pnpm' } });
   expect(app.missingPackages).toEqual(['@electric-sql/pglite@0.6', 'bcryptjs', 'hash-wasm']);
   expect(app.notes.join('\n')).toMatch(
     /MongoDB is not simulated \(the package mongoose\)[^]*odd is a native addon/,
   );
+});
+
+test.each([
+  ['src/main.ts', 'dist', './aliases.cjs'],
+  ['src/main.ts', 'src', undefined],
+  ['src/main.js', 'lib', undefined],
+])('module-alias is replaced only if it leads away from the sources: %s, %s', (file, folder, standIn) => {
+  const files = { [file]: '', 'tsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["src/*"] } } }' };
+  const manifest = { main: file, _moduleAliases: { '@': folder } };
+  expect(appOf(files, manifest).modules.get('module-alias/register')).toBe(standIn);
+});
+
+test('pino-pretty is asked for if the logger names it and it is not installed', () => {
+  const files = { 'src/server.js': "pino({ transport: { target: 'pino-pretty' } })" };
+  expect(appOf(files).missingPackages).toEqual(['pino-pretty']);
+  expect(appOf({ ...files, 'node_modules/pino-pretty/package.json': '{}' }).missingPackages).toEqual([]);
 });

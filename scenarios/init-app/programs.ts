@@ -3,7 +3,7 @@ import { InputError } from '../input/input-error.ts';
 import type { CommandLine, Container } from './compose.ts';
 import { findDockerfile, noImage, readDockerfile, type Image } from './dockerfile.ts';
 import { merged } from './env-files.ts';
-import { isMigration, isSeed } from './job-kinds.ts';
+import { isMigration, isSeed, undoing } from './job-kinds.ts';
 import type { Manifest } from './manifest.ts';
 import { sourceOf } from './program-files.ts';
 import type { Project } from './project.ts';
@@ -108,8 +108,11 @@ export function findPrograms(
       .flatMap((one) => workerIn('worker', [one], chosen.from)),
   ];
   const scripted = Object.keys(manifest.scripts)
-    .filter((name) =>
-      /^((start|dev)[:-])?(worker|consumer|scheduler|queue)s?([:-](start|prod|dev|work))?$/.test(name),
+    .filter(
+      (name) =>
+        /^((start|dev)[:-])?(worker|consumer|scheduler|queue)s?([:-]\w+)?$/.test(name) &&
+        !/clea[nr]|flush|purge|stop|build|logs?$/.test(name) &&
+        !undoing.test(name),
     )
     .flatMap((name) => workerIn('worker', finder.stepsOf(script(name)[1]), script(name)[0]));
   const steps = [

@@ -8,7 +8,7 @@ import { chooseCompose } from './choose-compose.ts';
 import { exampleFile, merged, privateFiles, readEnvFile } from './env-files.ts';
 import { givenVariables } from './given-variables.ts';
 import { Launcher } from './launcher.ts';
-import { packageManagerOf, packagesOf, readManifest } from './manifest.ts';
+import { installed, packageManagerOf, packagesOf, readManifest, type Manifest } from './manifest.ts';
 import { findMigrations } from './migrations.ts';
 import { notesOnBuild, notesOnDocument, notesOnNode, notesOnServers } from './notes.ts';
 import { findPrograms, isNext, type Programs } from './programs.ts';
@@ -63,18 +63,18 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     ...servers.flatMap(({ kind }) => simulated[kind].packages),
     ...addons.packages,
     ...(upAndDown ? [driver] : []),
+    // Logs in development often need it, and some developers have it only as a global package.
+    ...(sources.first(/target: ['"]pino-pretty/) && !installed(project.root, 'pino-pretty')
+      ? ['pino-pretty']
+      : []),
   ];
   const ready = checkedPath(programs.main.container?.healthcheck ?? programs.image.healthcheck);
   const node = nodeOf(project, programs);
   return {
     name: hostName(posix.basename(manifest.name) || 'app', new Set()),
-    read: [
-      'package.json',
-      ...files,
-      programs.dockerfile,
-      example,
-      ...personal.map((file) => `${file} (names only)`),
-    ].filter((file) => file !== undefined),
+    read: ['package.json', ...files, programs.dockerfile, example, ...personal]
+      .filter((file) => file !== undefined)
+      .map((file) => (project.isPrivate(file) ? `${file} (names only)` : file)),
     env: launcher.environment.values,
     open: launcher.environment.open,
     servers: servers.map((server) =>
@@ -92,7 +92,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     ready: ready ?? true,
     firstPath: ready ?? healthPath(sources) ?? '/',
     document: document !== undefined && 'unknownIn' in document ? undefined : document,
-    modules: addons.modules,
+    modules: new Map([...addons.modules, ...aliasStandIns(project, manifest, programs)]),
     addons: addons.allowed,
     node: node.seen,
     manager: packageManagerOf(project, manifest),
@@ -127,6 +127,17 @@ function serverOf(server: Server, { environment }: Launcher, schema: readonly st
     smtp: { port: simulated.smtp.port },
   }[kind];
   return { kind, host, options, schema };
+}
+
+/** The aliases of module-alias lead to the build, but a run has the sources. */
+function aliasStandIns(project: Project, manifest: Manifest, { main }: Programs): [string, string][] {
+  const leadsToBuild = /"(\.\/)?(dist|build|out|lib)["/]/.test(
+    JSON.stringify(manifest['_moduleAliases'] ?? {}),
+  );
+  const hasPaths = /^[^/\n]*"paths"/m.test(project.peek('tsconfig.json'));
+  return leadsToBuild && hasPaths && /ts$/.test(main.step.file ?? '')
+    ? [['module-alias/register', './aliases.cjs']]
+    : [];
 }
 
 /** Programs cannot see a newer Node than the one that runs, nor an odd one. */

@@ -24,7 +24,8 @@ export function findPort(
     optionIn(main.step.args, /^(-p|--port)$/),
     /\.listen\((?:\{\s*port: )?(\d+)/.exec(sources.texts.get(main.step.file ?? '') ?? '')?.[1],
   ].find(isPort);
-  if (fixed !== undefined) return { port: fixed };
+  if (fixed !== undefined)
+    return { port: fixed, ...(variables.get('PORT') === null && { variable: 'PORT' }) };
   const given = portVariables.filter((name) => variables.has(name));
   const variable =
     given.find((name) => sources.variables.has(name)) ??

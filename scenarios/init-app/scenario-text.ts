@@ -83,7 +83,9 @@ function constants({ env, open, modules, addons }: App): string[] {
   return [
     `// Keys and passwords are made up. Addresses name the hosts below.\nconst env = {\n${indented(variables.join('\n'))}\n};`,
     ...(modules.size > 0
-      ? [`// Stand-ins for native addons.\nconst modules = ${object(fields(modules))};`]
+      ? [
+          `// Stand-ins for packages that cannot run here, or are too slow.\nconst modules = ${object(fields(modules))};`,
+        ]
       : []),
     ...(addons.length > 0
       ? [

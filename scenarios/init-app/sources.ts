@@ -16,6 +16,15 @@ const readings = [
   String.raw`\b${variable}: ?(?:z\.|Joi\.|Env\.|Type\.|(?:str|num|port|host|url)\()(?:[^\n]{0,99}?default[(:] ?(?:${quoted}|(\d+)))?`,
 ].map((text) => new RegExp(text, 'g'));
 
+/** A schema demands the variable, or the code fails on `undefined`. */
+const demands = [
+  String.raw`\b${variable}: ?Joi(?:\s*\.(?!when)\w+\([^()\n]*\)){1,9}?\s*\.required\(`,
+  String.raw`\b${variable}: ?z\s*\.string\(\)(?:\s*\.(?:min|max|length|nonempty|trim|url|email)\([^()\n]*\)){0,9}\s*[,}]`,
+  String.raw`\b${variable}: ?(?:str|url|email)\(\)`,
+  String.raw`\bgetOrThrow(?:<\w+>)?\(['"]${variable}['"]\s*[,)]`,
+  String.raw`\b(?:Buffer\.from|createSecretKey)\(\s*process\.env\.${variable}(?:!| as string)?\s*[,)]`,
+].map((text) => new RegExp(text, 'g'));
+
 export interface Match {
   readonly file: string;
   readonly groups: readonly (string | undefined)[];
@@ -25,7 +34,7 @@ export class Sources {
   readonly texts = new Map<string, string>();
   /** The variables that the code reads, with the defaults that it has for them. */
   readonly variables = new Map<string, string | null>();
-  /** Those that a schema of Joi demands. */
+  /** Those without which it fails. */
   readonly required: ReadonlySet<string>;
 
   constructor(project: Project) {
@@ -36,10 +45,7 @@ export class Sources {
       if ((left -= text.length) < 0) break;
       this.texts.set(file, text);
     }
-    const demands = this.all(
-      /\b([A-Z][A-Z\d_]+): ?Joi(?:\s*\.(?!when)\w+\([^()\n]*\)){1,9}?\s*\.required\(/g,
-    );
-    this.required = new Set(demands.map(({ groups }) => groups[0]!));
+    this.required = new Set(demands.flatMap((demand) => this.all(demand)).map(({ groups }) => groups[0]!));
     for (const { groups } of readings.flatMap((reading) => this.all(reading))) {
       const [name = '', text, number] = groups;
       this.variables.set(name, this.variables.get(name) ?? text ?? number ?? null);

@@ -1,4 +1,5 @@
 import { createRequire } from 'node:module';
+import { promisify } from 'node:util';
 import { compileFunction } from 'node:vm';
 import { expect, test } from 'vitest';
 import { standInFiles } from './stand-ins.ts';
@@ -22,4 +23,22 @@ test('it writes hashes in the same format, each with its own salt', async () => 
   expect(hash).toMatch(/^\$argon2i\$v=19\$m=8,t=1,p=1\$/);
   expect(hash).not.toBe(await argon2.hash('right', { type: 1 }));
   expect([await argon2.verify(hash, 'right'), await argon2.verify(hash, '')]).toEqual([true, false]);
+});
+
+test('the stand-in for bcrypt makes cheap hashes in each style of call, and verifies others', async () => {
+  // bcryptjs has the functions of bcrypt.
+  const real = createRequire(import.meta.url)('bcrypt');
+  const bcrypt = {} as typeof real;
+  compileFunction(standInFiles[1]!.text, ['exports', 'require'])(bcrypt, () => real);
+  const hashes = [
+    bcrypt.hashSync('right', 12),
+    await bcrypt.hash(Buffer.from('right'), 12),
+    await bcrypt.hash('right', await bcrypt.genSalt(12)),
+    await promisify(bcrypt.hash)('right', await promisify(bcrypt.genSalt)(12)),
+  ];
+  for (const hash of hashes)
+    expect([real.getRounds(hash), real.compareSync('right', hash)]).toEqual([4, true]);
+  const other = real.hashSync('right', 5);
+  expect([await bcrypt.compare('right', other), await bcrypt.verify('wrong', other)]).toEqual([true, false]);
+  await expect(bcrypt.hash(undefined, 12)).rejects.toThrow();
 });

@@ -1,4 +1,4 @@
-/** Files that stand in for native addons which hash passwords. */
+/** Files that stand in for packages which cannot run, or are too slow. */
 
 const argon2 = `// Stands in for argon2 and @node-rs/argon2. It verifies their hashes, and they verify its own.
 // New hashes have the lowest cost, because each seed makes many. Never use this file in production.
@@ -33,24 +33,34 @@ exports.Algorithm = { Argon2d: 0, Argon2i: 1, Argon2id: 2 };
 exports.Version = { V0x10: 0, V0x13: 1 };
 `;
 
-const bcrypt = `// Stands in for @node-rs/bcrypt. It verifies its hashes.
+const bcrypt = `// Stands in for bcrypt, bcryptjs and @node-rs/bcrypt. It verifies their hashes, and they verify its own.
 // New hashes have the lowest cost, because each seed makes many. Never use this file in production.
 const bcrypt = require('bcryptjs');
 
 const cost = 4;
+const text = (value) => (Buffer.isBuffer(value) ? String(value) : value);
+const cheap = (salt) => (typeof salt === 'string' ? salt : cost);
+const callback = (args) => args.filter((one) => typeof one === 'function');
 
 exports.DEFAULT_COST = 12;
+exports.getRounds = bcrypt.getRounds;
+exports.truncates = bcrypt.truncates;
 exports.genSaltSync = () => bcrypt.genSaltSync(cost);
-exports.genSalt = async () => exports.genSaltSync();
-exports.hashSync = (password) => bcrypt.hashSync(String(password), cost);
-exports.hash = async (password) => exports.hashSync(password);
-exports.verifySync = (password, hash) => bcrypt.compareSync(String(password), String(hash));
-exports.verify = async (password, hash) => exports.verifySync(password, hash);
-exports.compareSync = exports.verifySync;
-exports.compare = exports.verify;
+exports.genSalt = (...args) => bcrypt.genSalt(cost, ...callback(args));
+exports.hashSync = (password, salt) => bcrypt.hashSync(text(password), cheap(salt));
+exports.hash = (password, salt, ...args) => bcrypt.hash(text(password), cheap(salt), ...callback(args));
+exports.compareSync = (password, hash) => bcrypt.compareSync(text(password), text(hash));
+exports.compare = (password, hash, ...args) => bcrypt.compare(text(password), text(hash), ...callback(args));
+exports.verifySync = exports.compareSync;
+exports.verify = exports.compare;
+`;
+
+const aliases = `// Stands in for module-alias/register, whose aliases lead to the build.
+// A run has the sources, and follows "paths" of tsconfig.json.
 `;
 
 export const standInFiles = [
   { path: 'argon2.cjs', about: 'stands in for argon2; new hashes are cheap', text: argon2 },
-  { path: 'bcrypt.cjs', about: 'stands in for @node-rs/bcrypt; new hashes are cheap', text: bcrypt },
+  { path: 'bcrypt.cjs', about: 'stands in for bcrypt; new hashes are cheap', text: bcrypt },
+  { path: 'aliases.cjs', about: 'stands in for module-alias, which leads to the build', text: aliases },
 ];

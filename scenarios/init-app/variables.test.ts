@@ -69,6 +69,22 @@ SMTP_SECURE=true`,
     ]);
   });
 
+  test.each([
+    ['CIPHER_KEY: z.string().min(32),', true],
+    ['CIPHER_KEY: str(),', true],
+    ["config.getOrThrow<string>('CIPHER_KEY')", true],
+    ["Buffer.from(process.env.CIPHER_KEY, 'utf8')", true],
+    ['CIPHER_KEY: z.string().optional(),', false],
+    ["Buffer.from(process.env.CIPHER_KEY ?? '')", false],
+  ])('come with a key if the code fails without it: %s', (code, isNeeded) => {
+    expect(appOf({ 'src/server.js': code }).env.has('CIPHER_KEY')).toBe(isNeeded);
+  });
+
+  test('leave no PORT open if the code fixes it', () => {
+    const app = appOf({ 'src/server.js': 'app.listen(4000)', '.env': 'PORT=1' });
+    expect([app.open, app.env.get('PORT')]).toEqual([[], '4000']);
+  });
+
   test('that the code fixes are forwarded', () => {
     const app = appOf({ 'config/config.json': '{ "host": "127.0.0.1" }' }, needing('pg'));
     expect(app.forwarded).toEqual([{ from: 5432, host: 'db', port: 5432 }]);
@@ -169,6 +185,7 @@ describe('secrets', () => {
     if (hasGit) execFileSync('git', ['init', '-q'], { cwd: folder });
     const app = appIn(folder);
     expect(app.open).toEqual(['A', 'IMAGE', 'B', 'C', 'D']);
+    expect(app.read).toEqual(expect.arrayContaining(['compose.yml', 'compose.override.yml (names only)']));
     expect(app.env.get('DATABASE_URL')).toBe('postgres://app@db:5432/app');
     expect(everything(app)).not.toContain('private');
   });
