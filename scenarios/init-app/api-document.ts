@@ -59,8 +59,11 @@ function ofFramework(sources: Sources): { file: string; path: string[] } | undef
       return file === undefined ? [] : [{ file, path: [`'${path}'`] }];
     });
     if (fastify === undefined) return usual[0];
-    const prefix = /routePrefix: ([^,\n}]+)/.exec(sources.texts.get(fastify ?? '') ?? '')?.[1];
-    return { file: fastify, path: [prefix ?? "'documentation'"] };
+    const option = /routePrefix: ([^,\n}]+)/;
+    const apart = [...sources.texts.keys()].filter((file) => /swagger|openapi|docs/i.test(file));
+    const file = [fastify, ...apart].find((one) => option.test(sources.texts.get(one)!));
+    if (file === undefined) return { file: fastify, path: ["'documentation'"] };
+    return { file, path: [option.exec(sources.texts.get(file)!)![1]!] };
   }
   const hasPrefix = sources.texts.get(call.file)!.includes('useGlobalPrefix: true');
   const prefix = hasPrefix ? sources.first(/setGlobalPrefix\(\s*([^,)\n]+)/)?.groups[0] : undefined;

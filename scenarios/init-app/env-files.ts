@@ -130,7 +130,7 @@ export function privateFiles(project: Project): string[] {
 function envFiles(project: Project): string[] {
   return project.files.filter(
     (path) =>
-      /^((envs?|config|environments?|\.?docker)\/)?[^/]+$/.test(path) &&
+      /^((envs?|conf(igs?)?|settings|environments?|\.?docker)\/)?[^/]+$/.test(path) &&
       envName.test(posix.basename(path)) &&
       !code.test(path) &&
       project.has(path),

@@ -2,13 +2,20 @@
 import { isAddress, listenVariable } from './addresses.ts';
 import { merged, type Variables } from './env-files.ts';
 import { isNext, type Programs } from './programs.ts';
-import { serverOfUrl, serverOfVariable } from './server-kinds.ts';
+import { serverOfUrl, serverOfVariable, type ServerKind } from './server-kinds.ts';
 import type { Server } from './servers.ts';
 import type { Sources } from './sources.ts';
 
 const documentSwitch = /^ENABLE_(SWAGGER|(API_)?DOCS|OPENAPI)$|^(SWAGGER|(API_)?DOCS?|OPENAPI)_ENABLED?$/;
 const signingSecret = /(JWT|SESSION|COOKIE|AUTH|TOKEN|APP|ENCRYPTION|CSRF).*_(SECRET|KEY)$|^SECRET(_KEY)?$/;
 const connection = /(PORT|USER(NAME)?|PASS(WORD)?|DB|DATABASE|NAME|DIALECT|TYPE)$/;
+
+const urlUses: { readonly [Kind in ServerKind]?: RegExp } = {
+  // With three arguments, the first one of Sequelize is the name of a database.
+  postgres:
+    /(?:\bconnectionString: ?|\b(?:postgres|new Sequelize)\(\s*)(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)\b(?!!?,\s*(?:process\.|env\.|[A-Z'"]))/g,
+  redis: /\bnew (?:IO)?Redis\(\s*(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)(?<!PORT|HOST)\b/g,
+};
 
 /** @param personal the names in the user's own files */
 export function givenVariables(
@@ -36,11 +43,8 @@ export function givenVariables(
 /**
  * The names that the code reads and a run needs, although no file gives them. Others may turn features on.
  */
-export function neededByCode(
-  { variables: read, required }: Sources,
-  given: Variables,
-  servers: readonly Server[],
-): Variables {
+export function neededByCode(sources: Sources, given: Variables, servers: readonly Server[]): Variables {
+  const { variables: read, required } = sources;
   const kindOf = (name: string) =>
     serverOfUrl(given.get(name) ?? read.get(name) ?? null) ?? serverOfVariable(name);
   const addressed = new Set(
@@ -61,6 +65,28 @@ export function neededByCode(
       (kind === 'postgres' && fallback === null && connection.test(name))
     );
   };
+  const valueOf = (name: string, fallback: string | null): string | null => {
+    if (serverOfUrl(fallback)) return fallback;
+    // Without a value, the login of Redis or SMTP would stay empty, and the schema would refuse it.
+    if (!required.has(name) || !/redis|smtp/.test(kindOf(name) ?? '')) return null;
+    return /USER(_?NAME)?$/.test(name) ? 'default' : /PASS(WORD)?$/.test(name) ? '*' : null;
+  };
   const needed = [...read].filter(([name, fallback]) => isNeeded(name, fallback));
-  return new Map(needed.map(([name, fallback]) => [name, serverOfUrl(fallback) ? fallback : null]));
+  return new Map([
+    ...needed.map(([name, fallback]) => [name, valueOf(name, fallback)] as const),
+    ...servers
+      .filter(({ kind }) => !addressed.has(kind))
+      .flatMap(({ kind }) => urlsByUse(sources, kind))
+      .filter(([name]) => !given.get(name)),
+  ]);
+}
+
+/** The variables that the code gives to a client as its URL, although their names do not show that. */
+function urlsByUse(sources: Sources, kind: ServerKind): [name: string, url: string][] {
+  const use = urlUses[kind];
+  const names = use === undefined ? [] : sources.all(use).map(({ groups }) => groups[0]!);
+  return names
+    .filter((name) => sources.variables.get(name) === null && !/TEST/.test(name))
+    .filter((name) => !isAddress(name, null) || serverOfVariable(name) === undefined)
+    .map((name) => [name, `${kind}://`]);
 }

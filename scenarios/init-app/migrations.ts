@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import type { Container } from './compose.ts';
 import { applying, isMigration, isSeed, nativeTool, undoing } from './job-kinds.ts';
-import { packagesOf, type Manifest } from './manifest.ts';
+import { jsonIn, packagesOf, type Manifest } from './manifest.ts';
 import { plainTool, sourceOf } from './program-files.ts';
 import type { Project } from './project.ts';
 import { externalApi } from './server-kinds.ts';
@@ -178,9 +178,20 @@ function sqlFiles({ project, manifest, sources, finder }: Reading, taken: readon
     isPlainSql(project, path) &&
     /CREATE TABLE/i.test(project.peek(path));
   return firstFound(
-    ...[...new Set(folders)].map((folder) => () => project.filesIn(folder).filter(usable)),
+    ...[...new Set(folders)].map(
+      (folder) => () => (journalOf(project, folder) ?? project.filesIn(folder)).filter(usable),
+    ),
     () => (taken.length > 0 ? [] : project.files.filter((path) => usable(path) && whole(path)).slice(0, 1)),
   );
+}
+
+const journal = z.object({ entries: z.array(z.object({ tag: z.string() })) });
+
+/** Drizzle applies only the files that its journal lists, in that order. */
+function journalOf(project: Project, folder: string): string[] | undefined {
+  const { data } = journal.safeParse(jsonIn(project.peek(posix.join(folder, 'meta/_journal.json'))));
+  const files = new Set(project.filesIn(folder));
+  return data?.entries.map(({ tag }) => posix.join(folder, `${tag}.sql`)).filter((file) => files.has(file));
 }
 
 function withoutTables({ manifest, project }: Reading, selfMigrating: string | undefined): string {

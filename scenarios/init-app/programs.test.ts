@@ -134,6 +134,15 @@ describe('migrations', () => {
       ['prisma/migrations/2_b/migration.sql', 'prisma/migrations/10_c/migration.sql'],
     ],
     [{ 'drizzle.config.ts': "out: './sql'", 'sql/0000_a.sql': '' }, ['sql/0000_a.sql']],
+    [
+      {
+        'migrations/meta/_journal.json': '{ "entries": [{ "tag": "1_b" }, { "tag": "1_a" }] }',
+        'migrations/1_a.sql': '',
+        'migrations/1_b.sql': '',
+        'migrations/1_forgotten.sql': '',
+      },
+      ['migrations/1_b.sql', 'migrations/1_a.sql'],
+    ],
     [{ 'migrations/1.up.sql': '', 'migrations/1.down.sql': '' }, ['migrations/1.up.sql']],
     [
       {
@@ -168,6 +177,10 @@ test.each<[Files, object]>([
     { path: '/api/docs' },
   ],
   [{ 'a.ts': "import ui from '@fastify/swagger-ui';" }, { path: '/documentation' }],
+  [
+    { 'a.ts': "import ui from '@fastify/swagger-ui';", 'openapi.ts': "routePrefix: '/docs'," },
+    { path: '/docs' },
+  ],
   [
     {
       'app.js': "const routes = require('./v1');\napp.use('/v1', routes);",

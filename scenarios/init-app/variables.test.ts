@@ -80,6 +80,34 @@ SMTP_SECURE=true`,
     expect(appOf({ 'src/server.js': code }).env.has('CIPHER_KEY')).toBe(isNeeded);
   });
 
+  test.each([
+    ['new Pool({ connectionString: process.env.STORE })', 'postgres://app@db:5432/app'],
+    [
+      'const { STORE } = process.env;\nnew Sequelize(STORE, { logging: false })',
+      'postgres://app@db:5432/app',
+    ],
+    ['new Redis(process.env.STORE)', 'redis://redis:6379'],
+    ['new Sequelize(process.env.STORE, process.env.LOGIN, process.env.WORD)', undefined],
+  ])('are found by their use: %s', (code, url) => {
+    expect(envOf({ 'src/server.js': code }, needing('pg', 'ioredis'))['STORE']).toBe(url);
+  });
+
+  test('come with a login of Redis if a schema demands one', () => {
+    const code = 'REDIS_HOST: str(), REDIS_USER: str(), REDIS_PASSWORD: str()';
+    const { env, servers } = appOf({ 'src/server.js': code }, needing('ioredis'));
+    expect([env.get('REDIS_USER'), env.get('REDIS_PASSWORD')]).toEqual([
+      'default',
+      expect.stringMatching(/^Made/),
+    ]);
+    expect(servers[0]!.options).toEqual({ requirepass: env.get('REDIS_PASSWORD') });
+  });
+
+  test('come from an example in a folder, and not from the host of an OpenAPI document', () => {
+    const files = { 'configs/.env.example': 'DB_HOST=', 'src/server.js': "({ host: 'localhost:3000' })" };
+    const { env, forwarded } = appOf(files, needing('pg'));
+    expect([env.get('DB_HOST'), forwarded]).toEqual(['db', undefined]);
+  });
+
   test('leave no PORT open if the code fixes it', () => {
     const app = appOf({ 'src/server.js': 'app.listen(4000)', '.env': 'PORT=1' });
     expect([app.open, app.env.get('PORT')]).toEqual([[], '4000']);
