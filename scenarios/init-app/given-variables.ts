@@ -1,4 +1,5 @@
 /** Gathers the variables of an application from the project's files and from its code. */
+import { zoneNamed } from '../../sim/guest/index.ts';
 import { isAddress, listenVariable } from './addresses.ts';
 import { merged, type Variables } from './env-files.ts';
 import { isNext, type Programs } from './programs.ts';
@@ -33,6 +34,8 @@ export function givenVariables(
     ...personal,
   );
   for (const name of all.keys()) if (documentSwitch.test(name)) all.set(name, 'true');
+  // services() refuses what is no name of a zone, such as UTC+0.
+  if (zoneNamed(all.get('TZ') ?? '') === null) all.set('TZ', 'UTC');
   if (isNext(programs)) return all.set('NODE_ENV', 'production').set('NEXT_TELEMETRY_DISABLED', '1');
   // A run has the sources, and no TLS. In production, a program often wants a build and TLS. One that needs
   // no build, and runs beside its database in Compose, wants neither.

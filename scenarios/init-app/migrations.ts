@@ -196,7 +196,7 @@ function journalOf(project: Project, folder: string): string[] | undefined {
 
 function withoutTables({ manifest, project }: Reading, selfMigrating: string | undefined): string {
   if (selfMigrating !== undefined)
-    return `No command for migrations was found, but ${selfMigrating} makes the tables. If the application runs that file at its start, both replicas do so at once.`;
+    return `No command for migrations was found, but ${selfMigrating} makes the tables. If the application runs that file at its start, both replicas do so at once. If they collide, that is a finding. To look past it, write replicas: 1.`;
   const packages = packagesOf(manifest);
   const how = packages.includes('drizzle-kit')
     ? 'Write them as SQL with "npx drizzle-kit generate", and name those files in postgres({ schema }).'

@@ -120,6 +120,13 @@ SMTP_SECURE=true`,
   });
 });
 
+test.each([
+  ['Asia/Tokyo', 'Asia/Tokyo'],
+  ['UTC+0', 'UTC'],
+])('TZ=%s becomes a zone that a run takes', (given, zone) => {
+  expect(envOf({ '.env.example': `TZ=${given}` })['TZ']).toBe(zone);
+});
+
 describe('secrets', () => {
   test.each([
     'API_TOKEN=hunter2x',
