@@ -222,6 +222,8 @@ test('what cannot be required, and why', () =>
       for (const file of ['https://a.org/b', '../', {}, undefined]) show(() => createRequire(file));
       show(() => createRequire(__dirname + '/')('./with-bom').b);
       show(() => require.resolve('none', { paths: 'text' }));
+      show(() => require.resolve('none', { paths: [__filename] }));
+      show(() => require('./boom.js/below'));
       show(() => [_nodeModulePaths('/a/node_modules/b'), _resolveLookupPaths('./x'), _resolveLookupPaths('fs')]);
       show(() => [process.mainModule === module, process.getBuiltinModule('none'), require.name, module.constructor.name]);`,
       'bad.json': `{ "a": 1, }`,

@@ -208,7 +208,13 @@ function indexOf(folder: string): string | null {
 }
 
 function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true && isSpelled(path);
+  try {
+    return statSync(path, { throwIfNoEntry: false })?.isFile() === true && isSpelled(path);
+  } catch (error) {
+    // The path leads through a file, as with require.resolve(name, { paths: [__filename] }).
+    if ((error as NodeJS.ErrnoException).code === 'ENOTDIR') return false;
+    throw error;
+  }
 }
 
 function real(path: string | null): string | null {

@@ -26,6 +26,8 @@ const local = new Set(['Timeout', 'Immediate', 'MessagePort', 'Worker']);
 
 /** Why a wait cannot be simulated, and what to do instead. */
 const USE_ASYNC = 'Wait with Atomics.waitAsync, or for a message.';
+const WITHOUT_TRANSPORT =
+  'pino waits here to flush its transport, as after log.fatal(). To see what it logs, run it without a transport such as pino-pretty.';
 const reasons = {
   promises: [
     'another thread needs its promises to run, and they cannot while this one is inside a promise or has some queued',
@@ -66,7 +68,8 @@ export function refuse(thread: Thread, what: string, reason: Reason): never {
   const who = `${id === 0 ? 'the main thread' : `thread ${id}`} of ${guest.program.name}`;
   const line = lineInProgram() ?? lineInPackage();
   const message = `${what} in ${who}${line === null ? '' : ` (${line})`} cannot be simulated: ${why}.`;
-  const error = new CannotRun('UNSUPPORTED', message, instead);
+  const isPino = /[\\/]thread-stream[\\/]/.test(lineInPackage() ?? '');
+  const error = new CannotRun('UNSUPPORTED', message, isPino ? WITHOUT_TRANSPORT : instead);
   guest.cannotRun(error);
   throw error;
 }

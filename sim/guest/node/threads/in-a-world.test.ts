@@ -111,3 +111,12 @@ test.each(Object.entries(refused))('a wait ends the run without a verdict if %s'
     next: expect.stringContaining('Atomics.waitAsync') as string,
   });
 });
+
+test('if it is pino that waits, the advice is about its transport', async () => {
+  const text = `import pino from 'pino';
+    await null; pino({ transport: { target: 'pino/file' } }).fatal('no database');`;
+  await expect(run(text)).rejects.toMatchObject({
+    code: 'UNSUPPORTED',
+    next: expect.stringContaining('without a transport') as string,
+  });
+});
