@@ -1,4 +1,5 @@
 /** Says what an application may need and its scenario lacks, and what to do. */
+import { posix } from 'node:path';
 import type { ApiDocument } from './api-document.ts';
 import type { Container } from './compose.ts';
 import type { Variables } from './env-files.ts';
@@ -76,6 +77,30 @@ export function notesOnBuild(project: Project, sources: Sources, { main }: Progr
     ...(hasPlugin
       ? [`The plugin of @nestjs/swagger describes requests only in a build. If calls lack fields, ${advice}.`]
       : []),
+  ];
+}
+
+/** Settings in the code that no variable changes. */
+export function notesOnCode(sources: Sources): string[] {
+  const wide = sources
+    .all(/\bentities: \[\s*(__dirname \+ |`\$\{__dirname\})?['"]?([./]*)\*\*\//g)
+    .find(({ file, groups: [isBeside, up] }) =>
+      /^\.\/?$/.test(posix.join(isBeside ? posix.dirname(file) : '.', up!)),
+    );
+  const mailer = sources.first(
+    /createTransport\(\{[^;]{0,300}?\b(secure: true|service: ['"][\w.-]{1,30}['"])/,
+  );
+  return [
+    ...(wide === undefined
+      ? []
+      : [
+          `${wide.file} looks for entities in all folders, also in node_modules. That costs many seconds at each start. Begin its pattern at the folder of your sources.`,
+        ]),
+    ...(mailer === undefined
+      ? []
+      : [
+          `${mailer.file} sends mail with ${mailer.groups[0]}, which fails in a run. Let variables set its host and port, and switch TLS off: ${manual}/servers/smtp.md`,
+        ]),
   ];
 }
 

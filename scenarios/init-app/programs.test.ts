@@ -223,3 +223,17 @@ test('pino-pretty is asked for if the logger names it and it is not installed', 
   expect(appOf(files).missingPackages).toEqual(['pino-pretty']);
   expect(appOf({ ...files, 'node_modules/pino-pretty/package.json': '{}' }).missingPackages).toEqual([]);
 });
+
+test.each<[Files, RegExp]>([
+  [
+    { 'db/source.ts': "entities: [__dirname + '/../**/*.entity.ts']" },
+    /^db\/source.ts looks for entities in all/,
+  ],
+  [{ 'src/db.ts': "entities: ['**/*.entity.ts']" }, /^src\/db.ts looks for entities in all/],
+  [{ 'src/db/source.ts': 'entities: [`${__dirname}/../**/*.entity.ts`]' }, /^$/],
+  [{ 'mail.js': "createTransport({ service: 'gmail' })" }, /^mail.js sends mail with service: 'gmail'/],
+  [{ 'mail.js': 'createTransport({ host, secure: true })' }, /^mail.js sends mail with secure: true/],
+  [{ 'mail.js': 'createTransport({ host, secure: port === 465 })' }, /^$/],
+])('a setting in the code that a run cannot use gets a note: %#', (files, note) => {
+  expect(appOf(files).notes.join()).toMatch(note);
+});

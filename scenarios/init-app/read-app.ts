@@ -10,7 +10,7 @@ import { givenVariables } from './given-variables.ts';
 import { Launcher } from './launcher.ts';
 import { installed, packageManagerOf, packagesOf, readManifest, type Manifest } from './manifest.ts';
 import { findMigrations } from './migrations.ts';
-import { notesOnBuild, notesOnDocument, notesOnNode, notesOnServers } from './notes.ts';
+import { notesOnBuild, notesOnCode, notesOnDocument, notesOnNode, notesOnServers } from './notes.ts';
 import { findPrograms, isNext, type Programs } from './programs.ts';
 import type { Project } from './project.ts';
 import { checkedPath, healthPath } from './routes.ts';
@@ -112,6 +112,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
       ...launcher.notes(),
       ...(migrations?.notes ?? []),
       ...notesOnBuild(project, sources, programs),
+      ...notesOnCode(sources),
       ...notesOnDocument(document, launcher.url),
       ...notesOnNode(node),
     ],
