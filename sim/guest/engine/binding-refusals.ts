@@ -33,6 +33,8 @@ const harmless: { readonly [binding: string]: readonly string[] } = {
  */
 const bases = new Map<string, Binding>();
 const methods = new Map<string, PropertyDescriptorMap>();
+/** Prototypes that have got their methods. Programs share some of them. */
+const complete = new WeakSet<object>();
 
 /** Ends the current run, even if a program catches the error. */
 export function refuseNode(reason: string): never {
@@ -64,7 +66,8 @@ export function completed(name: string, simulated: Binding): Binding {
 
 function addMethods(binding: string, member: string, value: unknown): unknown {
   const own = prototypeOf(value);
-  if (own === undefined) return value;
+  if (own === undefined || complete.has(own)) return value;
+  complete.add(own);
   const name = `${binding}.${member}`;
   let lacking = methods.get(name);
   if (lacking === undefined) {

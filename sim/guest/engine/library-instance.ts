@@ -16,8 +16,8 @@ export interface SimulatedBindings {
 }
 
 export interface LibraryParts {
-  /** @param bind finds another binding of this instance @param real finds one of the thread */
-  readonly bindings: (bind: (name: string) => Binding, real: (name: string) => Binding) => SimulatedBindings;
+  /** @param real finds a binding of the thread */
+  readonly bindings: (real: (name: string) => Binding) => SimulatedBindings;
   /** Modules that are not evaluated. @param ofThread returns the thread's instance of the module */
   readonly replaced: { readonly [id: string]: (ofThread: () => object) => unknown };
   readonly wallMs: () => number;
@@ -96,7 +96,7 @@ function binderOf(bindings: LibraryParts['bindings']): (name: string) => Binding
     }
     return binding;
   };
-  const simulated = bindings(bind, real);
+  const simulated = bindings(real);
   return bind;
 }
 

@@ -7,13 +7,24 @@ import { sourceOf } from './own-modules.ts';
 export const privateIds = {
   blob: 'internal/blob',
   dnsPromises: 'internal/dns/promises',
+  freeList: 'internal/freelist',
   fsPromises: 'internal/fs/promises',
+  observers: 'internal/perf/observe',
   options: 'internal/options',
   timers: 'internal/timers',
   url: 'internal/url',
   util: 'internal/util',
+  get httpAgent(): string {
+    return sourceOf('_http_agent');
+  },
   get httpClient(): string {
     return sourceOf('_http_client');
+  },
+  get httpCommon(): string {
+    return sourceOf('_http_common');
+  },
+  get httpIncoming(): string {
+    return sourceOf('_http_incoming');
   },
   get httpOutgoing(): string {
     return sourceOf('_http_outgoing');

@@ -26,7 +26,7 @@ import type { Guest, Library } from '../program/guest.ts';
 
 type Find = (name: string) => Binding;
 
-export function bindingsOf(guest: Guest, library: Library, bind: Find, real: Find): SimulatedBindings {
+export function bindingsOf(guest: Guest, library: Library, real: Find): SimulatedBindings {
   const stream_wrap = { streamBaseState: new Int32Array(8) };
   const around = surroundingsOf(guest, stream_wrap.streamBaseState);
   let files: FileBindings | undefined;
@@ -38,13 +38,7 @@ export function bindingsOf(guest: Guest, library: Library, bind: Find, real: Fin
     cares_wrap: () => ({ ...makeNameQueries(around), ...lookupHints }),
     udp_wrap: () => makeUdp(around, real('udp_wrap')),
     tcp_wrap: () => makeTcp(around),
-    pipe_wrap: () =>
-      makePipe(
-        around,
-        real('pipe_wrap'),
-        () => filesOf().sockets,
-        () => bind('tcp_wrap'),
-      ),
+    pipe_wrap: () => makePipe(around, real('pipe_wrap'), () => filesOf().sockets),
     process_wrap: () => makeProcessWrap(around, (fd) => filesOf().share(fd)),
     spawn_sync: () => makeSpawnSync(around, (fd) => filesOf().share(fd)),
     js_stream: () => makeJsStream(around),
@@ -59,7 +53,7 @@ export function bindingsOf(guest: Guest, library: Library, bind: Find, real: Fin
       fs: Object.freeze({ __proto__: null, ...constants }),
     }),
     uv: uvBinding,
-    http_parser: () => makeHttpParser(guest, real('http_parser')),
+    http_parser: () => makeHttpParser(() => guest, real('http_parser')),
     http2: () => makeHttp2(around, real('http2')),
     stream_pipe: () => makeStreamPipe(around),
   };

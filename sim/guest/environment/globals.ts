@@ -1,7 +1,7 @@
 /** All globals of a program. */
 import { notePromise } from '../engine/queues.ts';
 import { makeConsole } from '../node/console/console.ts';
-import { fetchOf } from '../node/fetch/fetch.ts';
+import { makeFetch } from '../node/fetch/fetch.ts';
 import { NoFinalization, StrongRef, WebAssembly } from '../node/language/language.ts';
 import { navigatorGlobals } from '../node/navigator/navigator.ts';
 import { performanceClasses, performanceOf } from '../node/performance/performance.ts';
@@ -11,8 +11,12 @@ import { channelsOf } from '../node/threads/channels.ts';
 import { webSocketClasses } from '../node/websocket/classes.ts';
 import { addNotesHook } from '../notes/hook.ts';
 import type { Globals, Guest } from '../program/guest.ts';
+import { perBoot } from '../program/per-boot.ts';
 import { seenBy } from '../program/seen-node.ts';
+import { fetchClasses } from './fetch-client.ts';
 import { makeGlobalObject } from './global-object.ts';
+
+const fetchOf = perBoot((guest) => makeFetch(guest, fetchClasses().ClientRequest));
 
 export function makeGlobals(guest: Guest): Globals {
   const seen = seenBy(guest);

@@ -11,7 +11,6 @@ import { getOptionValue } from '../engine/options.ts';
 import { isForFiles, isForProcesses } from '../engine/own-modules.ts';
 import { privateIds } from '../engine/private-modules.ts';
 import { admitLoaded } from '../names/exports.ts';
-import { withoutFetch } from '../node/fetch/channels.ts';
 import { lazyProperties, makeBlobOf, processFor } from '../node/fs/library.ts';
 import type { InnerTimers } from '../node/timers/timers.ts';
 import { numberTimers } from '../node/timers/timers.ts';
@@ -30,7 +29,7 @@ export const libraryOf = perBoot((guest): Library => {
   // Not `guest.library`: a callback of this boot may run after a restart, and must not reach the next one.
   const library: Library = (id) => require(id) as object;
   const require = instantiateLibrary({
-    bindings: (bind, real) => bindingsOf(guest, library, bind, real),
+    bindings: (real) => bindingsOf(guest, library, real),
     replaced: replacedIn(guest, library),
     wallMs: () => guest.wallMs(),
     processIn(id) {
@@ -72,6 +71,6 @@ function replacedIn(guest: Guest, library: Library): LibraryParts['replaced'] {
     }),
     // `net` and `dgram` ask for it. The whole module would slow down the start of every server.
     cluster: () => (isClusterWorker(guest) ? guest.builtin('cluster') : { isPrimary: true, isWorker: false }),
-    diagnostics_channel: () => withoutFetch(guest.builtin('diagnostics_channel') as object),
+    diagnostics_channel: () => guest.builtin('diagnostics_channel'),
   };
 }

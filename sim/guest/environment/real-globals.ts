@@ -11,6 +11,7 @@ import net from 'node:net';
 import util from 'node:util';
 import { interceptCallSites } from '../engine/call-sites.ts';
 import { minimatch } from '../engine/private-parts.ts';
+import { shareShapesOfStreams } from '../engine/shapes.ts';
 import { interceptErrorNumbers } from '../engine/uv-errors.ts';
 import { internalError } from '../errors/simulator-errors.ts';
 import { watchDefinitions } from '../monkey-patches/definitions.ts';
@@ -23,6 +24,7 @@ import { interceptForms } from '../node/fetch/form-data.ts';
 import { reuseLargeBuffers } from '../node/fs/large-buffers.ts';
 import { interceptLocale } from '../node/intl/locale.ts';
 import { parseJson } from '../node/language/language.ts';
+import { completeTcp } from '../node/net/sockets.ts';
 import { interceptPerformance } from '../node/performance/perf-hooks.ts';
 import { classNames } from '../node/performance/user-timing.ts';
 import { interceptProcess } from '../node/process/real-process.ts';
@@ -82,6 +84,8 @@ export function interceptRealGlobals(): void {
   refuse(net.Server.prototype, 'listen', 'a real server');
   refuse(dgram.Socket.prototype, 'bind', 'a real UDP socket');
   refuse(childProcess.ChildProcess.prototype, 'spawn', 'a real process');
+  shareShapesOfStreams();
+  completeTcp();
   hideMembers();
   // Last, because programs find all of the above when they start.
   const shared = sharedObjects();

@@ -9,6 +9,8 @@ import type { SharedObject } from '../monkey-patches/monkey-patches.ts';
 import { nameIn } from '../monkey-patches/monkey-patches.ts';
 import { verdictOf } from '../names/verdicts.ts';
 import { WebAssembly } from '../node/language/language.ts';
+import { TCP } from '../node/net/sockets.ts';
+import { fetchClasses } from './fetch-client.ts';
 
 const real = createRequire(import.meta.url);
 
@@ -62,6 +64,8 @@ export function sharedObjects(): readonly SharedObject[] {
     visit(module, exports);
   }
   for (const [name, part] of Object.entries(parts)) visit(name, part);
+  // A program finds these through its sockets.
+  for (const [name, part] of Object.entries({ TCP, ...fetchClasses() })) visit(name, part);
   for (const [name, one] of Object.entries(nameless)) visit(name, Object.getPrototypeOf(one));
   return found;
 }

@@ -17,6 +17,26 @@ export interface ActiveHandle {
   readonly user?: object;
 }
 
+/** All timers, or all immediates. */
+export class CountedHandles implements ActiveHandle {
+  readonly resource: string;
+  readonly #count: () => number;
+
+  constructor(resource: string, count: () => number) {
+    this.resource = resource;
+    this.#count = count;
+  }
+  get count(): number {
+    return this.#count();
+  }
+  get keepsRunning(): boolean {
+    return this.#count() > 0;
+  }
+  hasRef(): boolean {
+    return true;
+  }
+}
+
 export class ActiveResources {
   readonly handles = new Set<ActiveHandle>();
   readonly #requests = new Set<object>();

@@ -3,9 +3,11 @@
  * it: see `apply.ts`.
  */
 import type { Patch } from './patch.ts';
-import { since } from './patch.ts';
+import { always, since } from './patch.ts';
 
 export const networkPatches: readonly Patch[] = [
+  // All programs share this class, which has the property already.
+  ['net', 'owner of a handle', always, /ObjectDefineProperty\(TCP\.prototype, 'owner',/, 'void ('],
   // The first versions of Node 20.19 begin the time limit of a connection anew with each part of a request.
   [
     '_http_server',

@@ -19,28 +19,6 @@ interface TracedRequest {
   addHeader(name: string, value: string): TracedRequest;
 }
 
-/** Requests of `fetch`. On Node, it does not use `node:http`. */
-const ofFetch = new WeakSet<object>();
-
-/** The channels of `node:http`, which must not publish these requests. */
-export function withoutFetch(module: object): object {
-  const { channel } = module as { channel: (name: string) => Channel };
-  return {
-    ...module,
-    channel(name: string) {
-      const real = channel(name);
-      if (!name.startsWith('http.client.')) return real;
-      return {
-        get hasSubscribers() {
-          return real.hasSubscribers;
-        },
-        publish: (message: { readonly request: object }) =>
-          ofFetch.has(message.request) ? undefined : real.publish(message),
-      };
-    },
-  };
-}
-
 /** @returns call it with the request that is sent */
 export function publishRequest(
   guest: Guest,
@@ -66,7 +44,6 @@ export function publishRequest(
   };
   notify('request:create');
   return (request) => {
-    ofFetch.add(request);
     request.on('socket', (socket) => {
       const sends = (): void => notify('client:sendHeaders', () => ({ socket }));
       if (socket.connecting) socket.once('connect', sends);

@@ -51,3 +51,16 @@ test('bodies, redirects and errors of fetch', () =>
     clearInterval(keep);
     server.closeAllConnections();
     server.close();`));
+
+test('what a program changes in node:http does not reach fetch', () =>
+  expectSameAsNode(`
+    import http from 'node:http';
+    http.request = http.ClientRequest.prototype.end = () => console.log('changed');
+    const server = http.createServer((request, response) => response.end(request.url));
+    server.listen(0, async () => {
+      const { body } = await fetch('http://localhost:' + server.address().port + '/a?b#c');
+      console.log(Object.getPrototypeOf(body) === ReadableStream.prototype, body.constructor.name);
+      console.log(await new Response(body).text());
+      server.closeAllConnections();
+      server.close();
+    });`));

@@ -1,12 +1,12 @@
 /**
- * `fetch` over the program's own `node:http`. Node's `fetch` opens real sockets and cannot be redirected. Its
- * `Request`, `Response` and streams are used.
+ * `fetch` over `node:http` and the program's own sockets. Node's `fetch` opens real ones and cannot be
+ * redirected. Its `Request`, `Response` and streams are used.
  */
 import type * as Http from 'node:http';
 import type { ClientRequest, IncomingMessage } from 'node:http';
+import { urlToHttpOptions } from 'node:url';
 import { lanOf } from '../../../streams/lan.ts';
 import type { Guest } from '../../program/guest.ts';
-import { perBoot } from '../../program/per-boot.ts';
 import { sends } from '../../trace/tracing.ts';
 import { objectUrlsOf } from '../url/object-urls.ts';
 import { agentOf } from './agent.ts';
@@ -38,9 +38,10 @@ interface Sent {
 
 type Fetch = (input: string | URL | Request, init?: RequestInit) => Promise<Response>;
 
-export const fetchOf = perBoot(makeFetch);
+/** The constructor, as `http.request` calls it. */
+type Client = new (options: Http.RequestOptions) => ClientRequest;
 
-function makeFetch(guest: Guest): Fetch {
+export function makeFetch(guest: Guest, Client: Client): Fetch {
   const fetch: Fetch = async (input, init = {}) => {
     const text = textOf(input, init);
     const request = inputOf(input, init, text);
@@ -55,7 +56,7 @@ function makeFetch(guest: Guest): Fetch {
     let sent: Sent = { method, headers, body };
     let isElsewhere = false;
     for (let hops = 0; ; hops += 1) {
-      const answer = await ask(guest, url, sent, signal);
+      const answer = await ask(guest, Client, url, sent, signal);
       const { location } = answer.headers;
       const leads = redirects.has(answer.statusCode ?? 0) && location !== undefined;
       if (!leads || request.redirect === 'manual') {
@@ -106,6 +107,7 @@ async function bodyOf(request: ReturnType<typeof inputOf>, given: unknown): Prom
 
 function ask(
   guest: Guest,
+  Client: Client,
   url: URL,
   { method, headers, body }: Sent,
   signal: AbortSignal | null,
@@ -122,8 +124,19 @@ function ask(
     Object.assign(all, lengthOf(method, body));
     const notify = publishRequest(guest, url, method, all);
     const { isFirstVersion } = lanOf(guest.ports);
-    const options = { method, headers: all, agent: agentOf(http, isFirstVersion) };
-    const request = http.request(url, isFirstVersion ? options : { ...options, timeout: CONNECT_MS });
+    const agent = agentOf(http, isFirstVersion);
+    const request = new Client({
+      protocol: url.protocol,
+      hostname: url.hostname.replace(/^\[|\]$/g, ''),
+      port: url.port === '' ? undefined : Number(url.port),
+      path: url.pathname + url.search,
+      auth: url.username === '' && url.password === '' ? undefined : urlToHttpOptions(url).auth,
+      method,
+      headers: all,
+      agent,
+      _defaultAgent: agent,
+      timeout: isFirstVersion ? undefined : CONNECT_MS,
+    });
     if (!isFirstVersion) limitTime(request);
     notify(request);
     const abort = (): void => {

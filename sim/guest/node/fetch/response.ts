@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex, Readable } from 'node:stream';
 import { pipeline } from 'node:stream';
 import type zlib from 'node:zlib';
+import { newReadableStream } from '../../engine/shapes.ts';
 import type { Guest } from '../../program/guest.ts';
 
 /** Statuses without a body. */
@@ -66,7 +67,7 @@ function decoded(guest: Guest, answer: IncomingMessage): Readable {
 /** Not `Readable.toWeb`, whose result for an aborted response depends on the version of Node. */
 function streamOf(answer: Readable, signal: AbortSignal | null): ReadableStream {
   let isCancelled = false;
-  return new ReadableStream(
+  return newReadableStream(
     {
       start(controller) {
         answer.on('data', (chunk: Buffer) => {

@@ -100,9 +100,9 @@ export function surroundingsOf(guest: Guest, state: Int32Array): Surroundings {
 /** Calls `notify` when Node's library has made a socket for a handle, of which it only sets a property. */
 export function watchOwner<H extends Handle>(
   { prototype }: { readonly prototype: H },
-  { owner }: Surroundings,
   notify: (handle: H, socket: object) => void,
 ): void {
+  const owner = handleProperty('owner_symbol');
   Object.defineProperty(prototype, owner, {
     set(this: H, socket: object | null) {
       Object.defineProperty(this, owner, { value: socket, writable: true });

@@ -35,7 +35,8 @@ interface Receiving {
   hasHeaders: boolean;
 }
 
-export function makeHttpParser(guest: Guest, real: Binding): Binding {
+/** @param guestOf returns the program that uses a parser now */
+export function makeHttpParser(guestOf: () => Guest, real: Binding): Binding {
   const HTTPParser = real['HTTPParser'] as Numbers & (new () => Parser);
   const { kOnMessageBegin, kOnHeadersComplete, kOnBody, kOnMessageComplete } = HTTPParser;
 
@@ -56,7 +57,8 @@ export function makeHttpParser(guest: Guest, real: Binding): Binding {
     }
     /** Requests that take too long, which are no longer listed. A limit of 0: none. */
     expired(headersMs: number, requestMs: number): Parser[] {
-      const isLate = (sinceUs: number, ms: number): boolean => ms > 0 && guest.nowUs() - sinceUs > ms * 1000;
+      const isLate = (sinceUs: number, ms: number): boolean =>
+        ms > 0 && guestOf().nowUs() - sinceUs > ms * 1000;
       const late = this.#those(
         ({ sinceUs, hasHeaders }) =>
           sinceUs !== null && ((!hasHeaders && isLate(sinceUs, headersMs)) || isLate(sinceUs, requestMs)),
@@ -67,6 +69,7 @@ export function makeHttpParser(guest: Guest, real: Binding): Binding {
   }
 
   class OwnParser extends HTTPParser {
+    readonly #guest = guestOf();
     #list: ConnectionsList | null = null;
     readsItself = false;
     /** What it is parsing. */
@@ -75,9 +78,9 @@ export function makeHttpParser(guest: Guest, real: Binding): Binding {
     override initialize(type: number, resource: object, ...more: unknown[]): void {
       const [maxHeaderSize, lenient, list] = more;
       super.initialize(type, resource, maxHeaderSize || HEADERS_MAX, lenient);
-      trackResource(guest, this);
+      trackResource(this.#guest, this);
       this.#list = list instanceof ConnectionsList ? list : null;
-      this.#list?.received.set(this, { sinceUs: guest.nowUs(), hasHeaders: false });
+      this.#list?.received.set(this, { sinceUs: this.#guest.nowUs(), hasHeaders: false });
     }
     override execute(data: Buffer): unknown {
       this.raw = data;
@@ -91,7 +94,7 @@ export function makeHttpParser(guest: Guest, real: Binding): Binding {
     }
     override close(): void {
       this.remove();
-      untrackResource(guest, this);
+      untrackResource(this.#guest, this);
       super.close();
     }
     /** Node's parser reads from a server's socket by itself. Here, Node's library hands the data over. */
@@ -105,7 +108,7 @@ export function makeHttpParser(guest: Guest, real: Binding): Binding {
     progress(event: number): void {
       const receiving = this.#list?.received.get(this);
       if (receiving === undefined) return;
-      if (event === kOnMessageBegin) receiving.sinceUs = guest.nowUs();
+      if (event === kOnMessageBegin) receiving.sinceUs = this.#guest.nowUs();
       if (event === kOnMessageComplete) receiving.sinceUs = null;
       receiving.hasHeaders = event === kOnHeadersComplete;
     }

@@ -1,8 +1,11 @@
 /** TCP and Unix sockets, as Node's library asks the operating system for them. */
 import { isIPv4, isIPv6 } from 'node:net';
+import type { Ports } from '../../../../core/ports.ts';
 import type { Connection } from '../../../streams/connection.ts';
 import { lanOf } from '../../../streams/lan.ts';
+import { completed } from '../../engine/binding-refusals.ts';
 import type { Binding } from '../../engine/binding.ts';
+import { handleProperty } from '../../engine/private-parts.ts';
 import { isLoopback, isOwn, stateOfAddress } from '../../network/addresses.ts';
 import type { Parcel, Passed } from '../../network/shared-socket.ts';
 import type { SocketFiles } from '../fs/socket-files.ts';
@@ -21,120 +24,138 @@ interface Ends {
   readonly remote: Endpoint | null;
 }
 
-export function makeTcp(around: Surroundings): Binding {
-  const { guest, code } = around;
-  const { node } = guest.ports;
-  const lan = lanOf(guest.ports);
-  const ownAddressFor = (peer: number): string => (peer === node ? '127.0.0.1' : lan.addressOf(node));
-
-  const { addresses } = guest.machine;
-
-  class TCP extends Connected {
-    get resource(): string {
-      return this.isServer ? 'TCPServerWrap' : 'TCPSocketWrap';
-    }
-    #local: Endpoint | null = null;
-    #remote: Endpoint | null = null;
-
-    constructor() {
-      super(around);
-    }
-    /** The handle of a connection that another process has sent. */
-    static of(ends: Ends): TCP {
-      const handle = new TCP();
-      handle.#local = ends.local;
-      handle.#remote = ends.remote;
-      return handle;
-    }
-    protected override get ends(): Ends {
-      return { local: this.#local, remote: this.#remote };
-    }
-
-    bind(address: string, port: number): number {
-      return this.#bind(address, port, 'IPv4');
-    }
-    bind6(address: string, port: number): number {
-      return this.#bind(address, port, 'IPv6');
-    }
-    #bind(address: string, wanted: number, family: string): number {
-      if (!isOwn(guest.ports, address)) return code('EADDRNOTAVAIL');
-      const port = wanted === 0 ? guest.sockets.freePort() : wanted;
-      if (guest.sockets.listening.includes(port)) return code('EADDRINUSE');
-      this.#local = { address, family, port };
-      return 0;
-    }
-    listen(): number {
-      const { address, family, port } = this.#local!;
-      addresses.set(port, address);
-      const accept = (connection: Connection): TCP => new TCP().#accepts(connection, family === 'IPv6');
-      return this.listenOn(port, accept, isLoopback(guest.ports, address));
-    }
-    /** @param isMapped whether the server also listens for IPv6 */
-    #accepts({ address: { peer, peerPort, port } }: Connection, isMapped: boolean): this {
-      const own = ownAddressFor(peer);
-      const chosen = peer === node ? addresses.get(peerPort) : undefined;
-      const [family, prefix] = isMapped ? ['IPv6', '::ffff:'] : ['IPv4', ''];
-      this.#remote = {
-        address: `${prefix}${chosen ?? (peer === node ? own : lan.addressOf(peer))}`,
-        family,
-        port: peerPort,
-      };
-      this.#local = { address: `${prefix}${own}`, family, port };
-      return this;
-    }
-
-    connect(request: Request, address: string, port: number): number {
-      return this.#connect(request, { address, family: 'IPv4', port });
-    }
-    connect6(request: Request, address: string, port: number): number {
-      return this.#connect(request, { address, family: 'IPv6', port });
-    }
-    #connect(request: Request, to: Endpoint): number {
-      const [host] = guest.hostsOf(to.address);
-      const state = stateOfAddress(guest.ports, to.address);
-      if (host === undefined || state === 'unknown') this.complete(request, code('EHOSTUNREACH'));
-      // A server for one family of addresses is not found by the other.
-      else if (host === node && isIPv6(to.address) && isIPv4(addresses.get(to.port) ?? ''))
-        this.complete(request, code('ECONNREFUSED'));
-      else {
-        const chosen = this.#local;
-        const options = { ownPort: chosen?.port, hasLeft: state === 'left' };
-        const { port } = this.connectTo(request, host, to.port, options).address;
-        this.#remote = to;
-        this.#local = { address: ownAddressFor(host), family: 'IPv4', port, ...chosen };
-        if (chosen !== null) addresses.set(port, chosen.address);
-      }
-      return 0;
-    }
-
-    getsockname(out: object): number {
-      Object.assign(out, this.#local);
-      return this.#local === null ? code('EBADF') : 0;
-    }
-    getpeername(out: object): number {
-      Object.assign(out, this.#remote);
-      return this.#remote === null ? code('ENOTCONN') : 0;
-    }
-    setNoDelay(): number {
-      return 0;
-    }
+/** All programs share the class, which keeps the engine's caches warm. */
+export class TCP extends Connected {
+  get resource(): string {
+    return this.isServer ? 'TCPServerWrap' : 'TCPSocketWrap';
   }
-  watchOwner(TCP, around, (handle, socket) => handle.owned(socket));
-  class TCPConnectWrap {}
-  return { TCP, TCPConnectWrap };
+  readonly #addresses: Map<number, string>;
+  #local: Endpoint | null = null;
+  #remote: Endpoint | null = null;
+
+  constructor(around: Surroundings) {
+    super(around);
+    this.#addresses = around.guest.machine.addresses;
+  }
+  /** The handle of a connection that another process has sent. */
+  static of(around: Surroundings, ends: Ends): TCP {
+    const handle = new TCP(around);
+    handle.#local = ends.local;
+    handle.#remote = ends.remote;
+    return handle;
+  }
+  protected override get ends(): Ends {
+    return { local: this.#local, remote: this.#remote };
+  }
+
+  bind(address: string, port: number): number {
+    return this.#bind(address, port, 'IPv4');
+  }
+  bind6(address: string, port: number): number {
+    return this.#bind(address, port, 'IPv6');
+  }
+  #bind(address: string, wanted: number, family: string): number {
+    const { guest, code } = this.around;
+    if (!isOwn(guest.ports, address)) return code('EADDRNOTAVAIL');
+    const port = wanted === 0 ? guest.sockets.freePort() : wanted;
+    if (guest.sockets.listening.includes(port)) return code('EADDRINUSE');
+    this.#local = { address, family, port };
+    return 0;
+  }
+  listen(): number {
+    const { guest } = this.around;
+    const { address, family, port } = this.#local!;
+    this.#addresses.set(port, address);
+    const accept = (connection: Connection): TCP =>
+      new TCP(this.around).#accepts(connection, family === 'IPv6');
+    return this.listenOn(port, accept, isLoopback(guest.ports, address));
+  }
+  /** @param isMapped whether the server also listens for IPv6 */
+  #accepts({ address: { peer, peerPort, port } }: Connection, isMapped: boolean): this {
+    const { ports } = this.around.guest;
+    const own = ownAddressFor(ports, peer);
+    const chosen = peer === ports.node ? this.#addresses.get(peerPort) : undefined;
+    const [family, prefix] = isMapped ? ['IPv6', '::ffff:'] : ['IPv4', ''];
+    this.#remote = {
+      address: `${prefix}${chosen ?? (peer === ports.node ? own : lanOf(ports).addressOf(peer))}`,
+      family,
+      port: peerPort,
+    };
+    this.#local = { address: `${prefix}${own}`, family, port };
+    return this;
+  }
+
+  connect(request: Request, address: string, port: number): number {
+    return this.#connect(request, { address, family: 'IPv4', port });
+  }
+  connect6(request: Request, address: string, port: number): number {
+    return this.#connect(request, { address, family: 'IPv6', port });
+  }
+  #connect(request: Request, to: Endpoint): number {
+    const { guest, code } = this.around;
+    const [host] = guest.hostsOf(to.address);
+    const state = stateOfAddress(guest.ports, to.address);
+    if (host === undefined || state === 'unknown') this.complete(request, code('EHOSTUNREACH'));
+    // A server for one family of addresses is not found by the other.
+    else if (host === guest.ports.node && isIPv6(to.address) && isIPv4(this.#addresses.get(to.port) ?? ''))
+      this.complete(request, code('ECONNREFUSED'));
+    else {
+      const chosen = this.#local;
+      const options = { ownPort: chosen?.port, hasLeft: state === 'left' };
+      const { port } = this.connectTo(request, host, to.port, options).address;
+      this.#remote = to;
+      this.#local = { address: ownAddressFor(guest.ports, host), family: 'IPv4', port, ...chosen };
+      if (chosen !== null) this.#addresses.set(port, chosen.address);
+    }
+    return 0;
+  }
+
+  getsockname(out: object): number {
+    Object.assign(out, this.#local);
+    return this.#local === null ? this.around.code('EBADF') : 0;
+  }
+  getpeername(out: object): number {
+    Object.assign(out, this.#remote);
+    return this.#remote === null ? this.around.code('ENOTCONN') : 0;
+  }
+  setNoDelay(): number {
+    return 0;
+  }
+}
+
+/** Node's library constructs handles without saying for which program. */
+export function makeTcp(around: Surroundings): Binding {
+  function OwnTcp(): TCP {
+    return Reflect.construct(TCP, [around], new.target === OwnTcp ? TCP : new.target) as TCP;
+  }
+  Object.defineProperties(OwnTcp, { name: { value: 'TCP' }, prototype: { value: TCP.prototype } });
+  return { TCP: OwnTcp, TCPConnectWrap: class TCPConnectWrap {} };
+}
+
+function ownAddressFor(ports: Ports, peer: number): string {
+  return peer === ports.node ? '127.0.0.1' : lanOf(ports).addressOf(ports.node);
+}
+
+/** Once for each thread, before its first program. */
+export function completeTcp(): void {
+  watchOwner(TCP, (handle, socket) => handle.owned(socket));
+  const owner = handleProperty('owner_symbol');
+  Object.defineProperty(TCP.prototype, 'owner', {
+    get(this: Record<symbol, unknown>) {
+      return this[owner];
+    },
+    set(this: Record<symbol, unknown>, socket: unknown) {
+      this[owner] = socket;
+    },
+  });
+  completed('tcp_wrap', { TCP });
 }
 
 /**
  * Unix sockets and pipes connect programs of one host. Here, each path stands for a port.
  * @param files returns those of the sockets
- * @param tcp returns the program's binding for TCP
  */
-export function makePipe(
-  around: Surroundings,
-  real: Binding,
-  files: () => SocketFiles,
-  tcp: () => Binding,
-): Binding {
+export function makePipe(around: Surroundings, real: Binding, files: () => SocketFiles): Binding {
   const { guest, code } = around;
   const ports = guest.machine.socketPorts;
   const { IPC } = real['constants'] as { readonly IPC: number };
@@ -193,12 +214,12 @@ export function makePipe(
     }
   }
   function handleOf({ socket, ends, release }: Passed): Connected {
-    const handle = ends === null ? new Pipe() : (tcp()['TCP'] as { of(ends: object): Connected }).of(ends);
+    const handle = ends === null ? new Pipe() : TCP.of(around, ends as Ends);
     handle.useShared(socket);
     release();
     return handle;
   }
-  watchOwner(Pipe, around, (handle, socket) => handle.owned(socket));
+  watchOwner(Pipe, (handle, socket) => handle.owned(socket));
   class PipeConnectWrap {}
   return { Pipe, PipeConnectWrap };
 }

@@ -5,6 +5,7 @@
 import type { Alarm } from '../../../streams/connection.ts';
 import type { Binding } from '../../engine/binding.ts';
 import { drain } from '../../engine/drain.ts';
+import { CountedHandles } from '../../program/active-resources.ts';
 import type { Guest } from '../../program/guest.ts';
 
 interface Callbacks {
@@ -63,19 +64,8 @@ export function makeTimerBinding(guest: Guest, inner: () => InnerTimers): Bindin
       }
     });
   };
-  const list = (resource: string, count: () => number): void => {
-    const one = {
-      resource,
-      hasRef: () => true,
-      get count() {
-        return count();
-      },
-      get keepsRunning() {
-        return count() > 0;
-      },
-    };
-    guest.activeResources.handles.add(one);
-  };
+  const list = (resource: string, count: () => number): void =>
+    void guest.activeResources.handles.add(new CountedHandles(resource, count));
   list('Timeout', () => timeoutInfo[0]!);
   list('Immediate', () => immediateInfo[inner().immediateInfoFields.kRefCount]!);
   return {

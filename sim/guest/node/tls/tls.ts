@@ -432,7 +432,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
       this.#parent.trace();
     }
   }
-  watchOwner(TLSWrap, around, (handle, socket) => handle.owned(socket));
+  watchOwner(TLSWrap, (handle, socket) => handle.owned(socket));
   // OCSP and logs of keys do not exist here. Programs that ask get nothing.
   for (const name of [
     ...['enableTrace', 'enableKeylogCallback', 'endParser', 'clientHelloDone'],
