@@ -53,10 +53,17 @@ export function digestOfSegment<D extends Data>(segment: Segment<D>, digestOf: (
 
 /** A segment is digested when it arrives, and again for each copy. */
 const digests = new WeakMap<Uint8Array, number>();
+/** Less data is digested faster than it is remembered. */
+const REMEMBERED_BYTES_MIN = 1024;
 
 export function digestOfBytes(data: Uint8Array): number {
-  const known = digests.get(data);
-  if (known !== undefined) return known;
+  if (data.length < REMEMBERED_BYTES_MIN) return digestAnew(data);
+  let digest = digests.get(data);
+  if (digest === undefined) digests.set(data, (digest = digestAnew(data)));
+  return digest;
+}
+
+function digestAnew(data: Uint8Array): number {
   const { length } = data;
   let h = length;
   let i = 0;
@@ -69,6 +76,5 @@ export function digestOfBytes(data: Uint8Array): number {
     h = mixed(h, word);
   }
   for (; i < length; i += 1) h = mixed(h, data[i] as number);
-  digests.set(data, h);
   return h;
 }
