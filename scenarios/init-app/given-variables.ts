@@ -8,6 +8,8 @@ import type { Server } from './servers.ts';
 import type { Sources } from './sources.ts';
 
 const documentSwitch = /^ENABLE_(SWAGGER|(API_)?DOCS|OPENAPI)$|^(SWAGGER|(API_)?DOCS?|OPENAPI)_ENABLED?$/;
+const rateLimit =
+  /^((API|APP|AUTH|HTTP|COMMON|GLOBAL)_)?(RATE_?LIMIT(ER)?|THROTTLER?)_(MAX|LIMIT|POINTS|(MAX_)?REQUESTS)$/;
 const signingSecret = /(JWT|SESSION|COOKIE|AUTH|TOKEN|APP|ENCRYPTION|CSRF).*_(SECRET|KEY)$|^SECRET(_KEY)?$/;
 const connection = /(PORT|USER(NAME)?|PASS(WORD)?|DB|DATABASE|NAME|DIALECT|TYPE)$/;
 
@@ -34,6 +36,9 @@ export function givenVariables(
     ...personal,
   );
   for (const name of all.keys()) if (documentSwitch.test(name)) all.set(name, 'true');
+  // The clients of a run would use up a usual limit in a few seconds, and test nothing after that.
+  for (const [name, value] of all)
+    if (rateLimit.test(name) && /^[1-9]\d{0,3}$/.test(value ?? '')) all.set(name, '10000');
   // services() refuses what is no name of a zone, such as UTC+0.
   if (zoneNamed(all.get('TZ') ?? '') === null) all.set('TZ', 'UTC');
   if (isNext(programs)) return all.set('NODE_ENV', 'production').set('NEXT_TELEMETRY_DISABLED', '1');

@@ -127,6 +127,11 @@ test.each([
   expect(envOf({ '.env.example': `TZ=${given}` })['TZ']).toBe(zone);
 });
 
+test('a limit of requests is raised, and its other settings stay', () => {
+  const env = envOf({ '.env.example': 'RATE_LIMIT_MAX=10\nRATE_LIMIT_WINDOW=60\nTHROTTLE_LIMIT=0' });
+  expect(env).toMatchObject({ RATE_LIMIT_MAX: '10000', RATE_LIMIT_WINDOW: '60', THROTTLE_LIMIT: '0' });
+});
+
 describe('secrets', () => {
   test.each([
     'API_TOKEN=hunter2x',
