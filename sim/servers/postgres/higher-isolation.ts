@@ -1,6 +1,5 @@
 /** In a trial: isolates the transactions of one connection better than its program asks for. */
-import type { Message } from './protocol.ts';
-import { errorField, statement } from './protocol.ts';
+import { errorField, messagesOf, statement } from './protocol.ts';
 import type { TracedStatement } from './trace.ts';
 import type { Trial } from '../trial.ts';
 
@@ -31,12 +30,12 @@ export class HigherIsolation {
   }
 
   /** Call it after each statement. @param state of the transaction, as in `ReadyForQuery` */
-  ran(traced: TracedStatement | undefined, answer: readonly Message[], state: string): void {
+  ran(traced: TracedStatement | undefined, answer: Uint8Array, state: string): void {
     const { serializable } = this.#trial;
     if (serializable === undefined || traced === undefined) return;
     if (serializable.begunBy.has(traced.id)) this.#isRaised = true;
     if (!this.#isRaised) return;
-    if (errorField(answer, 'C') === REFUSED) serializable.onRefused(traced.id);
+    if (errorField(messagesOf(answer), 'C') === REFUSED) serializable.onRefused(traced.id);
     if (state === 'I') this.#isRaised = false;
     else if (state === 'T' && hasOnlyBegun.test(traced.text))
       this.#run(statement('SET TRANSACTION ISOLATION LEVEL SERIALIZABLE'));

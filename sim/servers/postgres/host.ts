@@ -1,63 +1,147 @@
 /**
- * The part of a simulated PostgreSQL server that belongs to the thread: the database itself, which outlives
- * the program, as files do.
+ * The part of a simulated PostgreSQL server that belongs to the thread: its data and its backends. The data
+ * outlives the program, as files do.
  */
 import { CannotRun } from '../../cannot-run.ts';
 import type { Guest, SetUpData } from '../../guest/index.ts';
-import type { Database } from './backends.ts';
-import { Backends } from './backends.ts';
-import type { SavedFiles } from './files.ts';
-import type { Surroundings } from './module.ts';
-import { CONNECTIONS, PostgresModule } from './module.ts';
-import type { Schema } from './schema.ts';
+import { heartbeat } from '../../heartbeat.ts';
 import type { Trial } from '../trial.ts';
 import { trialHere } from '../trial.ts';
-export interface Answer {
-  readonly bytes: Uint8Array;
-  /** The statement met a lock of another connection, and was cancelled. */
-  readonly isBlocked: boolean;
-  /** It changed data, which must be on disk before the client gets the answer. */
-  readonly isDurable: boolean;
-  /** How long it waited by itself, as with `pg_sleep`. */
-  readonly waitedMs: number;
+import { inOwnSession, OWN_PID } from './own-session.ts';
+import { dataDirectory } from './package.ts';
+import type { SavedFiles } from './pglite/files.ts';
+import type { Surroundings } from './processes/clock.ts';
+import type { Cluster, Step } from './processes/kernel.ts';
+import { Kernel } from './processes/kernel.ts';
+import type { Names } from './processes/login.ts';
+import { CONNECTIONS } from './processes/postmaster.ts';
+import type { Pause, Process } from './processes/process.ts';
+import { Signal } from './processes/process.ts';
+import { rowsIn } from './rows.ts';
+import type { Schema } from './schema.ts';
+import { checkSchema } from './schema.ts';
+import { endWithRun } from './scope.ts';
+
+export type { Pause, Step };
+
+export interface Backend {
+  readonly pid: number;
+  /** Gives it messages of its client. @param pause for the statement among them */
+  send(bytes: Uint8Array, pause?: Pause | null): void;
+  hangUp(): void;
+  /** Cancels its statement, if it has one. */
+  cancel(): void;
+  /** Runs it until it waits or ends. */
+  run(): Step;
 }
 
 export interface Server {
-  /** How many backends there were when it was opened. */
-  readonly backends: number;
-  /** Starts another one. @returns its number; undefined at the limit of connections */
-  addBackend(): number | undefined;
   readonly trial: Trial;
-  /**
-   * Backends that have run since the database was created. After a crash, some are in the middle of a
-   * transaction.
-   */
-  inUse(): readonly number[];
-  /** Lets a backend answer protocol messages. */
-  run(backend: number, message: Uint8Array): Answer;
+  /** Starts a backend, which waits for the start message. @returns null at the limit of connections */
+  connect(names: Names): Backend | null;
+  /** A random number of the host, from 0. */
+  below(bound: number): number;
 }
 
 export interface Host {
-  /** @param schema for a new database. @throws CannotRun */
+  /** @param schema for a new server. @throws CannotRun */
   open(schema: readonly Schema[]): Promise<Server>;
 }
 
-/** By schema or set-up. Starting PostgreSQL takes a second or more, so a thread does it once. */
-const started = new Map<string, Promise<Backends>>();
-/** By the random stream of their host, which stays the same across boots. */
-const databases = new WeakMap<object, Database>();
+/** What a host keeps across its boots. */
+interface Kept {
+  readonly cluster: Cluster;
+  lastPid: number;
+}
 
-async function start(
-  key: string,
-  schema: readonly Schema[],
-  setUp: SetUpData | undefined,
-): Promise<Backends> {
+/** By schema or set-up. Starting PostgreSQL takes a second or more, so a thread does it once. */
+const started = new Map<string, Promise<Kernel>>();
+/** By the random stream of their host, which stays the same across boots. */
+const keptByHost = new WeakMap<object, Kept>();
+
+export function makePostgresHost(guest: Guest): Host {
+  const { random } = guest.ports;
+  const below = (bound: number): number => random.below(bound);
+  const here = (): Surroundings => ({ wallMs: guest.wallMs(), monotonicMs: guest.clockUs / 1_000, below });
+  return {
+    async open(schema) {
+      const kernel = await kernelFor(schema, guest.program.setUp);
+      const kept = keptByHost.get(random) ?? created(kernel);
+      keptByHost.set(random, kept);
+      const { cluster } = kept;
+      endBackends(kernel, cluster, here());
+      guest.machine.saveData = () => {
+        inOwnSession(kernel, cluster, { at: here() }, (run) => run('CHECKPOINT'));
+        return kernel.saveFiles(cluster);
+      };
+      guest.machine.listData = (isWanted) =>
+        rowsIn((database, work) => inOwnSession(kernel, cluster, { database, at: here() }, work), isWanted);
+      return {
+        trial: trialHere(),
+        below,
+        connect(names) {
+          if (cluster.processes.size >= CONNECTIONS) return null;
+          const process = kernel.connect(cluster, (kept.lastPid += 1), names);
+          return backendOf(process, () => kernel.run(cluster, process, here()));
+        },
+      };
+    },
+  };
+}
+
+function backendOf(process: Process, run: () => Step): Backend {
+  return {
+    pid: process.pid,
+    send(bytes, pause = null) {
+      process.input.push(bytes);
+      process.pause = pause;
+    },
+    hangUp: () => void (process.isHungUp = true),
+    cancel: () => void process.signals.push(Signal.cancel),
+    run,
+  };
+}
+
+function created(kernel: Kernel): Kept {
+  const cluster = kernel.create();
+  endWithRun(() => kernel.end(cluster));
+  return { cluster, lastPid: OWN_PID + 1 };
+}
+
+/** Undoes the transactions that were open when the last program ended. */
+function endBackends(kernel: Kernel, cluster: Cluster, at: Surroundings): void {
+  const { processes } = cluster;
+  for (const process of processes.values()) {
+    process.isHungUp = true;
+    process.signals.push(Signal.terminate);
+  }
+  // One that drops its temporary tables may wait for the locks of another.
+  while (processes.size > 0) for (const process of processes.values()) kernel.run(cluster, process, at);
+}
+
+async function kernelFor(schema: readonly Schema[], setUp: SetUpData | undefined): Promise<Kernel> {
+  const key = setUp?.id ?? JSON.stringify(schema.map(({ text }) => text));
+  const known = started.get(key);
+  if (known !== undefined && !(await known).isBroken) return known;
+  // The set-up has run on the schema.
+  const starting =
+    setUp === undefined ? start(dataDirectory, schema) : start(() => setUp.read() as SavedFiles, []);
+  started.set(key, starting);
+  starting.catch(() => started.delete(key));
+  return starting;
+}
+
+async function start(data: () => SavedFiles, schema: readonly Schema[]): Promise<Kernel> {
   try {
-    if (setUp === undefined) return new Backends(await PostgresModule.load(), schema);
-    // The set-up has run on the schema.
-    return new Backends(await PostgresModule.load(setUp.read() as SavedFiles), []);
+    return await Kernel.start(data(), (kernel, cluster) => {
+      heartbeat();
+      inOwnSession(kernel, cluster, {}, (run) => {
+        for (const file of schema) checkSchema(file, run(file.text));
+      });
+      // A backend that starts after the schema writes the caches from which later ones start.
+      inOwnSession(kernel, cluster, {}, (run) => run('CHECKPOINT'));
+    });
   } catch (error) {
-    started.delete(key);
     if (error instanceof CannotRun) throw error;
     const reason = error instanceof Error ? error.message : String(error);
     throw new CannotRun(
@@ -66,31 +150,4 @@ async function start(
       'See that the machine has free memory, and run the command again.',
     );
   }
-}
-
-export function makePostgresHost(guest: Guest): Host {
-  const { random } = guest.ports;
-  return {
-    async open(schema) {
-      const { setUp } = guest.program;
-      const key = setUp?.id ?? JSON.stringify(schema.map(({ text }) => text));
-      let starting = started.get(key);
-      if (starting === undefined || (await starting).isBroken)
-        started.set(key, (starting = start(key, schema, setUp)));
-      const postgres = await starting;
-      let database = databases.get(random);
-      if (database === undefined) databases.set(random, (database = postgres.create()));
-      const own = database;
-      const below = (bound: number): number => random.below(bound);
-      const here = (): Surroundings => ({ nowMs: guest.wallMs(), below });
-      guest.machine.saveData = () => postgres.save(own, here());
-      return {
-        backends: own.backends.length,
-        addBackend: () => (own.backends.length < CONNECTIONS ? postgres.addBackend(own) : undefined),
-        trial: trialHere(),
-        inUse: () => [...own.used].sort((a, b) => a - b),
-        run: (backend, message) => postgres.run(own, backend, message, here()),
-      };
-    },
-  };
 }

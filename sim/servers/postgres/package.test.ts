@@ -16,7 +16,7 @@ test('during a run the prepared directory is used, whatever the working director
   const cwd = vi.spyOn(process, 'cwd').mockReturnValue(folder);
   try {
     prepare();
-    expect(dataDirectory().length).toBeGreaterThan(0);
+    expect(dataDirectory().size).toBeGreaterThan(0);
   } finally {
     cwd.mockRestore();
   }

@@ -13,8 +13,10 @@ import { gunzipSync } from 'node:zlib';
 import { CannotRun } from '../../cannot-run.ts';
 import { once } from '../../platform/once.ts';
 import { findOptional } from '../../platform/optional-package.ts';
+import type { SavedFiles } from './pglite/files.ts';
+import { entriesIn } from './pglite/tar.ts';
 
-/** The only release series whose memory layout `backends.ts` supports. */
+/** The only release series whose binary `pglite/functions.ts` knows. */
 const SERIES = /^0\.6\./;
 const INSTALL = 'npm install --save-dev @electric-sql/pglite@0.6';
 
@@ -74,11 +76,11 @@ export function prepare(): void {
   prepared = file;
 }
 
-/** A tar archive of the prepared data directory. */
-export function dataDirectory(): Uint8Array {
+/** The prepared data directory. */
+export function dataDirectory(): SavedFiles {
   if (prepared === null)
     throw new Error('No data directory was prepared. Create the service with postgres().');
-  return gunzipSync(readFileSync(prepared));
+  return entriesIn(gunzipSync(readFileSync(prepared)));
 }
 
 /**

@@ -6,10 +6,15 @@ export interface Message {
   readonly bytes: Buffer;
 }
 
+/** As `MAX_STARTUP_PACKET_LENGTH`. */
+const START_BYTES_MAX = 10_000;
+
 /** Splits input into messages. The first ones of a connection have no letter. */
 export class MessageReader {
   #rest: Buffer = Buffer.alloc(0);
   hasStarted = false;
+  /** Whether a message had an impossible length. Nothing after it is read. */
+  isBroken = false;
 
   /** The number of bytes of a message that is not complete. */
   get left(): number {
@@ -23,7 +28,8 @@ export class MessageReader {
       const start = this.hasStarted ? 1 : 0;
       if (this.#rest.length < start + 4) return messages;
       const length = start + this.#rest.readInt32BE(start);
-      if (this.#rest.length < length) return messages;
+      this.isBroken = this.hasStarted ? length < 5 : length < 8 || length > START_BYTES_MAX;
+      if (this.isBroken || this.#rest.length < length) return messages;
       const bytes = this.#rest.subarray(0, length);
       this.#rest = this.#rest.subarray(length);
       if (!this.hasStarted) this.hasStarted = bytes.readInt32BE(4) >> 16 === 3;
@@ -38,18 +44,25 @@ export function messagesOf(answer: Uint8Array): Message[] {
   return reader.read(Buffer.from(answer.buffer, answer.byteOffset, answer.length));
 }
 
-export function message(type: string, ...texts: string[]): Buffer {
+function message(type: string, ...texts: string[]): Buffer {
   return framed(type, Buffer.from(texts.map((text) => `${text}\0`).join('')));
 }
 
 function framed(type: string, body: Buffer): Buffer {
-  const head = Buffer.alloc(5, type);
+  const head = Buffer.alloc(5, type || 0);
   head.writeInt32BE(4 + body.length, 1);
   return Buffer.concat([head, body]);
 }
 
 export const query = (text: string): Buffer => message('Q', text);
-export const sync = message('S');
+const sync = message('S');
+export const copyFailure = (reason: string): Buffer => message('f', reason);
+
+export function startMessage(settings: { readonly [name: string]: string }): Buffer {
+  const version = Buffer.of(0, 3, 0, 0);
+  const body = Buffer.from([...Object.entries(settings).flat(), '', ''].join('\0'));
+  return framed('', Buffer.concat([version, body])).subarray(1);
+}
 
 /** Runs a statement without changing the client's unnamed one. */
 export function statement(text: string): Buffer {
@@ -61,19 +74,8 @@ export function statement(text: string): Buffer {
   return Buffer.concat([parse, bind, execute, message('C', `S${name}`), sync]);
 }
 
-/** @param more fields, which begin with their letters */
-export function refusal(
-  code: string,
-  text: string,
-  severity = 'FATAL',
-  more: readonly string[] = [],
-): Buffer {
-  return message('E', `S${severity}`, `V${severity}`, `C${code}`, `M${text}`, ...more, '');
-}
-
-/** The server waits for the next statement. @param state of the transaction */
-export function ready(state: string): Buffer {
-  return framed('Z', Buffer.from(state));
+export function refusal(code: string, text: string): Buffer {
+  return message('E', 'SFATAL', 'VFATAL', `C${code}`, `M${text}`, '');
 }
 
 /** The state of the transaction after an answer: `I` none, `T` open, `E` failed. */
@@ -87,11 +89,6 @@ export function errorField(answer: readonly Message[], letter: string): string {
   const error = answer.find(({ type }) => type === 'E');
   const fields = error?.bytes.subarray(5).toString().split('\0') ?? [];
   return fields.find((field) => field.startsWith(letter))?.slice(1) ?? '';
-}
-
-/** Values of the first row, as text. */
-export function firstRow(answer: readonly Message[]): readonly (string | null)[] {
-  return rowsOf(answer)[0] ?? [];
 }
 
 /** The values of all rows, as text. */
@@ -111,15 +108,9 @@ function valuesOf(row: Buffer): (string | null)[] {
 }
 
 /** The settings in a client's start message. */
-export function startSettings(start: Buffer): [name: string, value: string][] {
+export function startSettings(start: Buffer): ReadonlyMap<string, string> {
   const words = start.subarray(8).toString().split('\0');
-  const settings: [string, string][] = [];
-  for (let i = 0; i + 1 < words.length && words[i] !== ''; i += 2) settings.push([words[i]!, words[i + 1]!]);
-  return settings.flatMap(([name, value]): [string, string][] => {
-    if (name !== 'options') return [[name, value]];
-    return [...value.matchAll(/(?:-c\s*|--)([\w.]+)=((?:\\.|\S)*)/g)].map(([, option, text]) => [
-      option!,
-      text!.replace(/\\(.)/g, '$1'),
-    ]);
-  });
+  const settings = new Map<string, string>();
+  for (let i = 0; i + 1 < words.length && words[i] !== ''; i += 2) settings.set(words[i]!, words[i + 1]!);
+  return settings;
 }

@@ -1,15 +1,27 @@
 /** The newest rows of each table, for people who look into a run. */
+import type { Query } from './own-session.ts';
+import { DEFAULT_NAME } from './processes/login.ts';
 import { errorField, messagesOf, rowsOf } from './protocol.ts';
 
 const ROWS_MAX = 10;
 /** … and of a table that was asked for by name. */
 const WANTED_ROWS_MAX = 1_000;
 
-/** @param run a query of a connection that no client uses */
-export function rowsIn(
-  run: (text: string) => Uint8Array,
-  isWanted?: (table: string) => boolean,
-): readonly string[] {
+type InDatabase = <T>(database: string, work: (run: Query) => T) => T;
+
+/** The tables of other databases than the default have the name of theirs in front. */
+export function rowsIn(inDatabase: InDatabase, isWanted?: (table: string) => boolean): readonly string[] {
+  const others = `SELECT datname FROM pg_database WHERE NOT datistemplate AND datname <> current_database()`;
+  const names = inDatabase(DEFAULT_NAME, (run) => rowsOf(messagesOf(run(`${others} ORDER BY 1`))));
+  return [
+    ...inDatabase(DEFAULT_NAME, (run) => rowsOfTables(run, isWanted)),
+    ...names.flatMap(([name]) =>
+      inDatabase(name!, (run) => rowsOfTables(run, isWanted)).map((line) => `${name}.${line}`),
+    ),
+  ];
+}
+
+function rowsOfTables(run: Query, isWanted?: (table: string) => boolean): readonly string[] {
   const ask = (text: string): readonly (readonly (string | null)[])[] => {
     const answer = messagesOf(run(text));
     const problem = errorField(answer, 'M');

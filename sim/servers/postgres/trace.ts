@@ -79,12 +79,10 @@ export class Trace {
     if (request !== undefined) this.#tracer.waits(request.id, sockets);
   }
 
-  /** Call it before the answer is written. */
-  answered(batch: readonly Message[], answer: Uint8Array): void {
+  /** Call it before the last part of the answer is written. @param length of that part */
+  answered(batch: readonly Message[], answer: Uint8Array, length: number): void {
     const request = this.#requests.get(batch);
-    this.notifies(answer, null);
-    if (request !== undefined)
-      this.#tracer.answer(this.#socket, request.id, formatAnswer(answer), answer.length);
+    if (request !== undefined) this.#tracer.answer(this.#socket, request.id, formatAnswer(answer), length);
   }
 
   /**

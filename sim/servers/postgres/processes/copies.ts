@@ -11,12 +11,18 @@ export class Copies {
   /** A time limit may stop a run between any two steps. What is freed twice must not be given twice. */
   readonly #given = new WeakSet<ArrayBufferLike>();
 
-  of(bytes: Uint8Array): Uint8Array {
-    const size = Math.ceil(bytes.length / STEP_BYTES) * STEP_BYTES;
+  /** @returns the parts in a row */
+  of(...parts: readonly Uint8Array[]): Uint8Array {
+    const length = parts.reduce((sum, part) => sum + part.length, 0);
+    const size = Math.ceil(length / STEP_BYTES) * STEP_BYTES;
     const spare = this.#spare.get(size)?.pop();
     if (spare !== undefined) this.#spareBytes -= size;
-    const copy = new Uint8Array(spare ?? new ArrayBuffer(size), 0, bytes.length);
-    copy.set(bytes);
+    const copy = new Uint8Array(spare ?? new ArrayBuffer(size), 0, length);
+    let at = 0;
+    for (const part of parts) {
+      copy.set(part, at);
+      at += part.length;
+    }
     this.#given.add(copy.buffer);
     return copy;
   }

@@ -12,7 +12,7 @@ export interface Range {
 type Imported = (...args: number[]) => unknown;
 
 /** All libraries together need less. */
-const RESERVED_BYTES = 1 << 20;
+const RESERVED_BYTES = 4 << 20;
 const ALIGNMENT = 64;
 /**
  * Positions in Emscripten's record of an open library: its address and size, the content of its file, and its
@@ -31,13 +31,13 @@ interface Image {
 export class Libraries {
   /** The place of all libraries, the same for all backends. */
   reserved: Range = { from: 0, to: 0 };
-  /** How much of it the current backend uses. */
-  usedBytes = 0;
+  /** The parts of it that the current backend uses. */
+  used: readonly Range[] = [];
   /** The memory of each library after loading, by its name. */
   readonly #images = new Map<string, Image>();
   readonly #memory: () => Uint8Array;
   readonly #real: Readonly<Record<string, Imported>>;
-  readonly #free: (at: number) => void;
+  readonly #free: (at: number) => unknown;
   #takenBytes = 0;
   #isLoading = false;
 
@@ -45,25 +45,17 @@ export class Libraries {
   constructor(
     memory: () => Uint8Array,
     real: Readonly<Record<string, Imported>>,
-    free: (at: number) => void,
+    free: (at: number) => unknown,
   ) {
     this.#memory = memory;
     this.#real = real;
     this.#free = free;
   }
 
-  /**
-   * Call it before the first backend starts. Libraries that are open by then belong to the memory of every
-   * backend.
-   */
+  /** Call it before PostgreSQL starts. */
   reserve(calloc: (count: number, size: number) => number): void {
     const from = calloc(1, RESERVED_BYTES);
     this.reserved = { from, to: from + RESERVED_BYTES };
-  }
-
-  get used(): Range {
-    const { from } = this.reserved;
-    return { from, to: from + this.usedBytes };
   }
 
   /** The address for a library that is being loaded; null: the memory is for something else. */
@@ -95,7 +87,6 @@ export class Libraries {
   }
 
   #open(library: number, open: Imported): unknown {
-    if (this.reserved.to === 0) return open(library);
     const memory = this.#memory();
     const name = Buffer.from(memory.subarray(library + NAME, memory.indexOf(0, library + NAME))).toString();
     this.#isLoading = !this.#images.has(name);
@@ -109,7 +100,7 @@ export class Libraries {
       this.#images.set(name, (image = { from, bytes }));
     }
     this.#memory().set(image.bytes, image.from);
-    this.usedBytes = Math.max(this.usedBytes, image.from + image.bytes.length - this.reserved.from);
+    this.used = [...this.used, { from: image.from, to: image.from + image.bytes.length }];
     return result;
   }
 

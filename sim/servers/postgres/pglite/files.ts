@@ -44,7 +44,7 @@ export interface FileSystem {
 /** A data directory by paths inside it, folders before their files. Null is a folder. */
 export type SavedFiles = ReadonlyMap<string, Uint8Array | null>;
 
-const PLACE = '/pglite/data';
+export const PLACE = '/pglite/data';
 let folders = 0;
 
 /** Folders of databases that no world uses any more. */
@@ -56,7 +56,6 @@ export class DataFiles {
   readonly #files: FileSystem;
   /** Their location while the files of another database are in use. */
   readonly #folder: string;
-  readonly #copied = new Map<FileNode, FileNode>();
 
   private constructor(files: FileSystem) {
     this.#files = files;
@@ -91,21 +90,10 @@ export class DataFiles {
   remove(): void {
     left.unregister(this);
     remove(this.#files, this.#folder);
-    this.#copied.clear();
-  }
-
-  /** The open files of a backend, for this copy of the files. */
-  opened(streams: readonly (OpenFile | null)[]): (OpenFile | null)[] {
-    return streams.map((stream) => {
-      const node = stream === null ? undefined : this.#copied.get(stream.node);
-      if (stream == null || node === undefined) return stream;
-      const own = Object.create(Object.getPrototypeOf(stream) as object) as OpenFile;
-      return Object.assign(own, stream, { node, shared: { ...stream.shared } });
-    });
   }
 
   #copyFolder(from: FileNode, to: string): void {
-    this.#copied.set(from, this.#files.mkdir(to, 0o700));
+    this.#files.mkdir(to, 0o700);
     for (const [name, node] of Object.entries(from.contents as { readonly [name: string]: FileNode })) {
       const path = `${to}/${name}`;
       if (this.#files.isDir(node.mode)) {
@@ -115,7 +103,6 @@ export class DataFiles {
       const own = this.#files.create(path, 0o600);
       node.isShared = true;
       Object.assign(own, { contents: node.contents, usedBytes: node.usedBytes, isShared: true });
-      this.#copied.set(node, own);
     }
   }
 }
@@ -137,7 +124,7 @@ export function saveFiles(files: FileSystem): SavedFiles {
 }
 
 export function restoreFiles(files: FileSystem, saved: SavedFiles): void {
-  for (const [path, bytes] of saved) {
+  for (const [path, bytes] of new Map([['', null], ...saved])) {
     if (bytes !== null) files.writeFile(PLACE + path, bytes);
     else if (!files.analyzePath(PLACE + path).exists) files.mkdir(PLACE + path, 0o700);
   }
@@ -149,7 +136,7 @@ function copyOnWrite(files: FileSystem): void {
   operations.write = (stream, ...rest) => {
     const { node } = stream;
     if (node.isShared === true) {
-      node.contents = (node.contents as Uint8Array).slice();
+      node.contents = new Uint8Array(node.contents as Uint8Array);
       node.isShared = false;
     }
     return write(stream, ...rest);

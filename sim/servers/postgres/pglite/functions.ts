@@ -1,0 +1,149 @@
+/**
+ * Finds functions and variables in the binary of PGlite, which has no symbols. Most functions are known by
+ * their own name, which they pass to `ereport`.
+ */
+import { Binary, Section } from '../wasm/binary.ts';
+import { Reader, Writer } from '../wasm/bytes.ts';
+import { withHooks } from '../wasm/hooks.ts';
+import { Cursor, Op } from '../wasm/instructions.ts';
+
+/** The result of `getpid` in Emscripten. */
+export const PROCESS = 42;
+
+const LOAD = [Op.load, 2, 0];
+const LOAD_BYTE = [Op.loadByte, 0, 0];
+const MEMORY_SIZE = 0x3f;
+const SHIFT_LEFT = 0x74;
+
+export type Hooked = keyof ReturnType<typeof hookedIn>;
+
+export interface Patched {
+  readonly binary: Binary;
+  /** In the order of their hooks, with the indexes of their stubs and of their own code. */
+  readonly hooked: ReadonlyMap<Hooked, { readonly stub: number; readonly original: number }>;
+  /** The addresses of variables that are not exported. */
+  readonly variables: { readonly [name: string]: number };
+}
+
+/** @param bytes are changed. @throws Error if this build lacks something */
+export function patch(bytes: Uint8Array): Patched {
+  const binary = Binary.of(bytes);
+  const finder = new Finder(binary);
+  removePidChecks(binary, finder);
+  const found = Object.entries(hookedIn(finder)) as [Hooked, number][];
+  const functions = found.map(([, func]) => func);
+  const first = binary.functionTypes.length;
+  const storeFifthParameter = [...LOAD, Op.localGet, 4, Op.store];
+  return {
+    hooked: new Map(found.map(([name, stub], i) => [name, { stub, original: first + i }])),
+    variables: {
+      my_wait_event_info: finder.loadedIn(finder.named('WaitEventSetWaitBlock', 5), storeFifthParameter),
+      on_shmem_exit_index: finder.loadedIn(finder.exported('on_shmem_exit'), LOAD),
+      send_ready_for_query: finder.loadedIn(
+        finder.exported('PostgresSendReadyForQueryIfNecessary'),
+        LOAD_BYTE,
+      ),
+    },
+    binary: withHooks(binary, functions),
+  };
+}
+
+function hookedIn(finder: Finder) {
+  return {
+    InitProcess: finder.named('InitProcess', 0),
+    InitPostgres: finder.named('InitPostgres', 6),
+    ShutdownXLOG: finder.named('ShutdownXLOG', 2),
+    pgstat_before_server_shutdown: finder.named('pgstat_write_statsfile', 2),
+    WaitEventSetWait: finder.named('WaitEventSetWaitBlock', 5),
+    get_role_oid: finder.exported('get_role_oid'),
+    pg_usleep: finder.exported('pg_usleep'),
+    standard_ExecutorRun: finder.exported('standard_ExecutorRun'),
+    heap_insert: finder.exported('heap_insert'),
+    heap_update: finder.named('heap_update', 10),
+    heap_delete: finder.exported('heap_delete'),
+    heap_lock_tuple: finder.exported('heap_lock_tuple'),
+    kill: finder.withCode(
+      'kill',
+      [[Op.localGet, 0, Op.const, PROCESS, Op.eq, Op.if, 0x40, Op.localGet, 1]],
+      2,
+    ),
+    sbrk: finder.withCode('sbrk', [[MEMORY_SIZE, 0, Op.const, 16, SHIFT_LEFT]], 1),
+  };
+}
+
+/**
+ * These functions end a process whose id is not the result of `getpid`, which is a constant here. So their
+ * comparisons get a constant result. It changes the bytes of the binary.
+ */
+function removePidChecks(binary: Binary, finder: Finder): void {
+  const ownPid = new Writer().byte(Op.const).signed(finder.addressOf('MyProcPid')).bytes(LOAD);
+  const signalHandler = finder.withCode('wrapper_handler', [ownPid.op(Op.const, PROCESS).written], 3);
+  for (const func of [signalHandler, finder.named('proc_exit', 1), finder.named('ProcKill', 2)]) {
+    const code = new Cursor(binary.bodyOf(func));
+    let isPid = false;
+    while (code.next() && !(isPid && (code.op === Op.eq || code.op === Op.ne)))
+      isPid = code.op === Op.const && code.index === PROCESS;
+    if (!isPid) missing('a check of the process id');
+    code.bytes.set([Op.drop, Op.const, Number(code.op === Op.eq)], code.start - 2);
+  }
+}
+
+class Finder {
+  readonly #binary: Binary;
+  readonly #memory: Buffer;
+  readonly #code: Buffer;
+
+  constructor(binary: Binary) {
+    this.#binary = binary;
+    this.#memory = binary.initialMemory();
+    this.#code = asBuffer(binary.sections.get(Section.code)!);
+  }
+
+  exported(name: string): number {
+    return this.#binary.exported.get(name) ?? missing(name);
+  }
+
+  addressOf(variable: string): number {
+    return this.#binary.globals[this.exported(variable)]!.initial;
+  }
+
+  named(name: string, parameters: number): number {
+    // The linker lets a text share the end of a longer one.
+    const addresses = placesOf(this.#memory, Buffer.from(`${name}\0`));
+    const uses = addresses.map((at) => new Writer().byte(Op.const).signed(at).byte(Op.call).written);
+    return this.withCode(name, uses, parameters);
+  }
+
+  /** The only function with this many parameters that has one of these pieces of code. */
+  withCode(name: string, pieces: readonly ArrayLike<number>[], parameters: number): number {
+    const binary = this.#binary;
+    const functions = pieces
+      .flatMap((piece) => placesOf(this.#code, Uint8Array.from(piece)))
+      .map((place) => binary.bodies.findLastIndex((body) => body.byteOffset <= this.#code.byteOffset + place))
+      .map((index) => binary.imported.length + index)
+      .filter((func) => binary.signatureOf(func).parameters.length === parameters);
+    return new Set(functions).size === 1 ? functions[0]! : missing(name);
+  }
+
+  /** The address of the first variable that a function passes to this code. */
+  loadedIn(func: number, code: readonly number[]): number {
+    const body = asBuffer(this.#binary.bodyOf(func));
+    // The addresses of variables take four bytes.
+    const start = body.indexOf(Uint8Array.from(code)) - 5;
+    return body[start] === Op.const ? new Reader(body, start + 1).number() : missing('a variable');
+  }
+}
+
+function placesOf(bytes: Buffer, piece: Uint8Array): number[] {
+  const places: number[] = [];
+  for (let at = bytes.indexOf(piece); at >= 0; at = bytes.indexOf(piece, at + 1)) places.push(at);
+  return places;
+}
+
+function asBuffer({ buffer, byteOffset, length }: Uint8Array): Buffer {
+  return Buffer.from(buffer, byteOffset, length);
+}
+
+function missing(name: string): never {
+  throw new Error(`This build of PGlite keeps ${name} elsewhere.`);
+}

@@ -1,0 +1,281 @@
+/**
+ * Runs the processes of all PostgreSQL servers of a thread in one PGlite, one at a time, as an operating
+ * system would. Transactions, locks, timers and logins are PostgreSQL's own.
+ */
+import { CannotRun } from '../../../cannot-run.ts';
+import type { OpenFile, SavedFiles } from '../pglite/files.ts';
+import { DataFiles, restoreFiles, saveFiles } from '../pglite/files.ts';
+import { PROCESS } from '../pglite/functions.ts';
+import type { System } from '../pglite/module.ts';
+import { PostgresModule } from '../pglite/module.ts';
+import type { Surroundings } from './clock.ts';
+import { Clock, noWorld } from './clock.ts';
+import { Copies } from './copies.ts';
+import { Heaps } from './heaps.ts';
+import type { Names } from './login.ts';
+import type { Saved, SavedProcess } from './memory.ts';
+import { Memory } from './memory.ts';
+import { Postmaster } from './postmaster.ts';
+import type { Module, Task, Wait } from './process.ts';
+import { Process } from './process.ts';
+import { Waits } from './waits.ts';
+
+/** The data and the processes of one server. */
+export interface Cluster {
+  /** Null while it is in place. */
+  shared: Saved | null;
+  readonly files: DataFiles;
+  /** By their ids. */
+  readonly processes: Map<number, Process>;
+  /** The chunks of their heaps. */
+  readonly taken: Set<number>;
+}
+
+/** What a process has done until it waited or ended. */
+export interface Step {
+  readonly bytes: Buffer;
+  /** It changed data, which must be on disk before its client gets the bytes. */
+  readonly isDurable: boolean;
+  /** How long it has worked. That is 0, unless it has watched the clock in a loop. */
+  readonly busyMs: number;
+  /** Null: it has ended. */
+  readonly wait: Wait | null;
+  /** From now until it must run again, even if nobody wakes it. */
+  readonly timeoutMs: number;
+  /** The other processes that can run now. */
+  readonly woken: readonly number[];
+}
+
+const ESRCH = 71;
+
+export class Kernel {
+  /** Whether PostgreSQL has failed in the middle of a step, and cannot run again. */
+  isBroken = false;
+  readonly #clock = new Clock();
+  readonly #copies = new Copies();
+  #module!: Module;
+  #postmaster!: Postmaster;
+  #memory!: Memory;
+  #heaps!: Heaps;
+  #forked!: { readonly saved: SavedProcess; readonly files: readonly (OpenFile | null)[] };
+  /** What new clusters are copies of; null until the first one has ended. */
+  #template: { readonly shared: Saved; readonly files: DataFiles } | null = null;
+  /** What is in place. The process, if there is one, belongs to the cluster. */
+  #cluster: Cluster | null = null;
+  #process: Process | null = null;
+  #hasSynced = false;
+
+  /** @param prepare changes the first cluster, of which the others are copies. @throws Error */
+  static async start(data: SavedFiles, prepare: (kernel: Kernel, first: Cluster) => void): Promise<Kernel> {
+    const kernel = new Kernel();
+    const module = (kernel.#module = await PostgresModule.load<Wait>(kernel.#system()));
+    restoreFiles(module.files, data);
+    const first = kernel.#boot(module);
+    const recovery = kernel.#fork(first, PROCESS, (self) => kernel.#postmaster.recover(self));
+    kernel.#resume(first, recovery);
+    prepare(kernel, first);
+    kernel.#putInPlace(null);
+    kernel.#template = { shared: first.shared!, files: first.files };
+    return kernel;
+  }
+
+  create(): Cluster {
+    const { shared, files } = this.#template!;
+    // The new files get their time from it.
+    this.#clock.set(noWorld);
+    return { shared, files: files.copy(), processes: new Map(), taken: new Set() };
+  }
+
+  /** Frees all that a cluster has for itself. */
+  end(cluster: Cluster): void {
+    // They lead to its world.
+    this.#clock.set(noWorld);
+    if (this.isBroken) return;
+    for (const process of cluster.processes.values()) this.#remove(cluster, process);
+    if (this.#cluster === cluster) {
+      cluster.files.putAway();
+      this.#cluster = null;
+    }
+    this.#dropShared(cluster);
+    cluster.files.remove();
+  }
+
+  /** The backend reads the start message of its client from its `input`. */
+  connect(cluster: Cluster, pid: number, names: Names): Process {
+    return this.#fork(cluster, pid, (self) => this.#postmaster.serve(self, names));
+  }
+
+  /** Runs a process until it waits or ends. @throws CannotRun */
+  run(cluster: Cluster, process: Process, surroundings: Surroundings): Step {
+    this.#clock.set(surroundings);
+    this.#hasSynced = false;
+    try {
+      this.#resume(cluster, process);
+    } catch (error) {
+      this.isBroken = true;
+      throw new CannotRun(
+        'CANNOT_RUN',
+        `PostgreSQL has crashed: ${(error as Partial<Error>).message ?? 'no reason given'}`,
+        'Run the command again. If it happens again, leave out the statement before it.',
+      );
+    }
+    const { wait, alarmAtMs, output } = process;
+    const woken = [...cluster.processes.values()].filter(
+      (other) => other !== process && this.#isWoken(other),
+    );
+    return {
+      bytes: Buffer.concat(output.splice(0)),
+      isDurable: this.#hasSynced,
+      busyMs: this.#clock.aheadMs,
+      wait,
+      timeoutMs: Math.min(wait?.untilMs ?? Infinity, alarmAtMs) - surroundings.monotonicMs,
+      woken: woken.map(({ pid }) => pid),
+    };
+  }
+
+  saveFiles(cluster: Cluster): SavedFiles {
+    this.#putInPlace(cluster);
+    return saveFiles(this.#module.files);
+  }
+
+  #boot(module: Module): Cluster {
+    const running = (): Process => this.#process!;
+    new Waits(module, this.#clock, running);
+    this.#postmaster = new Postmaster(module, this.#clock, running);
+    this.#memory = new Memory(module, this.#copies);
+    this.#heaps = new Heaps(module, this.#memory.end, this.#copies);
+    module.hook('sbrk', (bytes) => this.#sbrk(bytes));
+    module.hook('kill', (pid, signal) => this.#kill(Math.abs(pid), signal));
+    this.#forked = { saved: this.#memory.saveProcess(), files: [...module.files.streams] as OpenFile[] };
+    const files = DataFiles.here(module.files);
+    return (this.#cluster = { shared: null, files, processes: new Map(), taken: new Set() });
+  }
+
+  #fork(cluster: Cluster, pid: number, life: (self: Process) => Task): Process {
+    const process = new Process(pid, life, this.#forked.saved, this.#forked.files);
+    cluster.processes.set(pid, process);
+    return process;
+  }
+
+  #resume(cluster: Cluster, process: Process): void {
+    this.#switchTo(cluster, process);
+    this.#ringIfDue();
+    for (const signal of process.signals.splice(0)) this.#module.original('kill')(PROCESS, signal);
+    const { done, value } = process.life.next();
+    process.wait = done === true ? null : value;
+    if (done === true) this.#remove(cluster, process);
+  }
+
+  #isWoken({ signals, wait }: Process): boolean {
+    return signals.length > 0 || (wait !== null && wait.latch !== 0 && this.#module.word(wait.latch) !== 0);
+  }
+
+  #switchTo(cluster: Cluster, process: Process): void {
+    if (this.#process === process) return;
+    const { files, libraries } = this.#module;
+    this.#putInPlace(cluster);
+    this.#putProcessAway();
+    this.#memory.restoreProcess(process.saved!);
+    this.#dropSaved(process);
+    this.#heaps.putInPlace(process.heap);
+    files.streams = [...process.files];
+    libraries.used = process.libraries;
+    this.#process = process;
+  }
+
+  #putProcessAway(): void {
+    const process = this.#process;
+    if (process === null) return;
+    process.saved = this.#memory.saveProcess();
+    process.files = this.#module.files.streams as OpenFile[];
+    process.libraries = this.#module.libraries.used;
+    this.#process = null;
+  }
+
+  #putInPlace(cluster: Cluster | null): void {
+    const before = this.#cluster;
+    if (before === cluster) return;
+    this.#putProcessAway();
+    if (before !== null) {
+      before.shared = this.#memory.saveShared();
+      before.files.putAway();
+    }
+    this.#cluster = cluster;
+    if (cluster === null) return;
+    cluster.files.putInPlace();
+    this.#memory.restore(cluster.shared!);
+    this.#dropShared(cluster);
+  }
+
+  #remove(cluster: Cluster, process: Process): void {
+    cluster.processes.delete(process.pid);
+    this.#heaps.free(process.heap, cluster.taken);
+    this.#dropSaved(process);
+    if (this.#process === process) this.#process = null;
+  }
+
+  #dropSaved(process: Process): void {
+    if (process.saved !== null && process.saved !== this.#forked.saved) this.#memory.free(process.saved);
+    process.saved = null;
+  }
+
+  #dropShared(cluster: Cluster): void {
+    if (cluster.shared !== null && cluster.shared !== this.#template?.shared)
+      this.#memory.free(cluster.shared);
+    cluster.shared = null;
+  }
+
+  /**
+   * After one refusal, `malloc` no longer expects a heap without gaps. It then asks for whole blocks, and
+   * learns the end of each from `sbrk(0)` (`sys_alloc` in dlmalloc).
+   */
+  #sbrk(bytes: number): number {
+    const process = this.#process!;
+    const { heap, hasAskedForMemory } = process;
+    if (bytes === 0)
+      return heap.length === 0 ? this.#memory.end : this.#heaps.addressOf(heap.at(-1)!.index + 1);
+    process.hasAskedForMemory = true;
+    const chunks = hasAskedForMemory && bytes > 0 ? this.#heaps.allocate(bytes, this.#cluster!.taken) : null;
+    if (chunks === null) return -1;
+    heap.push(...chunks);
+    return this.#heaps.addressOf(chunks[0]!.index);
+  }
+
+  #kill(pid: number, signal: number): number {
+    const module = this.#module;
+    const target = this.#cluster!.processes.get(pid);
+    if (target === undefined) {
+      module.setWord(module.exports['__errno_location']!(), ESRCH);
+      return -1;
+    }
+    if (signal === 0) return 0;
+    if (target === this.#process) return module.original('kill')(PROCESS, signal);
+    if (!target.signals.includes(signal)) target.signals.push(signal);
+    return 0;
+  }
+
+  #ringIfDue(): void {
+    const process = this.#process;
+    if (process === null || process.alarmAtMs > this.#clock.monotonicMs) return;
+    process.alarmAtMs = Infinity;
+    this.#module.exports['_emscripten_timeout']!(0, this.#clock.monotonicMs);
+  }
+
+  #system(): System {
+    const clock = this.#clock;
+    return {
+      wallMs: () => {
+        clock.look();
+        // Such as `statement_timeout`, while the statement watches the clock.
+        if (clock.aheadMs > 0) this.#ringIfDue();
+        return clock.wallMs;
+      },
+      monotonicMs: () => clock.monotonicMs,
+      randomByte: () => clock.surroundings.below(256),
+      setAlarm: (ms) => {
+        if (this.#process !== null) this.#process.alarmAtMs = ms === 0 ? Infinity : clock.monotonicMs + ms;
+      },
+      synced: () => void (this.#hasSynced = true),
+    };
+  }
+}

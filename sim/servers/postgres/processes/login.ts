@@ -1,0 +1,87 @@
+/**
+ * Chooses the role, the database and the method of authentication for a client. PostgreSQL does the rest.
+ * A scenario seldom creates the names that its programs use, so unknown names stand for the defaults.
+ */
+import type { Module, Task } from './process.ts';
+
+/** The superuser, and the database that the schema fills. */
+export const DEFAULT_NAME = 'postgres';
+
+/** PGlite gives every client the first address. One whose role has a password gets the second. */
+export const HBA_CONF = 'host all all 127.0.0.1/32 trust\nhost all all 127.0.0.2/32 md5\n';
+const FIRST_ADDRESS = Uint8Array.of(127, 0, 0, 1);
+/** The addresses in a `Port` end before this offset. */
+const ADDRESSES_END = 300;
+
+const [PG_AUTHID, PG_DATABASE] = [1260, 1262];
+const ACCESS_SHARE_LOCK = 1;
+const NAME_BYTES = 64;
+/** The offsets of `HeapTupleData.t_data`, and of fields in the header to which it points. */
+const [DATA, INFOMASK, HEADER_LENGTH, NULL_BITS] = [16, 20, 22, 23];
+/** Of `pg_authid.rolpassword`, from 0. */
+const PASSWORD_COLUMN = 10;
+
+export interface Names {
+  readonly user: string;
+  readonly database: string;
+}
+
+export class Login {
+  /** The addresses of the names for `InitPostgres`, which reads them after the authentication. */
+  readonly user: number;
+  readonly database: number;
+  readonly #module: Module;
+  readonly #asked: Names;
+
+  constructor(module: Module, asked: Names) {
+    this.#module = module;
+    this.#asked = asked;
+    this.user = module.newText(DEFAULT_NAME.padEnd(NAME_BYTES, '\0'));
+    this.database = module.newText(DEFAULT_NAME.padEnd(NAME_BYTES, '\0'));
+  }
+
+  /** Call it in the first transaction of the backend. */
+  *choose(isTrusted: boolean): Task {
+    const module = this.#module;
+    const role = yield* this.#find(PG_AUTHID, this.#asked.user, this.user);
+    yield* this.#find(PG_DATABASE, this.#asked.database, this.database);
+    if (isTrusted || role === null || isNull(role, PASSWORD_COLUMN)) return;
+    const port = module.word(module.addressOf('MyProcPort'));
+    const at = Buffer.from(module.memory.buffer, port, ADDRESSES_END).lastIndexOf(FIRST_ADDRESS);
+    if (at < 0) throw new Error('This build of PGlite keeps the address of a client elsewhere.');
+    module.memory[port + at + 3] = 2;
+  }
+
+  /**
+   * Reads a catalog without its index, which a backend may be unable to open before it has a database.
+   * @param to gets the name, if a row has it
+   * @returns the header of that row
+   */
+  *#find(catalog: number, name: string, to: number): Task<Uint8Array | null> {
+    const module = this.#module;
+    const call = (func: string, ...args: number[]) => module.stacks.call(module.exports[func]!, ...args);
+    const wanted = Buffer.alloc(NAME_BYTES);
+    wanted.write(name, 0, NAME_BYTES - 1);
+    const table = yield* call('table_open', catalog, ACCESS_SHARE_LOCK);
+    const scan = yield* call('systable_beginscan', table, 0, 0, 0, 0, 0);
+    let header: Uint8Array | null = null;
+    while (header === null) {
+      const tuple = yield* call('systable_getnext', scan);
+      if (tuple === 0) break;
+      const row = module.word(tuple + DATA);
+      const columns = row + module.memory[row + HEADER_LENGTH]!;
+      // The name follows the OID.
+      if (wanted.equals(module.memory.subarray(columns + 4, columns + 4 + NAME_BYTES)))
+        header = module.memory.slice(row, columns);
+    }
+    yield* call('systable_endscan', scan);
+    yield* call('table_close', table, ACCESS_SHARE_LOCK);
+    if (header !== null) module.memory.set(wanted, to);
+    return header;
+  }
+}
+
+function isNull(header: Uint8Array, column: number): boolean {
+  const hasNulls = (header[INFOMASK]! & 1) === 1;
+  return hasNulls && (header[NULL_BITS + (column >> 3)]! & (1 << (column & 7))) === 0;
+}

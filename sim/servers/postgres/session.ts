@@ -1,0 +1,175 @@
+/**
+ * One client and its backend. The backend gets one batch of messages at a time, and runs whenever what it
+ * waits for has come. The client gets its output when the data is durable.
+ */
+import type { Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { HigherIsolation } from './higher-isolation.ts';
+import type { Backend, Server, Step } from './host.ts';
+import { drawPause } from './pauses.ts';
+import type { Message } from './protocol.ts';
+import { messagesOf, stateAfter } from './protocol.ts';
+import { Trace } from './trace.ts';
+import type { Turns } from './turns.ts';
+
+/** A batch goes on after these messages: parse, bind, describe, execute, close. */
+const UNFINISHED = 'PBDEC';
+
+export interface ServerState {
+  readonly server: Server;
+  /** By the ids of their backends. */
+  readonly sessions: Map<number, Session>;
+  readonly turns: Turns;
+  /** Makes committed data durable. */
+  readonly commit: () => Promise<void>;
+}
+
+/** A batch that the backend works on, and its output so far. */
+interface Working {
+  readonly batch: readonly Message[];
+  readonly output: Buffer[];
+}
+
+export class Session {
+  readonly #server: ServerState;
+  readonly #socket: Socket;
+  readonly #backend: Backend;
+  readonly #trace: Trace | null;
+  readonly #isolation: HigherIsolation;
+  readonly #batches: Message[][];
+  #batch: Message[] = [];
+  #working: Working | null = null;
+  /** Of the transaction, as in `ReadyForQuery`. */
+  #state = 'I';
+  /** What a client must know to cancel a statement. */
+  #key: Buffer | null = null;
+  #isHungUp = false;
+  /** Whether the backend has a reason to run, and whether `#work` is under way. */
+  #isWoken = false;
+  #isAtWork = false;
+  /** In a recorded run, the request of another session that has woken it. */
+  #wokenBy: string | null = null;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(state: ServerState, socket: Socket, backend: Backend, start: Message) {
+    this.#server = state;
+    this.#socket = socket;
+    this.#backend = backend;
+    this.#batches = [[start]];
+    this.#trace = Trace.here(socket);
+    this.#isolation = new HigherIsolation(state.server.trial, (bytes) => {
+      backend.send(bytes);
+      backend.run();
+    });
+    state.sessions.set(backend.pid, this);
+  }
+
+  /** Call `wake` after it. @param after the number of bytes that have arrived after the message */
+  receive(message: Message, after: number): void {
+    this.#batch.push(message);
+    if (UNFINISHED.includes(message.type)) return;
+    this.#trace?.heard(this.#batch, after);
+    this.#batches.push(this.#batch);
+    this.#batch = [];
+  }
+
+  /** As on a real server, a statement that waits does not notice it, and may still commit. */
+  hangUp(): void {
+    this.#isHungUp = true;
+    this.wake(null);
+  }
+
+  cancel(key: Buffer): void {
+    if (this.#key?.equals(key) !== true) return;
+    this.#backend.cancel();
+    this.wake(null);
+  }
+
+  wake(by: string | null): void {
+    this.#isWoken = true;
+    this.#wokenBy = by ?? this.#wokenBy;
+    if (!this.#isAtWork) void this.#work();
+  }
+
+  async #work(): Promise<void> {
+    this.#isAtWork = true;
+    while (this.#isWoken || (this.#working === null && (this.#batches.length > 0 || this.#isHungUp))) {
+      // The statement must follow the last look at once: another transaction may begin during any wait.
+      while (this.#mustWaitForTurn()) if (!(await this.#server.turns.next())) break;
+      if (this.#working === null) this.#beginBatch();
+      this.#isWoken = false;
+      const step = this.#backend.run();
+      const request = this.#working && this.#trace?.statementOf(this.#working.batch)?.id;
+      const write = this.#take(step);
+      if (step.busyMs >= 1) await sleep(step.busyMs);
+      if (step.isDurable) await this.#server.commit();
+      write();
+      for (const pid of step.woken) this.#server.sessions.get(pid)?.wake(request ?? null);
+      // It stays at work, so nothing wakes it again.
+      if (step.wait === null) return this.#end();
+      if (this.#state === 'I') this.#server.turns.transactionEnded();
+    }
+    this.#isAtWork = false;
+  }
+
+  #beginBatch(): void {
+    const batch = this.#batches.shift();
+    if (batch === undefined) return this.#isHungUp ? this.#backend.hangUp() : undefined;
+    const { server, sessions } = this.#server;
+    const pause = sessions.size > 1 && batch[0]!.type !== '' ? drawPause(server) : null;
+    this.#backend.send(Buffer.concat(batch.map(({ bytes }) => bytes)), pause);
+    this.#working = { batch, output: [] };
+  }
+
+  /** Notes what a step has done. @returns a function that writes its output */
+  #take({ bytes, wait, timeoutMs }: Step): () => void {
+    const [working, trace, messages] = [this.#working, this.#trace, messagesOf(bytes)];
+    const wokenBy = working === null ? this.#wokenBy : null;
+    this.#wokenBy = null;
+    this.#state = wait === null ? 'I' : stateAfter(messages, this.#state);
+    this.#key ??= messages.find(({ type }) => type === 'K')?.bytes.subarray(5) ?? null;
+    clearTimeout(this.#timer);
+    if (wait !== null && timeoutMs !== Infinity)
+      this.#timer = setTimeout(() => this.wake(null), Math.ceil(timeoutMs));
+    working?.output.push(bytes);
+    const isAnswered = working !== null && (wait === null || wait.kind === 'client');
+    const answer = isAnswered ? this.#endBatch(working) : null;
+    if (working !== null && wait?.kind === 'lock') trace?.waits(working.batch, this.#tracesOf(wait.blockers));
+    return () => {
+      if (!this.#socket.writable) return;
+      trace?.notifies(bytes, wokenBy);
+      if (answer !== null) trace?.answered(working!.batch, answer, bytes.length);
+      if (bytes.length > 0) this.#socket.write(bytes);
+    };
+  }
+
+  /** @returns its whole answer */
+  #endBatch({ batch, output }: Working): Buffer {
+    const answer = output.length === 1 ? output[0]! : Buffer.concat(output);
+    this.#working = null;
+    this.#trace?.ran(batch, answer, this.#state);
+    this.#isolation.ran(this.#trace?.statementOf(batch), answer, this.#state);
+    return answer;
+  }
+
+  #tracesOf(pids: readonly number[]): Trace[] {
+    return pids.flatMap((pid) => {
+      const other = this.#server.sessions.get(pid);
+      return other === undefined ? [] : other.#trace!;
+    });
+  }
+
+  /** Never, except in a trial. */
+  #mustWaitForTurn(): boolean {
+    const [next] = this.#batches;
+    if (this.#working !== null || next === undefined) return false;
+    if (!this.#isolation.beginsAlone(this.#trace?.statementOf(next), this.#state)) return false;
+    return [...this.#server.sessions.values()].some((other) => other.#state !== 'I');
+  }
+
+  #end(): void {
+    this.#server.sessions.delete(this.#backend.pid);
+    this.#server.turns.transactionEnded();
+    this.#socket.destroySoon();
+  }
+}
