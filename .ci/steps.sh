@@ -43,7 +43,7 @@ need() {
 }
 
 # The tests need a real Redis, xmllint and a browser. Here they fail without them, and are not skipped.
-prepare_tests() {
+need_test_programs() {
   export STORMGLASS_REQUIRE_REDIS=1 STORMGLASS_REQUIRE_XMLLINT=1 STORMGLASS_REQUIRE_CHROMIUM=1
   need redis-server redis-server
   need xmllint libxml2-utils

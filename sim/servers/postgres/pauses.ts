@@ -1,4 +1,4 @@
-/** Decides whether a statement gives way to others, as it does on a real server whenever it loses its core. */
+/** Decides whether a statement gives way to others, as on a real server when it loses its core. */
 import type { Pause, Server } from './host.ts';
 
 /** One statement in this many gets a pause. It has none if it ends before the drawn place. */

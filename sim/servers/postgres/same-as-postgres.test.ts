@@ -1,10 +1,10 @@
 /**
- * Locks, time limits, extensions: what a program sees is recorded from PostgreSQL 15. Times are in tenths of
- * a second.
+ * Locks, time limits, extensions: what a program sees is recorded from PostgreSQL 15, whose errors do
+ * not name the awaited lock. Times are in tenths of a second.
  */
 import { expect, test } from 'vitest';
 import { projectWith, runHosts } from '../../guest/harness.test-support.ts';
-import { database } from './database.test-support.ts';
+import { database } from './testing/database.test-support.ts';
 
 const begin = `
   import pg from 'pg';
@@ -13,7 +13,7 @@ const begin = `
   const [a, b, c] = [await client(), await client(), await client()];
   let start = Date.now();
   const log = (...all) => console.log(Math.floor((Date.now() - start) / 100), ...all);
-  const fails = (error) => log([error.code, error.message, error.detail?.replace(/\\d+/g, 'N'), error.where, error.routine].filter(Boolean).join(' | '));
+  const fails = (error) => log([error.code, error.message, error.detail?.replace(/\\d+/g, 'N'), error.where?.replace(/^waiting for .*\\n/, ''), error.routine].filter(Boolean).join(' | '));
   await a.query("CREATE TABLE d (id int PRIMARY KEY, s text); INSERT INTO d VALUES (1, 'x'), (2, 'x')");
   const set = (one, id, s = 'x') => one.query('UPDATE d SET s = $2 WHERE id = $1', [id, s]);
   const free = async () => (await c.query('SELECT id FROM d ORDER BY id FOR UPDATE SKIP LOCKED')).rows.map(({ id }) => id);

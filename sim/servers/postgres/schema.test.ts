@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { folderWith, runHosts } from '../../guest/harness.test-support.ts';
-import { database } from './database.test-support.ts';
+import { database } from './testing/database.test-support.ts';
 
 test.each([
   [

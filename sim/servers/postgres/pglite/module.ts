@@ -134,6 +134,12 @@ export class PostgresModule<Wait> {
     for (let i = 0; i < 4; i += 1) memory[at + i] = value >> (8 * i);
   }
 
+  /** Sets `errno`. @returns the result of the call that has failed */
+  fail(errno: number, result = -1): number {
+    this.setWord(this.exports['__errno_location']!(), errno);
+    return result;
+  }
+
   /** Allocates it in the heap of the running process. */
   newText(text: string): number {
     return this.#emscripten.stringToNewUTF8(text);

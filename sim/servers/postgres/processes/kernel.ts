@@ -17,7 +17,7 @@ import type { Saved, SavedProcess } from './memory.ts';
 import { Memory } from './memory.ts';
 import { Postmaster } from './postmaster.ts';
 import type { Module, Task, Wait } from './process.ts';
-import { Process } from './process.ts';
+import { Process, Signal } from './process.ts';
 import { Waits } from './waits.ts';
 
 /** The data and the processes of one server. */
@@ -29,6 +29,8 @@ export interface Cluster {
   readonly processes: Map<number, Process>;
   /** The chunks of their heaps. */
   readonly taken: Set<number>;
+  /** Whether `pg_reload_conf()` was called. New backends then read the configuration, too. */
+  hasReloaded?: boolean;
 }
 
 /** What a process has done until it waited or ended. */
@@ -47,6 +49,8 @@ export interface Step {
 }
 
 const ESRCH = 71;
+/** `PostmasterPid` in single-user mode. */
+const POSTMASTER = 0;
 
 export class Kernel {
   /** Whether PostgreSQL has failed in the middle of a step, and cannot run again. */
@@ -102,7 +106,9 @@ export class Kernel {
 
   /** The backend reads the start message of its client from its `input`. */
   connect(cluster: Cluster, pid: number, names: Names): Process {
-    return this.#fork(cluster, pid, (self) => this.#postmaster.serve(self, names));
+    return this.#fork(cluster, pid, (self) =>
+      this.#postmaster.serve(self, names, cluster.hasReloaded === true),
+    );
   }
 
   /** Runs a process until it waits or ends. @throws CannotRun */
@@ -113,6 +119,12 @@ export class Kernel {
       this.#resume(cluster, process);
     } catch (error) {
       this.isBroken = true;
+      if (error instanceof RangeError && error.message.includes('call stack'))
+        throw new CannotRun(
+          'UNSUPPORTED',
+          'A statement or its data is nested too deeply for the simulated PostgreSQL.',
+          'Nest it less deeply in simulated runs.',
+        );
       throw new CannotRun(
         'CANNOT_RUN',
         `PostgreSQL has crashed: ${(error as Partial<Error>).message ?? 'no reason given'}`,
@@ -242,14 +254,16 @@ export class Kernel {
   }
 
   #kill(pid: number, signal: number): number {
-    const module = this.#module;
-    const target = this.#cluster!.processes.get(pid);
-    if (target === undefined) {
-      module.setWord(module.exports['__errno_location']!(), ESRCH);
-      return -1;
+    const cluster = this.#cluster!;
+    if (pid === POSTMASTER) {
+      cluster.hasReloaded ||= signal === Signal.reload;
+      if (signal === Signal.reload) for (const each of cluster.processes.keys()) this.#kill(each, signal);
+      return 0;
     }
+    const target = cluster.processes.get(pid);
+    if (target === undefined) return this.#module.fail(ESRCH);
     if (signal === 0) return 0;
-    if (target === this.#process) return module.original('kill')(PROCESS, signal);
+    if (target === this.#process) return this.#module.original('kill')(PROCESS, signal);
     if (!target.signals.includes(signal)) target.signals.push(signal);
     return 0;
   }

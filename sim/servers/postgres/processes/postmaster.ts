@@ -19,6 +19,9 @@ const settings = Object.entries({
   min_dynamic_shared_memory: '4MB',
   max_connections: CONNECTIONS,
   max_wal_senders: 0,
+  max_prepared_transactions: 10,
+  // It counts only the stack in memory. With its default, that of the engine would overflow first.
+  max_stack_depth: '400kB',
   // There are no processes but backends.
   autovacuum: 'off',
   io_method: 'sync',
@@ -32,6 +35,7 @@ const settings = Object.entries({
 
 /** The offset of `Latch.owner_pid`. */
 const LATCH_OWNER = 12;
+const ENOTSUP = 138;
 const RANDOM_STATE_BYTES = 16;
 const POSTGRES_EPOCH_MS = 946_684_800_000;
 
@@ -45,6 +49,7 @@ export class Postmaster {
     this.#module = module;
     this.#clock = clock;
     module.files.writeFile(`${PLACE}/pg_hba.conf`, Buffer.from(HBA_CONF));
+    module.exports['pgl_set_popen_fn']!(module.pointerTo(() => module.fail(ENOTSUP, 0), 'iii'));
     module.hook('InitProcess', () => module.stacks.suspend(this.#nothing()));
     this.#stack = module.stacks.capture(() =>
       module.callMain(['--single', ...settings, '-D', PLACE, DEFAULT_NAME]),
@@ -72,8 +77,9 @@ export class Postmaster {
   }
 
   /** A backend, from the start message of its client to the end of the session. */
-  *serve(self: Process, names: Names): Task {
+  *serve(self: Process, names: Names, reloads: boolean): Task {
     this.#becomeProcess(self.pid);
+    this.#module.setWord(this.#module.addressOf('ConfigReloadPending'), Number(reloads));
     yield* exitOf(this.#backend(self, names));
   }
 

@@ -28,7 +28,7 @@ export interface Pause {
 export type Module = PostgresModule<Wait>;
 export type Task<Result = void> = Generator<Wait, Result>;
 
-export const Signal = { cancel: 2, terminate: 15 } as const;
+export const Signal = { reload: 1, cancel: 2, terminate: 15 } as const;
 
 export class Process {
   readonly pid: number;

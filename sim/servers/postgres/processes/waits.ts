@@ -43,10 +43,7 @@ export class Waits {
     const module = this.#module;
     const { input, isHungUp } = this.#running();
     const [first] = input;
-    if (first === undefined) {
-      module.setWord(module.exports['__errno_location']!(), EAGAIN);
-      return isHungUp ? 0 : -1;
-    }
+    if (first === undefined) return isHungUp ? 0 : module.fail(EAGAIN);
     module.memory.set(first.subarray(0, length), at);
     if (first.length > length) input[0] = first.subarray(length);
     else input.shift();

@@ -1,5 +1,5 @@
 /**
- * Runs WebAssembly as coroutines. An imported function suspends its callers with a task, which is a generator.
+ * Runs WebAssembly as coroutines. An imported function suspends its callers with a task, a generator.
  * When the task has ended, the saved frames continue one by one, the innermost first.
  */
 import type { Exports, Imports, Memory, Value, WasmFunction } from './api.ts';

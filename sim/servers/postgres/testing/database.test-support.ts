@@ -1,6 +1,6 @@
-import type { Host } from '../../guest/harness.test-support.ts';
-import { attachServer, serverProgram } from '../attach.ts';
-import { prepare } from './package.ts';
+import type { Host } from '../../../guest/harness.test-support.ts';
+import { attachServer, serverProgram } from '../../attach.ts';
+import { prepare } from '../package.ts';
 
 /** A host with PostgreSQL, for `runHosts`. @param schema the SQL for its new database */
 export function database(schema = ''): Host {

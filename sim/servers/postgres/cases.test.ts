@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { projectWith, runHosts } from '../../guest/harness.test-support.ts';
+import { answers, casesText } from './testing/cases.test-support.ts';
+import { database } from './testing/database.test-support.ts';
+
+const env = { PGHOST: 'db', PGUSER: 'postgres' };
+
+async function linesOf(text: string, argv: readonly string[] = []): Promise<readonly string[]> {
+  const hosts = { program: { file: 'program.mjs', argv, env }, db: database() };
+  return (await runHosts(projectWith({ 'program.mjs': text }), hosts)).linesByHost['program']!;
+}
+
+test.each(Object.entries(answers))('%s is as on a real server', async (name, answer) => {
+  expect(await linesOf(casesText, [name])).toEqual([answer]);
+});
+
+test('a user and a database that do not exist stand for postgres', async () => {
+  const program = `import pg from 'pg';
+    const pool = new pg.Pool({ user: 'shop', password: 'any', database: 'orders' });
+    console.log(...Object.values((await pool.query('SELECT current_user, current_database()')).rows[0]));`;
+  expect(await linesOf(program)).toEqual(['postgres postgres']);
+});
+
+test('a connection for replication is refused by name', async () => {
+  const program = `import pg from 'pg'; await new pg.Client({ replication: 'database' }).connect();`;
+  await expect(linesOf(program)).rejects.toThrow('connections for replication cannot be simulated');
+});
+
+test('bytes that are no messages, and a command for the shell, harm no other connection', async () => {
+  const program = `import { once } from 'node:events';
+    import { connect } from 'node:net';
+    import pg from 'pg';
+    const pool = new pg.Pool();
+    for (const junk of ['GET / HTTP/1.1\\r\\n\\r\\n', '\\0\\0\\0\\0', '\\0\\0\\0\\x08\\0\\x09\\0\\0']) {
+      const socket = connect(5432, 'db').on('error', () => {}).resume();
+      socket.write(junk);
+      await once(socket, 'close');
+    }
+    await pool.query("COPY (SELECT 1) TO PROGRAM 'cat'").catch(({ message }) => console.log(message));
+    console.log((await pool.query('SELECT count(*) FROM pg_stat_activity')).rows[0].count);`;
+  expect(await linesOf(program)).toEqual(['could not execute command "cat": Not supported', '1']);
+});
