@@ -21,7 +21,7 @@ const settings = Object.entries({
   max_wal_senders: 0,
   max_prepared_transactions: 10,
   // It counts only the stack in memory. With its default, that of the engine would overflow first.
-  max_stack_depth: '400kB',
+  max_stack_depth: '256kB',
   // There are no processes but backends.
   autovacuum: 'off',
   io_method: 'sync',
