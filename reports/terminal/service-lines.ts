@@ -9,6 +9,7 @@ type Lines = readonly (readonly [label: string, text: string])[];
 
 const namedMax = 20;
 const nameMax = 120;
+const SEE_ERRORS = '. To see the errors of calls, replay a seed with --trace --grep Error';
 
 /** @param counts by outcome and function: `ok pay` */
 export function callLines(counts: Counts): Lines {
@@ -28,7 +29,10 @@ export function callLines(counts: Counts): Lines {
     ...warnings(
       functions
         .filter(({ ok }) => ok === 0)
-        .map(({ name }) => `${name} never succeeded, so what it does was not tested`),
+        .map(
+          ({ name }, i) =>
+            `${name} never succeeded, so what it does was not tested${i === 0 ? SEE_ERRORS : ''}`,
+        ),
     ),
     ...warnings(
       functions

@@ -1,6 +1,7 @@
 /** The lines of the summary that say what `production()` has tried, and what is left. */
 import { shownCall } from '../../core/text/call-names.ts';
 import type { Counts } from '../result/counters.ts';
+import type { ScenarioTally } from '../result/tally.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/observation-words.ts';
 
@@ -24,9 +25,10 @@ export function pairLines(counts: Counts): readonly Line[] {
   ];
 }
 
-/** @param counts by function */
-export function unsweptLines(counts: Counts): readonly Line[] {
-  return Object.keys(counts).map((name) => [
+/** A function that never succeeded has a warning of its own. @param counts by function */
+export function unsweptLines(counts: Counts, { counters }: Pick<ScenarioTally, 'counters'>): readonly Line[] {
+  const worked = Object.keys(counts).filter((name) => (counters?.['calls']?.[`ok ${name}`] ?? 0) > 0);
+  return worked.map((name) => [
     'warning',
     `the sweep knows no step of ${shownCall(oneLine(name))}. It follows a call only through answered requests of HTTP, gRPC, Redis and PostgreSQL`,
   ]);

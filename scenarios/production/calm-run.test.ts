@@ -70,7 +70,9 @@ test('a client with a socket of its own repeats no call, and the summary says th
   const process = services({ echo: './echo.mjs' }, { client: './socket-client.mjs', from });
   const echo = world({ shop: './shop.mjs' }, { process, workload: calls({ shout: {} }) });
   expect((await episodesOf(echo)).filter(({ fault }) => /call$|overtaken/.test(fault))).toEqual([]);
-  expect(unsweptLines((await countersOf(echo))['unswept']!)).toEqual([
+  const unswept = (await countersOf(echo))['unswept']!;
+  expect(unsweptLines(unswept, { counters: { calls: { 'fail shout': 1 } } })).toEqual([]);
+  expect(unsweptLines(unswept, { counters: { calls: { 'ok shout': 1 } } })).toEqual([
     ['warning', expect.stringContaining('the sweep knows no step of shout()')],
   ]);
   const usual = world({ shop: './shop.mjs' });

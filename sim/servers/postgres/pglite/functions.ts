@@ -6,12 +6,14 @@ import { Binary, Section } from '../wasm/binary.ts';
 import { Reader, Writer } from '../wasm/bytes.ts';
 import { withHooks } from '../wasm/hooks.ts';
 import { Cursor, Op } from '../wasm/instructions.ts';
+import { STACK_LIMIT } from '../wasm/stacks.ts';
 
 /** The result of `getpid` in Emscripten. */
 export const PROCESS = 42;
 
 const LOAD = [Op.load, 2, 0];
 const LOAD_BYTE = [Op.loadByte, 0, 0];
+const IS_BELOW = 0x49;
 const MEMORY_SIZE = 0x3f;
 const SHIFT_LEFT = 0x74;
 
@@ -34,6 +36,8 @@ export function patch(bytes: Uint8Array): Patched {
   const functions = found.map(([, func]) => func);
   const first = binary.functionTypes.length;
   const storeFifthParameter = [...LOAD, Op.localGet, 4, Op.store];
+  const isDeep = new Writer().op(Op.globalGet, finder.exported('__stack_pointer'));
+  isDeep.op(Op.const, 0).bytes([Op.load, 2, STACK_LIMIT, IS_BELOW]);
   return {
     hooked: new Map(found.map(([name, stub], i) => [name, { stub, original: first + i }])),
     variables: {
@@ -44,7 +48,7 @@ export function patch(bytes: Uint8Array): Patched {
         LOAD_BYTE,
       ),
     },
-    binary: withHooks(binary, functions),
+    binary: withHooks(binary, functions, new Map([[finder.exported('check_stack_depth'), isDeep.written]])),
   };
 }
 
@@ -56,6 +60,7 @@ function hookedIn(finder: Finder) {
     pgstat_before_server_shutdown: finder.named('pgstat_write_statsfile', 2),
     WaitEventSetWait: finder.named('WaitEventSetWaitBlock', 5),
     get_role_oid: finder.exported('get_role_oid'),
+    check_stack_depth: finder.exported('check_stack_depth'),
     pg_usleep: finder.exported('pg_usleep'),
     standard_ExecutorRun: finder.exported('standard_ExecutorRun'),
     heap_insert: finder.exported('heap_insert'),

@@ -181,7 +181,11 @@ export class PostgresModule<Wait> {
     this.stacks = new Stacks(real['memory'] as unknown as Memory, {
       framesAt: () => this.addressOf('__heap_base') - STACK_BYTES,
       isLongjmp: (thrown) => thrown instanceof longjmp,
-      caughtLongjmp: () => this.exports['setThrew']!(1, 0),
+      stackPointer: () => this.exports['emscripten_stack_get_current']!(),
+      caughtLongjmp: (stackPointer) => {
+        this.exports['_emscripten_stack_restore']!(stackPointer);
+        this.exports['setThrew']!(1, 0);
+      },
     });
     const free = (at: number): unknown => this.exports['free']!(at);
     this.libraries = new Libraries(() => this.memory, real, free);

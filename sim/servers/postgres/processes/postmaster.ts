@@ -20,8 +20,6 @@ const settings = Object.entries({
   max_connections: CONNECTIONS,
   max_wal_senders: 0,
   max_prepared_transactions: 10,
-  // It counts only the stack in memory. With its default, that of the engine would overflow first.
-  max_stack_depth: '256kB',
   // There are no processes but backends.
   autovacuum: 'off',
   io_method: 'sync',
@@ -56,6 +54,7 @@ export class Postmaster {
     );
     // A process that ends must not take the server with it (`on_exit_reset` in ipc.c).
     module.setWord(module.addressOf('on_shmem_exit_index'), 0);
+    module.hook('check_stack_depth', () => module.stacks.suspend(this.#nothing()));
     module.hook('ShutdownXLOG', () => 0);
     module.hook('pgstat_before_server_shutdown', () => 0);
     module.hook('InitPostgres', (...args) => {

@@ -317,6 +317,12 @@ const cases = {
     );
     return `${await code(a.query('SELECT deep(1)'))} ${await rows(a, 'SELECT 1 n')}`;
   },
+  // Each error must give its part of the stack back.
+  async manyErrors(a) {
+    await a.query("SET max_stack_depth = '100kB'");
+    for (let i = 0; i < 150; i++) await code(a.query('SELECT pg_sleep(0.001), 1 / (random() * 0)::int'));
+    return rows(a, 'SELECT 1 n');
+  },
   async reload(a, b) {
     await a.query("ALTER SYSTEM SET work_mem = '5MB'");
     await a.query('SELECT pg_reload_conf()');

@@ -38,5 +38,6 @@ export const answers = {
   handler: '[{"sum":"13"}]',
   hangUp: '[{"n":11}]',
   recursion: '54001 stack depth limit exceeded [{"n":1}]',
+  manyErrors: '[{"n":1}]',
   reload: '[{"work_mem":"5MB"}][{"work_mem":"5MB"}]',
 };

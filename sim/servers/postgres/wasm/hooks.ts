@@ -11,11 +11,17 @@ export const HOOKS = 128;
 /**
  * Each hooked function moves to the end of the module, in the order of `hooked`, and a stub takes its place.
  * @param hooked functions whose result is an `i32`, if they have one
+ * @param conditions for some of them: code whose result says whether to call the hook
  */
-export function withHooks(binary: Binary, hooked: readonly number[]): Binary {
+export function withHooks(
+  binary: Binary,
+  hooked: readonly number[],
+  conditions: ReadonlyMap<number, Uint8Array>,
+): Binary {
   const { functionTypes, imported, signatures } = binary;
   const bodies = [...binary.bodies, ...hooked.map((func) => binary.bodyOf(func))];
-  for (const [i, func] of hooked.entries()) bodies[func - imported.length] = stubOf(binary, func, i);
+  for (const [i, func] of hooked.entries())
+    bodies[func - imported.length] = stubOf(binary, func, i, conditions.get(func));
   const hookTypes = hooked.map((func) => ({ ...signatures[functionTypes[func]!]!, result: I32 }));
   const code = new Writer(binary.sections.get(Section.code)!.length + 4096);
   return new Binary(
@@ -31,7 +37,7 @@ export function withHooks(binary: Binary, hooked: readonly number[]): Binary {
   );
 }
 
-function stubOf(binary: Binary, func: number, hook: number): Uint8Array {
+function stubOf(binary: Binary, func: number, hook: number, condition?: Uint8Array): Uint8Array {
   const { parameters, result } = binary.signatureOf(func);
   const local = parameters.length;
   const out = new Writer().bytes([1, 1, I32]);
@@ -40,6 +46,7 @@ function stubOf(binary: Binary, func: number, hook: number): Uint8Array {
     .op(Op.const, 0)
     .op(Op.load, 0)
     .number(HOOKS + 4 * hook);
+  if (condition !== undefined) out.op(Op.const, 0).bytes(condition).byte(Op.select);
   out.op(Op.localTee, local).op(Op.if, VOID);
   pass();
   out

@@ -35,6 +35,7 @@ function run(code: readonly number[], isSuspended: (n: number) => boolean) {
     framesAt: () => 1_024,
     isLongjmp: () => false,
     caughtLongjmp() {},
+    stackPointer: () => 0,
   });
   function* later(n: number) {
     yield n;

@@ -17,6 +17,8 @@ export type Stack = readonly SavedFrame[];
 interface SavedFrame {
   readonly bytes: Uint8Array;
   readonly continuation: Continuation;
+  /** If it catches: the stack pointer at its call. */
+  readonly catchesAt: number | null;
 }
 
 interface Continuation {
@@ -45,11 +47,20 @@ export interface Runtime {
   framesAt(): number;
   isLongjmp(thrown: unknown): boolean;
   /** Does what an `invoke_*` does when it has caught a `longjmp`. */
-  caughtLongjmp(): void;
+  caughtLongjmp(stackPointer: number): void;
+  stackPointer(): number;
 }
 
 /** More than a function has. */
 const SITES_MAX = 1 << 20;
+/** How far the stack in memory may grow from one suspension to the next. That of the engine grows faster. */
+const STACK_STEP_BYTES = 48 << 10;
+
+/**
+ * The address of a limit for the stack pointer. A suspension empties the small stack of the engine, so code
+ * that recurses deeply should be suspended at this limit.
+ */
+export const STACK_LIMIT = 116;
 
 export function isInvoke(imported: string): boolean {
   return imported.startsWith('invoke_');
@@ -62,6 +73,8 @@ export class Stacks<Wait> {
   readonly #modules: Instantiated[] = [];
   #view: DataView;
   #task: Generator<Wait, Value> | null = null;
+  /** The stack pointers of the `invoke_*` that the present suspension has passed, the innermost first. */
+  readonly #invokedAt: number[] = [];
 
   constructor(memory: Memory, runtime: Runtime) {
     this.#memory = memory;
@@ -73,7 +86,10 @@ export class Stacks<Wait> {
   load(binary: Binary, imports: Imports, suspends: (imported: string) => boolean): Loaded {
     const rewritten = { id: this.#modules.length, binary, canSuspend: suspendingFunctions(binary, suspends) };
     const module = new Wasm.Module(withUnwinding(rewritten));
-    const { exports: all } = new Wasm.Instance(module, imports);
+    const { exports: all } = new Wasm.Instance(module, {
+      ...imports,
+      env: this.#withInvokes(imports['env']!),
+    });
     this.#modules.push({ ...rewritten, all, continuations: new Map() });
     const exports = Object.fromEntries(
       Object.entries(all).filter(([name]) => !name.startsWith(Inner.prefix)),
@@ -115,13 +131,14 @@ export class Stacks<Wait> {
     for (let step = first; ;) {
       let value: Value = 0;
       try {
+        this.#cells.setUint32(STACK_LIMIT, this.#runtime.stackPointer() - STACK_STEP_BYTES, true);
         value = step();
         if (this.#task !== null) value = yield* this.#takeFrames(frames);
       } catch (thrown) {
-        const catcher = frames.findLastIndex(({ continuation }) => continuation.catches);
+        const catcher = frames.findLastIndex(({ catchesAt }) => catchesAt !== null);
         if (catcher < 0 || !this.#runtime.isLongjmp(thrown)) throw thrown;
         frames.length = catcher + 1;
-        this.#runtime.caughtLongjmp();
+        this.#runtime.caughtLongjmp(frames[catcher]!.catchesAt!);
       }
       const frame = frames.pop();
       if (frame === undefined) return value as number;
@@ -134,13 +151,18 @@ export class Stacks<Wait> {
     const [task, cells, unwound] = [this.#task!, this.#cells, [] as SavedFrame[]];
     const word = (at: number): number => cells.getUint32(at, true);
     const [from, to] = [this.#runtime.framesAt(), word(FRAMES_END)];
-    const bytes = new Uint8Array(cells.buffer.slice(from, to));
-    this.#reset();
+    const bytes = new Uint8Array(cells.buffer, from, to - from).slice();
     for (let at = from; at < to; at += word(at + Frame.size)) {
       const module = this.#modules[word(at + Frame.module)]!;
       const continuation = this.#continuationOf(module, word(at + Frame.func), word(at + Frame.site));
-      unwound.push({ bytes: bytes.subarray(at - from, at - from + word(at + Frame.size)), continuation });
+      const catchesAt = continuation.catches ? this.#invokedAt.shift()! : null;
+      unwound.push({
+        bytes: bytes.subarray(at - from, at - from + word(at + Frame.size)),
+        continuation,
+        catchesAt,
+      });
     }
+    this.#reset();
     frames.push(...unwound.reverse());
     return task;
   }
@@ -172,8 +194,24 @@ export class Stacks<Wait> {
     return continuation;
   }
 
+  /** An `invoke_*` is JavaScript. Of its frame, only the stack pointer that it would restore is needed. */
+  #withInvokes(env: Imports[string]): Imports[string] {
+    const noting =
+      (invoke: WasmFunction) =>
+      (...args: Value[]): number => {
+        const stackPointer = this.#runtime.stackPointer();
+        const result = invoke(...args);
+        if (this.#task !== null) this.#invokedAt.push(stackPointer);
+        return result;
+      };
+    return new Proxy(env, {
+      get: (_, name: string) => (isInvoke(name) ? noting(env[name] as WasmFunction) : env[name]),
+    });
+  }
+
   #reset(): void {
     this.#task = null;
+    this.#invokedAt.length = 0;
     this.#cells.setUint8(IS_UNWINDING, 0);
   }
 
