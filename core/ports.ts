@@ -244,7 +244,7 @@ export interface Process {
   /** The state as plain data, for debugging. */
   describe?(): unknown;
   /** The keys, rows or requests of a built-in server whose names are wanted; null for others. @internal */
-  listData?(isWanted: (name: string) => boolean): readonly string[] | null;
+  listData?(isWanted?: (name: string) => boolean): readonly string[] | null;
 }
 
 /** Creates the process of one boot of one host. */

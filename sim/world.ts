@@ -438,7 +438,7 @@ export class World {
   }
 
   /** See `Process.listData`; null also if the host is down. @internal */
-  listData(host: number, isWanted: (name: string) => boolean): readonly string[] | null {
+  listData(host: number, isWanted?: (name: string) => boolean): readonly string[] | null {
     return this.hosts[host]?.process?.listData?.(isWanted) ?? null;
   }
 
@@ -459,8 +459,14 @@ export class World {
       fsyncsInFlight: host.disk.fsyncsInFlight,
       cutTo: others.filter((other) => this.network.isCut(id, other)),
       cutFrom: others.filter((other) => this.network.isCut(other, id)),
-      state: this.describe(id) ?? null,
+      state: this.#stateOf(id),
     };
+  }
+
+  /** Only a view has the data of a server, because a database must look it up. */
+  #stateOf(host: number): unknown {
+    const [holds, state] = [this.listData(host), this.describe(host) ?? null];
+    return holds === null ? state : { holds, ...state };
   }
 
   /** Whether another world has the same trace. */

@@ -177,15 +177,9 @@ export class Kernel implements Process, ProgramHost {
     const hosts = [...this.service.program.names.keys()];
     const unknownHosts = [...this.unknownHosts].map((name) => noHost(name, hosts));
     const { exitCode } = this.service.life;
-    const { listData, setbacks } = this.machine;
+    const { setbacks } = this.machine;
     const inVain = [...this.unknownHosts, ...[...setbacks.closedPorts].filter(isOwnPort)];
     const state = {
-      // Only read if people want to see it, because databases have to look it up.
-      ...(listData !== null && {
-        get holds() {
-          return listData();
-        },
-      }),
       program,
       file,
       exitCode,
@@ -202,7 +196,7 @@ export class Kernel implements Process, ProgramHost {
     });
   }
 
-  listData(isWanted: (name: string) => boolean): readonly string[] | null {
+  listData(isWanted?: (name: string) => boolean): readonly string[] | null {
     return this.machine.listData?.(isWanted) ?? null;
   }
 
