@@ -144,7 +144,7 @@ function initialFiles(project: Project, database?: Container): Pick<Migrations, 
     .filter((file) => !schema.includes(file))
     .map(
       (file) =>
-        `${file} is left out: postgres() runs plain SQL in one database. If it makes tables or extensions, put those statements into a file for schema.`,
+        `${file} is left out: schema takes plain SQL for the default database, and other users and databases stand for the defaults. If it makes tables or extensions, put those statements into a file for schema.`,
     );
   return { schema, notes };
 }
