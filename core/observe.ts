@@ -398,6 +398,11 @@ export type DetailObservation =
   /** An SQL statement waits for locks of these connections. */
   | { kind: 'statementWaited'; request: string; holders: readonly string[] }
   /**
+   * An SQL statement has its snapshot, and gives way to others. `row`: a trigger has stopped it before it
+   * writes or locks this one of its rows.
+   */
+  | { kind: 'statementPaused'; request: string; row?: number }
+  /**
    * An error passed a `throw` or an `await`, or it reached a `catch` or a handler of a promise, a listener
    * of 'error', or `nobody`. `error` counts the errors of the run. `thrown` is complete when the run has
    * ended.
@@ -559,6 +564,7 @@ export type ProgramObservation =
   /**
    * A PostgreSQL server ran the statement of a request, on the connection `session`. `done`: `UPDATE 1`;
    * empty if it failed. `rows`: of its result, as text. `inTransaction`: whether its transaction goes on.
+   * `touched`: how often it wrote or locked a row, also in functions; missing if that was not counted.
    */
   | {
       kind: 'statementRan';
@@ -567,6 +573,7 @@ export type ProgramObservation =
       done: string;
       rows: readonly { readonly [column: string]: string }[];
       inTransaction: boolean;
+      touched?: number;
     }
   /** A key was removed, `agoUs` after its time had ended. */
   | { kind: 'dataExpired'; key: string; value: string; agoUs: number }

@@ -142,6 +142,8 @@ export { deployments } from '../sim/nemesis/deployments.ts';
 export type { DeploymentOptions } from '../sim/nemesis/deployments.ts';
 export { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../sim/nemesis/disk-trouble.ts';
 export { fsyncStalls, isolatedStalledLeaders } from '../sim/nemesis/disks.ts';
+export { slowStatements } from '../sim/nemesis/statements.ts';
+export type { SlowStatementOptions } from '../sim/nemesis/statements.ts';
 export { hiccups } from '../sim/nemesis/hiccups.ts';
 export type { HiccupOptions } from '../sim/nemesis/hiccups.ts';
 export {

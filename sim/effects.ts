@@ -198,6 +198,13 @@ export class EpisodeControl implements FaultControl {
       process?.repeatCall?.(which, () => void (this.touch.happened = true));
     });
   }
+  holdStatement(on: boolean): void {
+    this.hasActed = true;
+    const { request } = this;
+    if (request === null) return;
+    this.effects.host(request.server).statements.hold(request.request, on);
+    if (on) this.touches();
+  }
   deploy(numbers: readonly number[], deployment: Deployment): void {
     this.hasActed = true;
     const present = numbers.map((number) => this.effects.host(number)).filter(({ boot }) => boot > 0);

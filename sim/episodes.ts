@@ -87,6 +87,7 @@ export class Episodes {
   private readonly onSends: Trigger[] = [];
   private readonly onFsyncs: Trigger[] = [];
   private readonly onRequests: Trigger[] = [];
+  private readonly onStatements: Trigger[] = [];
   private readonly onObservations = new Map<string, Trigger[]>();
 
   /** @throws Error if the plan names an unknown fault */
@@ -153,14 +154,21 @@ export class Episodes {
 
   /** A request fires at most one trigger, because the first fault on its answer would hide the others. */
   answered(request: AnsweredRequest, nowUs: number): void {
-    const at = this.onRequests.findIndex(
-      ({ afterUs, match, running, nth }) =>
-        afterUs <= nowUs && matchesRequest(match, request) && (running.matches += 1) >= nth,
+    this.fireOne(this.onRequests, request, nowUs, (match) => matchesRequest(match, request));
+  }
+
+  /** Lets a statement stop where a trigger waits for it. An older trigger may wait for a row that it lacks. */
+  statementTaken(statement: AnsweredRequest, nowUs: number): void {
+    const trigger = this.onStatements.findLast(
+      ({ afterUs, match }) => afterUs <= nowUs && matchesRequest(match, statement),
     );
-    if (at < 0) return;
-    const { running, delayUs } = this.onRequests.splice(at, 1)[0]!;
-    running.request = request;
-    this.setOff(running, request.sender, nowUs + delayUs);
+    if (trigger === undefined) return;
+    this.effects.host(statement.server).statements.stopAt(statement.request, trigger.match.row ?? 1);
+  }
+
+  statementStopped(statement: AnsweredRequest, row: number, nowUs: number): void {
+    const fits = (match: Pattern): boolean => (match.row ?? 1) === row && matchesRequest(match, statement);
+    this.fireOne(this.onStatements, statement, nowUs, fits);
   }
 
   /** The hosts of an episode by its index, once it has started. */
@@ -255,6 +263,7 @@ export class Episodes {
     this.onSends.length = 0;
     this.onFsyncs.length = 0;
     this.onRequests.length = 0;
+    this.onStatements.length = 0;
     this.onObservations.clear();
     this.refresh();
   }
@@ -286,6 +295,7 @@ export class Episodes {
     if (pattern.on === 'send') return this.onSends;
     if (pattern.on === 'fsync') return this.onFsyncs;
     if (pattern.on === 'request') return this.onRequests;
+    if (pattern.on === 'statement') return this.onStatements;
     const { kind } = pattern;
     if (kind === undefined) {
       throw new Error(
@@ -318,6 +328,21 @@ export class Episodes {
       this.refresh();
       this.setOff(running, host, nowUs + trigger.delayUs);
     }
+  }
+
+  private fireOne(
+    triggers: Trigger[],
+    request: AnsweredRequest,
+    nowUs: number,
+    fits: (match: Pattern) => boolean,
+  ): void {
+    const at = triggers.findIndex(
+      ({ afterUs, match, running, nth }) => afterUs <= nowUs && fits(match) && (running.matches += 1) >= nth,
+    );
+    if (at < 0) return;
+    const { running, delayUs } = triggers.splice(at, 1)[0]!;
+    running.request = request;
+    this.setOff(running, request.sender, nowUs + delayUs);
   }
 
   private setOff(running: Running, host: number, atUs: number): void {

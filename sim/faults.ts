@@ -60,6 +60,8 @@ export interface FaultControl {
    *   result is repeated. A number: the call with this id is repeated now
    */
   repeatCall(host: number, which: CallToRepeat): void;
+  /** The statement that has fired the episode's trigger stands still, or goes on. @internal */
+  holdStatement?(on: boolean): void;
   /** Cuts the one-way link. Messages in flight still arrive. */
   cut(from: number, to: number): void;
   mend(from: number, to: number): void;

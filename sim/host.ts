@@ -11,6 +11,7 @@
 import type { Observation, Ports, Process } from '../core/ports.ts';
 import type { HostClock } from './clocks.ts';
 import type { SimDisk } from './disk.ts';
+import { HeldStatements } from './held-statements.ts';
 import { Hiccups } from './hiccups.ts';
 import { stateOf } from './random.ts';
 import type { Stream, Streams } from './random.ts';
@@ -54,6 +55,7 @@ export class Host {
   readonly disk: SimDisk;
   readonly supervisor: Supervisor;
   readonly hiccups = new Hiccups();
+  readonly statements = new HeldStatements();
   /** The process's random numbers. They continue across boots. */
   readonly random: Stream;
   /** Boots so far. */
@@ -153,6 +155,7 @@ export class Host {
 export interface HostPorts extends Ports {
   readonly supervisor?: Supervisor;
   readonly hiccups?: Hiccups;
+  readonly statements?: HeldStatements;
 }
 
 /** The ports of one boot. After the boot they do nothing. */
@@ -194,6 +197,7 @@ export function portsOf(host: Host, around: Surroundings): HostPorts {
     isTold: around.isTold,
     supervisor: host.supervisor,
     hiccups: host.hiccups,
+    statements: host.statements,
     // Not a getter: V8 would keep it with the shape of this object, and so the whole world until the next
     // full collection.
     disk: host.disk.mount(),

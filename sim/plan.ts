@@ -71,8 +71,11 @@ export type Target = { readonly hosts: readonly number[] } | { readonly select: 
 
 /** The events that a trigger counts. `host` absent: any server. */
 export interface Pattern {
-  /** `request`: a server of programs has just sent its answer. */
-  readonly on: 'fsync' | 'send' | 'observation' | 'request';
+  /**
+   * `request`: a server of programs has just sent its answer. `statement`: an SQL statement is about to write
+   * or lock a row. It has the `host`, `step` and `text` of its request.
+   */
+  readonly on: 'fsync' | 'send' | 'observation' | 'request' | 'statement';
   /** For observations: the kind. For requests: `reads`, `writes` or `commits`; absent: any. */
   readonly kind?: string;
   /** For requests: their sender or their server, which may also be a client. */
@@ -81,6 +84,8 @@ export interface Pattern {
   readonly step?: string;
   /** For requests: a part of their text, in any case. */
   readonly text?: string;
+  /** For statements: which of their rows. Default: 1. */
+  readonly row?: number;
 }
 
 /** When a fault starts: at an instant, or `delayUs` after the nth match from `afterUs` on. */

@@ -1,8 +1,10 @@
-/** Decides whether a request that a server has just answered fires a trigger. */
+/** Decides whether a request fires a trigger. */
 import type { Pattern } from './plan.ts';
 
-/** A request whose answer a server has just sent. */
+/** A request whose answer a server has just sent. For a trigger on statements, it is still under way. */
 export interface AnsweredRequest {
+  /** Its id in the notes of the run. */
+  readonly request: string;
   /** Who sent what to whom, without values: `shop → db: UPDATE jobs SET state = ? WHERE id = ?`. */
   readonly step: string;
   readonly text: string;

@@ -112,5 +112,5 @@ export function needsRequest({ target }: Pick<Episode, 'target'>): boolean {
 }
 
 export function waitsForRequest({ when }: Pick<Episode, 'when'>): boolean {
-  return 'match' in when && when.match.on === 'request';
+  return 'match' in when && (when.match.on === 'request' || when.match.on === 'statement');
 }

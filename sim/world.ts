@@ -314,6 +314,16 @@ export class World {
     this.episodes.answered(request, this.now);
   }
 
+  /** Tells triggers of an SQL statement that has not run yet. @internal */
+  statementTaken(statement: AnsweredRequest): void {
+    this.episodes.statementTaken(statement, this.now);
+  }
+
+  /** It has stopped before this row, because a trigger waits for it. @internal */
+  statementStopped(statement: AnsweredRequest, row: number): void {
+    this.episodes.statementStopped(statement, row, this.now);
+  }
+
   /** Episodes started so far, by fault; 0 for faults that have not started. */
   get fired(): Readonly<Record<string, number>> {
     return this.episodes.fired;

@@ -48,6 +48,15 @@ export interface Request {
   readonly inTransaction?: boolean;
   /** The connections that held a lock for which an SQL statement waited. */
   readonly waitedFor?: readonly { readonly asker: number; readonly connection: number }[];
+  /**
+   * Where an SQL statement first gave way or waited for a lock: the step, and the index of the note.
+   * `by`: a lock, the trigger of a fault, or the chance of a short pause.
+   */
+  readonly stopped?: {
+    readonly step: number;
+    readonly observed: number;
+    readonly by: 'lock' | 'trigger' | 'chance';
+  };
   /** The line of a package that sent it: `ioredis/built/Redis.js:332`. */
   readonly within?: string;
   /** As in `Origin`. */
@@ -133,6 +142,12 @@ class Reader {
     if (o.kind === 'requestAnswered') this.#answer(request, o);
     if (o.kind === 'requestTraced') setOrigin(request, o);
     if (o.kind === 'statementRan') this.#ran(request, o);
+    if (o.kind === 'statementPaused' || o.kind === 'statementWaited')
+      request.stopped ??= {
+        step: o.step,
+        observed: o.observed,
+        by: o.kind === 'statementWaited' ? 'lock' : 'row' in o ? 'trigger' : 'chance',
+      };
     if (o.kind === 'statementWaited')
       request.waitedFor = o.holders.flatMap((name) => {
         const holder = this.#connections.get(name);

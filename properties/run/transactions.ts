@@ -13,13 +13,19 @@ export interface Transaction {
 export function transactionsOf({ observations }: RunRecord): readonly Transaction[] {
   const open = new Map<string, { requests: string[]; from: number; to: number }>();
   const found: Transaction[] = [];
+  /** By request. A script may begin its transaction, and then wait. */
+  const stops = new Map<string, number>();
   for (const { step, observation } of observations) {
+    if (observation.kind === 'statementPaused' || observation.kind === 'statementWaited') {
+      const { request } = observation as ObservationOf<'statementPaused'>;
+      if (!stops.has(request)) stops.set(request, step);
+    }
     if (observation.kind !== 'statementRan') continue;
     const { request, session, inTransaction } = observation as ObservationOf<'statementRan'>;
     let transaction = open.get(session);
     if (transaction === undefined) {
       if (!inTransaction) continue;
-      transaction = { requests: [], from: step, to: step };
+      transaction = { requests: [], from: stops.get(request) ?? step, to: step };
       open.set(session, transaction);
       found.push(transaction);
     }

@@ -65,6 +65,7 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
           },
           requestTaken: (o, e) => tasks.taken(o, e),
           dataUsed: (o, e) => judge(keys.used(o, e, tasks.request(o.request, e))),
+          statementPaused: (o, e) => rows.paused(o, e),
           statementRan: (o, e) => judge(rows.ran(o, e, tasks.request(o.request, e))),
         },
       };

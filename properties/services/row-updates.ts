@@ -42,6 +42,13 @@ interface Result {
   readonly mayRead: (row: Reading) => boolean;
 }
 
+/** The moment at which a statement had its snapshot and gave way, after this number of committed changes. */
+interface Snapshot {
+  readonly note: ObservationOf<'statementPaused'>;
+  readonly envelope: Envelope;
+  readonly since: number;
+}
+
 const RESULTS_MAX = 200;
 
 /** What a transaction has done so far. */
@@ -69,6 +76,12 @@ export class RowUpdates {
   readonly #results: Result[] = [];
   /** `members.points`: columns that statements have changed. The others identify a row. */
   readonly #changing = new Set<string>();
+  /** By request, until it ends. */
+  readonly #snapshots = new Map<string, Snapshot>();
+
+  paused(note: ObservationOf<'statementPaused'>, envelope: Envelope): void {
+    this.#snapshots.set(note.request, { note, envelope: { ...envelope }, since: this.#committed.length });
+  }
 
   /** @returns the updates that are lost for good now */
   ran(o: ObservationOf<'statementRan'>, envelope: Envelope, asked: Asked): readonly LostUpdate[] {
@@ -79,6 +92,7 @@ export class RowUpdates {
     this.#transactions.set(session, transaction);
     if (done !== '') mark(transaction, asked.text);
     if (done !== '' && !control.test(asked.text)) this.#follow(o, envelope, asked, transaction);
+    this.#snapshots.delete(o.request);
     if (inTransaction) return [];
     this.#transactions.delete(session);
     for (const change of transaction.changes) {
@@ -104,7 +118,13 @@ export class RowUpdates {
     const statement = readsAndWrites(text, values);
     const mayRead = ({ table, row }: Reading): boolean =>
       statement === null ? names(text, table) : table === statement.table && !this.#isOther(statement, row);
-    const step = task === null ? null : stepOf(task, o, envelope, `ran for ${task.by}: ${text}`);
+    // A plain read returns the rows of its snapshot. One that locks them returns their latest versions.
+    const early =
+      statement?.kind === 'select' && statement.locks !== true ? this.#snapshots.get(o.request) : undefined;
+    const step =
+      task === null
+        ? null
+        : stepOf(task, early?.note ?? o, early?.envelope ?? envelope, `ran for ${task.by}: ${text}`);
     const known = (task !== null && this.#readings.get(task.id)) || [];
     const hasRows = !o.done.endsWith(' 0');
     if (statement?.kind === 'update' && hasRows) {
@@ -115,7 +135,7 @@ export class RowUpdates {
       changes.push({ step, host, statement, reading: own.at(-1), commit: null });
       for (const { written } of own) for (const column of Object.keys(set)) written.add(column);
     }
-    const since = this.#committed.length;
+    const since = early?.since ?? this.#committed.length;
     if (statement !== null && statement.kind !== 'select' && statement.reads.length === 0) return;
     this.#results.push({ host, since, mayRead });
     if (this.#results.length > RESULTS_MAX) this.#results.shift();

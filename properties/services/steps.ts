@@ -10,6 +10,8 @@ export interface StepTaken {
   readonly text: string;
   readonly effect: 'reads' | 'writes';
   readonly isCommit: boolean;
+  /** How many rows an SQL statement wrote or locked. */
+  readonly rows: number;
   readonly sender: number;
   readonly server: number;
   readonly connection: string;
@@ -25,9 +27,11 @@ interface Open {
   readonly taken: ObservationOf<'requestTaken'>;
   hasWritten: boolean;
   inTransaction: boolean;
+  rows: number;
 }
 
 const ends = /^(COMMIT|END|EXEC)\b/i;
+const changesSchema = /^(CREATE|ALTER|DROP|TRUNCATE)\b/;
 const sqlWrite = /\b(INSERT INTO|UPDATE \S+( \S+){0,2} SET|DELETE FROM|MERGE INTO)\b/i;
 /** These take something from Redis, perhaps while another request runs. */
 const takes = /^(B[LRZ]\w+|XREADGROUP) /;
@@ -56,8 +60,34 @@ export class Steps {
     else {
       open.hasWritten = hasChanged(open.taken.text, note.done);
       open.inTransaction = note.inTransaction;
+      open.rows = rowsOf(note, open.hasWritten);
     }
     return null;
+  }
+
+  /** An SQL statement that has no answer yet, as if it wrote one row. Null for other requests. */
+  underWay(request: string, { node: server }: Pick<Envelope, 'node'>): StepTaken | null {
+    const taken = this.#open.get(request)?.taken;
+    if (taken?.protocol !== 'postgres' || taken.via === undefined) return null;
+    const { text, from: sender, via: connection } = taken;
+    const step = this.#nameOf(sender, server, shapeOf('postgres', text));
+    const call = this.#calls.get(request) ?? null;
+    return {
+      request,
+      step,
+      text,
+      effect: 'writes',
+      isCommit: false,
+      rows: 1,
+      sender,
+      server,
+      connection,
+      call,
+    };
+  }
+
+  #nameOf(sender: number, server: number, what: string): string {
+    return `${this.#serviceOf(sender)} → ${this.#serviceOf(server)}: ${what}`;
   }
 
   #take(taken: ObservationOf<'requestTaken'>): void {
@@ -68,10 +98,14 @@ export class Steps {
     if (call !== undefined) this.#calls.set(request, call);
     if (taken.isPreparation === true) return;
     const hasWritten = protocol === 'http' && !/^(GET|HEAD|OPTIONS) /.test(text);
-    this.#open.set(request, { taken, hasWritten, inTransaction: false });
+    this.#open.set(request, { taken, hasWritten, inTransaction: false, rows: 0 });
   }
 
-  #answer({ taken, hasWritten, inTransaction }: Open, answer: string, server: number): StepTaken | null {
+  #answer(
+    { taken, hasWritten, inTransaction, rows }: Open,
+    answer: string,
+    server: number,
+  ): StepTaken | null {
     const { request, protocol, text, from: sender, via: connection } = taken;
     this.#open.delete(request);
     if (connection === undefined || sender === server) return null;
@@ -90,10 +124,11 @@ export class Steps {
     const what = isEnd ? `${shape} after ${lastWrite}` : shape;
     return {
       request,
-      step: `${this.#serviceOf(sender)} → ${this.#serviceOf(server)}: ${what}`,
+      step: this.#nameOf(sender, server, what),
       text,
       effect: hasWritten || isCommit || hasTaken ? 'writes' : 'reads',
       isCommit,
+      rows: isEnd ? 0 : rows,
       sender,
       server,
       connection,
@@ -102,9 +137,16 @@ export class Steps {
   }
 }
 
+/** The server's own count includes the rows of catalogs, and those that foreign keys lock. */
+function rowsOf({ done, touched }: ObservationOf<'statementRan'>, hasWritten: boolean): number {
+  if (changesSchema.test(done)) return 0;
+  const changed = /^(?:INSERT 0|UPDATE|DELETE|MERGE) ([1-9]\d*)$/.exec(done)?.[1];
+  return Number(changed ?? touched ?? hasWritten);
+}
+
 /** @param done as PostgreSQL says it: `UPDATE 1`, `SELECT 0`, `CREATE TABLE` */
 function hasChanged(text: string, done: string): boolean {
-  if (/^(CREATE|ALTER|DROP|TRUNCATE)\b/.test(done)) return true;
+  if (changesSchema.test(done)) return true;
   if (!/ [1-9]\d*$/.test(done)) return false;
   return !done.startsWith('SELECT') || sqlWrite.test(text.replace(/\s+/g, ' '));
 }

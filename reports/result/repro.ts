@@ -20,11 +20,12 @@ const when = z.union([
   z.looseObject({ atUs: count }),
   z.looseObject({
     match: z.looseObject({
-      on: z.enum(['fsync', 'send', 'observation', 'request']),
+      on: z.enum(['fsync', 'send', 'observation', 'request', 'statement']),
       kind: z.string().optional(),
       host: count.optional(),
       step: z.string().optional(),
       text: z.string().optional(),
+      row: z.int().positive().optional(),
     }),
     nth: count,
     afterUs: count,

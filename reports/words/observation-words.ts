@@ -179,6 +179,7 @@ const programs = {
   timerSet: () => 'set a timer',
   timerCancelled: (o) => `cancelled the timer that it had set in ${oneLine(o.timer.within || o.timer.place)}`,
   statementWaited: (o) => `let the statement of request ${o.request} wait for a lock`,
+  statementPaused: (o) => `let the statement of request ${o.request} give way to others`,
   errorSeen: (o) => `met the error ${shortValue(o.thrown.text)}`,
   requestTaken: (o, name) => `got from ${name(o.from)}: ${shortValue(o.text)}`,
   requestCancelled: () => 'cancelled a request',

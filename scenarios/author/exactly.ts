@@ -77,15 +77,16 @@ export interface ExactFault {
   /** Default: until the end of the run. */
   readonly forMs?: number;
   /**
-   * Wait from `atMs` on for an event: `fsync`, `send`, `request` (its answer is sent), or an observation such
-   * as `voted`.
+   * Wait from `atMs` on for an event: `fsync`, `send`, `request` (its answer is sent), `statement` (SQL is
+   * about to write or lock a row), or an observation such as `voted`.
    */
   readonly on?: {
     readonly event: string;
-    /** Of a request, as in `Pattern`. */
+    /** Of a request or a statement, as in `Pattern`. */
     readonly step?: string;
     readonly text?: string;
     readonly kind?: string;
+    readonly row?: number;
     /** Default: any server. */
     readonly host?: string;
     /** Default: 1. */
@@ -326,7 +327,7 @@ class Exactly {
         when: on === undefined ? { atUs } : this.#trigger(`${entry}.on`, on, atUs),
         durationUs: fault.forMs === undefined ? restUs : this.#us(`${entry}.forMs`, fault.forMs),
         target:
-          on?.event === 'request' && hosts === undefined
+          (on?.event === 'request' || on?.event === 'statement') && hosts === undefined
             ? { select: REQUEST }
             : this.#target(entry, hosts, on !== undefined),
         args: Object.fromEntries(
@@ -349,7 +350,7 @@ class Exactly {
     afterUs: number,
   ): Episode['when'] {
     const match: Pattern =
-      event === 'fsync' || event === 'send' || event === 'request'
+      event === 'fsync' || event === 'send' || event === 'request' || event === 'statement'
         ? { on: event, ...request }
         : { on: 'observation', kind: event };
     return {

@@ -16,6 +16,8 @@ export interface CalmStep {
   readonly place: string;
   /** The most that it ever did. A poll that finds no work only reads. */
   readonly effect: 'commits' | 'writes' | 'reads';
+  /** The most rows that an SQL statement wrote or locked. */
+  readonly rows: number;
   readonly sender: number;
   readonly server: number;
   /** The mean time between two of them. Null: it only occurs at the start. */
@@ -139,6 +141,7 @@ function stepOf(
     step,
     place: request.place === '' ? place : fileAndLine(request.place),
     effect: taken.isCommit ? 'commits' : taken.effect,
+    rows: all.reduce((most, one) => Math.max(most, one.taken.rows), 0),
     sender: taken.sender,
     server: taken.server,
     gapUs: recurs ? Math.ceil((telling.at(-1)!.atUs - atUs) / (telling.length - 1)) : null,

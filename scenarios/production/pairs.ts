@@ -8,7 +8,8 @@ import {
   stuckAnswer,
 } from '../../sim/nemesis/answers.ts';
 import { crash } from '../../sim/nemesis/crashes.ts';
-import type { Episode } from '../../sim/plan.ts';
+import { overtakenStatement, slowStatement } from '../../sim/nemesis/statements.ts';
+import type { Episode, Pattern } from '../../sim/plan.ts';
 import { MATCHED, REQUEST, SERVER } from '../../sim/targets.ts';
 import type { CalmStep } from './calm-steps.ts';
 
@@ -16,10 +17,12 @@ export type Draft = Omit<Episode, 'id'>;
 
 export interface Pair {
   readonly step: CalmStep;
-  readonly how: 'lose' | 'hold' | 'leave' | 'crash' | 'stop';
+  readonly how: 'lose' | 'hold' | 'pause' | 'leave' | 'crash' | 'stop';
   readonly fault: Fault;
   /** Whom it hits: `MATCHED`, `SERVER` or `REQUEST`. */
   readonly select: string;
+  /** Of `pause`: the row before which the statement gives way. */
+  readonly row?: number;
 }
 
 export interface Reach {
@@ -33,9 +36,16 @@ export interface Reach {
 
 /** Time for the head of an answer to arrive. */
 const HEAD_US = 2_000;
-const lastsUs = { lose: 1_000, hold: 600_000, leave: 100_000, crash: 300_000, stop: 1_000 };
+const lastsUs = { lose: 1_000, hold: 600_000, pause: 600_000, leave: 100_000, crash: 300_000, stop: 1_000 };
 /** From the end of a fault until the system works again. */
-const RECOVERS_US = { lose: 250_000, hold: 200_000, leave: 150_000, crash: 1_700_000, stop: 2_000_000 };
+const RECOVERS_US = {
+  lose: 250_000,
+  hold: 200_000,
+  pause: 200_000,
+  leave: 150_000,
+  crash: 1_700_000,
+  stop: 2_000_000,
+};
 
 /** Those that find most come first: the steps of the usual work, and of these the ones that write. */
 export function pairsOf(steps: readonly CalmStep[], reach: Reach): readonly Pair[] {
@@ -43,7 +53,7 @@ export function pairsOf(steps: readonly CalmStep[], reach: Reach): readonly Pair
     Number(isRoutine) * 100 +
     Number(gapUs === null) * 50 +
     { commits: 0, writes: 1, reads: 10 }[effect] +
-    { lose: 0, hold: 2, leave: 2, crash: 2, stop: 4 }[how];
+    { lose: 0, hold: 2, pause: 2, leave: 2, crash: 2, stop: 4 }[how];
   return steps.flatMap((step) => pairsWith(step, reach)).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
@@ -54,11 +64,17 @@ function pairsWith(step: CalmStep, { programs, hosts, mayRepeat }: Reach): reado
   if (step.isRoutine) return [lose];
   const repeats = mayRepeat && step.calls.length > 0;
   const hold: Pair = { step, how: 'hold', fault: repeats ? overtakenAnswer : lateAnswer, select: REQUEST };
+  const slow = repeats ? overtakenStatement : slowStatement;
+  // Before its first row, a statement has only read. Before the second, it holds a lock.
+  const pauses = [1, 2]
+    .slice(0, step.rows)
+    .map((row): Pair => ({ step, how: 'pause', fault: slow, select: REQUEST, row }));
   // Clients and balancers do not crash. The program that has just answered them does.
   const select = programs.includes(sender) ? MATCHED : programs.includes(server) ? SERVER : null;
   return [
     lose,
     hold,
+    ...pauses,
     // Much clean-up waits for the end of an answer that is then never sent.
     ...(step.isFirstWait && programs.includes(sender)
       ? [{ step, how: 'leave', fault: callerLeaves, select: REQUEST } as const]
@@ -71,12 +87,11 @@ function pairsWith(step: CalmStep, { programs, hosts, mayRepeat }: Reach): reado
   ];
 }
 
-export function episodeOf({ step, how, fault, select }: Pair, afterUs: number, nth = 1): Draft {
-  const match = {
-    on: 'request',
-    step: step.step,
-    ...(step.effect !== 'reads' && { kind: 'writes' }),
-  } as const;
+export function episodeOf({ step, how, fault, select, row }: Pair, afterUs: number, nth = 1): Draft {
+  const match: Pattern =
+    row === undefined
+      ? { on: 'request', step: step.step, ...(step.effect !== 'reads' && { kind: 'writes' }) }
+      : { on: 'statement', step: step.step, row };
   return {
     fault: fault.id,
     when: { match, nth, afterUs, delayUs: how === 'stop' ? HEAD_US : 0 },
@@ -91,15 +106,16 @@ export function slotUsOf({ how }: Pair): number {
   return lastsUs[how] + RECOVERS_US[how];
 }
 
-export function isEpisodeOf({ step, fault }: Pair, { fault: id, when }: Draft): boolean {
-  return id === fault.id && 'match' in when && when.match.step === step.step;
+export function isEpisodeOf({ step, fault, row }: Pair, { fault: id, when }: Draft): boolean {
+  return id === fault.id && 'match' in when && when.match.step === step.step && when.match.row === row;
 }
 
 /** For the summary: `lose the answer: shop → db: COMMIT after … (shop.ts:14)`. */
-export function nameOf({ step: { step, place }, how, fault }: Pair): string {
+export function nameOf({ step: { step, place }, how, fault, row }: Pair): string {
   const what = {
     lose: 'lose the answer',
     hold: fault === overtakenAnswer ? 'hold the answer' : 'delay the answer',
+    pause: row === 1 ? 'give way before the write' : 'give way between rows',
     leave: 'the caller hangs up',
     crash: 'crash just after',
     stop: 'stop the body',

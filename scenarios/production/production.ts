@@ -12,6 +12,7 @@ import { crash } from '../../sim/nemesis/crashes.ts';
 import { deployment, withTimeForGrace } from '../../sim/nemesis/deployments.ts';
 import { slow } from '../../sim/nemesis/links.ts';
 import { serversNamed, type Only } from '../../sim/nemesis/only.ts';
+import { overtakenStatement, slowStatement } from '../../sim/nemesis/statements.ts';
 import { BadFaultError, withDefaults } from '../../sim/nemesis/storm.ts';
 import { streamOf } from '../../sim/random.ts';
 import { earliestUs } from '../../sim/targets.ts';
@@ -52,7 +53,16 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
     isUsed(name as StormName) ? one.make('any', false).faults : [],
   );
   const ofSweep = isUsed('sweep')
-    ? [lostAnswer, lateAnswer, overtakenAnswer, stuckAnswer, callerLeaves, crash]
+    ? [
+        lostAnswer,
+        lateAnswer,
+        overtakenAnswer,
+        stuckAnswer,
+        callerLeaves,
+        crash,
+        slowStatement,
+        overtakenStatement,
+      ]
     : [];
   // Scenarios may share these faults. Copies of a scenario keep its `mixed`.
   const surveys = new WeakMap<Mixed, Survey>();

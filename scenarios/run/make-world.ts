@@ -63,7 +63,7 @@ export function makeWorldAndLoad(
   const { observer } = runtimeOf(system);
   const onSend = options.onSend && observer(options.onSend);
   const hearsNotes = scenario.properties.some((property) => property.hearsNotes === true);
-  const triggers = requestTriggers(system, plan, (request) => world.answered(request));
+  const triggers = requestTriggers(system, plan, () => world);
   const world: World = new World({
     plan: plan.world,
     factory,

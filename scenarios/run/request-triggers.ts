@@ -1,8 +1,8 @@
 /** Connects the notes of programs with the faults that wait for a request. */
 import type { Envelope, KnownObservation, Observation } from '../../core/observe.ts';
 import { Steps } from '../../properties/services/steps.ts';
-import type { AnsweredRequest } from '../../sim/request-match.ts';
 import { waitsForRequest } from '../../sim/targets.ts';
+import type { World } from '../../sim/world.ts';
 import type { ScenarioPlan, System } from '../author/scenario.ts';
 
 /** Replicas have the steps of their service, and all clients have the same. */
@@ -14,12 +14,21 @@ export function stepsOf({ services = [] }: System): Steps {
 export function requestTriggers(
   system: System,
   plan: ScenarioPlan,
-  answered: (request: AnsweredRequest) => void,
+  world: () => World,
 ): ((note: Observation, envelope: Envelope) => void) | null {
   if (!plan.world.episodes.some(waitsForRequest)) return null;
   const steps = stepsOf(system);
-  return (note, envelope) => {
-    const request = steps.hear(note as KnownObservation, envelope);
-    if (request !== null) answered(request);
+  const wantsStatements = plan.world.episodes.some(
+    ({ when }) => 'match' in when && when.match.on === 'statement',
+  );
+  return (observation, envelope) => {
+    const note = observation as KnownObservation;
+    const request = steps.hear(note, envelope);
+    if (request !== null) world().answered(request);
+    if (!wantsStatements || (note.kind !== 'requestTaken' && note.kind !== 'statementPaused')) return;
+    const statement = steps.underWay(note.request, envelope);
+    if (statement === null) return;
+    if (note.kind === 'requestTaken') world().statementTaken(statement);
+    else if (note.row !== undefined) world().statementStopped(statement, note.row);
   };
 }

@@ -294,13 +294,14 @@ function faultOf(episode: Episode, nameOf: (host: number) => string): ExactFault
   };
 }
 
-function eventOf({ on, kind, step, text }: Pattern): NonNullable<ExactFault['on']> {
-  if (on !== 'request') return { event: kind ?? on };
+function eventOf({ on, kind, step, text, row }: Pattern): NonNullable<ExactFault['on']> {
+  if (on !== 'request' && on !== 'statement') return { event: kind ?? on };
   return {
     event: on,
     ...(step !== undefined && { step }),
     ...(text !== undefined && { text }),
     ...(kind !== undefined && { kind }),
+    ...(row !== undefined && { row }),
   };
 }
 

@@ -77,8 +77,8 @@ const NTH_MAX = 6;
  * @throws BadFaultError if an option is wrong
  */
 export function lostAnswers(options: AnswerOptions = {}): Nemesis {
-  const { everyMs, ...aim } = withDefaults<AnswerOptions>('lostAnswers()', options, usual);
-  return storm({ everyMs, lastMs: 1, kinds: [aimed(lostAnswer, aim)] });
+  const { everyMs, to, only } = withDefaults<AnswerOptions>('lostAnswers()', options, usual);
+  return storm({ everyMs, lastMs: 1, kinds: [aimed(lostAnswer, patternOf(to), only)] });
 }
 
 /**
@@ -88,12 +88,12 @@ export function lostAnswers(options: AnswerOptions = {}): Nemesis {
  */
 export function lateAnswers(options: AnswerOptions & { readonly lateMs?: Span } = {}): Nemesis {
   const defaults = { ...usual, everyMs: [1_000, 5_000], lateMs: [1_000, 40_000] } as const;
-  const { everyMs, lateMs, ...aim } = withDefaults<typeof options>('lateAnswers()', options, defaults);
-  return storm({ everyMs, lastMs: lateMs, kinds: [aimed(lateAnswer, aim)] });
+  const { everyMs, lateMs, to, only } = withDefaults<typeof options>('lateAnswers()', options, defaults);
+  return storm({ everyMs, lastMs: lateMs, kinds: [aimed(lateAnswer, patternOf(to), only)] });
 }
 
-function aimed(fault: Fault, { to, only }: AnswerOptions): StormKind {
-  const pattern = patternOf(to);
+/** A fault that waits for a request. */
+export function aimed(fault: Fault, pattern: Pattern, only: Only | undefined): StormKind {
   const hostOf = (context: DrawContext): { readonly host?: number } => {
     const named = serversNamed(context, only);
     return only === undefined ? {} : { host: named[context.random.below(named.length)]! };

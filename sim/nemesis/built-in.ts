@@ -22,6 +22,7 @@ import * as names from './names.ts';
 import * as partitions from './partitions.ts';
 import { leaderPause, pause } from './pauses.ts';
 import { doubleCall, retriedCall } from './repeated-calls.ts';
+import { slowStatement } from './statements.ts';
 
 const { crash, crashAtElection, leaderCrash, powerCut, powerCutInFsync, powerCutInVote } = crashes;
 const { bridge, isolated, isolatedAtElection, isolatedLeader, majoritiesRing } = partitions;
@@ -39,6 +40,7 @@ export const builtInFaults: { readonly [constructor: string]: readonly Fault[] }
   ],
   lostAnswers: [lostAnswer],
   lateAnswers: [lateAnswer],
+  slowStatements: [slowStatement],
   repeatedCalls: [doubleCall, retriedCall],
   childKills: [childKill],
   deployments: [deployment],

@@ -62,6 +62,7 @@ function scoreOf(row: Row, { focus, isPinned, differs }: Interest): number {
     [focus.touches(row), 12],
     [differs(row), 15],
     [isBad === true, 12],
+    [row.hasRaced === true, 12],
     [request !== undefined && changesData(request), 10],
     [place !== undefined, 5],
     // Nothing else says why a program acts long after it has answered.

@@ -14,7 +14,7 @@ export function overlappingIn(record: RunRecord, story: Story): readonly Transac
   const told = new Set(story.map(({ seq, node }) => `${seq} ${node}`));
   const requests = new Set<string>();
   for (const { step, observation } of observations)
-    if (/^(requestTaken|statementRan)$/.test(observation.kind))
+    if (/^(requestTaken|statement(Ran|Paused|Waited))$/.test(observation.kind))
       if (told.has(`${steps.seq[step]} ${steps.host[step]}`))
         requests.add((observation as ObservationOf<'statementRan'>).request);
   const texts = new Map(requestsOf(record).map(({ id, text }) => [id, text]));

@@ -56,7 +56,12 @@ export function programStory(
   const whole = [...log, ...(findings?.added ?? [])].sort(inOrderOfRun);
   const telling = whole.filter((line) => isPinned(line) || !saysNothing(line));
   const wanted = isSmall ? telling : inFocus(record, telling, focus, isPinned);
-  const rows = folded(wanted, count, focus, (line) => isPinned(line) || line.kind === 'fault');
+  const rows = folded(
+    wanted,
+    count,
+    focus,
+    (line) => isPinned(line) || line.kind === 'fault' || line.hasRaced === true,
+  );
   const chosen = mostTelling(rows, count, {
     focus,
     isPinned,

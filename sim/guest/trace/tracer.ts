@@ -17,8 +17,10 @@ export interface Tracer {
    */
   take(socket: object, asked: Asked, left: number): string;
   use(request: string, use: DataUse): void;
-  /** The request's statement has run on this connection. */
-  ran(request: string, session: string, result: Result, inTransaction: boolean): void;
+  /** The request's statement has run on this connection. @param touched as in `statementRan` */
+  ran(request: string, session: string, result: Result, inTransaction: boolean, touched?: number): void;
+  /** The request's statement gives way to others. @param row as in `statementPaused` */
+  pauses(request: string, row?: number): void;
   /** The request's statement waits for locks that the clients on these sockets hold. */
   waits(request: string, sockets: readonly object[]): void;
   /** A key was removed, `agoUs` after its time had ended. */
@@ -42,12 +44,15 @@ export function makeTracer(guest: Guest): Tracer | null {
       return request;
     },
     use: (request, use) => noteUse(guest, request, use),
-    ran(request, session, { done, rows }, inTransaction) {
+    ran(request, session, { done, rows }, inTransaction, touched) {
       const conversation = conversations.get(request);
       conversations.delete(request);
       if (conversation !== undefined) conversation.isInTransaction = inTransaction;
-      note(guest, { kind: 'statementRan', request, session, done, rows, inTransaction });
+      const counted = touched !== undefined && { touched };
+      note(guest, { kind: 'statementRan', request, session, done, rows, inTransaction, ...counted });
     },
+    pauses: (request, row) =>
+      note(guest, { kind: 'statementPaused', request, ...(row !== undefined && { row }) }),
     waits(request, sockets) {
       const holders = sockets.map((socket) => trailOf(socket)!.conversation!.name);
       note(guest, { kind: 'statementWaited', request, holders });

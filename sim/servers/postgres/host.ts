@@ -5,10 +5,13 @@
 import { CannotRun } from '../../cannot-run.ts';
 import type { Guest, SetUpData } from '../../guest/index.ts';
 import { heartbeat } from '../../heartbeat.ts';
+import { HeldStatements } from '../../held-statements.ts';
+import type { HostPorts } from '../../host.ts';
 import type { Trial } from '../trial.ts';
 import { trialHere } from '../trial.ts';
 import { inOwnSession, OWN_PID } from './own-session.ts';
 import { dataDirectory } from './package.ts';
+import { Pauses } from './pauses.ts';
 import type { SavedFiles } from './pglite/files.ts';
 import type { Surroundings } from './processes/clock.ts';
 import type { Cluster, Step } from './processes/kernel.ts';
@@ -28,6 +31,8 @@ export interface Backend {
   readonly pid: number;
   /** Gives it messages of its client. @param pause for the statement among them */
   send(bytes: Uint8Array, pause?: Pause | null): void;
+  /** How often its statement has written or locked a row. Undefined: it was sent with a pause. */
+  touched(): number | undefined;
   hangUp(): void;
   /** Cancels its statement, if it has one. */
   cancel(): void;
@@ -39,8 +44,8 @@ export interface Server {
   readonly trial: Trial;
   /** Starts a backend, which waits for the start message. @returns null at the limit of connections */
   connect(names: Names): Backend | null;
-  /** A random number of the host, from 0. */
-  below(bound: number): number;
+  readonly pauses: Pauses;
+  readonly held: HeldStatements;
 }
 
 export interface Host {
@@ -60,7 +65,7 @@ const started = new Map<string, Promise<Kernel>>();
 const keptByHost = new WeakMap<object, Kept>();
 
 export function makePostgresHost(guest: Guest): Host {
-  const { random } = guest.ports;
+  const { random, statements = new HeldStatements() } = guest.ports as HostPorts;
   const below = (bound: number): number => random.below(bound);
   const here = (): Surroundings => ({ wallMs: guest.wallMs(), monotonicMs: guest.clockUs / 1_000, below });
   return {
@@ -78,7 +83,8 @@ export function makePostgresHost(guest: Guest): Host {
         rowsIn((database, work) => inOwnSession(kernel, cluster, { database, at: here() }, work), isWanted);
       return {
         trial: trialHere(),
-        below,
+        pauses: new Pauses(below(2 ** 30)),
+        held: statements,
         connect(names) {
           if (cluster.processes.size >= CONNECTIONS) return null;
           const process = kernel.connect(cluster, (kept.lastPid += 1), names);
@@ -89,13 +95,19 @@ export function makePostgresHost(guest: Guest): Host {
   };
 }
 
+/** No statement reaches it, so what is left of it counts the rows. */
+const NEVER: Pause = { places: 'rows', nth: 2 ** 30, ms: 0 };
+
 function backendOf(process: Process, run: () => Step): Backend {
+  let isCounting = false;
   return {
     pid: process.pid,
     send(bytes, pause = null) {
       process.input.push(bytes);
-      process.pause = pause;
+      isCounting = pause === null;
+      process.pause = pause ?? NEVER;
     },
+    touched: () => (isCounting ? NEVER.nth - process.pause!.nth : undefined),
     hangUp: () => void (process.isHungUp = true),
     cancel: () => void process.signals.push(Signal.cancel),
     run,

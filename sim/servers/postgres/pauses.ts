@@ -1,5 +1,8 @@
 /** Decides whether a statement gives way to others, as on a real server when it loses its core. */
-import type { Pause, Server } from './host.ts';
+import { crc32 } from 'node:zlib';
+import type { Random } from '../../../core/ports.ts';
+import { streamOf } from '../../random.ts';
+import type { Pause } from './processes/process.ts';
 
 /** One statement in this many gets a pause. It has none if it ends before the drawn place. */
 const ONE_IN = 4;
@@ -8,7 +11,24 @@ const places = [1, 2, 2, 2, 3, 3, 4, 6];
 /** Long enough for a statement that was sent at the same time. */
 const MS_MAX = 3;
 
-export function drawPause({ below }: Pick<Server, 'below'>): Pause | null {
-  if (below(ONE_IN) !== 0) return null;
-  return { places: 'all', nth: places[below(places.length)]!, ms: 1 + below(MS_MAX) };
+/**
+ * Each statement has a random stream of its own. So it keeps its pauses if shrinking or an experiment removes
+ * or moves other statements.
+ */
+export class Pauses {
+  readonly #seed: number;
+  readonly #streams = new Map<number, Random>();
+
+  constructor(seed: number) {
+    this.#seed = seed;
+  }
+
+  /** @param statement the first of its messages */
+  draw(statement: Uint8Array): Pause | null {
+    const key = crc32(statement);
+    const random = this.#streams.get(key) ?? streamOf(this.#seed, String(key));
+    this.#streams.set(key, random);
+    if (random.below(ONE_IN) !== 0) return null;
+    return { places: 'all', nth: places[random.below(places.length)]!, ms: 1 + random.below(MS_MAX) };
+  }
 }

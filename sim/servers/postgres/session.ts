@@ -5,8 +5,7 @@
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HigherIsolation } from './higher-isolation.ts';
-import type { Backend, Server, Step } from './host.ts';
-import { drawPause } from './pauses.ts';
+import type { Backend, Pause, Server, Step } from './host.ts';
 import type { Message } from './protocol.ts';
 import { messagesOf, stateAfter } from './protocol.ts';
 import { Trace } from './trace.ts';
@@ -14,6 +13,8 @@ import type { Turns } from './turns.ts';
 
 /** A batch goes on after these messages: parse, bind, describe, execute, close. */
 const UNFINISHED = 'PBDEC';
+/** How long a statement stops for a trigger, and how often it then looks whether the fault is over. */
+const [STOP_MS, HELD_MS] = [1, 10];
 
 export interface ServerState {
   readonly server: Server;
@@ -28,6 +29,13 @@ export interface ServerState {
 interface Working {
   readonly batch: readonly Message[];
   readonly output: Buffer[];
+  /** The id of its request, in a recorded run. */
+  readonly request: string | undefined;
+  /** The row before which it stops for a trigger. */
+  readonly stop: number | undefined;
+  /** Whether it begins a transaction that a trial lets run alone. */
+  readonly isAlone: boolean;
+  hasPaused: boolean;
 }
 
 export class Session {
@@ -96,10 +104,11 @@ export class Session {
     while (this.#isWoken || (this.#working === null && (this.#batches.length > 0 || this.#isHungUp))) {
       // The statement must follow the last look at once: another transaction may begin during any wait.
       while (this.#mustWaitForTurn()) if (!(await this.#server.turns.next())) break;
+      while (this.#isHeld()) await sleep(HELD_MS);
       if (this.#working === null) this.#beginBatch();
       this.#isWoken = false;
       const step = this.#backend.run();
-      const request = this.#working && this.#trace?.statementOf(this.#working.batch)?.id;
+      const request = this.#working?.request;
       const write = this.#take(step);
       if (step.busyMs >= 1) await sleep(step.busyMs);
       if (step.isDurable) await this.#server.commit();
@@ -115,10 +124,24 @@ export class Session {
   #beginBatch(): void {
     const batch = this.#batches.shift();
     if (batch === undefined) return this.#isHungUp ? this.#backend.hangUp() : undefined;
-    const { server, sessions } = this.#server;
-    const pause = sessions.size > 1 && batch[0]!.type !== '' ? drawPause(server) : null;
+    const traced = this.#trace?.statementOf(batch);
+    const stop = traced && this.#server.server.held.takeStop(traced.id);
+    const pause: Pause | null =
+      stop === undefined ? this.#drawPause(batch[0]!) : { places: 'rows', nth: stop, ms: STOP_MS };
     this.#backend.send(Buffer.concat(batch.map(({ bytes }) => bytes)), pause);
-    this.#working = { batch, output: [] };
+    const isAlone = this.#isolation.beginsAlone(traced, this.#state);
+    this.#working = { batch, output: [], request: traced?.id, stop, isAlone, hasPaused: false };
+  }
+
+  #drawPause({ type, bytes }: Message): Pause | null {
+    const { server, sessions } = this.#server;
+    return sessions.size > 1 && type !== '' ? server.pauses.draw(bytes) : null;
+  }
+
+  /** As a process without a core, a backend that a fault holds sees signals only when it goes on. */
+  #isHeld(): boolean {
+    const request = this.#working?.request;
+    return request !== undefined && this.#server.server.held.isHeld(request);
   }
 
   /** Notes what a step has done. @returns a function that writes its output */
@@ -135,6 +158,10 @@ export class Session {
     const isAnswered = working !== null && (wait === null || wait.kind === 'client');
     const answer = isAnswered ? this.#endBatch(working) : null;
     if (working !== null && wait?.kind === 'lock') trace?.waits(working.batch, this.#tracesOf(wait.blockers));
+    if (working?.hasPaused === false && wait?.kind === 'pause') {
+      working.hasPaused = true;
+      trace?.pauses(working.batch, working.stop);
+    }
     return () => {
       if (!this.#socket.writable) return;
       trace?.notifies(bytes, wokenBy);
@@ -147,7 +174,7 @@ export class Session {
   #endBatch({ batch, output }: Working): Buffer {
     const answer = output.length === 1 ? output[0]! : Buffer.concat(output);
     this.#working = null;
-    this.#trace?.ran(batch, answer, this.#state);
+    this.#trace?.ran(batch, answer, this.#state, this.#backend.touched());
     this.#isolation.ran(this.#trace?.statementOf(batch), answer, this.#state);
     return answer;
   }
@@ -164,7 +191,9 @@ export class Session {
     const [next] = this.#batches;
     if (this.#working !== null || next === undefined) return false;
     if (!this.#isolation.beginsAlone(this.#trace?.statementOf(next), this.#state)) return false;
-    return [...this.#server.sessions.values()].some((other) => other.#state !== 'I');
+    return [...this.#server.sessions.values()].some(
+      (other) => other.#state !== 'I' || other.#working?.isAlone === true,
+    );
   }
 
   #end(): void {

@@ -61,15 +61,22 @@ export class Trace {
   /**
    * Call it when a statement has run, before its answer is sent.
    * @param state of the transaction, as in `ReadyForQuery`
+   * @param touched how often it wrote or locked a row, if that is known
    */
-  ran(batch: readonly Message[], answer: Uint8Array, state: string): void {
+  ran(batch: readonly Message[], answer: Uint8Array, state: string, touched?: number): void {
     const request = this.#requests.get(batch);
     if (request === undefined) return;
     const { id, name } = request;
     const result = resultIn(answer, this.#columns.get(name) ?? []);
     this.#columns.set(name, result.columns);
     this.#session ??= id;
-    this.#tracer.ran(id, this.#session, result, state !== 'I');
+    this.#tracer.ran(id, this.#session, result, state !== 'I', touched);
+  }
+
+  /** The statement gives way. @param row at which a trigger has stopped it */
+  pauses(batch: readonly Message[], row?: number): void {
+    const request = this.#requests.get(batch);
+    if (request !== undefined) this.#tracer.pauses(request.id, row);
   }
 
   /** The statement has met locks of other connections. */

@@ -1,7 +1,7 @@
-/** In words, the faults that are aimed at an answer or at a call. */
+/** In words, the faults that are aimed at an answer, a statement or a call. */
 import type { ObservationOf } from '../../../../core/observe.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
-import { requestsOf } from '../../../../properties/run/requests.ts';
+import { requestsOf, type Request } from '../../../../properties/run/requests.ts';
 import type { RecordedFault, RunRecord } from '../../../../properties/run/run-record.ts';
 import { fileAndLine } from '../../step.ts';
 import { requestWords } from '../request-words.ts';
@@ -32,11 +32,30 @@ export function aimedWords(record: RunRecord, fault: RecordedFault): AimedWords 
   const { fault: id, hosts } = fault;
   if (Object.hasOwn(onCall, id))
     return { what: `${hostName(hosts[0]!, record)} ${onCall[id]!}`, lasts: false };
+  if (id === 'slow-statement') return { what: statementWords(record, fault), lasts: true };
+  if (id === 'overtaken-statement')
+    return { what: `the call was sent again, and ${statementWords(record, fault)}`, lasts: true };
   if (!Object.hasOwn(onAnswer, id)) return null;
   const [sender, server] = hosts.map((host) => hostName(host, record));
   return onAnswer[id]!(
     `the answer of ${server!} to ${requestHit(record, fault) ?? 'a request'} of ${sender!}`,
   );
+}
+
+/** The fault has hit the last statement of its sender that a trigger stopped. */
+function statementWords(record: RunRecord, { seq, hosts }: RecordedFault): string {
+  const { observations, steps } = record;
+  const [hit] = requestsOf(record)
+    .filter(
+      ({ asker, stopped }) =>
+        asker === hosts[0] && stopped?.by === 'trigger' && steps.seq[stopped.step]! < seq,
+    )
+    .sort((a, b) => b.stopped!.step - a.stopped!.step);
+  if (hit === undefined) return 'a statement gave way to others';
+  const { row } = observations[hit.stopped!.observed]!.observation as ObservationOf<'statementPaused'>;
+  const where = row === 1 ? 'before its first write or lock' : 'between two rows';
+  const [sender, server] = [hit.asker, hit.server].map((host) => hostName(host, record));
+  return `${server!} began ${withPlace(hit)} for ${sender!}, took its snapshot, and then, ${where}, gave way to other statements`;
 }
 
 /** The last one that was answered on the connection that the fault hit. */
@@ -52,6 +71,9 @@ function requestHit(record: RunRecord, { seq }: RecordedFault): string | null {
       answerObserved < hitAt &&
       (observations[observed]!.observation as ObservationOf<'requestTaken'>).via === connection,
   );
-  if (request === undefined) return null;
+  return request === undefined ? null : withPlace(request);
+}
+
+function withPlace(request: Request): string {
   return `${requestWords(request, 70)}${request.place === '' ? '' : ` (${fileAndLine(request.place)})`}`;
 }

@@ -25,6 +25,8 @@ export interface Draft extends Entry {
   readonly withAnswer?: string;
   /** Of the beginning of a fault: its episode, and a clause that names it: `worker crashed`. */
   readonly fault?: { readonly episode: number; readonly clause: string; readonly kills: boolean };
+  /** One of two statements that raced. It is not folded into its like. */
+  readonly hasRaced?: true;
   /** The finding cites it. */
   readonly isEvidence?: boolean;
 }

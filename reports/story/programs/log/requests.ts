@@ -7,6 +7,7 @@ import { instant, preciseDuration } from '../../../words/figures.ts';
 import { oneLine } from '../../../words/observation-words.ts';
 import { answerOf, cut, requestWords } from '../request-words.ts';
 import type { Draft } from './line.ts';
+import { actsAtEnd, holderWords, stoppedIn, type Stopped } from './statements.ts';
 
 const answerMax = 140;
 /** A wait that is longer than this is worth a word. */
@@ -35,16 +36,42 @@ export function requestEntries(
     failed.set(request, stubDid[how]);
   }
   const stateful = new Set(requests.filter(({ text }) => keepsState.test(text)).map(linkOf));
+  const stops = stoppedIn(record, requests);
+  const raced = new Set([...stops].flatMap(([id, { rival }]) => (rival === undefined ? [] : [id, rival])));
   return withoutQueued(requests).flatMap((request) => {
-    const sentences = [notes.get(request.id), failed.get(request.id)].filter((one) => one !== undefined);
+    const stop = stops.get(request.id);
+    const sentences = [stop?.meanwhile, notes.get(request.id), failed.get(request.id)].filter(
+      (one) => one != null,
+    );
     const entries = entriesOf(
       record,
       request,
       stateful.has(linkOf(request)),
       sentences.map((one) => `. ${one}`).join(''),
     );
-    return failed.has(request.id) ? entries.map((one) => ({ ...one, isBad: true })) : entries;
+    const begins = stop?.how == null || request.answer === null ? [] : [beginningOf(record, request, stop)];
+    const marks = {
+      ...(failed.has(request.id) && { isBad: true }),
+      ...(raced.has(request.id) && { hasRaced: true as const }),
+    };
+    return [...begins, ...entries].map((one) => ({ ...one, ...marks }));
   });
+}
+
+/** It is no request of its own: other runs of an experiment need not have it. */
+function beginningOf(record: RunRecord, request: Request, { step, observed, how }: Stopped): Draft {
+  const { seq, at, host, place, within } = aboutRequest(record, request, step, request.answer);
+  return {
+    kind: 'detail',
+    seq,
+    at,
+    order: observed,
+    host,
+    cause: request.id,
+    ...(place !== undefined && { place }),
+    ...(within !== undefined && { within }),
+    text: `began for ${askerWords(record, request, false)}: ${requestWords(request)}. It ${how!}`,
+  };
 }
 
 function linkOf({ asker, server }: Request): string {
@@ -92,8 +119,7 @@ function entriesOf(record: RunRecord, request: Request, isStateful: boolean, not
   if (protocol !== 'http') {
     const after = isSlow ? `, after ${preciseDuration(waitedUs)}${lockWords(record, request)}` : '';
     // What waits for a lock or for data takes effect when it is answered.
-    const hasWaited =
-      isSlow || request.waitedFor !== undefined || /^B[LRZ]|^XREAD.* BLOCK /i.test(request.text);
+    const hasWaited = isSlow || actsAtEnd(request) || /^B[LRZ]|^XREAD.* BLOCK /i.test(request.text);
     return [entry('request', hasWaited, `answered ${asker}${after}: ${words} → ${answer}${fate}${note}`)];
   }
   const when = isSlow ? `, answered at ${instant(at[answered]!)}` : '';
@@ -152,11 +178,9 @@ function answerWords(request: Request): string | null {
   return `${cut(answer, answerMax)}${headers === '' ? '' : ` [${headers}]`}`;
 }
 
-function lockWords(record: RunRecord, { waitedFor = [] }: Request): string {
-  const owners = waitedFor.map(
-    ({ asker, connection }) => `${hostName(asker, record)}'s connection ${connection}`,
-  );
-  return owners.length === 0 ? '' : ` behind a lock of ${owners.join(' and ')}`;
+function lockWords(record: RunRecord, request: Request): string {
+  const holders = holderWords(record, request);
+  return holders === '' ? '' : ` behind a lock of ${holders}`;
 }
 
 /** Shortly before the end of a run, an answer may still come. */
