@@ -61,8 +61,8 @@ class Shops extends ObservedRun {
     values: string[],
     done: string | { [column: string]: string }[],
     inTransaction = false,
+    request = this.ask(`call ${call}`, text, values),
   ): this {
-    const request = this.ask(`call ${call}`, text, values);
     const [rows, tag] = typeof done === 'string' ? [[], done] : [done, `SELECT ${done.length}`];
     return this.see(DATABASE, {
       kind: 'statementRan',
@@ -101,6 +101,20 @@ test('a key: both requests are told side by side', () => {
 
 const select = 'SELECT points FROM members WHERE id = $1';
 const update = 'UPDATE members SET points = $2 WHERE id = $1';
+
+test.each([
+  ['a plain read misses', select, '0', 1],
+  ['a read that locks sees', `${select} FOR UPDATE`, '6', 0],
+])('%s a change that is committed while it gives way', (_, read, points, findings) => {
+  const run = new Shops();
+  const request = run.ask('call 2', read, ['1']);
+  run
+    .see(DATABASE, { kind: 'statementPaused', request })
+    .sql(1, 'UPDATE members SET points = points + $2 WHERE id = $1', ['1', '6'], 'UPDATE 1')
+    .sql(2, read, ['1'], [{ points }], false, request)
+    .sql(2, update, ['1', String(Number(points) + 19)], 'UPDATE 1');
+  expect(run.findings).toHaveLength(findings);
+});
 
 test.each<[string, (run: Shops) => Shops]>([
   ['a seat that nobody had', (run) => run.get(2, null).set(1, null, 'ann').set(2, 'ann', 'bob')],

@@ -11,6 +11,7 @@ const project = projectOf(
     'start/scenario-by-hand',
     'recipes/lost-update',
     'recipes/killed-worker',
+    'recipes/job-claimed-twice',
     'guides/production',
     'guides/shrink',
     'guides/read-a-failure',
@@ -57,6 +58,12 @@ test('a killed child process pays twice, and the job that checks first holds', a
   await project.expectAsShown('run --scenario payouts-scenario.ts --seed 2', 1);
   project.fix('payout-job.ts', /appendFileSync\(.*;/);
   await project.expectToHold('payouts-scenario.ts', 5);
+});
+
+test('two workers claim one job, and SKIP LOCKED gives each its own', async () => {
+  await project.expectAsShown('run --scenario mailer-scenario.ts --seed 2', 1);
+  project.fix('mailer.ts', /const next = .*;/);
+  await project.expectToHold('mailer-scenario.ts', 10);
 });
 
 // It comes last, because the other tests need the mistakes.

@@ -87,7 +87,7 @@ function effectsIn(
   { line: { kind, request, strand }, phase }: Moment,
   log: readonly Line[],
 ): readonly Request[] {
-  if (phase !== 'done' || kind !== 'request' || request === undefined) return [];
+  if (phase === 'sent' || phase === 'heard' || kind !== 'request' || request === undefined) return [];
   // A service that asks nobody else has the data itself.
   if (request.protocol === 'http')
     return log.some((line) => line.request?.cause === request.id) ? [] : [request];

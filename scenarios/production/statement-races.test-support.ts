@@ -69,7 +69,7 @@ const from = programsIn({
     ${pool}
     createServer(async ({ url }, response) => {
       try {
-        if (url === '/wrong') return response.end((await db.query('TABLE wrong')).rows.map(({ id }) => id).join());
+        if (url === '/wrong') return response.end(String((await db.query('TABLE wrong')).rows[0]?.id ?? ''));
         for (const sql of JSON.parse(process.env.CALL)) await db.query(sql, [url.slice(1)]);
         response.end();
       } catch {
@@ -89,7 +89,10 @@ const from = programsIn({
       return answer.text();
     }
     export const act = ({ id }) => ask(id, 'POST');
-    export const nothingIsWrong = async () => assert.equal(await ask('wrong', 'GET'), '', 'wrong rows');`,
+    export async function nothingIsWrong() {
+      const id = await ask('wrong', 'GET');
+      assert(id === '', 'id ' + id + ' is wrong');
+    }`,
   ...Object.fromEntries(
     raceNames.flatMap((name) =>
       [false, true].map((isMended) => [`${name}-${isMended}.sql`, races[name](isMended).schema]),

@@ -47,6 +47,10 @@ const files = {
   'careless.ts': clientWith('', adding),
   'careful.ts': clientWith('FOR UPDATE', adding),
   'overwriting.ts': clientWith('', overwriting),
+  'overwriting-slowly.ts': clientWith('', overwriting).replace(
+    "await client.query('COMMIT')",
+    'await new Promise((resolve) => setTimeout(resolve, 200)); $&',
+  ),
   'overwriting-locked.ts': clientWith('FOR UPDATE', overwriting),
   'listening.ts': `import assert from 'node:assert';
      import pg from 'pg';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../../sim/guest/harness.test-support.ts';
-import { atEnd, inMacrotask, lostUpdates, postgres, runSeed, scenario, services } from '../index.ts';
+import { atEnd, exactly, inMacrotask, lostUpdates, postgres, runSeed, scenario, services } from '../index.ts';
 import { bank, messagesOf } from './postgres.test-support.ts';
 
 test('concurrent transactions overdraw an account if they read its balance without a lock', async () => {
@@ -23,17 +23,33 @@ test('an idle listener hears a NOTIFY that writes nothing, also on the first con
 });
 
 test('the story of a lost update has all its steps, with the lines of the program', async () => {
-  const { story = [] } = await inMacrotask(() => runSeed(bank('overwriting', [], [lostUpdates()]), 5));
-  const cited = story.filter(({ rule }) => rule === 'conflict');
+  // The first transaction commits only when the second one has read, and waits for its lock.
+  const run = exactly(bank('overwriting-slowly', [], [lostUpdates()]), {
+    servers: 1,
+    untilMs: 1_000,
+    operations: [100, 200].map((atMs, i) => ({
+      atMs,
+      client: `client-${i + 1}`,
+      op: { f: 'pay', account: 1, amount: 5 + i },
+    })),
+  });
+  const { story = [] } = await inMacrotask(() => runSeed(run, 1));
+  const told = story.filter(({ rule, text }) => rule === 'conflict' || text.includes('began for'));
   expect(
-    cited.map(({ text, place }) => `${/(client-\d).*?: (\w+)/.exec(text)!.slice(1).join(' ')} ${place}`),
+    told.map(
+      ({ text, place }) =>
+        `${/(began|answered) .*?(client-\d).*?: (\w+)/.exec(text)!.slice(1).join(' ')} ${place}`,
+    ),
   ).toEqual([
-    'client-3 SELECT overwriting.ts:12',
-    'client-3 UPDATE overwriting.ts:14',
-    'client-2 SELECT overwriting.ts:12',
-    'client-3 COMMIT overwriting.ts:18',
-    'client-2 UPDATE overwriting.ts:14',
+    'answered client-1 SELECT overwriting-slowly.ts:12',
+    'answered client-1 UPDATE overwriting-slowly.ts:14',
+    'answered client-2 SELECT overwriting-slowly.ts:12',
+    'began client-2 UPDATE overwriting-slowly.ts:14',
+    'answered client-1 COMMIT overwriting-slowly.ts:18',
+    'answered client-2 UPDATE overwriting-slowly.ts:14',
   ]);
+  expect(told[3]!.text).toContain("had to wait for a lock of client-1's connection 1");
+  expect(told[5]!.text).toContain("client-1's connection 1 committed a change to the same table");
   expect(story.filter(({ decides }) => decides === true)).toEqual([]);
 });
 

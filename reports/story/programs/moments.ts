@@ -6,6 +6,7 @@ import { hostName } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { fileAndLine } from '../step.ts';
 import { inOrderOfRun, loopMin, timeless, type Line } from './log/line.ts';
+import { readsThenWrites } from './log/statements.ts';
 import { saysNothing } from './program-story.ts';
 import { cut, requestWords } from './request-words.ts';
 import type { Letters } from './steps.ts';
@@ -14,7 +15,7 @@ export interface Moment {
   /** The same in all runs of an experiment. */
   readonly id: string;
   readonly line: Line;
-  readonly phase: 'sent' | 'done' | 'heard';
+  readonly phase: 'sent' | 'begun' | 'done' | 'heard';
   readonly seq: number;
   readonly at: number;
   readonly order: number;
@@ -67,8 +68,18 @@ function momentsIn(record: RunRecord, line: Line): readonly Placed[] {
     };
     return [{ id: `${id} ${phase}`, line, phase, ...when, host: request.asker, clause }];
   };
+  const { step = request.taken, observed = request.observed } = request.stopped ?? {};
+  const begun: Placed = {
+    ...done(`${name}began ${words}`),
+    id: `${id} begun`,
+    phase: 'begun',
+    seq: record.steps.seq[step]!,
+    at: record.steps.at[step]!,
+    order: observed - 0.5,
+  };
   return [
     ...ofAsker('sent', `${asker} sent ${words}`),
+    ...(readsThenWrites(request) ? [begun] : []),
     done(
       `${name}${request.protocol === 'http' ? 'got' : seq > record.steps.seq[request.taken]! ? 'answered' : 'ran'} ${words}`,
     ),

@@ -25,6 +25,7 @@ interface Commit {
   readonly observed: number;
 }
 
+const writesRows = /^\s*(with\b.*\b)?(insert|update|delete|merge)\b/is;
 const locksRows = /\bfor\s+(update|share|no\s+key|key\s+share)\b/i;
 /** Who waits for one of these takes its snapshot afterwards. */
 const locksTable = /(^|;)\s*(lock|alter|create|drop|truncate|reindex|refresh|vacuum|cluster)\b/i;
@@ -35,6 +36,11 @@ export function actsAtEnd(request: Request): boolean {
   if (stopped === undefined) return false;
   const isPlainRead = answer?.startsWith('SELECT') === true && !changesData(request) && !locksRows.test(text);
   return waitedFor !== undefined || stopped.by === 'trigger' || !isPlainRead;
+}
+
+/** Whether it is one SQL statement that writes, and has a subquery. */
+export function readsThenWrites({ protocol, text }: Request): boolean {
+  return protocol === 'postgres' && writesRows.test(text) && /\bselect\b/i.test(text) && !/;\s*\S/.test(text);
 }
 
 /** By request. A short pause in which nothing happened to the statement's data is left out. */
@@ -88,14 +94,7 @@ function readsOldData(request: Request, tableLocks: readonly Request[]): boolean
   const { text, waitedFor = [] } = request;
   const isOfHolder = (one: Request): boolean =>
     waitedFor.some(({ asker, connection }) => one.asker === asker && one.connection === connection);
-  const isScript = /;\s*\S/.test(text);
-  return (
-    changesData(request) &&
-    /\bselect\b/i.test(text) &&
-    !isScript &&
-    !locksRows.test(text) &&
-    !tableLocks.some(isOfHolder)
-  );
+  return readsThenWrites(request) && !locksRows.test(text) && !tableLocks.some(isOfHolder);
 }
 
 function meanwhileWords(
