@@ -130,6 +130,12 @@ function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned
       .slice(-faultsMax)
       .map(({ seq }) => seq),
   );
+  // However many faults came later.
+  for (const { request } of works.flat().filter(({ hasRaced }) => hasRaced === true)) {
+    if (request?.stopped?.by !== 'trigger') continue;
+    const stoppedUs = record.steps.at[request.stopped.step];
+    for (const { seq, fromUs } of record.faults) if (fromUs === stoppedUs) faults.add(seq);
+  }
   const fromUs = focus.calls[0]?.fromUs ?? lastUs - lingersUs;
   // A silence outlasts its fault.
   for (const seq of silencesMet(record, fromUs).slice(0, faultsMax)) faults.add(seq);
