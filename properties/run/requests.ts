@@ -57,6 +57,8 @@ export interface Request {
     readonly observed: number;
     readonly by: 'lock' | 'trigger' | 'chance';
   };
+  /** The same for its end. Others see its commit from then on, while its answer may wait for the disk. */
+  readonly ran?: { readonly step: number; readonly observed: number };
   /** The line of a package that sent it: `ioredis/built/Redis.js:332`. */
   readonly within?: string;
   /** As in `Origin`. */
@@ -226,7 +228,8 @@ class Reader {
       text ?? texts.get(request.heard)?.replace(/^\d+>\d+ #\d+ /, '') ?? lostTexts.get(message) ?? '';
   }
 
-  #ran(request: Found, { rows, inTransaction }: ObservationOf<'statementRan'>): void {
+  #ran(request: Found, { rows, inTransaction, step, observed }: Noted<ObservationOf<'statementRan'>>): void {
+    request.ran = { step, observed };
     request.rows = rows;
     const connection = this.#carriers.get(request.id);
     if (connection === undefined) return;

@@ -45,7 +45,10 @@ function swapped(failing: Trial, holding: Trial): readonly Order[] {
     0,
     inFailing.findIndex(({ id }, i) => id !== inHolding[i]?.id),
   );
-  const seconds = inHolding.slice(from, from + momentsMax).filter(({ line }) => line.kind !== 'fault');
+  // Two statements race if one begins before the other ends, whichever begins first.
+  const seconds = inHolding
+    .slice(from, from + momentsMax)
+    .filter(({ line, phase }) => line.kind !== 'fault' && phase !== 'begun');
   return inFailing
     .slice(from, from + momentsMax)
     .filter(({ id, line }) => holding.moments.has(id) && line.kind !== 'fault')

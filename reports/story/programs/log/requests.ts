@@ -102,10 +102,11 @@ function entriesOf(record: RunRecord, request: Request, isStateful: boolean, not
   const { at } = record.steps;
   const answer = answerWords(request);
   const [asker, words] = [askerWords(record, request, isStateful), requestWithHeaders(request)];
+  const end = (request.stopped && request.ran) ?? { step: answered, observed: answerObserved };
   const entry = (kind: Draft['kind'], isAnswer: boolean, text: string): Draft => ({
-    ...aboutRequest(record, request, isAnswer ? answered : taken, answer),
+    ...aboutRequest(record, request, isAnswer ? end.step : taken, answer),
     kind,
-    order: isAnswer ? answerObserved : observed,
+    order: isAnswer ? end.observed : observed,
     text,
     gist: protocol === 'http' && kind === 'request' ? words : `${words} → ${answer}`,
   });

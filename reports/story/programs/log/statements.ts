@@ -18,7 +18,7 @@ export interface Stopped {
   readonly rival?: string;
 }
 
-/** A statement that changed data, and the answer from which others see that. */
+/** A statement that changed data, and the moment from which others see that. */
 interface Commit {
   readonly write: Request;
   readonly step: number;
@@ -30,7 +30,7 @@ const locksRows = /\bfor\s+(update|share|no\s+key|key\s+share)\b/i;
 /** Who waits for one of these takes its snapshot afterwards. */
 const locksTable = /(^|;)\s*(lock|alter|create|drop|truncate|reindex|refresh|vacuum|cluster)\b/i;
 
-/** Whether its effect comes when it is answered. A plain read has it at its snapshot. */
+/** Whether its effect comes when it ends. A plain read has it at its snapshot. */
 export function actsAtEnd(request: Request): boolean {
   const { stopped, waitedFor, text, answer } = request;
   if (stopped === undefined) return false;
@@ -56,7 +56,7 @@ export function stoppedIn(record: RunRecord, requests: readonly Request[]): Read
   return new Map(
     stopped.flatMap((request): [string, Stopped][] => {
       const { step, observed, by } = request.stopped!;
-      const between = commits.slice(upTo(observed), upTo(request.answerObserved ?? observed));
+      const between = commits.slice(upTo(observed), upTo(request.ran?.observed ?? observed));
       const missed = between.find(({ write }) => sharesData(write, request));
       if (missed === undefined && request.waitedFor === undefined) return [];
       const how = by === 'trigger' ? null : howWords(record, request);
@@ -113,14 +113,14 @@ function commitsIn(requests: readonly Request[]): readonly Commit[] {
   const open = new Map<string, Request[]>();
   const commits: Commit[] = [];
   for (const one of requests) {
-    const { protocol, asker, server, connection, answer, answerObserved: observed } = one;
-    if (protocol !== 'postgres' || observed === undefined) continue;
+    const { protocol, asker, server, connection, answer, ran } = one;
+    if (protocol !== 'postgres' || ran === undefined) continue;
     const key = `${asker} ${server} ${connection}`;
     const writes = answer === 'ROLLBACK' ? [] : (open.get(key) ?? []);
     if (answer !== 'COMMIT' && changesData(one)) writes.push(one);
     const isCommitted = answer === 'COMMIT' || one.inTransaction !== true;
     open.set(key, isCommitted ? [] : writes);
-    if (isCommitted) for (const write of writes) commits.push({ write, step: one.answered, observed });
+    if (isCommitted) for (const write of writes) commits.push({ write, ...ran });
   }
   return commits.sort((a, b) => a.observed - b.observed);
 }
