@@ -1,0 +1,28 @@
+/** The values of BSON, with their exact types. Nobody changes a value that is stored. */
+import type { Binary, BSONRegExp, Code, Decimal128, MaxKey, MinKey, ObjectId, Timestamp } from 'bson';
+import { Int32 } from 'bson';
+
+/** A map, because an object would put the fields `1` and `2` first. */
+export type Doc = ReadonlyMap<string, Value>;
+
+/** A `number` is a double, and a `bigint` is a long. */
+export type Value =
+  | (null | boolean | string | number | bigint | Date | readonly Value[] | Doc)
+  | (Int32 | Decimal128 | ObjectId | Binary | BSONRegExp | Timestamp | Code | MinKey | MaxKey);
+
+export function isDoc(value: Value | undefined): value is Doc {
+  return value instanceof Map;
+}
+
+export function isArray(value: Value | undefined): value is readonly Value[] {
+  return Array.isArray(value);
+}
+
+export function int(value: number): Int32 {
+  return new Int32(value);
+}
+
+/** Fields that are undefined are left out. */
+export function docOf(fields: { readonly [name: string]: Value | undefined }): Doc {
+  return new Map(Object.entries(fields).filter((field): field is [string, Value] => field[1] !== undefined));
+}
