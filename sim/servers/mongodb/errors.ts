@@ -6,6 +6,7 @@ const codes = {
   FailedToParse: 9,
   Unauthorized: 13,
   TypeMismatch: 14,
+  Overflow: 15,
   InvalidLength: 16,
   AuthenticationFailed: 18,
   IllegalOperation: 20,
