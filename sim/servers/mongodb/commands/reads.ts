@@ -1,0 +1,82 @@
+/** The commands that read documents. */
+import { MongoError, Unsupported } from '../errors.ts';
+import { compilePipeline, compileProjection } from '../language/index.ts';
+import { compare } from '../values/order.ts';
+import { valuesAt } from '../values/paths.ts';
+import type { Doc } from '../values/value.ts';
+import { docOf, int, isArray, isDoc } from '../values/value.ts';
+import type { Commands, Request } from './request.ts';
+import { namespaceOf, NOTHING } from './request.ts';
+import { contextOf, Selection } from './selection.ts';
+
+export const reads: Commands = {
+  find: { inTransactions: true, run: find },
+  aggregate: { inTransactions: true, run: aggregate },
+  distinct: { inTransactions: true, run: distinct },
+  count: { run: count },
+  getMore: {
+    inTransactions: true,
+    run: ({ fields, server }) => server.cursors.more(fields.get('getMore') as bigint, fields.count('batchSize') || Infinity),
+  },
+  killCursors: { inTransactions: true, run: killCursors },
+};
+
+function select(request: Request, filter: Doc = NOTHING, sort?: Doc) {
+  const { fields } = request;
+  const namespace = namespaceOf(request);
+  const context = contextOf(request, namespace, fields);
+  const selection = new Selection(request, namespace, context, { filter, sort, hint: fields.get('hint') });
+  return { namespace, context, selection };
+}
+
+function find(request: Request): Doc {
+  const { fields, server } = request;
+  fields.refuse('tailable', 'min', 'max', 'returnKey', 'showRecordId');
+  const { namespace, context, selection } = select(request, fields.doc('filter'), fields.doc('sort'));
+  const project = compileProjection(fields.doc('projection') ?? NOTHING, context);
+  let skipped = fields.count('skip') ?? 0;
+  function* docs(): Generator<Doc> {
+    for (const { doc, match } of selection.found()) if ((skipped -= 1) < 0) yield project(doc, match);
+  }
+  const [size, limit] = [fields.count('batchSize'), fields.count('limit')];
+  return server.cursors.open(namespace, docs(), { size, limit, isSingle: fields.flag('singleBatch') });
+}
+
+function aggregate(request: Request): Doc {
+  const { fields, server } = request;
+  fields.refuse('explain');
+  if (typeof fields.get('aggregate') !== 'string') throw new Unsupported('a pipeline without a collection');
+  if (fields.get('cursor') === undefined)
+    throw new MongoError('FailedToParse', "The 'cursor' option is required, except for aggregate with the explain argument");
+  const stages = fields.list('pipeline');
+  // A first `$match` may use an index.
+  const first = isDoc(stages[0]) && stages[0].size === 1 ? stages[0].get('$match') : undefined;
+  const { namespace, context, selection } = select(request, isDoc(first) ? first : NOTHING);
+  const pipeline = compilePipeline(stages.slice(isDoc(first) ? 1 : 0), context);
+  return server.cursors.open(namespace, pipeline(selection.docs()), { size: fields.inner('cursor').count('batchSize') });
+}
+
+function count(request: Request): Doc {
+  const { fields } = request;
+  const { length } = [...select(request, fields.doc('query')).selection.found()];
+  const skipped = fields.count('skip') ?? 0;
+  return docOf({ n: int(Math.min(Math.max(0, length - skipped), fields.count('limit') || Infinity)) });
+}
+
+function distinct(request: Request): Doc {
+  const { fields } = request;
+  const { selection, context } = select(request, fields.doc('query'));
+  const key = fields.text('key');
+  const all = [...selection.docs()]
+    .flatMap((doc) => valuesAt(doc, key).values)
+    .filter((value) => !isArray(value) || value.length > 0)
+    .sort((a, b) => compare(a, b, context.collator));
+  return docOf({ values: all.filter((one, i) => i === 0 || compare(all[i - 1]!, one, context.collator) !== 0) });
+}
+
+function killCursors({ fields, server }: Request): Doc {
+  const ids = fields.list('cursors') as readonly bigint[];
+  const cursorsKilled = ids.filter((id) => server.cursors.kill(id));
+  const cursorsNotFound = ids.filter((id) => !cursorsKilled.includes(id));
+  return docOf({ cursorsKilled, cursorsNotFound, cursorsAlive: [], cursorsUnknown: [] });
+}

@@ -1,0 +1,73 @@
+/** One command of a client, and what it runs with. */
+import { MongoError } from '../errors.ts';
+import type { Fields } from '../fields.ts';
+import type { Server } from '../server.ts';
+import type { Session } from '../sessions.ts';
+import type { Access } from '../storage/access.ts';
+import { Locked } from '../storage/access.ts';
+import type { Doc } from '../values/value.ts';
+
+/** What a connection keeps between its commands. */
+export interface Client {
+  readonly id: number;
+  /** The next step of a login that has begun. */
+  login: ((message: string) => string) | null;
+}
+
+export interface Request {
+  /** Of the command. */
+  readonly name: string;
+  readonly fields: Fields;
+  readonly database: string;
+  readonly server: Server;
+  readonly client: Client;
+  readonly access: Access;
+  /** Null unless it is a retryable write, or belongs to a transaction. */
+  readonly session: Session | null;
+  readonly inTransaction: boolean;
+  /** Call it where other commands may come between. Null: none does this time. */
+  giveWay(): Promise<void> | null;
+}
+
+export interface Command {
+  /** Whether it waits for its write concern. */
+  readonly writes?: true;
+  readonly inTransactions?: true;
+  /** @returns the fields of the reply. @throws MongoError */
+  run(request: Request): Doc | Promise<Doc>;
+}
+
+export interface Commands {
+  readonly [name: string]: Command;
+}
+
+export const NOTHING: Doc = new Map();
+
+/** The collection that a field names, with its database: `shop.orders`. */
+export function namespaceOf({ fields, database, name }: Request, field = name): string {
+  const collection = fields.get(field);
+  if (typeof collection === 'string' && /^[^$.\0][^$\0]*$/.test(collection) && /^[^/\\. "$]{1,63}$/.test(database))
+    return `${database}.${collection}`;
+  throw new MongoError('InvalidNamespace', `Invalid namespace specified '${database}.${String(collection)}'`);
+}
+
+/** Calls `step` again whenever a transaction that was in its way has ended. */
+export async function whenUnlocked<T>({ fields }: Request, step: () => T): Promise<T> {
+  const untilMs = performance.now() + (fields.count('maxTimeMS') || Infinity);
+  for (;;) {
+    try {
+      return step();
+    } catch (error) {
+      if (!(error instanceof Locked)) throw error;
+      await within(untilMs - performance.now(), error.ended);
+    }
+  }
+}
+
+function within(ms: number, ended: Promise<void>): Promise<void> {
+  if (ms === Infinity) return ended;
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new MongoError('MaxTimeMSExpired', 'operation exceeded time limit')), ms);
+    void ended.then(() => clearTimeout(timer)).then(resolve);
+  });
+}

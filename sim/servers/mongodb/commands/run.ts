@@ -1,0 +1,113 @@
+/** Runs one command: in its session and transaction, with its read and write concern. */
+import { Binary, Timestamp } from 'bson';
+import { MongoError, Unsupported } from '../errors.ts';
+import { Fields } from '../fields.ts';
+import type { Server } from '../server.ts';
+import type { Session } from '../sessions.ts';
+import { directAccess } from '../storage/access.ts';
+import { numberOf } from '../values/numbers.ts';
+import type { Doc } from '../values/value.ts';
+import { docOf, int } from '../values/value.ts';
+import { collections } from './collections.ts';
+import { aboutServer, greetings } from './hello.ts';
+import { indexes } from './indexes.ts';
+import { logins } from './login.ts';
+import { reads } from './reads.ts';
+import { isUnsupportedCommand, noteIfUnsupported } from './refusals.ts';
+import type { Command, Request } from './request.ts';
+import { NOTHING } from './request.ts';
+import { idOf, transactionOf, transactions } from './transactions.ts';
+import { writes } from './writes.ts';
+
+const commands = new Map(
+  [greetings, aboutServer, logins, collections, indexes, reads, writes, transactions].flatMap((some) => Object.entries(some)),
+);
+const transient = ['WriteConflict', 'NoSuchTransaction'];
+const signature = docOf({ hash: new Binary(Buffer.alloc(20)), keyId: 0n });
+
+/** What the connection gives to each of its commands. */
+export type Caller = Pick<Request, 'server' | 'client' | 'giveWay'>;
+
+export function nameOf(command: Doc): string {
+  const [name = ''] = command.keys();
+  return name;
+}
+
+export function isGreeting(command: Doc): boolean {
+  return Object.hasOwn(greetings, nameOf(command));
+}
+
+/** @returns the reply, also for an error */
+export async function replyTo(command: Doc, caller: Caller): Promise<Doc> {
+  const fields = new Fields(command, nameOf(command));
+  const [lsid, number] = [fields.get('lsid'), fields.get('txnNumber')];
+  const inTransaction = fields.get('autocommit') === false;
+  try {
+    if (lsid === undefined || number === undefined) return succeeded(await run(fields, caller, null), caller.server);
+    const session = caller.server.sessions.of(idOf(lsid));
+    return succeeded(await session.inTurn(() => runInSession(fields, caller, session)), caller.server);
+  } catch (error) {
+    if (!(error instanceof MongoError)) throw error;
+    const isTransient = inTransaction && transient.includes(error.codeName);
+    return new Map([...docOf({ errorLabels: isTransient ? ['TransientTransactionError'] : undefined }), ...failed(error)]);
+  }
+}
+
+export function failed(error: MongoError): Doc {
+  const { message: errmsg, code, codeName, details } = error;
+  noteIfUnsupported(error);
+  return new Map([...docOf({ ok: 0, errmsg, code: int(code), codeName }), ...details]);
+}
+
+function succeeded(reply: Doc, { store }: Server): Doc {
+  const clusterTime = new Timestamp({ t: Math.floor(Date.now() / 1_000), i: store.version });
+  return new Map([...reply, ...docOf({ ok: 1, $clusterTime: docOf({ clusterTime, signature }), operationTime: clusterTime })]);
+}
+
+async function runInSession(fields: Fields, caller: Caller, session: Session): Promise<Doc> {
+  session.advanceTo(BigInt(fields.count('txnNumber')!));
+  try {
+    return await run(fields, caller, session);
+  } catch (error) {
+    // Any error ends a transaction, also one that the client catches.
+    session.transaction?.abort();
+    throw error;
+  }
+}
+
+async function run(fields: Fields, caller: Caller, session: Session | null): Promise<Doc> {
+  const { store } = caller.server;
+  const name = nameOf(fields.all);
+  const command = commandNamed(name);
+  const inTransaction = session !== null && fields.get('autocommit') === false;
+  const transaction = inTransaction ? transactionOf(session, name, fields, store) : null;
+  if (inTransaction && command.inTransactions !== true)
+    throw new MongoError('OperationNotSupportedInTransaction', `Cannot run '${name}' in a multi-document transaction.`);
+  const level = fields.inner('readConcern').get('level');
+  if (level === 'snapshot' && !inTransaction) throw new Unsupported('a read from a snapshot outside a transaction');
+  const access = transaction ?? directAccess(store);
+  const reply = await command.run({ ...caller, name, fields, database: fields.text('$db'), access, session, inTransaction });
+  if (transaction?.state === 'open') return reply;
+  // What such a read returns survives a crash.
+  if (level === 'majority' || level === 'linearizable') await store.journal.flush();
+  return command.writes ? new Map([...reply, ...(await awaitWriteConcern(fields.inner('writeConcern'), caller.server))]) : reply;
+}
+
+function commandNamed(name: string): Command {
+  const command = commands.get(name === 'findandmodify' ? 'findAndModify' : name);
+  if (command !== undefined) return command;
+  if (isUnsupportedCommand(name)) throw new Unsupported(`the command ${name}`);
+  throw new MongoError('CommandNotFound', `no such command: '${name}'`);
+}
+
+/** With `w: 1` alone, the reply comes before the journal is on disk. @returns further fields of the reply */
+async function awaitWriteConcern(concern: Fields, { store }: Server): Promise<Doc> {
+  const w = concern.get('w') ?? 'majority';
+  if (concern.flag('j') || w === 'majority') await store.journal.flush();
+  if (w === 'majority' || (numberOf(w) ?? Infinity) <= 1) return NOTHING;
+  const { code, codeName, message: errmsg } =
+    typeof w === 'string'
+      ? new MongoError('UnknownReplWriteConcern', `No write concern mode named '${w}' found in replica set configuration`)
+      : new MongoError('UnsatisfiableWriteConcern', 'Not enough data-bearing nodes');
+  return docOf({ writeConcernError: docOf({ code: int(code), codeName, errmsg }) });
+}

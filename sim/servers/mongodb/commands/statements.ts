@@ -1,0 +1,162 @@
+/**
+ * Single inserts, updates and deletes. Only the change of one document is atomic: other commands may come
+ * between two documents, and between the search and the insert of an upsert.
+ */
+import { BSONRegExp, ObjectId } from 'bson';
+import { MongoError } from '../errors.ts';
+import type { Fields } from '../fields.ts';
+import type { Update } from '../language/index.ts';
+import { compileUpdate } from '../language/index.ts';
+import type { Write } from '../storage/store.ts';
+import { boundsOf } from '../storage/plan.ts';
+import { sizeOf } from '../values/codec.ts';
+import type { Doc, Value } from '../values/value.ts';
+import { docOf, isArray } from '../values/value.ts';
+import type { Request } from './request.ts';
+import { NOTHING, whenUnlocked } from './request.ts';
+import type { Found } from './selection.ts';
+import { contextOf, Selection } from './selection.ts';
+
+export const DOC_BYTES_MAX = 16 << 20;
+
+export interface Statement {
+  /** Its place in its command. */
+  readonly index: number;
+  readonly namespace: string;
+}
+
+/** An update or a delete. */
+export interface Change extends Statement {
+  readonly filter: Doc;
+  /** Undefined: it deletes. */
+  readonly update: Value | undefined;
+  readonly isMulti: boolean;
+  /** Has `upsert`, `sort`, `hint`, `collation` and `arrayFilters`. */
+  readonly options: Fields;
+  /** Whether its result has the document. */
+  readonly returnsDoc?: true;
+}
+
+export type Result = {
+  /** The documents that it has found or inserted. */
+  readonly n: number;
+  readonly modified: number;
+  /** The `_id` of the document that an upsert has inserted. */
+  readonly upserted?: Value | undefined;
+  readonly before?: Doc | undefined;
+  readonly after?: Doc | undefined;
+};
+
+const NONE: Result = { n: 0, modified: 0 };
+
+export async function insert(request: Request, statement: Statement, doc: Doc): Promise<Result> {
+  const result = { n: 1, modified: 0 };
+  return earlierResult(request, statement) ?? whenUnlocked(request, () => add(request, statement, withId(doc), result));
+}
+
+export async function change(request: Request, statement: Change): Promise<Result> {
+  if (statement.isMulti && request.session !== null && !request.inTransaction)
+    throw new MongoError('InvalidOptions', 'Cannot use (or request) retryable writes with multi=true');
+  return earlierResult(request, statement) ?? new Changing(request, statement).run();
+}
+
+/** A retry gets the first result again. */
+function earlierResult({ session }: Request, { index }: Statement): Result | undefined {
+  const result = session?.results.get(index);
+  return result === undefined ? undefined : (Object.fromEntries(result) as Result);
+}
+
+function add(request: Request, statement: Statement, doc: Doc, result: Result): Result {
+  const collection = request.access.target(statement.namespace);
+  return write(request, statement, { collection, id: (collection.lastId += 1), doc }, result);
+}
+
+function write({ access, session, inTransaction }: Request, { index }: Statement, one: Write, result: Result): Result {
+  if (one.doc !== null && sizeOf(one.doc) > DOC_BYTES_MAX)
+    throw new MongoError('BSONObjectTooLarge', `object to insert too large. size in bytes: ${sizeOf(one.doc)}, max size: ${DOC_BYTES_MAX}`);
+  const retryable = inTransaction ? null : session;
+  access.write(one, retryable?.receiptOf(index, docOf(result)));
+  retryable?.results.set(index, docOf(result));
+  return result;
+}
+
+/** With `_id` as its first field. */
+function withId(doc: Doc): Doc {
+  const id = doc.has('_id') ? doc.get('_id')! : new ObjectId();
+  if (isArray(id) || id instanceof BSONRegExp)
+    throw new MongoError('InvalidIdField', `The '_id' value cannot be of type ${isArray(id) ? 'array' : 'regex'}`);
+  return new Map([['_id', id], ...doc]);
+}
+
+class Changing {
+  readonly #request: Request;
+  readonly #statement: Change;
+  readonly #selection: Selection;
+  readonly #update: Update | null;
+
+  constructor(request: Request, statement: Change) {
+    const { namespace, options, filter, update, isMulti } = statement;
+    const context = contextOf(request, namespace, options);
+    const arrayFilters = options.each('arrayFilters').map(({ all }) => all);
+    this.#request = request;
+    this.#statement = statement;
+    this.#selection = new Selection(request, namespace, context, { filter, sort: options.doc('sort'), hint: options.get('hint') });
+    this.#update = update === undefined ? null : compileUpdate(update, arrayFilters, context);
+    if (isMulti && this.#update?.isReplacement === true)
+      throw new MongoError('FailedToParse', 'multi update is not supported for replacement-style update');
+  }
+
+  async run(): Promise<Result> {
+    const request = this.#request;
+    for (;;) {
+      const result = await (this.#statement.isMulti ? this.#changeAll() : whenUnlocked(request, () => this.#changeOne(this.#selection.first())));
+      if (result.n > 0 || this.#update === null || !this.#statement.options.flag('upsert')) return result;
+      await request.giveWay();
+      try {
+        return await whenUnlocked(request, () => this.#upsert(this.#update!));
+      } catch (error) {
+        if (!this.#triesAgainAfter(error)) throw error;
+      }
+    }
+  }
+
+  async #changeAll(): Promise<Result> {
+    const seen = new Set<number>();
+    let [n, modified] = [0, 0];
+    for (const { id } of this.#selection.found()) {
+      // A changed document may move ahead in the index.
+      if (seen.has(id)) continue;
+      if (seen.size > 0) await this.#request.giveWay();
+      seen.add(id);
+      const one = await whenUnlocked(this.#request, () => this.#changeOne(this.#selection.again(id)));
+      [n, modified] = [n + one.n, modified + one.modified];
+    }
+    return { n, modified };
+  }
+
+  #changeOne(found: Found | undefined): Result {
+    if (found === undefined) return NONE;
+    const { id, doc: before, match } = found;
+    const doc = this.#update?.apply(before, match) ?? null;
+    const docs = this.#statement.returnsDoc && { before, after: doc ?? undefined };
+    // It then locks nothing, also in a transaction.
+    if (doc === before) return { n: 1, modified: 0, ...docs };
+    const collection = this.#selection.collection!;
+    return write(this.#request, this.#statement, { collection, id, doc }, { n: 1, modified: 1, ...docs });
+  }
+
+  #upsert(update: Update): Result {
+    const doc = withId(update.insert(this.#statement.filter));
+    const result = { n: 1, modified: 0, upserted: doc.get('_id'), after: this.#statement.returnsDoc && doc };
+    return add(this.#request, this.#statement, doc, result);
+  }
+
+  /** The real server repeats an upsert that lost a race, if its filter is just the key of the unique index. */
+  #triesAgainAfter(error: unknown): boolean {
+    const { filter, isMulti } = this.#statement;
+    const pattern = (error instanceof MongoError && (error.details.get('keyPattern') as Doc)) || NOTHING;
+    const bounds = boundsOf(filter);
+    const isKey = bounds.size === pattern.size && [...pattern.keys()].every((path) => bounds.get(path)?.points?.length === 1);
+    return pattern.size > 0 && isKey && !isMulti && !this.#request.inTransaction && this.#selection.first() !== undefined;
+  }
+}

@@ -1,0 +1,78 @@
+/** Reads the fields of a command, and refuses those of a wrong type. */
+import { MongoError, Unsupported } from './errors.ts';
+import { numberOf } from './values/numbers.ts';
+import type { Doc, Value } from './values/value.ts';
+import { isArray, isDoc } from './values/value.ts';
+
+export class Fields {
+  readonly all: Doc;
+  /** For messages: `update.updates`. */
+  readonly #path: string;
+
+  constructor(all: Doc, path: string) {
+    this.all = all;
+    this.#path = path;
+  }
+
+  /** Null counts as missing. */
+  get(name: string): Value | undefined {
+    return this.all.get(name) ?? undefined;
+  }
+
+  flag(name: string, otherwise = false): boolean {
+    const value = this.get(name);
+    if (value === undefined || typeof value === 'boolean') return value ?? otherwise;
+    return (numberOf(value) ?? this.#wrong(name, 'bool')) !== 0;
+  }
+
+  /** @throws MongoError if it is negative */
+  count(name: string): number | undefined {
+    const value = this.get(name);
+    if (value === undefined) return undefined;
+    const number = Math.trunc(numberOf(value) ?? this.#wrong(name, 'long'));
+    if (number >= 0) return number;
+    throw new MongoError('BadValue', `BSON field '${name}' value must be >= 0, actual value '${number}'`);
+  }
+
+  text(name: string): string {
+    const value = this.required(name);
+    return typeof value === 'string' ? value : this.#wrong(name, 'string');
+  }
+
+  doc(name: string): Doc | undefined {
+    const value = this.get(name);
+    return value === undefined || isDoc(value) ? value : this.#wrong(name, 'object');
+  }
+
+  /** Empty if it is missing. */
+  inner(name: string): Fields {
+    return new Fields(this.doc(name) ?? new Map(), `${this.#path}.${name}`);
+  }
+
+  list(name: string): readonly Value[] {
+    const value = this.get(name) ?? [];
+    return isArray(value) ? value : this.#wrong(name, 'array');
+  }
+
+  each(name: string): readonly Fields[] {
+    const path = `${this.#path}.${name}`;
+    return this.list(name).map((one) => (isDoc(one) ? new Fields(one, path) : this.#wrong(name, 'object')));
+  }
+
+  required(name: string): Value {
+    const value = this.get(name);
+    if (value !== undefined) return value;
+    throw new MongoError(40_414, `BSON field '${this.#path}.${name}' is missing but a required field`);
+  }
+
+  /** @throws Unsupported if one of these options is in force */
+  refuse(...names: readonly string[]): void {
+    const name = names.find((one) => (this.get(one) ?? false) !== false);
+    if (name !== undefined) throw new Unsupported(`the option ${name} of ${this.#path}`);
+  }
+
+  #wrong(name: string, type: string): never {
+    const text = `BSON field '${this.#path}.${name}' is the wrong type, expected type '${type}'`;
+    throw new MongoError('TypeMismatch', text);
+  }
+}

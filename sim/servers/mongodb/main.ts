@@ -1,0 +1,38 @@
+/** The program of a simulated MongoDB server. It also runs on Node itself, where it keeps nothing. */
+import { mkdir, open } from 'node:fs/promises';
+import { createServer } from 'node:net';
+import { hostname } from 'node:os';
+import process from 'node:process';
+import { simulator } from '../simulator.ts';
+import { Connection } from './connection.ts';
+import { documentsIn } from './documents.ts';
+import type { Settings } from './server.ts';
+import { Server } from './server.ts';
+import { Journal } from './storage/journal.ts';
+
+const FOLDER = '/var/lib/mongodb';
+const record = Buffer.alloc(64);
+
+const host = simulator();
+const { PORT: port = '27017', MONGODB: given = '{}' } = process.env;
+const settings: Settings = { replicaSet: 'rs0', users: {}, ...(JSON.parse(given) as Partial<Settings>) };
+const durable = host?.kept(() => [...((host.setUpData() as Uint8Array[] | undefined) ?? [])]) ?? [];
+const journal = new Journal(durable, sync);
+const server = new Server(settings, `${host === undefined ? '127.0.0.1' : hostname()}:${port}`, journal);
+let file: ReturnType<typeof open> | undefined;
+let connections = 0;
+
+host?.saveData(() => durable);
+host?.showData((isWanted) => documentsIn(server.store, isWanted));
+createServer((socket) => new Connection(server, socket, (connections += 1))).listen(Number(port), host === undefined ? '127.0.0.1' : undefined);
+process.on('SIGTERM', () => void journal.flush().then(() => process.exit()));
+// eslint-disable-next-line no-console
+console.log('Waiting for connections');
+
+/** A disk that fails ends the program, as it ends the real server. */
+async function sync(): Promise<void> {
+  if (host === undefined) return;
+  const log = await (file ??= mkdir(FOLDER, { recursive: true }).then(() => open(`${FOLDER}/journal`, 'a')));
+  await log.write(record);
+  await log.datasync();
+}

@@ -1,0 +1,100 @@
+/** The messages of MongoDB's wire protocol. A connection opens with the old OP_QUERY, and then uses OP_MSG. */
+import { MongoError } from './errors.ts';
+import { decode, encode } from './values/codec.ts';
+import type { Doc, Value } from './values/value.ts';
+
+export const MESSAGE_BYTES_MAX = 48_000_000;
+const HEADER_BYTES = 16;
+const [OP_REPLY, OP_QUERY, OP_MSG] = [1, 2004, 2013];
+const [CHECKSUM, MORE_TO_COME, EXHAUST_ALLOWED] = [1, 2, 1 << 16];
+
+export interface Message {
+  readonly id: number;
+  readonly isLegacy: boolean;
+  readonly wantsReply: boolean;
+  /** Whether it may get several replies. */
+  readonly allowsExhaust: boolean;
+  readonly bytes: Buffer;
+}
+
+export class MessageReader {
+  /** Whether a header was impossible. The real server then closes the connection without a reply. */
+  isBroken = false;
+  /** The number of bytes of a message that is not complete. */
+  left = 0;
+  #chunks: Buffer[] = [];
+  #needed = 4;
+
+  read(data: Buffer): Message[] {
+    const messages: Message[] = [];
+    this.#chunks.push(data);
+    this.left += data.length;
+    while (!this.isBroken && this.left >= this.#needed) {
+      const all = this.#chunks.length === 1 ? this.#chunks[0]! : Buffer.concat(this.#chunks);
+      const length = all.readInt32LE(0);
+      const isWhole = length <= all.length;
+      this.isBroken = length < HEADER_BYTES + 4 || length > MESSAGE_BYTES_MAX;
+      if (this.isBroken) break;
+      this.#chunks = [isWhole ? all.subarray(length) : all];
+      this.left = this.#chunks[0]!.length;
+      this.#needed = isWhole ? 4 : length;
+      if (isWhole) this.#add(messages, all.subarray(0, length));
+    }
+    return messages;
+  }
+
+  #add(messages: Message[], bytes: Buffer): void {
+    const [id, op, flags] = [bytes.readInt32LE(4), bytes.readInt32LE(12), bytes.readUInt32LE(HEADER_BYTES)];
+    const isLegacy = op === OP_QUERY;
+    const has = (flag: number): boolean => !isLegacy && (flags & flag) !== 0;
+    if (!isLegacy && op !== OP_MSG) this.isBroken = true;
+    else messages.push({ id, isLegacy, wantsReply: !has(MORE_TO_COME), allowsExhaust: has(EXHAUST_ALLOWED), bytes });
+  }
+}
+
+/** Each sequence of documents becomes a field of the command. @throws MongoError */
+export function commandIn({ bytes, isLegacy }: Message): Doc {
+  const start = HEADER_BYTES + 4;
+  // The name of a collection follows the flags, and then two numbers.
+  if (isLegacy) return new Map([...decode(bytes, bytes.indexOf(0, start) + 9), ['$db', 'admin']]);
+  const end = bytes.length - ((bytes[HEADER_BYTES]! & CHECKSUM) === 0 ? 0 : 4);
+  const sequences: [string, Value][] = [];
+  let body: Doc | undefined;
+  for (let at = start; at < end; at += 1 + lengthAt(bytes, at + 1, end)) {
+    if (bytes[at] === 1) sequences.push(sequenceIn(bytes, at + 1, at + 1 + lengthAt(bytes, at + 1, end)));
+    else if (bytes[at] !== 0) throw new MongoError(40_432, `Unknown section kind ${bytes[at]}`);
+    else if (body === undefined) body = decode(bytes, at + 1);
+    else throw new MongoError(40_430, 'Multiple body sections in message');
+  }
+  if (body === undefined) throw new MongoError(40_587, 'OP_MSG messages must have a body');
+  return sequences.length === 0 ? body : new Map([...body, ...sequences]);
+}
+
+function sequenceIn(bytes: Buffer, from: number, end: number): [string, Doc[]] {
+  const nameEnd = bytes.indexOf(0, from + 4);
+  const docs: Doc[] = [];
+  if (nameEnd < 0 || nameEnd >= end) throw new MongoError('InvalidBSON', 'A sequence has no name');
+  for (let at = nameEnd + 1; at < end; at += lengthAt(bytes, at, end)) docs.push(decode(bytes, at));
+  return [bytes.toString('utf8', from + 4, nameEnd), docs];
+}
+
+function lengthAt(bytes: Buffer, at: number, end: number): number {
+  const length = at + 4 <= end ? bytes.readInt32LE(at) : 0;
+  if (length >= 5 && at + length <= end) return length;
+  throw new MongoError('InvalidBSON', 'incorrect BSON length');
+}
+
+/** @param responseTo the id of the request, or of the last reply to it */
+export function replyBytes(
+  { isLegacy }: Message,
+  { id, responseTo, isLast }: { readonly id: number; readonly responseTo: number; readonly isLast: boolean },
+  reply: Doc,
+): Buffer {
+  const head = Buffer.alloc(HEADER_BYTES + (isLegacy ? 20 : 5));
+  const body = encode(reply);
+  const words = [head.length + body.length, id, responseTo, isLegacy ? OP_REPLY : OP_MSG, isLast ? 0 : MORE_TO_COME];
+  for (const [i, word] of words.entries()) head.writeInt32LE(word, 4 * i);
+  // The number of documents.
+  if (isLegacy) head.writeInt32LE(1, head.length - 4);
+  return Buffer.concat([head, body]);
+}

@@ -1,0 +1,39 @@
+/** The state of one boot of the server. */
+import { ObjectId } from 'bson';
+import { Cursors } from './cursors.ts';
+import { Sessions } from './sessions.ts';
+import { removeExpired } from './storage/expiry.ts';
+import type { Journal } from './storage/journal.ts';
+import { Store } from './storage/store.ts';
+
+export interface Settings {
+  readonly replicaSet: string;
+  /** Passwords by user. */
+  readonly users: { readonly [name: string]: string };
+}
+
+/** `ttlMonitorSleepSecs` */
+const EXPIRY_SECONDS = 60;
+
+export class Server {
+  readonly settings: Settings;
+  /** `host:port`, as clients reach it. */
+  readonly address: string;
+  readonly processId = new ObjectId();
+  readonly sessions = new Sessions();
+  readonly cursors = new Cursors();
+  readonly store: Store;
+  #expiry: NodeJS.Timeout | undefined;
+
+  constructor(settings: Settings, address: string, journal: Journal) {
+    this.settings = settings;
+    this.address = address;
+    this.store = new Store(journal, (receipt) => this.sessions.restore(receipt));
+    this.expireEvery(EXPIRY_SECONDS);
+  }
+
+  expireEvery(seconds: number): void {
+    clearInterval(this.#expiry);
+    this.#expiry = setInterval(() => removeExpired(this.store), seconds * 1_000);
+  }
+}

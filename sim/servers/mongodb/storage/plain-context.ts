@@ -1,0 +1,7 @@
+import type { Context } from '../language/index.ts';
+import type { Collator } from '../values/order.ts';
+
+/** For a filter that belongs to no command. */
+export function plainContext(collator: Collator | null): Context {
+  return { collator, variables: new Map(), now: new Date(), random: Math.random, find: () => [] };
+}

@@ -1,0 +1,133 @@
+/** Chooses the index for a query. A plan finds at least the documents that match; the filter does the rest. */
+import { BSONRegExp, MaxKey, MinKey } from 'bson';
+import { MongoError } from '../errors.ts';
+import { numberOf } from '../values/numbers.ts';
+import type { Collator } from '../values/order.ts';
+import { compare } from '../values/order.ts';
+import type { Doc, Value } from '../values/value.ts';
+import { isArray, isDoc } from '../values/value.ts';
+import type { Collection } from './collection.ts';
+import type { Key, KeyRange, SortedIndex } from './sorted-index.ts';
+
+export interface Query {
+  readonly filter: Doc;
+  readonly sort?: Doc | undefined;
+  readonly hint?: Value | undefined;
+  readonly collator: Collator | null;
+}
+
+export interface Plan {
+  /** Null: all documents, in the order of their insertion. */
+  readonly index: SortedIndex | null;
+  readonly ranges: readonly KeyRange[];
+  readonly isBackwards: boolean;
+  /** Whether it finds them in the order that the query asks for. */
+  readonly isSorted: boolean;
+}
+
+/** What a filter demands of one path. */
+export interface Bounds {
+  /** It equals one of these. */
+  points?: readonly Value[];
+  low?: Value;
+  high?: Value;
+}
+
+const RANGES_MAX = 10_000;
+
+/** @throws MongoError if the hint names no index */
+export function planOf({ indexes }: Collection, query: Query): Plan {
+  const { hint, sort } = query;
+  const natural = numberOf((isDoc(hint) ? hint.get('$natural') : undefined) ?? sort?.get('$natural'));
+  const isSorted = sort === undefined || sort.has('$natural');
+  const scan = { index: null, ranges: [], isBackwards: natural === -1, isSorted };
+  if (natural !== undefined) return scan;
+  const bounds = boundsOf(query.filter);
+  const isHinted = hint !== undefined && !(isDoc(hint) && hint.size === 0);
+  const plans = (isHinted ? [hinted(indexes, hint)] : indexes).flatMap((index) => {
+    const plan = planWith(index, bounds, query);
+    const isComplete = (plan.score >= 1 || !index.isSparse) && covers(index, bounds);
+    return !index.isInert && (isHinted || (plan.score > 0 && isComplete)) ? [plan] : [];
+  });
+  return plans.sort((a, b) => b.score - a.score)[0] ?? scan;
+}
+
+/** By path. It leaves out values that match more than their equals: null, arrays and patterns. */
+export function boundsOf(filter: Doc, found = new Map<string, Bounds>()): ReadonlyMap<string, Bounds> {
+  for (const [path, condition] of filter) {
+    if (path === '$and' && isArray(condition)) for (const one of condition) boundsOf(one as Doc, found);
+    if (path.startsWith('$')) continue;
+    const hasOperators = isDoc(condition) && [...condition.keys()][0]?.startsWith('$') === true;
+    const bounds = found.get(path) ?? {};
+    found.set(path, bounds);
+    for (const [operator, value] of hasOperators ? condition : [['$eq', condition] as const]) {
+      if (operator === '$in' && isArray(value) && value.every(isExact)) bounds.points ??= value;
+      if (!isExact(value)) continue;
+      if (operator === '$eq') bounds.points = [value];
+      if (operator === '$gt' || operator === '$gte') bounds.low = value;
+      if (operator === '$lt' || operator === '$lte') bounds.high = value;
+    }
+  }
+  return found;
+}
+
+function isExact(value: Value): boolean {
+  return value !== null && !isArray(value) && ![BSONRegExp, MinKey, MaxKey].some((kind) => value instanceof kind);
+}
+
+function hinted(indexes: readonly SortedIndex[], hint: Value): SortedIndex {
+  const index = indexes.find(({ name, spec }) => name === hint || compare(spec.get('key')!, hint) === 0);
+  if (index !== undefined) return index;
+  throw new MongoError('BadValue', 'planner returned error :: caused by :: hint provided does not correspond to an existing index');
+}
+
+/** A partial index has all that a query can find, if it would have a document of the query's equalities. */
+function covers({ partial }: SortedIndex, bounds: ReadonlyMap<string, Bounds>): boolean {
+  const equalities = [...bounds].flatMap(([path, { points }]) => (points?.length === 1 ? [[path, points[0]!] as const] : []));
+  return partial === null || partial(new Map(equalities)) !== null;
+}
+
+function planWith(index: SortedIndex, all: ReadonlyMap<string, Bounds>, query: Query): Plan & { score: number } {
+  const hasOwnOrder = index.collator?.id !== query.collator?.id;
+  const boundsAt = (field: number): Bounds => {
+    const bounds = all.get(index.paths[field] ?? '') ?? {};
+    const hasText = Object.values(bounds).flat().some((one: Value) => typeof one === 'string' || isDoc(one));
+    return hasOwnOrder && hasText ? {} : bounds;
+  };
+  let [prefixes, fixed]: [Key[], number] = [[[]], 0];
+  for (let { points } = boundsAt(0); points !== undefined; { points } = boundsAt((fixed += 1))) {
+    if (fixed > 0 && prefixes.length * points.length > RANGES_MAX) break;
+    prefixes = prefixes.flatMap((prefix) => points!.map((point) => [...prefix, point]));
+  }
+  prefixes.sort((a, b) => index.compare(a, b));
+  const { low, high: upper } = boundsAt(fixed);
+  // Two elements of an array may each meet one bound.
+  const high = index.isMultikey && low !== undefined ? undefined : upper;
+  const [first, last] = (index.directions[fixed] === -1 ? [high, low] : [low, high]).map((one) => (one === undefined ? [] : [one]));
+  const ranges = prefixes
+    .filter((prefix, i) => i === 0 || index.compare(prefixes[i - 1]!, prefix) !== 0)
+    .map((prefix) => ({ first: [...prefix, ...first!], last: [...prefix, ...last!] }));
+  const canSort = query.sort !== undefined && !hasOwnOrder && !index.isMultikey && ranges.length === 1;
+  const direction = canSort ? directionFor(index, fixed, query.sort) : 0;
+  const isLookup = index.isUnique && fixed === index.paths.length;
+  const score = (isLookup ? 100 : 2 * fixed) + Number((low ?? high) !== undefined) + Math.abs(direction) / 2;
+  return { index, ranges, isBackwards: direction < 0, isSorted: query.sort === undefined || direction !== 0, score };
+}
+
+/** @returns 1 or -1 if the fields after the fixed ones have that order, or its reverse; else 0 */
+function directionFor({ paths, directions }: SortedIndex, fixed: number, sort: Doc): number {
+  const signs = [...sort].map(([path, order], i) => (paths[fixed + i] === path ? (numberOf(order) ?? 0) * directions[fixed + i]! : 0));
+  return signs.every((sign) => sign === signs[0]) ? (signs[0] ?? 0) : 0;
+}
+
+/** The ids of the documents, as they are when each is asked for. */
+export function* idsOf({ docs }: Collection, { index, ranges, isBackwards }: Plan): Generator<number> {
+  if (index === null) return yield* isBackwards ? [...docs.keys()].reverse() : docs.keys();
+  const seen = new Set<number>();
+  for (const range of ranges)
+    for (const id of index.scan(range, isBackwards)) {
+      // As on the real server, a document that moves ahead in another index comes again.
+      if (index.isMultikey && seen.size === seen.add(id).size) continue;
+      yield id;
+    }
+}
