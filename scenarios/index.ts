@@ -98,6 +98,8 @@ export { production } from './production/production.ts';
 export type { ProductionOptions } from './production/production.ts';
 export { calls } from './services/calls.ts';
 export type { CallContext, CallFields, CallsOptions } from './services/calls.ts';
+export { mongodb } from './services/mongodb.ts';
+export type { MongodbOptions } from './services/mongodb.ts';
 export { postgres } from './services/postgres.ts';
 export type { PostgresOptions } from './services/postgres.ts';
 export { redis } from './services/redis.ts';

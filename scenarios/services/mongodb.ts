@@ -23,8 +23,22 @@ export function mongodb(options: MongodbOptions = {}): Service {
   checkNames('options of mongodb()', options, { replicaSet: true, users: true });
   const { replicaSet = 'rs0', users = {} } = options;
   if (typeof replicaSet !== 'string' || replicaSet === '')
-    throw new ScenarioError(`replicaSet of mongodb() must be a name; got ${inspect(replicaSet)}.`, "Write replicaSet: 'rs0'.");
-  if (typeof users !== 'object' || Array.isArray(users) || Object.values(users ?? [0]).some((one) => typeof one !== 'string'))
-    throw new ScenarioError('users of mongodb() must give a password for each user.', "Write users: { root: 'secret' }.");
-  return { run: serverProgram('mongodb'), env: { MONGODB: JSON.stringify({ replicaSet, users }) }, restartMs: RESTART_MS };
+    throw new ScenarioError(
+      `replicaSet of mongodb() must be a name; got ${inspect(replicaSet)}.`,
+      "Write replicaSet: 'rs0'.",
+    );
+  if (
+    typeof users !== 'object' ||
+    Array.isArray(users) ||
+    Object.values(users ?? [0]).some((one) => typeof one !== 'string')
+  )
+    throw new ScenarioError(
+      'users of mongodb() must give a password for each user.',
+      "Write users: { root: 'secret' }.",
+    );
+  return {
+    run: serverProgram('mongodb'),
+    env: { MONGODB: JSON.stringify({ replicaSet, users }) },
+    restartMs: RESTART_MS,
+  };
 }

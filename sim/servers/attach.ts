@@ -11,6 +11,9 @@ import type { Simulator } from './simulator.ts';
 import { SIMULATOR } from './simulator.ts';
 import { makeStubHost } from './stub/host.ts';
 
+/** By the random stream of their host, which stays the same across boots. */
+const keptByHost = new WeakMap<object, object>();
+
 /** @param name of its folder. The file has the extension of this one: `.js` after the build */
 export function serverProgram(name: string): string {
   return fileURLToPath(new URL(`${name}/main${extname(import.meta.url)}`, import.meta.url));
@@ -19,6 +22,7 @@ export function serverProgram(name: string): string {
 /** The `Program.prepare` of a built-in server. */
 export function attachServer(guest: Guest): void {
   const fleet = supervisorOf(guest.ports)?.fleet;
+  const { random } = guest.ports;
   const value: Simulator = {
     // Stories follow a request through a balancer as through any program.
     tracer: guest.program.entry === serverProgram('balancer') ? null : makeTracer(guest),
@@ -26,6 +30,11 @@ export function attachServer(guest: Guest): void {
     postgres: makePostgresHost(guest),
     stub: makeStubHost(guest),
     showData: (list) => void (guest.machine.listData = list),
+    below: (bound) => random.below(bound),
+    kept<T extends object>(make: () => T): T {
+      if (!keptByHost.has(random)) keptByHost.set(random, make());
+      return keptByHost.get(random) as T;
+    },
     setUpData: () => guest.program.setUp?.read(),
     saveData: (save) => void (guest.machine.saveData = save),
     isDraining: (address) => guest.hostsOf(address).some((host) => fleet?.isDraining(host)),

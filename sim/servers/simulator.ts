@@ -16,6 +16,10 @@ export interface Simulator {
    * keys, tables or paths by name.
    */
   showData(list: (isWanted?: (name: string) => boolean) => readonly string[]): void;
+  /** A random number of the host, from 0. Such numbers decide timing, apart from the program's own. */
+  readonly below: (bound: number) => number;
+  /** A value that outlives the program, as its files do. Only the first boot calls `make`. */
+  kept<T extends object>(make: () => T): T;
   /** What `save` has returned at the end of the set-up; undefined without one. */
   setUpData(): unknown;
   /** Lets a set-up keep the server's data for the runs. */

@@ -33,10 +33,15 @@ export class Connection {
     const command = parsed(message);
     if (command instanceof MongoError) return void this.#send(message, failed(command), message.id, true);
     // A monitor gets an answer to one `hello` again and again.
-    const isStream = message.allowsExhaust && isGreeting(command) && Boolean(numberOf(command.get('maxAwaitTimeMS')));
+    const isStream =
+      message.allowsExhaust && isGreeting(command) && Boolean(numberOf(command.get('maxAwaitTimeMS')));
     let [asked, responseTo] = [command, message.id];
     do {
-      const reply = await replyTo(asked, { server: this.#server, client: this.#client, giveWay: drawPauses() });
+      const reply = await replyTo(asked, {
+        server: this.#server,
+        client: this.#client,
+        giveWay: drawPauses(),
+      });
       if (isStream) asked = new Map(command).set('topologyVersion', reply.get('topologyVersion') ?? null);
       responseTo = this.#send(message, reply, responseTo, !isStream);
     } while (isStream && asked.get('topologyVersion') !== null && this.#socket.writable);
@@ -45,7 +50,8 @@ export class Connection {
   /** @returns the id of the reply */
   #send(message: Message, reply: Doc, responseTo: number, isLast: boolean): number {
     const id = (this.#lastReplyId += 1);
-    if (message.wantsReply && this.#socket.writable) this.#socket.write(replyBytes(message, { id, responseTo, isLast }, reply));
+    if (message.wantsReply && this.#socket.writable)
+      this.#socket.write(replyBytes(message, { id, responseTo, isLast }, reply));
     return id;
   }
 }

@@ -31,10 +31,18 @@ export class Cursors {
   #lastId = BigInt(Date.now()) << 20n;
 
   /** @returns the fields of the reply */
-  open(namespace: string, docs: Iterable<Doc>, { size = FIRST_BATCH, limit, isSingle = false }: Batching = {}): Doc {
+  open(
+    namespace: string,
+    docs: Iterable<Doc>,
+    { size = FIRST_BATCH, limit, isSingle = false }: Batching = {},
+  ): Doc {
     const left = Math.min(limit || Infinity, isSingle ? size : Infinity);
     const id = (this.#lastId += 1n);
-    return this.#batch({ id, namespace, docs: docs[Symbol.iterator](), ahead: undefined, left, usedAtMs: 0 }, size, 'firstBatch');
+    return this.#batch(
+      { id, namespace, docs: docs[Symbol.iterator](), ahead: undefined, left, usedAtMs: 0 },
+      size,
+      'firstBatch',
+    );
   }
 
   more(id: bigint, size: number): Doc {
@@ -63,6 +71,8 @@ export class Cursors {
     }
     cursor.usedAtMs = performance.now();
     if (cursor.left > 0) this.#open.set(cursor.id, cursor);
-    return docOf({ cursor: docOf({ [name]: batch, id: cursor.left > 0 ? cursor.id : 0n, ns: cursor.namespace }) });
+    return docOf({
+      cursor: docOf({ [name]: batch, id: cursor.left > 0 ? cursor.id : 0n, ns: cursor.namespace }),
+    });
   }
 }

@@ -13,6 +13,12 @@ export function documentsIn({ collections }: Store, isWanted?: (name: string) =>
     const docs = [...collections.get(name)!.docs.values()];
     if (docs.length === 0 && isWanted !== undefined) return [`${name}: no documents`];
     const more = docs.length > most ? [`${name}: … and ${docs.length - most} older documents`] : [];
-    return [...docs.slice(-most).reverse().map((doc) => `${name}: ${toJson(doc)}`), ...more];
+    return [
+      ...docs
+        .slice(-most)
+        .reverse()
+        .map((doc) => `${name}: ${toJson(doc)}`),
+      ...more,
+    ];
   });
 }

@@ -24,7 +24,10 @@ let connections = 0;
 
 host?.saveData(() => durable);
 host?.showData((isWanted) => documentsIn(server.store, isWanted));
-createServer((socket) => new Connection(server, socket, (connections += 1))).listen(Number(port), host === undefined ? '127.0.0.1' : undefined);
+createServer((socket) => new Connection(server, socket, (connections += 1))).listen(
+  Number(port),
+  host === undefined ? '127.0.0.1' : undefined,
+);
 process.on('SIGTERM', () => void journal.flush().then(() => process.exit()));
 // eslint-disable-next-line no-console
 console.log('Waiting for connections');

@@ -48,7 +48,14 @@ export class MessageReader {
     const isLegacy = op === OP_QUERY;
     const has = (flag: number): boolean => !isLegacy && (flags & flag) !== 0;
     if (!isLegacy && op !== OP_MSG) this.isBroken = true;
-    else messages.push({ id, isLegacy, wantsReply: !has(MORE_TO_COME), allowsExhaust: has(EXHAUST_ALLOWED), bytes });
+    else
+      messages.push({
+        id,
+        isLegacy,
+        wantsReply: !has(MORE_TO_COME),
+        allowsExhaust: has(EXHAUST_ALLOWED),
+        bytes,
+      });
   }
 }
 
@@ -92,7 +99,13 @@ export function replyBytes(
 ): Buffer {
   const head = Buffer.alloc(HEADER_BYTES + (isLegacy ? 20 : 5));
   const body = encode(reply);
-  const words = [head.length + body.length, id, responseTo, isLegacy ? OP_REPLY : OP_MSG, isLast ? 0 : MORE_TO_COME];
+  const words = [
+    head.length + body.length,
+    id,
+    responseTo,
+    isLegacy ? OP_REPLY : OP_MSG,
+    isLast ? 0 : MORE_TO_COME,
+  ];
   for (const [i, word] of words.entries()) head.writeInt32LE(word, 4 * i);
   // The number of documents.
   if (isLegacy) head.writeInt32LE(1, head.length - 4);

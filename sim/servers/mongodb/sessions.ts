@@ -30,7 +30,10 @@ export class Session {
   /** A higher number ends all that had the last one. @throws MongoError for a lower one */
   advanceTo(number: bigint): void {
     if (number < this.number)
-      throw new MongoError('TransactionTooOld', `txnNumber ${number} is less than last txnNumber ${this.number} seen in session ${this.id}`);
+      throw new MongoError(
+        'TransactionTooOld',
+        `txnNumber ${number} is less than last txnNumber ${this.number} seen in session ${this.id}`,
+      );
     if (number === this.number) return;
     this.transaction?.abort();
     this.transaction = null;

@@ -13,7 +13,10 @@ import { namespaceOf, NOTHING, whenUnlocked } from './request.ts';
 export const collections: Commands = {
   create: { writes: true, inTransactions: true, run: create },
   drop: { writes: true, run: (request) => whenUnlocked(request, () => drop(request)) },
-  dropDatabase: { writes: true, run: (request) => whenUnlocked(request, () => dropAll(request, inDatabase(request))) },
+  dropDatabase: {
+    writes: true,
+    run: (request) => whenUnlocked(request, () => dropAll(request, inDatabase(request))),
+  },
   renameCollection: { writes: true, run: (request) => whenUnlocked(request, () => rename(request)) },
   listCollections: { run: listCollections },
   listDatabases: { run: listDatabases },
@@ -34,7 +37,10 @@ function create(request: Request): Doc {
   const options = docOf({ collation: collatorOf(collation) === null ? undefined : collation });
   const known = server.store.collections.get(namespace);
   if (known !== undefined && compare(known.options, options) !== 0)
-    throw new MongoError('NamespaceExists', `namespace ${namespace} already exists, but with different options`);
+    throw new MongoError(
+      'NamespaceExists',
+      `namespace ${namespace} already exists, but with different options`,
+    );
   if (known === undefined && options.size > 0) server.store.create(namespace, options);
   else access.target(namespace);
   return NOTHING;
@@ -59,7 +65,8 @@ function rename(request: Request): Doc {
   const collection = existing(request, fields.text('renameCollection'));
   const target = server.store.collections.get(fields.text('to'));
   if (target === collection) throw new MongoError('IllegalOperation', "Can't rename a collection to itself");
-  if (target !== undefined && !fields.flag('dropTarget')) throw new MongoError('NamespaceExists', 'target namespace exists');
+  if (target !== undefined && !fields.flag('dropTarget'))
+    throw new MongoError('NamespaceExists', 'target namespace exists');
   demandUnused(server.store, collection);
   dropAll(request, target === undefined ? [] : [target]);
   server.store.rename(collection, fields.text('to'));
@@ -73,7 +80,9 @@ function inDatabase({ server, database }: Request): Collection[] {
 function listCollections(request: Request): Doc {
   const { fields, server, database } = request;
   const all = inDatabase(request).map(({ name, options, specs }) => {
-    const more = fields.flag('nameOnly') ? {} : { options, info: docOf({ readOnly: false }), idIndex: specs[0] };
+    const more = fields.flag('nameOnly')
+      ? {}
+      : { options, info: docOf({ readOnly: false }), idIndex: specs[0] };
     return docOf({ name: name.slice(database.length + 1), type: 'collection', ...more });
   });
   return server.cursors.open(`${database}.$cmd.listCollections`, filtered(request, all), { size: Infinity });
@@ -83,7 +92,13 @@ function listDatabases(request: Request): Doc {
   const own = [...request.server.store.collections.keys()].map((name) => name.slice(0, name.indexOf('.')));
   const names = [...new Set(['admin', 'config', 'local', ...own])].sort();
   const more = request.fields.flag('nameOnly') ? {} : { sizeOnDisk: 0n, empty: false };
-  return docOf({ databases: filtered(request, names.map((name) => docOf({ name, ...more }))), totalSize: 0n });
+  return docOf({
+    databases: filtered(
+      request,
+      names.map((name) => docOf({ name, ...more })),
+    ),
+    totalSize: 0n,
+  });
 }
 
 function filtered({ fields }: Request, docs: readonly Doc[]): Doc[] {

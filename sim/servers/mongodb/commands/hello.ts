@@ -16,15 +16,33 @@ const VERSION = [8, 0, 0];
 const WIRE_VERSION = 25;
 const ELECTION = new ObjectId('7fffffff0000000000000001');
 const version = VERSION.join('.');
-const buildInfo = docOf({ version, versionArray: [...VERSION, 0].map(int), modules: [], maxBsonObjectSize: int(DOC_BYTES_MAX) });
+const buildInfo = docOf({
+  version,
+  versionArray: [...VERSION, 0].map(int),
+  modules: [],
+  maxBsonObjectSize: int(DOC_BYTES_MAX),
+});
 
-export const greetings: Commands = { hello: { run: hello }, isMaster: { run: hello }, ismaster: { run: hello } };
+export const greetings: Commands = {
+  hello: { run: hello },
+  isMaster: { run: hello },
+  ismaster: { run: hello },
+};
 
 export const aboutServer: Commands = {
   ping: { run: () => NOTHING },
   buildInfo: { run: () => buildInfo },
   buildinfo: { run: () => buildInfo },
-  serverStatus: { run: ({ server }) => docOf({ host: server.address, version, process: 'mongod', uptime: Math.floor(performance.now() / 1_000), localTime: new Date() }) },
+  serverStatus: {
+    run: ({ server }) =>
+      docOf({
+        host: server.address,
+        version,
+        process: 'mongod',
+        uptime: Math.floor(performance.now() / 1_000),
+        localTime: new Date(),
+      }),
+  },
   setParameter: { run: setParameter },
 };
 
@@ -32,7 +50,8 @@ async function hello({ name, fields, server, client }: Request): Promise<Doc> {
   const { address, processId, settings } = server;
   const topologyVersion = docOf({ processId, counter: 0n });
   // A monitor that knows this version waits for news, and there are none.
-  if (compare(fields.get('topologyVersion') ?? null, topologyVersion) === 0) await sleep(fields.count('maxAwaitTimeMS'));
+  if (compare(fields.get('topologyVersion') ?? null, topologyVersion) === 0)
+    await sleep(fields.count('maxAwaitTimeMS'));
   return docOf({
     topologyVersion,
     hosts: [address],

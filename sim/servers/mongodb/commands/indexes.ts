@@ -12,7 +12,11 @@ import type { Commands, Request } from './request.ts';
 import { namespaceOf, whenUnlocked } from './request.ts';
 
 export const indexes: Commands = {
-  createIndexes: { writes: true, inTransactions: true, run: (request) => whenUnlocked(request, () => create(request)) },
+  createIndexes: {
+    writes: true,
+    inTransactions: true,
+    run: (request) => whenUnlocked(request, () => create(request)),
+  },
   dropIndexes: { writes: true, run: (request) => whenUnlocked(request, () => drop(request)) },
   listIndexes: {
     run(request) {
@@ -40,7 +44,10 @@ function create(request: Request): Doc {
   const counts = { numIndexesBefore: int(before.length), numIndexesAfter: int(specs.length) };
   if (specs.length === before.length) return docOf({ ...counts, note: 'all indexes already exist' });
   if (inTransaction && !isNew)
-    throw new MongoError('OperationNotSupportedInTransaction', `Cannot create new indexes on existing collection ${namespace} in a multi-document transaction.`);
+    throw new MongoError(
+      'OperationNotSupportedInTransaction',
+      `Cannot create new indexes on existing collection ${namespace} in a multi-document transaction.`,
+    );
   demandUnused(server.store, collection);
   server.store.setIndexes(collection, specs);
   return docOf({ ...counts, createdCollectionAutomatically: isNew });
@@ -49,9 +56,13 @@ function create(request: Request): Doc {
 /** @param usualCollation that of the collection */
 function specOf(given: Fields, usualCollation: Value | undefined): Doc {
   const key = given.inner('key').all;
-  const isKind = (kind: Value): boolean => (typeof kind === 'string' ? kinds.includes(kind) : Boolean(numberOf(kind)));
+  const isKind = (kind: Value): boolean =>
+    typeof kind === 'string' ? kinds.includes(kind) : Boolean(numberOf(kind));
   if (key.size === 0 || ![...key.values()].every(isKind))
-    throw new MongoError('CannotCreateIndex', `Error in specification ${show(given.all)} :: caused by :: bad index key pattern`);
+    throw new MongoError(
+      'CannotCreateIndex',
+      `Error in specification ${show(given.all)} :: caused by :: bad index key pattern`,
+    );
   if (given.flag('sparse') && given.doc('partialFilterExpression') !== undefined)
     throw new MongoError('CannotCreateIndex', 'cannot mix "partialFilterExpression" and "sparse" options');
   const collation = given.doc('collation') ?? (usualCollation as Doc | undefined);
@@ -72,14 +83,25 @@ function isAmong(spec: Doc, specs: readonly Doc[]): boolean {
     names.every((name) => compare(other.get(name) ?? null, spec.get(name) ?? null) === 0);
   // Any name stands for the index of `_id`.
   if (isSame(specs[0]!, ['key'])) return true;
-  const [named, equivalent] = [['name'], distinguishing].map((names) => specs.find((other) => isSame(other, names)));
+  const [named, equivalent] = [['name'], distinguishing].map((names) =>
+    specs.find((other) => isSame(other, names)),
+  );
   if (named !== undefined && named !== equivalent)
-    throw new MongoError('IndexKeySpecsConflict', `An existing index has the same name as the requested index. Requested index: ${show(spec)}, existing index: ${show(named)}`);
+    throw new MongoError(
+      'IndexKeySpecsConflict',
+      `An existing index has the same name as the requested index. Requested index: ${show(spec)}, existing index: ${show(named)}`,
+    );
   if (equivalent === undefined) return false;
   if (named === undefined)
-    throw new MongoError('IndexOptionsConflict', `Index already exists with a different name: ${equivalent.get('name') as string}`);
+    throw new MongoError(
+      'IndexOptionsConflict',
+      `Index already exists with a different name: ${equivalent.get('name') as string}`,
+    );
   if (isSame(named, ['expireAfterSeconds'])) return true;
-  throw new MongoError('IndexOptionsConflict', `An equivalent index already exists with the same name but different options. Requested index: ${show(spec)}, existing index: ${show(named)}`);
+  throw new MongoError(
+    'IndexOptionsConflict',
+    `An equivalent index already exists with the same name but different options. Requested index: ${show(spec)}, existing index: ${show(named)}`,
+  );
 }
 
 function drop(request: Request): Doc {
@@ -87,10 +109,14 @@ function drop(request: Request): Doc {
   const collection = existing(request, namespaceOf(request));
   const { specs } = collection;
   const wanted = fields.required('index');
-  const dropped = wanted === '*' ? specs.slice(1) : (isArray(wanted) ? wanted : [wanted]).map((one) => namedBy(one, specs));
+  const dropped =
+    wanted === '*' ? specs.slice(1) : (isArray(wanted) ? wanted : [wanted]).map((one) => namedBy(one, specs));
   if (dropped.includes(specs[0]!)) throw new MongoError('InvalidOptions', 'cannot drop _id index');
   demandUnused(server.store, collection);
-  server.store.setIndexes(collection, specs.filter((spec) => !dropped.includes(spec)));
+  server.store.setIndexes(
+    collection,
+    specs.filter((spec) => !dropped.includes(spec)),
+  );
   return docOf({ nIndexesWas: int(specs.length) });
 }
 
@@ -98,5 +124,8 @@ function namedBy(nameOrKey: Value, specs: readonly Doc[]): Doc {
   const isName = typeof nameOrKey === 'string';
   const spec = specs.find((one) => compare(one.get(isName ? 'name' : 'key')!, nameOrKey) === 0);
   if (spec !== undefined) return spec;
-  throw new MongoError('IndexNotFound', isName ? `index not found with name [${nameOrKey}]` : `can't find index with key: ${show(nameOrKey)}`);
+  throw new MongoError(
+    'IndexNotFound',
+    isName ? `index not found with name [${nameOrKey}]` : `can't find index with key: ${show(nameOrKey)}`,
+  );
 }

@@ -23,14 +23,21 @@ const keys = new Map<string, Buffer>();
 function start(request: Request): Doc {
   const { fields, server, client } = request;
   if (fields.text('mechanism') !== MECHANISM)
-    throw new Unsupported(`a login with ${fields.text('mechanism')}`, 'Leave authMechanism out of the address.');
+    throw new Unsupported(
+      `a login with ${fields.text('mechanism')}`,
+      'Leave authMechanism out of the address.',
+    );
   const first = payloadOf(request).replace(/^[^,]*,[^,]*,/, '');
   const user = attribute(first, 'n').replaceAll('=2C', ',').replaceAll('=3D', '=');
   const password = new Map(Object.entries(server.settings.users)).get(user);
   if (password === undefined)
-    throw new Unsupported(`a login of the unknown user "${user}"`, `Give mongodb() its password: users: { ${JSON.stringify(user)}: '…' }. Or leave user and password out of the address.`);
+    throw new Unsupported(
+      `a login of the unknown user "${user}"`,
+      `Give mongodb() its password: users: { ${JSON.stringify(user)}: '…' }. Or leave user and password out of the address.`,
+    );
   const challenge = `r=${attribute(first, 'r')}${randomBytes(24).toString('base64')},s=${SALT.toString('base64')},i=${ITERATIONS}`;
-  client.login = (last) => verdict(password, `${first},${challenge},${last.replace(/,p=[^,]*$/, '')}`, attribute(last, 'p'));
+  client.login = (last) =>
+    verdict(password, `${first},${challenge},${last.replace(/,p=[^,]*$/, '')}`, attribute(last, 'p'));
   return replyOf(challenge, false);
 }
 
@@ -59,7 +66,12 @@ function payloadOf({ fields }: Request): string {
 }
 
 function attribute(message: string, name: string): string {
-  return message.split(',').find((one) => one.startsWith(`${name}=`))?.slice(2) ?? '';
+  return (
+    message
+      .split(',')
+      .find((one) => one.startsWith(`${name}=`))
+      ?.slice(2) ?? ''
+  );
 }
 
 function replyOf(message: string, done: boolean): Doc {

@@ -16,7 +16,8 @@ export const reads: Commands = {
   count: { run: count },
   getMore: {
     inTransactions: true,
-    run: ({ fields, server }) => server.cursors.more(fields.get('getMore') as bigint, fields.count('batchSize') || Infinity),
+    run: ({ fields, server }) =>
+      server.cursors.more(fields.get('getMore') as bigint, fields.count('batchSize') || Infinity),
   },
   killCursors: { inTransactions: true, run: killCursors },
 };
@@ -47,13 +48,18 @@ function aggregate(request: Request): Doc {
   fields.refuse('explain');
   if (typeof fields.get('aggregate') !== 'string') throw new Unsupported('a pipeline without a collection');
   if (fields.get('cursor') === undefined)
-    throw new MongoError('FailedToParse', "The 'cursor' option is required, except for aggregate with the explain argument");
+    throw new MongoError(
+      'FailedToParse',
+      "The 'cursor' option is required, except for aggregate with the explain argument",
+    );
   const stages = fields.list('pipeline');
   // A first `$match` may use an index.
   const first = isDoc(stages[0]) && stages[0].size === 1 ? stages[0].get('$match') : undefined;
   const { namespace, context, selection } = select(request, isDoc(first) ? first : NOTHING);
   const pipeline = compilePipeline(stages.slice(isDoc(first) ? 1 : 0), context);
-  return server.cursors.open(namespace, pipeline(selection.docs()), { size: fields.inner('cursor').count('batchSize') });
+  return server.cursors.open(namespace, pipeline(selection.docs()), {
+    size: fields.inner('cursor').count('batchSize'),
+  });
 }
 
 function count(request: Request): Doc {
@@ -71,7 +77,9 @@ function distinct(request: Request): Doc {
     .flatMap((doc) => valuesAt(doc, key).values)
     .filter((value) => !isArray(value) || value.length > 0)
     .sort((a, b) => compare(a, b, context.collator));
-  return docOf({ values: all.filter((one, i) => i === 0 || compare(all[i - 1]!, one, context.collator) !== 0) });
+  return docOf({
+    values: all.filter((one, i) => i === 0 || compare(all[i - 1]!, one, context.collator) !== 0),
+  });
 }
 
 function killCursors({ fields, server }: Request): Doc {

@@ -46,7 +46,11 @@ export const NOTHING: Doc = new Map();
 /** The collection that a field names, with its database: `shop.orders`. */
 export function namespaceOf({ fields, database, name }: Request, field = name): string {
   const collection = fields.get(field);
-  if (typeof collection === 'string' && /^[^$.\0][^$\0]*$/.test(collection) && /^[^/\\. "$]{1,63}$/.test(database))
+  if (
+    typeof collection === 'string' &&
+    /^[^$.\0][^$\0]*$/.test(collection) &&
+    /^[^/\\. "$]{1,63}$/.test(database)
+  )
     return `${database}.${collection}`;
   throw new MongoError('InvalidNamespace', `Invalid namespace specified '${database}.${String(collection)}'`);
 }
@@ -67,7 +71,10 @@ export async function whenUnlocked<T>({ fields }: Request, step: () => T): Promi
 function within(ms: number, ended: Promise<void>): Promise<void> {
   if (ms === Infinity) return ended;
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new MongoError('MaxTimeMSExpired', 'operation exceeded time limit')), ms);
+    const timer = setTimeout(
+      () => reject(new MongoError('MaxTimeMSExpired', 'operation exceeded time limit')),
+      ms,
+    );
     void ended.then(() => clearTimeout(timer)).then(resolve);
   });
 }

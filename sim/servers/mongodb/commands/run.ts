@@ -20,7 +20,9 @@ import { idOf, transactionOf, transactions } from './transactions.ts';
 import { writes } from './writes.ts';
 
 const commands = new Map(
-  [greetings, aboutServer, logins, collections, indexes, reads, writes, transactions].flatMap((some) => Object.entries(some)),
+  [greetings, aboutServer, logins, collections, indexes, reads, writes, transactions].flatMap((some) =>
+    Object.entries(some),
+  ),
 );
 const transient = ['WriteConflict', 'NoSuchTransaction'];
 const signature = docOf({ hash: new Binary(Buffer.alloc(20)), keyId: 0n });
@@ -43,13 +45,17 @@ export async function replyTo(command: Doc, caller: Caller): Promise<Doc> {
   const [lsid, number] = [fields.get('lsid'), fields.get('txnNumber')];
   const inTransaction = fields.get('autocommit') === false;
   try {
-    if (lsid === undefined || number === undefined) return succeeded(await run(fields, caller, null), caller.server);
+    if (lsid === undefined || number === undefined)
+      return succeeded(await run(fields, caller, null), caller.server);
     const session = caller.server.sessions.of(idOf(lsid));
     return succeeded(await session.inTurn(() => runInSession(fields, caller, session)), caller.server);
   } catch (error) {
     if (!(error instanceof MongoError)) throw error;
     const isTransient = inTransaction && transient.includes(error.codeName);
-    return new Map([...docOf({ errorLabels: isTransient ? ['TransientTransactionError'] : undefined }), ...failed(error)]);
+    return new Map([
+      ...docOf({ errorLabels: isTransient ? ['TransientTransactionError'] : undefined }),
+      ...failed(error),
+    ]);
   }
 }
 
@@ -61,7 +67,10 @@ export function failed(error: MongoError): Doc {
 
 function succeeded(reply: Doc, { store }: Server): Doc {
   const clusterTime = new Timestamp({ t: Math.floor(Date.now() / 1_000), i: store.version });
-  return new Map([...reply, ...docOf({ ok: 1, $clusterTime: docOf({ clusterTime, signature }), operationTime: clusterTime })]);
+  return new Map([
+    ...reply,
+    ...docOf({ ok: 1, $clusterTime: docOf({ clusterTime, signature }), operationTime: clusterTime }),
+  ]);
 }
 
 async function runInSession(fields: Fields, caller: Caller, session: Session): Promise<Doc> {
@@ -82,15 +91,29 @@ async function run(fields: Fields, caller: Caller, session: Session | null): Pro
   const inTransaction = session !== null && fields.get('autocommit') === false;
   const transaction = inTransaction ? transactionOf(session, name, fields, store) : null;
   if (inTransaction && command.inTransactions !== true)
-    throw new MongoError('OperationNotSupportedInTransaction', `Cannot run '${name}' in a multi-document transaction.`);
+    throw new MongoError(
+      'OperationNotSupportedInTransaction',
+      `Cannot run '${name}' in a multi-document transaction.`,
+    );
   const level = fields.inner('readConcern').get('level');
-  if (level === 'snapshot' && !inTransaction) throw new Unsupported('a read from a snapshot outside a transaction');
+  if (level === 'snapshot' && !inTransaction)
+    throw new Unsupported('a read from a snapshot outside a transaction');
   const access = transaction ?? directAccess(store);
-  const reply = await command.run({ ...caller, name, fields, database: fields.text('$db'), access, session, inTransaction });
+  const reply = await command.run({
+    ...caller,
+    name,
+    fields,
+    database: fields.text('$db'),
+    access,
+    session,
+    inTransaction,
+  });
   if (transaction?.state === 'open') return reply;
   // What such a read returns survives a crash.
   if (level === 'majority' || level === 'linearizable') await store.journal.flush();
-  return command.writes ? new Map([...reply, ...(await awaitWriteConcern(fields.inner('writeConcern'), caller.server))]) : reply;
+  return command.writes
+    ? new Map([...reply, ...(await awaitWriteConcern(fields.inner('writeConcern'), caller.server))])
+    : reply;
 }
 
 function commandNamed(name: string): Command {
@@ -105,9 +128,15 @@ async function awaitWriteConcern(concern: Fields, { store }: Server): Promise<Do
   const w = concern.get('w') ?? 'majority';
   if (concern.flag('j') || w === 'majority') await store.journal.flush();
   if (w === 'majority' || (numberOf(w) ?? Infinity) <= 1) return NOTHING;
-  const { code, codeName, message: errmsg } =
-    typeof w === 'string'
-      ? new MongoError('UnknownReplWriteConcern', `No write concern mode named '${w}' found in replica set configuration`)
-      : new MongoError('UnsatisfiableWriteConcern', 'Not enough data-bearing nodes');
+  const {
+    code,
+    codeName,
+    message: errmsg,
+  } = typeof w === 'string'
+    ? new MongoError(
+        'UnknownReplWriteConcern',
+        `No write concern mode named '${w}' found in replica set configuration`,
+      )
+    : new MongoError('UnsatisfiableWriteConcern', 'Not enough data-bearing nodes');
   return docOf({ writeConcernError: docOf({ code: int(code), codeName, errmsg }) });
 }

@@ -51,7 +51,10 @@ const NONE: Result = { n: 0, modified: 0 };
 
 export async function insert(request: Request, statement: Statement, doc: Doc): Promise<Result> {
   const result = { n: 1, modified: 0 };
-  return earlierResult(request, statement) ?? whenUnlocked(request, () => add(request, statement, withId(doc), result));
+  return (
+    earlierResult(request, statement) ??
+    whenUnlocked(request, () => add(request, statement, withId(doc), result))
+  );
 }
 
 export async function change(request: Request, statement: Change): Promise<Result> {
@@ -71,9 +74,17 @@ function add(request: Request, statement: Statement, doc: Doc, result: Result): 
   return write(request, statement, { collection, id: (collection.lastId += 1), doc }, result);
 }
 
-function write({ access, session, inTransaction }: Request, { index }: Statement, one: Write, result: Result): Result {
+function write(
+  { access, session, inTransaction }: Request,
+  { index }: Statement,
+  one: Write,
+  result: Result,
+): Result {
   if (one.doc !== null && sizeOf(one.doc) > DOC_BYTES_MAX)
-    throw new MongoError('BSONObjectTooLarge', `object to insert too large. size in bytes: ${sizeOf(one.doc)}, max size: ${DOC_BYTES_MAX}`);
+    throw new MongoError(
+      'BSONObjectTooLarge',
+      `object to insert too large. size in bytes: ${sizeOf(one.doc)}, max size: ${DOC_BYTES_MAX}`,
+    );
   const retryable = inTransaction ? null : session;
   access.write(one, retryable?.receiptOf(index, docOf(result)));
   retryable?.results.set(index, docOf(result));
@@ -84,7 +95,10 @@ function write({ access, session, inTransaction }: Request, { index }: Statement
 function withId(doc: Doc): Doc {
   const id = doc.has('_id') ? doc.get('_id')! : new ObjectId();
   if (isArray(id) || id instanceof BSONRegExp)
-    throw new MongoError('InvalidIdField', `The '_id' value cannot be of type ${isArray(id) ? 'array' : 'regex'}`);
+    throw new MongoError(
+      'InvalidIdField',
+      `The '_id' value cannot be of type ${isArray(id) ? 'array' : 'regex'}`,
+    );
   return new Map([['_id', id], ...doc]);
 }
 
@@ -100,7 +114,11 @@ class Changing {
     const arrayFilters = options.each('arrayFilters').map(({ all }) => all);
     this.#request = request;
     this.#statement = statement;
-    this.#selection = new Selection(request, namespace, context, { filter, sort: options.doc('sort'), hint: options.get('hint') });
+    this.#selection = new Selection(request, namespace, context, {
+      filter,
+      sort: options.doc('sort'),
+      hint: options.get('hint'),
+    });
     this.#update = update === undefined ? null : compileUpdate(update, arrayFilters, context);
     if (isMulti && this.#update?.isReplacement === true)
       throw new MongoError('FailedToParse', 'multi update is not supported for replacement-style update');
@@ -109,7 +127,9 @@ class Changing {
   async run(): Promise<Result> {
     const request = this.#request;
     for (;;) {
-      const result = await (this.#statement.isMulti ? this.#changeAll() : whenUnlocked(request, () => this.#changeOne(this.#selection.first())));
+      const result = await (this.#statement.isMulti
+        ? this.#changeAll()
+        : whenUnlocked(request, () => this.#changeOne(this.#selection.first())));
       if (result.n > 0 || this.#update === null || !this.#statement.options.flag('upsert')) return result;
       await request.giveWay();
       try {
@@ -156,7 +176,15 @@ class Changing {
     const { filter, isMulti } = this.#statement;
     const pattern = (error instanceof MongoError && (error.details.get('keyPattern') as Doc)) || NOTHING;
     const bounds = boundsOf(filter);
-    const isKey = bounds.size === pattern.size && [...pattern.keys()].every((path) => bounds.get(path)?.points?.length === 1);
-    return pattern.size > 0 && isKey && !isMulti && !this.#request.inTransaction && this.#selection.first() !== undefined;
+    const isKey =
+      bounds.size === pattern.size &&
+      [...pattern.keys()].every((path) => bounds.get(path)?.points?.length === 1);
+    return (
+      pattern.size > 0 &&
+      isKey &&
+      !isMulti &&
+      !this.#request.inTransaction &&
+      this.#selection.first() !== undefined
+    );
   }
 }

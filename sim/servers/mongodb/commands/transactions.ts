@@ -25,18 +25,29 @@ export function idOf(lsid: Value): string {
  * Call it after the session has the command's number.
  * @returns null: it has committed, and the command is a retry of that
  */
-export function transactionOf(session: Session, name: string, fields: Fields, store: Store): Transaction | null {
+export function transactionOf(
+  session: Session,
+  name: string,
+  fields: Fields,
+  store: Store,
+): Transaction | null {
   const { number, results, transaction } = session;
   if (fields.flag('startTransaction')) {
     if (transaction !== null || results.size > 0)
-      throw new MongoError('ConflictingOperationInProgress', `Cannot restart transaction ${number} in session ${session.id}`);
+      throw new MongoError(
+        'ConflictingOperationInProgress',
+        `Cannot restart transaction ${number} in session ${session.id}`,
+      );
     return (session.transaction = new Transaction(store));
   }
   if (transaction?.state === 'open') return transaction;
   if (!results.has(COMMIT))
     throw new MongoError('NoSuchTransaction', `Transaction with { txnNumber: ${number} } has been aborted.`);
   if (name === 'commitTransaction') return null;
-  throw new MongoError('TransactionCommitted', `Transaction with { txnNumber: ${number} } has been committed.`);
+  throw new MongoError(
+    'TransactionCommitted',
+    `Transaction with { txnNumber: ${number} } has been committed.`,
+  );
 }
 
 function sessionOf({ name, session, inTransaction }: Request): Session {

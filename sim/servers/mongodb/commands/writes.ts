@@ -23,7 +23,9 @@ type Outcome = Result | MongoError;
 
 async function insertAll(request: Request): Promise<Doc> {
   const namespace = namespaceOf(request);
-  return replyOf(await runEach(request, 'documents', ({ all }, index) => insert(request, { index, namespace }, all)));
+  return replyOf(
+    await runEach(request, 'documents', ({ all }, index) => insert(request, { index, namespace }, all)),
+  );
 }
 
 async function updateAll(request: Request): Promise<Doc> {
@@ -35,7 +37,10 @@ async function updateAll(request: Request): Promise<Doc> {
   const upserted = outcomes.flatMap((one, index) =>
     isError(one) || one.upserted === undefined ? [] : docOf({ index: int(index), _id: one.upserted }),
   );
-  const own = docOf({ upserted: upserted.length > 0 ? upserted : undefined, nModified: sumOf(outcomes, ({ modified }) => modified) });
+  const own = docOf({
+    upserted: upserted.length > 0 ? upserted : undefined,
+    nModified: sumOf(outcomes, ({ modified }) => modified),
+  });
   return new Map([...replyOf(outcomes), ...own]);
 }
 
@@ -56,11 +61,24 @@ async function findAndModify(request: Request): Promise<Doc> {
     throw new MongoError('FailedToParse', 'Either an update or remove=true must be specified');
   const context = contextOf(request, namespace, options);
   const project = compileProjection(options.doc('fields') ?? NOTHING, context);
-  const { n, upserted, before, after } = await change(request, { index: 0, namespace, filter, update, isMulti: false, options, returnsDoc: true });
+  const { n, upserted, before, after } = await change(request, {
+    index: 0,
+    namespace,
+    filter,
+    update,
+    isMulti: false,
+    options,
+    returnsDoc: true,
+  });
   const doc = options.flag('new') ? after : before;
-  const match = (before && new Selection(request, namespace, context, { filter }).matches(before)) ?? { position: null };
+  const match = (before && new Selection(request, namespace, context, { filter }).matches(before)) ?? {
+    position: null,
+  };
   const updatedExisting = update === undefined ? undefined : before !== undefined;
-  return docOf({ lastErrorObject: docOf({ n: int(n), updatedExisting, upserted }), value: doc === undefined ? null : project(doc, match) });
+  return docOf({
+    lastErrorObject: docOf({ n: int(n), updatedExisting, upserted }),
+    value: doc === undefined ? null : project(doc, match),
+  });
 }
 
 /** Statements for any collections, from `client.bulkWrite()`. */
@@ -70,18 +88,33 @@ async function bulkWrite(request: Request): Promise<Doc> {
   const kinds = fields.each('ops').map(({ all }) => [...all.keys()][0] ?? '');
   const outcomes = await runEach(request, 'ops', (options, index) => {
     const namespace = namespaces[options.count(kinds[index]!) ?? -1];
-    if (namespace === undefined) throw new MongoError('BadValue', `BulkWrite ops entry ${index} has an invalid nsInfo index.`);
-    if (kinds[index] === 'insert') return insert(request, { index, namespace }, options.inner('document').all);
+    if (namespace === undefined)
+      throw new MongoError('BadValue', `BulkWrite ops entry ${index} has an invalid nsInfo index.`);
+    if (kinds[index] === 'insert')
+      return insert(request, { index, namespace }, options.inner('document').all);
     const update = kinds[index] === 'update' ? options.required('updateMods') : undefined;
-    return change(request, { index, namespace, filter: options.inner('filter').all, update, isMulti: options.flag('multi'), options });
+    return change(request, {
+      index,
+      namespace,
+      filter: options.inner('filter').all,
+      update,
+      isMulti: options.flag('multi'),
+      options,
+    });
   });
   const items = outcomes.flatMap((one, index) => {
     if (isError(one)) return new Map([...docOf({ ok: 0, idx: int(index), n: int(0) }), ...errorFields(one)]);
     const nModified = kinds[index] === 'update' ? int(one.modified) : undefined;
     const upserted = one.upserted === undefined ? undefined : docOf({ _id: one.upserted });
-    return fields.flag('errorsOnly') ? [] : docOf({ ok: 1, idx: int(index), n: int(one.n), nModified, upserted });
+    return fields.flag('errorsOnly')
+      ? []
+      : docOf({ ok: 1, idx: int(index), n: int(one.n), nModified, upserted });
   });
-  const sum = (kind: string, of: (result: Result) => number) => sumOf(outcomes.filter((_, i) => kinds[i] === kind), of);
+  const sum = (kind: string, of: (result: Result) => number) =>
+    sumOf(
+      outcomes.filter((_, i) => kinds[i] === kind),
+      of,
+    );
   const counts = docOf({
     nErrors: int(outcomes.filter(isError).length),
     nInserted: sum('insert', ({ n }) => n),
@@ -94,11 +127,18 @@ async function bulkWrite(request: Request): Promise<Doc> {
 }
 
 /** What statements before an error have done stays, unless they belong to a transaction. */
-async function runEach(request: Request, name: string, run: (statement: Fields, index: number) => Promise<Result>): Promise<Outcome[]> {
+async function runEach(
+  request: Request,
+  name: string,
+  run: (statement: Fields, index: number) => Promise<Result>,
+): Promise<Outcome[]> {
   const { fields, session, inTransaction } = request;
   const statements = fields.each(name);
   if (statements.length === 0 || statements.length > BATCH_MAX)
-    throw new MongoError('InvalidLength', `Write batch sizes must be between 1 and ${BATCH_MAX}. Got ${statements.length} operations.`);
+    throw new MongoError(
+      'InvalidLength',
+      `Write batch sizes must be between 1 and ${BATCH_MAX}. Got ${statements.length} operations.`,
+    );
   const outcomes: Outcome[] = [];
   for (const [index, statement] of statements.entries()) {
     if (index > 0) await request.giveWay();
@@ -118,7 +158,9 @@ async function runEach(request: Request, name: string, run: (statement: Fields, 
 const endsCommand = ['WriteConflict', 'NoSuchTransaction', 'MaxTimeMSExpired'];
 
 function replyOf(outcomes: readonly Outcome[]): Doc {
-  const errors = outcomes.flatMap((one, index) => (isError(one) ? new Map([['index', int(index)], ...errorFields(one)]) : []));
+  const errors = outcomes.flatMap((one, index) =>
+    isError(one) ? new Map([['index', int(index)], ...errorFields(one)]) : [],
+  );
   return docOf({ n: sumOf(outcomes, ({ n }) => n), writeErrors: errors.length > 0 ? errors : undefined });
 }
 

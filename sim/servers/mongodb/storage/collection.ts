@@ -35,7 +35,9 @@ export class Collection {
 
   /** @throws MongoError if the documents do not fit a new index. Nothing has changed then */
   setIndexes(specs: readonly Doc[]): void {
-    this.indexes = specs.map((spec) => this.indexes.find(({ name }) => name === spec.get('name')) ?? this.#built(spec));
+    this.indexes = specs.map(
+      (spec) => this.indexes.find(({ name }) => name === spec.get('name')) ?? this.#built(spec),
+    );
   }
 
   /** @param after null removes the document */
@@ -62,7 +64,10 @@ export class Collection {
     return new MongoError(
       'DuplicateKey',
       `E11000 duplicate key error collection: ${this.name} index: ${index.name} dup key: ${show(keyValue)}`,
-      new Map<string, Value>([['keyPattern', index.spec.get('key')!], ['keyValue', keyValue]]),
+      new Map<string, Value>([
+        ['keyPattern', index.spec.get('key')!],
+        ['keyValue', keyValue],
+      ]),
     );
   }
 

@@ -72,26 +72,39 @@ export function boundsOf(filter: Doc, found = new Map<string, Bounds>()): Readon
 }
 
 function isExact(value: Value): boolean {
-  return value !== null && !isArray(value) && ![BSONRegExp, MinKey, MaxKey].some((kind) => value instanceof kind);
+  return (
+    value !== null && !isArray(value) && ![BSONRegExp, MinKey, MaxKey].some((kind) => value instanceof kind)
+  );
 }
 
 function hinted(indexes: readonly SortedIndex[], hint: Value): SortedIndex {
   const index = indexes.find(({ name, spec }) => name === hint || compare(spec.get('key')!, hint) === 0);
   if (index !== undefined) return index;
-  throw new MongoError('BadValue', 'planner returned error :: caused by :: hint provided does not correspond to an existing index');
+  throw new MongoError(
+    'BadValue',
+    'planner returned error :: caused by :: hint provided does not correspond to an existing index',
+  );
 }
 
 /** A partial index has all that a query can find, if it would have a document of the query's equalities. */
 function covers({ partial }: SortedIndex, bounds: ReadonlyMap<string, Bounds>): boolean {
-  const equalities = [...bounds].flatMap(([path, { points }]) => (points?.length === 1 ? [[path, points[0]!] as const] : []));
+  const equalities = [...bounds].flatMap(([path, { points }]) =>
+    points?.length === 1 ? [[path, points[0]!] as const] : [],
+  );
   return partial === null || partial(new Map(equalities)) !== null;
 }
 
-function planWith(index: SortedIndex, all: ReadonlyMap<string, Bounds>, query: Query): Plan & { score: number } {
+function planWith(
+  index: SortedIndex,
+  all: ReadonlyMap<string, Bounds>,
+  query: Query,
+): Plan & { score: number } {
   const hasOwnOrder = index.collator?.id !== query.collator?.id;
   const boundsAt = (field: number): Bounds => {
     const bounds = all.get(index.paths[field] ?? '') ?? {};
-    const hasText = Object.values(bounds).flat().some((one: Value) => typeof one === 'string' || isDoc(one));
+    const hasText = Object.values(bounds)
+      .flat()
+      .some((one: Value) => typeof one === 'string' || isDoc(one));
     return hasOwnOrder && hasText ? {} : bounds;
   };
   let [prefixes, fixed]: [Key[], number] = [[[]], 0];
@@ -103,7 +116,9 @@ function planWith(index: SortedIndex, all: ReadonlyMap<string, Bounds>, query: Q
   const { low, high: upper } = boundsAt(fixed);
   // Two elements of an array may each meet one bound.
   const high = index.isMultikey && low !== undefined ? undefined : upper;
-  const [first, last] = (index.directions[fixed] === -1 ? [high, low] : [low, high]).map((one) => (one === undefined ? [] : [one]));
+  const [first, last] = (index.directions[fixed] === -1 ? [high, low] : [low, high]).map((one) =>
+    one === undefined ? [] : [one],
+  );
   const ranges = prefixes
     .filter((prefix, i) => i === 0 || index.compare(prefixes[i - 1]!, prefix) !== 0)
     .map((prefix) => ({ first: [...prefix, ...first!], last: [...prefix, ...last!] }));
@@ -111,12 +126,20 @@ function planWith(index: SortedIndex, all: ReadonlyMap<string, Bounds>, query: Q
   const direction = canSort ? directionFor(index, fixed, query.sort) : 0;
   const isLookup = index.isUnique && fixed === index.paths.length;
   const score = (isLookup ? 100 : 2 * fixed) + Number((low ?? high) !== undefined) + Math.abs(direction) / 2;
-  return { index, ranges, isBackwards: direction < 0, isSorted: query.sort === undefined || direction !== 0, score };
+  return {
+    index,
+    ranges,
+    isBackwards: direction < 0,
+    isSorted: query.sort === undefined || direction !== 0,
+    score,
+  };
 }
 
 /** @returns 1 or -1 if the fields after the fixed ones have that order, or its reverse; else 0 */
 function directionFor({ paths, directions }: SortedIndex, fixed: number, sort: Doc): number {
-  const signs = [...sort].map(([path, order], i) => (paths[fixed + i] === path ? (numberOf(order) ?? 0) * directions[fixed + i]! : 0));
+  const signs = [...sort].map(([path, order], i) =>
+    paths[fixed + i] === path ? (numberOf(order) ?? 0) * directions[fixed + i]! : 0,
+  );
   return signs.every((sign) => sign === signs[0]) ? (signs[0] ?? 0) : 0;
 }
 

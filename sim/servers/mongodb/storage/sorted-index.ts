@@ -52,7 +52,9 @@ export class SortedIndex {
     this.isUnique = this.name === '_id_' || spec.get('unique') === true;
     this.isSparse = spec.get('sparse') === true;
     this.partial = partial === undefined ? null : compileFilter(partial, plainContext(this.collator));
-    this.isInert = [...key].some(([path, kind]) => path.includes('$**') || (typeof kind === 'string' && kind !== 'hashed'));
+    this.isInert = [...key].some(
+      ([path, kind]) => path.includes('$**') || (typeof kind === 'string' && kind !== 'hashed'),
+    );
   }
 
   /** @throws MongoError if two of its fields are different arrays */
@@ -60,9 +62,14 @@ export class SortedIndex {
     if (this.isInert || this.partial?.(doc) === null) return [];
     const found = this.paths.map((path) => valuesAt(doc, path));
     if (this.isSparse && found.every(({ values }) => values.length === 0)) return [];
-    const arrays = new Set(this.paths.filter((_, i) => found[i]!.hasArray).map((path) => path.split('.')[0]!));
+    const arrays = new Set(
+      this.paths.filter((_, i) => found[i]!.hasArray).map((path) => path.split('.')[0]!),
+    );
     if (arrays.size > 1)
-      throw new MongoError('CannotIndexParallelArrays', `cannot index parallel arrays [${[...arrays].reverse().join('] [')}]`);
+      throw new MongoError(
+        'CannotIndexParallelArrays',
+        `cannot index parallel arrays [${[...arrays].reverse().join('] [')}]`,
+      );
     this.isMultikey ||= arrays.size > 0;
     let keys: Key[] = [[]];
     for (const { values, isMissing } of found) {
@@ -83,7 +90,10 @@ export class SortedIndex {
   }
 
   change(id: number, before: Doc | null, after: Doc | null): void {
-    const [old, next] = [before === null ? [] : this.keysOf(before), after === null ? [] : this.keysOf(after)];
+    const [old, next] = [
+      before === null ? [] : this.keysOf(before),
+      after === null ? [] : this.keysOf(after),
+    ];
     if (old.length === next.length && old.every((key, i) => this.compare(key, next[i]!) === 0)) return;
     for (const key of old) this.#entries.splice(this.#placeOf(key, id), 1);
     for (const key of next) this.#entries.splice(this.#placeOf(key, id), 0, { key, id });

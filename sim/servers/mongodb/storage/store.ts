@@ -67,8 +67,10 @@ export class Store {
     const { collections } = this;
     const indexes = entry.get('indexes') as readonly Doc[];
     if (kind === 'writes') {
-      for (const [name, id, doc] of entry.get(kind) as [string, number, Doc | null][]) collections.get(name)!.put(id, doc);
-    } else if (kind === 'create') collections.set(subject, new Collection(subject, entry.get('options') as Doc, indexes));
+      for (const [name, id, doc] of entry.get(kind) as [string, number, Doc | null][])
+        collections.get(name)!.put(id, doc);
+    } else if (kind === 'create')
+      collections.set(subject, new Collection(subject, entry.get('options') as Doc, indexes));
     else if (kind === 'of') collections.get(subject)!.setIndexes(indexes);
     else {
       const collection = collections.get(subject)!;

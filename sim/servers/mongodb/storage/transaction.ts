@@ -52,7 +52,10 @@ export class Transaction implements Access {
     const { written } = this.#ownIn(collection);
     const seen = new Set<number>();
     // The index knows only the newest committed version of each document.
-    for (const ids of [() => idsOf(collection, plan), () => [...(this.#before.get(collection)?.keys() ?? []), ...written.keys()]])
+    for (const ids of [
+      () => idsOf(collection, plan),
+      () => [...(this.#before.get(collection)?.keys() ?? []), ...written.keys()],
+    ])
       for (const id of ids()) {
         const doc = seen.has(id) ? null : this.read(collection, id);
         seen.add(id);
@@ -69,10 +72,17 @@ export class Transaction implements Access {
     const { collection, id, doc } = write;
     if (this.state !== 'open') throw new MongoError('NoSuchTransaction', 'Transaction has been aborted.');
     const { written, indexed } = this.#ownIn(collection);
-    const committed = doc === null ? [] : collection.duplicatesOf(id, doc).filter((one) => !written.has(one.id));
+    const committed =
+      doc === null ? [] : collection.duplicatesOf(id, doc).filter((one) => !written.has(one.id));
     const isChanged = [write, ...committed].some((one) => this.#before.get(collection)?.has(one.id));
-    if (isChanged || [...this.#store.transactions].some((one) => one !== this && one.blocks(write, committed)))
-      throw new MongoError('WriteConflict', 'Caused by :: Write conflict during plan execution and yielding is disabled. :: Please retry your operation or multi-document transaction.');
+    if (
+      isChanged ||
+      [...this.#store.transactions].some((one) => one !== this && one.blocks(write, committed))
+    )
+      throw new MongoError(
+        'WriteConflict',
+        'Caused by :: Write conflict during plan execution and yielding is disabled. :: Please retry your operation or multi-document transaction.',
+      );
     const [duplicate] = [...committed, ...(doc === null ? [] : indexed.duplicatesOf(id, doc))];
     if (duplicate !== undefined) throw collection.duplicateError(duplicate);
     written.set(id, doc);
@@ -100,7 +110,9 @@ export class Transaction implements Access {
 
   commit(receipt: Doc): void {
     this.#end('committed');
-    const writes = [...this.#own].flatMap(([collection, { written }]) => [...written].map(([id, doc]) => ({ collection, id, doc })));
+    const writes = [...this.#own].flatMap(([collection, { written }]) =>
+      [...written].map(([id, doc]) => ({ collection, id, doc })),
+    );
     this.#store.commit(writes, receipt);
   }
 
@@ -108,7 +120,9 @@ export class Transaction implements Access {
     if (this.state !== 'open') return;
     this.#end('aborted');
     const isUnused = (collection: Collection): boolean =>
-      !collection.isDropped && collection.docs.size === 0 && collection.indexes.length === 1 &&
+      !collection.isDropped &&
+      collection.docs.size === 0 &&
+      collection.indexes.length === 1 &&
       ![...this.#store.transactions].some((one) => one.uses(collection));
     for (const collection of this.#created.filter(isUnused)) this.#store.drop(collection);
   }
@@ -122,7 +136,10 @@ export class Transaction implements Access {
 
   #ownIn(collection: Collection): Own {
     const { name, options, specs } = collection;
-    const own = this.#own.get(collection) ?? { written: new Map(), indexed: new Collection(name, options, specs) };
+    const own = this.#own.get(collection) ?? {
+      written: new Map(),
+      indexed: new Collection(name, options, specs),
+    };
     this.#own.set(collection, own);
     return own;
   }
