@@ -1,0 +1,24 @@
+/** What the real server knows and ours does not. */
+import { Unsupported } from '../errors.ts';
+
+const names = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/).map((name) => `$${name}`));
+
+const refused = {
+  'query operator': names(`text where jsonSchema near nearSphere geoNear geoWithin geoIntersects within
+    maxDistance minDistance`),
+  expression:
+    names(`function meta exp ln log log10 sin cos tan asin acos atan atan2 sinh cosh tanh asinh acosh
+    atanh degreesToRadians radiansToDegrees median percentile bitAnd bitOr bitXor bitNot tsSecond tsIncrement
+    toHashedIndexKey toUUID toArray toObject createUUID createObjectId currentDate sigmoid subtype hash hexHash
+    serializeEJSON deserializeEJSON similarityCosine similarityDotProduct similarityEuclidean top topN bottom
+    bottomN`),
+  accumulator: names('accumulator median percentile'),
+  stage: names(`changeStream changeStreamSplitLargeEvent out merge setWindowFields densify fill bucketAuto
+    redact geoNear documents search searchMeta vectorSearch rankFusion scoreFusion score listSearchIndexes
+    collStats indexStats planCacheStats currentOp listSessions listLocalSessions listCatalog listClusterCatalog
+    listSampledQueries querySettings queryStats shardedDataDistribution`),
+};
+
+export function refuseIfReal(kind: keyof typeof refused, name: string): void {
+  if (refused[kind].has(name)) throw new Unsupported(`the ${kind} ${name}`);
+}

@@ -1,0 +1,35 @@
+import type { Collator } from '../values/order.ts';
+import type { Doc, Value } from '../values/value.ts';
+
+/** What one command gives to its filters, updates and pipelines. */
+export interface Context {
+  readonly collator: Collator | null;
+  /** The values of its `let`. That of a `$lookup` can name a missing field. */
+  readonly variables: ReadonlyMap<string, Value | undefined>;
+  readonly now: Date;
+  /** From 0 to below 1. */
+  random(): number;
+  /** The documents of another collection of the same database that match, for `$lookup` and its kind. */
+  find(collection: string, filter: Doc): Iterable<Doc>;
+}
+
+export interface Match {
+  /** The index of the array element that has matched, for `$` in updates and projections. */
+  readonly position: number | null;
+}
+
+/** @returns null if the document does not match */
+export type Filter = (doc: Doc) => Match | null;
+
+export interface Update {
+  readonly isReplacement: boolean;
+  /** @returns `doc` itself if nothing has changed */
+  apply(doc: Doc, match: Match): Doc;
+  /** The document that an upsert inserts. If it has an `_id`, that is its first field. */
+  insert(filter: Doc): Doc;
+  /** The paths that get a given value, whatever they had (`$set`, `$unset`); null: all, by a replacement. */
+  readonly overwritten: readonly string[] | null;
+}
+
+/** Stages that need no more than one document are lazy. */
+export type Pipeline = (source: Iterable<Doc>) => Iterable<Doc>;
