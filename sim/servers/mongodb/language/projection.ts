@@ -38,6 +38,7 @@ export function compileProject(spec: Doc, context: Context, special?: Special): 
   const shape: Shape = new Map();
   let isInclusion: boolean | undefined;
   let keepsId: boolean | undefined;
+  let hasSlice = false;
   for (const [path, value] of fieldsOf(spec)) {
     if (path === '_id' && isFlag(value)) {
       keepsId = isTrue(value);
@@ -47,6 +48,7 @@ export function compileProject(spec: Doc, context: Context, special?: Special): 
       fail(51_270, `An empty sub-projection is not a valid value. Found empty object at path ${path}`);
     const leaf = special?.([path, value]) ?? (isFlag(value) ? named : computedLeaf(value, context));
     addLeaf(shape, partsOf(path), leaf);
+    hasSlice ||= leaf.kind === 'changed';
     if (leaf.kind === 'changed' || (isDoc(value) && value.has('$elemMatch'))) continue;
     const includes = leaf !== named || isTrue(value);
     if (isInclusion === true && !includes)
@@ -59,7 +61,7 @@ export function compileProject(spec: Doc, context: Context, special?: Special): 
     isInclusion = includes;
   }
   const isComputed = computes(shape);
-  const includes = isInclusion ?? (isComputed || keepsId === true);
+  const includes = isInclusion ?? (keepsId === true || (isComputed && !hasSlice));
   if (!shape.has('_id') && (keepsId ?? true) === includes) shape.set('_id', named);
   return (doc) => {
     const kept = selected(doc, shape, includes);

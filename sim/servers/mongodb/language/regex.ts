@@ -69,7 +69,7 @@ function translate(pattern: string, flags: string): string {
   for (const { 0: token, index } of pattern.matchAll(tokens)) {
     if (members !== undefined) {
       if (token === ']' && !/^\^?$/.test(members)) [source, members] = [`${source}[${members}]`, undefined];
-      else if (token === ']' || (token === '-' && /\\[dsw]$/i.test(members))) members += literal(token);
+      else if (token === ']') members += literal(token);
       else members += entryOf(inside, token) ?? escapeOf(token);
     } else if (isComment || (flags.includes('x') && /^[\s#]$/.test(token))) {
       isComment = token === '#' || (isComment && token !== '\n');

@@ -1,4 +1,4 @@
-/** Arithmetic as the server does it: a result has the wider type of its operands, or the next that holds it. */
+/** A result has the wider type of its operands, or the next type that holds it. */
 import { Decimal128, Int32 } from 'bson';
 import type { Decimal, Rounding } from './decimal.ts';
 import { aligned, parseDecimal, product, quotient, toDecimal128, withExponent } from './decimal.ts';

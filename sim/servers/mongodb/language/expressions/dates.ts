@@ -1,6 +1,7 @@
 /** The operators on dates. */
 import { Unsupported } from '../../errors.ts';
 import { typeOf } from '../../values/types.ts';
+import type { Value } from '../../values/value.ts';
 import { docOf, int, isArray, isDoc } from '../../values/value.ts';
 import type { Maybe } from '../fields.ts';
 import { fail, isOperator, isTrue } from '../fields.ts';
@@ -28,8 +29,8 @@ function zoned(names: string, run: (given: Given, offset: number, site: Site) =>
   );
 }
 
-function partOperator(read: (date: Date) => number): Operator {
-  const operator = zoned('date', ({ date }, offset) => int(read(localOf(date, offset))));
+function partOperator(read: (date: Date) => number, typed: (part: number) => Value = int): Operator {
+  const operator = zoned('date', ({ date }, offset) => typed(read(localOf(date, offset))));
   return (operand, site) => {
     const date = isArray(operand) && operand.length === 1 ? operand[0]! : operand;
     return operator(isDoc(date) && !isOperator(date) ? date : docOf({ date }), site);
@@ -52,6 +53,7 @@ const clock = { hour, minute, second, millisecond };
 
 export const dates: Operators = {
   ...Object.fromEntries(Object.entries(parts).map(([name, read]) => [`$${name}`, partOperator(read)])),
+  $isoWeekYear: partOperator(isoWeekYear, BigInt),
   $dateAdd: adding(1),
   $dateSubtract: adding(-1),
   $dateDiff: zoned('startDate endDate unit startOfWeek?', (given, offset, site) => {

@@ -49,6 +49,14 @@ function branchesOf(name: string, operand: Value, context: Context): Clause[] {
   return operand.map((branch) => compileClauses(branch, context));
 }
 
+/** An `$or` gives no position to `$`, unless the real server turns it into its only branch, or into `$in`. */
+function isRewritten(branches: readonly Doc[]): boolean {
+  const path = firstName(branches[0]!);
+  const isEquality = (branch: Doc): boolean =>
+    branch.size === 1 && branch.has(path) && !isOperator(branch.get(path));
+  return branches.length === 1 || branches.every(isEquality);
+}
+
 const clauses: Readonly<Record<string, (operand: Value, context: Context) => Clause>> = {
   $and(operand, context) {
     const branches = branchesOf('$and', operand, context);
@@ -56,13 +64,8 @@ const clauses: Readonly<Record<string, (operand: Value, context: Context) => Cla
   },
   $or(operand, context) {
     const branches = branchesOf('$or', operand, context);
-    return (doc, found) =>
-      branches.some((branch) => {
-        const own = unheeded();
-        if (!branch(doc, own)) return false;
-        found.position = own.position ?? found.position;
-        return true;
-      });
+    const hasPosition = isRewritten(operand as Doc[]);
+    return (doc, found) => branches.some((branch) => branch(doc, hasPosition ? found : unheeded()));
   },
   $nor(operand, context) {
     const branches = branchesOf('$nor', operand, context);

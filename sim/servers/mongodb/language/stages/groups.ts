@@ -67,9 +67,12 @@ function grouping(idOf: (doc: Doc) => Value, output: Doc, context: Context): (do
   };
 }
 
+/** A missing value counts as null, also in the only field of a document. */
 function compileId(spec: Value, context: Context): (doc: Doc) => Value {
   const expression = compileExpression(spec, context);
-  return (doc) => expression(doc) ?? null;
+  const only = isDoc(spec) && spec.size === 1 && !isOperator(spec) ? firstName(spec) : undefined;
+  if (only === undefined) return (doc) => expression(doc) ?? null;
+  return (doc) => new Map([[only, (expression(doc) as Doc).get(only) ?? null]]);
 }
 
 function boundariesOf(spec: Doc, context: Context): readonly Value[] {

@@ -11,7 +11,8 @@ import { compileElementTest, compileFilter } from '../filter/filter.ts';
 import { equalTo } from '../filter/tests.ts';
 import { compileArraySort } from '../sort.ts';
 import type { Context } from '../types.ts';
-import type { Change } from './edit.ts';
+import type { Change, Place } from './edit.ts';
+import { edited } from './edit.ts';
 import type { Operator } from './field-operators.ts';
 import { idOf } from './field-operators.ts';
 
@@ -24,9 +25,14 @@ function integerIn(spec: Doc, name: string): number | undefined {
   );
 }
 
+/** There is nothing to take out of a missing array, but its path must not lead through another value. */
+function absent(place: Place): undefined {
+  edited(place.doc, place, () => null);
+}
+
 function without(isUnwanted: (element: Value) => boolean): Change {
-  return (old) => {
-    if (old === undefined) return undefined;
+  return (old, place) => {
+    if (old === undefined) return absent(place);
     if (!isArray(old)) fail('BadValue', 'Cannot apply $pull to a non-array value');
     return old.some(isUnwanted) ? old.filter((element) => !isUnwanted(element)) : old;
   };
@@ -91,12 +97,12 @@ export const arrayOperators: Readonly<Record<string, Operator>> = {
   $pop(operand) {
     const end = integerOf(operand);
     if (end !== 1 && end !== -1) fail('FailedToParse', `$pop expects 1 or -1, found: ${show(operand)}`);
-    return (old, { parts }) => {
-      if (old === undefined) return undefined;
+    return (old, place) => {
+      if (old === undefined) return absent(place);
       if (!isArray(old))
         fail(
           'TypeMismatch',
-          `Path '${parts.join('.')}' contains an element of non-array type '${typeOf(old)}'`,
+          `Path '${place.parts.join('.')}' contains an element of non-array type '${typeOf(old)}'`,
         );
       return end === 1 ? old.slice(0, -1) : old.slice(1);
     };

@@ -96,7 +96,7 @@ function byOperators(update: Doc, arrayFilters: readonly Doc[], context: Context
 
   function apply(doc: Doc, match: Match, isInsert = false): Doc {
     const result = applied(doc, hasPositions ? stepsIn(doc, match) : steps, isInsert);
-    if (doc.has('_id') && compare(doc.get('_id'), result.get('_id')) !== 0)
+    if (doc.has('_id') && !isIdentical(doc.get('_id'), result.get('_id')))
       fail('ImmutableField', "Performing an update on the path '_id' would modify the immutable field '_id'");
     if (hasDollar) checkNames(result);
     return result;
