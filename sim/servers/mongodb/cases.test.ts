@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import type { RunOptions } from '../../guest/harness.test-support.ts';
+import { projectWith, runHosts } from '../../guest/harness.test-support.ts';
+import { crash } from '../../nemesis/crashes.ts';
+import { attachServer, serverProgram } from '../attach.ts';
+import { answers, casesText } from './testing/cases.test-support.ts';
+
+const env = { MONGODB: JSON.stringify({ users: { ann: 'right' } }) };
+const mongo = { file: serverProgram('mongodb'), prepare: attachServer, env };
+const begin = `import { setTimeout as sleep } from 'node:timers/promises';
+  import { MongoClient } from 'mongodb';
+  const things = new MongoClient('mongodb://mongo/shop').db().collection('things');
+  const names = async () => String(await things.distinct('_id'));`;
+
+async function linesOf(text: string, argv: readonly string[] = [], options: RunOptions = {}) {
+  const hosts = { mongo, program: { file: 'program.mjs', argv } };
+  return (await runHosts(projectWith({ 'program.mjs': text }), hosts, options)).linesByHost['program']!;
+}
+
+test.each(Object.entries(answers))('%s is as on a real server', async (name, answer) => {
+  expect(await linesOf(casesText, [name, 'mongo'])).toEqual([answer]);
+});
+
+test('a crash loses a write with w: 1, and keeps the others with their indexes and receipts', async () => {
+  const program = `${begin}
+    import { Long } from 'mongodb';
+    const session = things.client.startSession();
+    const insert = { insert: 'things', documents: [{ _id: 'majority', key: 1 }], txnNumber: new Long(1) };
+    await things.createIndex({ key: 1 }, { unique: true });
+    await things.db.command(insert, { session });
+    await sleep(950 - process.uptime() * 1_000);
+    await things.insertOne({ _id: 'one' }, { writeConcern: { w: 1 } });
+    console.log(await names());
+    await sleep(3_000);
+    console.log(await names(), (await things.db.command(insert, { session })).n);
+    await things.insertOne({ key: 1 }).catch(({ code }) => console.log(code));`;
+  const faults = [{ fault: crash, hosts: ['mongo'], atMs: 1_000, forMs: 500 }];
+  expect(await linesOf(program, [], { faults })).toEqual(['majority,one', 'majority 1', '11000']);
+});
+
+test('an expired document stays until the next round, and a transaction ends after a minute', async () => {
+  const program = `${begin}
+    await things.createIndex({ at: 1 }, { expireAfterSeconds: 5 });
+    await things.insertMany([{ _id: 'old', at: new Date() }, { _id: 'text', at: 'x' }, { _id: 'late', at: new Date(Date.now() + 1e6) }]);
+    const session = things.client.startSession();
+    session.startTransaction();
+    await things.deleteOne({ _id: 'text' }, { session });
+    await sleep(50_000);
+    console.log(await names());
+    await things.updateOne({ _id: 'text' }, { $set: { n: 1 } });
+    console.log(Math.floor(process.uptime()), await names(), await session.commitTransaction().catch(({ code }) => code));`;
+  expect(await linesOf(program, [], { durationMs: 62_000 })).toEqual(['late,old,text', '60 late,text 251']);
+});
+
+test('a user needs the right password, and an unknown one is refused with advice', async () => {
+  const logIn = (who: string) => `${begin}
+    console.log(await MongoClient.connect('mongodb://${who}@mongo').then(() => 'in', ({ code }) => code));`;
+  expect([await linesOf(logIn('ann:right')), await linesOf(logIn('ann:wrong'))]).toEqual([['in'], ['18']]);
+  await expect(linesOf(`${begin} await MongoClient.connect('mongodb://bob:x@mongo');`)).rejects.toMatchObject(
+    {
+      next: expect.stringContaining('users: { "bob"'),
+    },
+  );
+});
+
+test.each([
+  ['for await (const _ of things.watch());', '$changeStream'],
+  ['await things.find().explain();', 'explain'],
+  [`await things.db.createCollection('log', { capped: true, size: 1 });`, 'the option capped of create'],
+])('what is not simulated is refused by name: %s', async (statement, name) => {
+  await expect(linesOf(`${begin} ${statement}`)).rejects.toThrow(name);
+});

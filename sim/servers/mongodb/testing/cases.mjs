@@ -1,0 +1,228 @@
+/** A program for a real server and for the simulated one. It prints a line for the case that it is given. */
+import { connect } from 'node:net';
+import process from 'node:process';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { BSON, Long, MongoClient } from 'mongodb';
+
+const [name, address] = process.argv.slice(2);
+const client = await MongoClient.connect(`mongodb://${address}/${name}?replicaSet=rs0`);
+const db = client.db();
+const things = await db.createCollection('things');
+const numbered = (count) => Array.from({ length: count }, (_, n) => ({ _id: n, n }));
+const outcome = (promise) =>
+  promise.then(
+    () => 'ok',
+    (error) => [error.code, ...(error.errorLabels ?? [])].join(' '),
+  );
+const values = async (options) =>
+  (await things.find({}, options).toArray())
+    .map(({ n }) => n)
+    .sort()
+    .join();
+function transaction() {
+  const session = client.startSession();
+  session.startTransaction();
+  return { session };
+}
+
+/** @returns the code of the reply, or 'closed' */
+async function sendRaw(length, body) {
+  const [host, port = 27017] = address.split(':');
+  const head = Buffer.alloc(20);
+  for (const [i, word] of [length ?? 20 + body.length, 1, 0, 2013].entries()) head.writeInt32LE(word, 4 * i);
+  const socket = connect(port, host).on('error', () => {});
+  socket.write(Buffer.concat([head, body]));
+  const reply = await new Promise((resolve) => socket.on('data', resolve).on('close', () => resolve(null)));
+  return reply === null ? 'closed' : BSON.deserialize(reply.subarray(21)).code;
+}
+
+const cases = {
+  async upserts() {
+    const upsert = (into, filter) => outcome(into.updateOne(filter, { $inc: { n: 1 } }, { upsert: true }));
+    const eightTimes = (into, filter) => Promise.all(Array.from({ length: 8 }, () => upsert(into, filter)));
+    const unique = db.collection('unique');
+    await unique.createIndex({ key: 1 }, { unique: true });
+    const [plain, more] = [new Set(), new Set()];
+    for (let key = 0; key < 10; key += 1) {
+      await eightTimes(things, { key });
+      for (const one of await eightTimes(unique, { key })) plain.add(one);
+      for (const one of await eightTimes(unique, { key: -1 - key, n: { $ne: -1 } })) more.add(one);
+    }
+    return `twice ${(await things.countDocuments()) > 10}; by the key ${[...plain]}; with more ${[...more].sort()}`;
+  },
+  async halfDone() {
+    await things.insertMany(numbered(300));
+    const seen = new Set();
+    for (let round = 0; round < 20; round += 1) {
+      const update = things.updateMany({}, { $set: { round } });
+      seen.add(await things.countDocuments({ round }));
+      await update;
+    }
+    return [...seen].some((count) => count > 0 && count < 300);
+  },
+  async stoppedHalfWay() {
+    await things.insertMany([{ n: 1 }, { n: 'two' }, { n: 3 }]);
+    return `${await outcome(things.updateMany({}, { $inc: { n: 10 } }))} ${await values()}`;
+  },
+  async cursor() {
+    await things.createIndex({ n: 1 });
+    await things.insertMany(numbered(6));
+    const seen = [];
+    for await (const { _id } of things.find({ n: { $gte: 0 } }, { batchSize: 2 })) {
+      if (seen.push(_id) !== 2) continue;
+      await things.updateOne({ _id: 0 }, { $set: { n: 9 } });
+      await things.updateOne({ _id: 4 }, { $set: { n: -1 } });
+      await things.insertOne({ _id: 6, n: 6 });
+    }
+    return seen.join();
+  },
+  async indexOrder() {
+    await things.insertMany([
+      { n: 3, tags: [1, 9] },
+      { n: 1, tags: [5, 6] },
+      { n: 2, tags: 20 },
+      { tags: [] },
+    ]);
+    const found = async (filter, sort) =>
+      (await things.find(filter, { sort }).toArray()).map(({ n }) => n ?? '-').join('');
+    const all = async () => [
+      await found({ n: { $gt: 0 } }),
+      await found({ n: { $lt: 3 } }, { n: 1 }),
+      await found({}, { n: -1 }),
+      await found({ n: { $in: [3, 1, 3] } }, { n: 1 }),
+      await found({ tags: { $gt: 4, $lt: 7 } }, { n: 1 }),
+      await found({ n: null }),
+    ];
+    const before = await all();
+    await things.createIndexes([{ key: { n: -1 } }, { key: { tags: 1 } }]);
+    await things.updateMany({ n: { $lt: 3 } }, { $inc: { n: -1 } });
+    await things.updateMany({ n: { $lt: 2 } }, { $inc: { n: 1 } });
+    return `${before}; ${await all()}`;
+  },
+  async uniqueIndexes() {
+    await things.insertMany([{ a: 1 }, { a: 1 }]);
+    const built = await outcome(things.createIndex({ a: 1 }, { unique: true }));
+    await things.createIndex({ b: 1 }, { unique: true, partialFilterExpression: { isLive: true } });
+    await things.createIndex(
+      { c: 1 },
+      { unique: true, sparse: true, collation: { locale: 'en', strength: 2 } },
+    );
+    const inserted = [];
+    for (const doc of [
+      { b: 1 },
+      { b: 1, isLive: true },
+      { b: 1, isLive: true },
+      { c: 'Ann' },
+      { c: ['x', 'ANN'] },
+    ])
+      inserted.push(await outcome(things.insertOne(doc)));
+    const { message, keyValue } = await things.insertOne({ b: 1, isLive: true }).catch((error) => error);
+    const renamed = await outcome(things.createIndex({ c: -1 }, { name: 'b_1' }));
+    return [
+      built,
+      inserted,
+      await things.countDocuments({ b: 1 }),
+      message,
+      JSON.stringify(keyValue),
+      renamed,
+    ].join('; ');
+  },
+  async conflicts() {
+    await things.insertMany(numbered(3));
+    const [first, second, third, fourth] = [transaction(), transaction(), transaction(), transaction()];
+    const add = (_id, options) => outcome(things.updateOne({ _id }, { $inc: { n: 10 } }, options));
+    await things.findOne({}, third);
+    const results = [
+      await add(0, first),
+      await add(0, second),
+      await outcome(second.session.commitTransaction()),
+    ];
+    await things.insertOne({ _id: 7, n: 7 }, first);
+    results.push(await outcome(things.insertOne({ _id: 7 }, fourth)), await values(), await values(first));
+    await first.session.commitTransaction();
+    return [...results, await values(third), await add(0, third)].join('; ');
+  },
+  async caughtError() {
+    await things.insertMany(numbered(1));
+    const own = transaction();
+    await things.insertOne({ _id: 5, n: 5 }, own);
+    return [
+      await outcome(things.insertOne({ _id: 0 }, own)),
+      await outcome(own.session.commitTransaction()),
+      await values(),
+    ].join('; ');
+  },
+  async writeSkew() {
+    await things.insertMany(numbered(2));
+    const both = [transaction(), transaction()];
+    for (const own of both) await things.updateMany({}, { $inc: { n: 0 } }, own);
+    for (const [_id, own] of both.entries()) await things.deleteOne({ _id }, own);
+    for (const own of both) await own.session.commitTransaction();
+    return things.countDocuments();
+  },
+  async plainWriteWaits() {
+    await things.insertMany(numbered(1));
+    const own = transaction();
+    await things.updateOne({}, { $set: { n: 5 } }, own);
+    const late = await outcome(things.updateOne({}, { $inc: { n: 100 } }, { maxTimeMS: 50 }));
+    const waiting = things.updateOne({}, { $inc: { n: 1 } });
+    const meanwhile = await Promise.race([waiting, sleep(300).then(values)]);
+    await own.session.commitTransaction();
+    await waiting;
+    return [late, meanwhile, await values()].join('; ');
+  },
+  async retries() {
+    await things.insertMany(numbered(1));
+    const session = client.startSession();
+    const add = (number) =>
+      db
+        .command(
+          { findAndModify: 'things', update: { $inc: { n: 1 } }, new: true, txnNumber: new Long(number) },
+          { session },
+        )
+        .then(
+          ({ value }) => value.n,
+          ({ code }) => code,
+        );
+    return [await add(5), await add(5), await add(6), await add(5), await values()].join();
+  },
+  async batches() {
+    const ordered = await things
+      .insertMany([{ _id: 1, n: 1 }, { _id: 1 }, { _id: 2, n: 2 }])
+      .catch((error) => error);
+    const unordered = await things
+      .insertMany([{ _id: 1 }, { _id: 3, n: 3 }], { ordered: false })
+      .catch((error) => error);
+    const { namespace } = things;
+    const { upsertedCount, deletedCount } = await client.bulkWrite([
+      { namespace, name: 'updateOne', filter: { n: 4 }, update: { $set: { a: 1 } }, upsert: true },
+      { namespace, name: 'deleteMany', filter: { n: 1 } },
+    ]);
+    await things.insertOne({ n: 5 }, { writeConcern: { w: 0 } });
+    await sleep(200);
+    return [
+      ordered.result.insertedCount,
+      unordered.result.insertedCount,
+      upsertedCount,
+      deletedCount,
+      await values(),
+    ].join(' ');
+  },
+  async badMessages() {
+    const ping = Buffer.concat([Buffer.of(0), BSON.serialize({ ping: 1, $db: 'admin' })]);
+    const unknownType = Buffer.from(ping).fill(0x55, 5, 6);
+    const answers = [
+      await sendRaw(60_000_000, ping),
+      await sendRaw(3, ping),
+      await sendRaw(null, unknownType),
+    ];
+    return [
+      ...answers,
+      await outcome(db.command({ nonsense: 1 })),
+      await outcome(db.command({ ping: 1 })),
+    ].join();
+  },
+};
+
+console.log(String(await cases[name]()));
+process.exit();

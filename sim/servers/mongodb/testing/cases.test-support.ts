@@ -1,0 +1,24 @@
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+
+export const casesFile = resolve('sim/servers/mongodb/testing/cases.mjs');
+export const casesText = readFileSync(casesFile, 'utf8');
+
+/** What MongoDB prints. `real-mongodb.long.test.ts` checks that. */
+export const answers = {
+  upserts: 'twice true; by the key ok; with more 11000,ok',
+  halfDone: 'true',
+  stoppedHalfWay: '14 11,3,two',
+  cursor: '0,1,2,3,5,6,0',
+  indexOrder: '312,12,321-,13,13,-; 321,12,321-,13,13,-',
+  uniqueIndexes:
+    '11000; ok,ok,11000,ok,11000; 2; E11000 duplicate key error collection: uniqueIndexes.things index: b_1 dup key: { b: 1 }; {"b":1}; 86',
+  conflicts:
+    'ok; 112 TransientTransactionError; 251 TransientTransactionError; 112 TransientTransactionError; 0,1,2; 1,10,2,7; 0,1,2; 112 TransientTransactionError',
+  caughtError: '11000; 251 TransientTransactionError; 0',
+  writeSkew: '0',
+  plainWriteWaits: '50; 0; 6',
+  retries: '1,1,2,225,2',
+  batches: '1 1 1 1 3,4,5',
+  badMessages: 'closed,closed,22,59,ok',
+};
