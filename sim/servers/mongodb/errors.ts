@@ -37,6 +37,7 @@ const codes = {
   InvalidPipelineOperator: 168,
   CannotIndexParallelArrays: 171,
   QueryPlanKilled: 175,
+  InvalidIndexSpecificationOption: 197,
   TransactionTooOld: 225,
   ConversionFailure: 241,
   NoSuchTransaction: 251,

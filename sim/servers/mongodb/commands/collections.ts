@@ -4,7 +4,8 @@ import { compileFilter } from '../language/index.ts';
 import { demandUnused } from '../storage/access.ts';
 import type { Collection } from '../storage/collection.ts';
 import { plainContext } from '../storage/plain-context.ts';
-import { collatorOf, compare } from '../values/order.ts';
+import { completed } from '../values/collation.ts';
+import { compare } from '../values/order.ts';
 import type { Doc } from '../values/value.ts';
 import { docOf, int } from '../values/value.ts';
 import type { Commands, Request } from './request.ts';
@@ -33,8 +34,7 @@ function create(request: Request): Doc {
   const { fields, server, access } = request;
   fields.refuse('capped', 'validator', 'viewOn', 'timeseries', 'clusteredIndex', 'encryptedFields');
   const namespace = namespaceOf(request);
-  const collation = fields.doc('collation');
-  const options = docOf({ collation: collatorOf(collation) === null ? undefined : collation });
+  const options = docOf({ collation: completed(fields.doc('collation')) });
   const known = server.store.collections.get(namespace);
   if (known !== undefined && compare(known.options, options) !== 0)
     throw new MongoError(

@@ -1,13 +1,12 @@
 /** The commands that create, list and remove indexes. */
 import { MongoError } from '../errors.ts';
-import type { Fields } from '../fields.ts';
 import { demandUnused } from '../storage/access.ts';
-import { numberOf } from '../values/numbers.ts';
-import { collatorOf, compare } from '../values/order.ts';
+import { compare } from '../values/order.ts';
 import { show } from '../values/text.ts';
 import type { Doc, Value } from '../values/value.ts';
 import { docOf, int, isArray } from '../values/value.ts';
 import { existing } from './collections.ts';
+import { specOf } from './index-spec.ts';
 import type { Commands, Request } from './request.ts';
 import { namespaceOf, whenUnlocked } from './request.ts';
 
@@ -26,7 +25,6 @@ export const indexes: Commands = {
   },
 };
 
-const kinds = ['text', 'hashed', '2d', '2dsphere'];
 /** Two indexes with the same key may both exist if one of these differs. */
 const distinguishing = ['key', 'collation', 'partialFilterExpression', 'unique', 'sparse'];
 
@@ -53,30 +51,6 @@ function create(request: Request): Doc {
   return docOf({ ...counts, createdCollectionAutomatically: isNew });
 }
 
-/** @param usualCollation that of the collection */
-function specOf(given: Fields, usualCollation: Value | undefined): Doc {
-  const key = given.inner('key').all;
-  const isKind = (kind: Value): boolean =>
-    typeof kind === 'string' ? kinds.includes(kind) : Boolean(numberOf(kind));
-  if (key.size === 0 || ![...key.values()].every(isKind))
-    throw new MongoError(
-      'CannotCreateIndex',
-      `Error in specification ${show(given.all)} :: caused by :: bad index key pattern`,
-    );
-  if (given.flag('sparse') && given.doc('partialFilterExpression') !== undefined)
-    throw new MongoError('CannotCreateIndex', 'cannot mix "partialFilterExpression" and "sparse" options');
-  const collation = given.doc('collation') ?? (usualCollation as Doc | undefined);
-  return docOf({
-    v: int(2),
-    key,
-    name: given.text('name'),
-    ...Object.fromEntries(given.all),
-    unique: given.flag('unique') || undefined,
-    sparse: given.flag('sparse') || undefined,
-    collation: collatorOf(collation) === null ? undefined : collation,
-  });
-}
-
 /** @throws MongoError if it contradicts one of them */
 function isAmong(spec: Doc, specs: readonly Doc[]): boolean {
   const isSame = (other: Doc, names: readonly string[]): boolean =>
@@ -97,7 +71,7 @@ function isAmong(spec: Doc, specs: readonly Doc[]): boolean {
       'IndexOptionsConflict',
       `Index already exists with a different name: ${equivalent.get('name') as string}`,
     );
-  if (isSame(named, ['expireAfterSeconds'])) return true;
+  if (isSame(named, ['expireAfterSeconds', 'weights'])) return true;
   throw new MongoError(
     'IndexOptionsConflict',
     `An equivalent index already exists with the same name but different options. Requested index: ${show(spec)}, existing index: ${show(named)}`,

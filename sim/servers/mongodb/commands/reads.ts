@@ -2,9 +2,9 @@
 import { MongoError, Unsupported } from '../errors.ts';
 import { compilePipeline, compileProjection } from '../language/index.ts';
 import { compare } from '../values/order.ts';
-import { valuesAt } from '../values/paths.ts';
+import { noElements, valuesAt } from '../values/paths.ts';
 import type { Doc } from '../values/value.ts';
-import { docOf, int, isArray, isDoc } from '../values/value.ts';
+import { docOf, int, isDoc } from '../values/value.ts';
 import type { Commands, Request } from './request.ts';
 import { namespaceOf, NOTHING } from './request.ts';
 import { contextOf, Selection } from './selection.ts';
@@ -75,7 +75,7 @@ function distinct(request: Request): Doc {
   const key = fields.text('key');
   const all = [...selection.docs()]
     .flatMap((doc) => valuesAt(doc, key).values)
-    .filter((value) => !isArray(value) || value.length > 0)
+    .filter((value) => value !== noElements)
     .sort((a, b) => compare(a, b, context.collator));
   return docOf({
     values: all.filter((one, i) => i === 0 || compare(all[i - 1]!, one, context.collator) !== 0),

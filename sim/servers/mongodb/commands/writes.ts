@@ -59,6 +59,8 @@ async function findAndModify(request: Request): Promise<Doc> {
   const [filter, update] = [options.inner('query').all, options.get('update')];
   if (options.flag('remove') === (update !== undefined))
     throw new MongoError('FailedToParse', 'Either an update or remove=true must be specified');
+  if (options.flag('new') && [...options.inner('fields').all.keys()].some((path) => path.endsWith('.$')))
+    throw new MongoError('BadValue', 'cannot use a positional projection and return the new document');
   const context = contextOf(request, namespace, options);
   const project = compileProjection(options.doc('fields') ?? NOTHING, context);
   const { n, upserted, before, after } = await change(request, {

@@ -2,10 +2,10 @@
 import { numberOf } from '../values/numbers.ts';
 import type { Collator } from '../values/order.ts';
 import { compare } from '../values/order.ts';
-import { valuesAt } from '../values/paths.ts';
+import { noElements, valuesAt } from '../values/paths.ts';
 import { show } from '../values/text.ts';
 import type { Doc, Value } from '../values/value.ts';
-import { isArray, isDoc } from '../values/value.ts';
+import { isDoc } from '../values/value.ts';
 import type { Maybe } from './fields.ts';
 import { fail, fieldAt, partsOf } from './fields.ts';
 import { refuseIfReal } from './refused.ts';
@@ -53,7 +53,7 @@ export function compileSort(spec: Doc, { collator }: Context): (docs: Iterable<D
   /** An array counts as its element that comes first. An empty one comes before null. */
   function keyOf(doc: Doc, { path, direction }: SortField): Maybe {
     const { values, isMissing } = valuesAt(doc, path);
-    const keys: Maybe[] = values.map((value) => (isArray(value) && value.length === 0 ? undefined : value));
+    const keys: Maybe[] = values.map((value) => (value === noElements ? undefined : value));
     if (isMissing || keys.length === 0) keys.push(null);
     return keys.reduce((first, key) => (compare(key, first, collator) * direction < 0 ? key : first));
   }

@@ -6,6 +6,7 @@ import { MongoError, Unsupported } from '../errors.ts';
 import { numberOf } from './numbers.ts';
 import { show } from './text.ts';
 import type { Doc } from './value.ts';
+import { docOf, int } from './value.ts';
 
 export interface Collator {
   /** Equal for equal rules. */
@@ -24,9 +25,17 @@ interface Rules {
 
 /** These languages do not change the default order. */
 const locales = /^(en|en_US|de|fr|it|nl|pt|id|ms|ga|sw)$/;
-const fixed = { alternate: 'non-ignorable', backwards: false };
-const free = ['locale', 'strength', 'caseLevel', 'caseFirst', 'numericOrdering'];
-const withoutEffect = ['maxVariable', 'normalization', 'version'];
+const defaults = {
+  caseLevel: false,
+  caseFirst: 'off',
+  strength: 3,
+  numericOrdering: false,
+  alternate: 'non-ignorable',
+  maxVariable: 'punct',
+  normalization: false,
+  backwards: false,
+  version: '57.1',
+};
 
 const signs = '\t\n\v\f\r _-,;:!?.\'"()[]{}@*/\\&#%`^+<=>|~$£¥€0123456789';
 const accents = '\u0301\u0300\u0306\u0302\u030c\u030a\u0308\u030b\u0303\u0307\u0338\u0327\u0328\u0304\u0335';
@@ -47,18 +56,25 @@ export function collatorOf(spec: Doc | undefined): Collator | null {
   return { id: JSON.stringify(rules), keyOf: (text) => keyOf(text, rules) };
 }
 
+/** With all its defaults, as collections and indexes keep it. Undefined for the locale "simple". */
+export function completed(spec: Doc | undefined): Doc | undefined {
+  if (!spec || !collatorOf(spec)) return undefined;
+  const { locale, strength } = rulesOf(spec);
+  return new Map([...docOf({ locale, ...defaults }), ...spec, ['strength', int(strength)]]);
+}
+
 function rulesOf(spec: Doc): Rules {
-  const known = [...free, ...withoutEffect, ...Object.keys(fixed)];
-  const unknown = [...spec.keys()].find((name) => !known.includes(name));
+  const unknown = [...spec.keys()].find((name) => name !== 'locale' && !Object.hasOwn(defaults, name));
   if (unknown) throw new MongoError(40_415, `BSON field 'collation.${unknown}' is an unknown field.`);
   const locale = spec.get('locale');
   if (typeof locale !== 'string')
     throw new MongoError(40_414, "BSON field 'collation.locale' is missing but a required field");
   if (locale !== 'simple' && !locales.test(locale))
     throw new Unsupported(`the collation of the locale ${show(locale)}`, 'Use "en" in simulated runs.');
-  for (const [name, usual] of Object.entries(fixed))
-    if ((spec.get(name) ?? usual) !== usual) throw new Unsupported(`the option ${name} of a collation`);
-  const strength = numberOf(spec.get('strength')) ?? 3;
+  for (const name of ['alternate', 'backwards'] as const)
+    if (spec.has(name) && spec.get(name) !== defaults[name])
+      throw new Unsupported(`the option ${name} of a collation`);
+  const strength = numberOf(spec.get('strength')) ?? defaults.strength;
   if (!(strength >= 1 && strength <= 5))
     throw new MongoError('BadValue', `Enumeration value '${strength}' for field 'strength' is not valid.`);
   if (strength > 3) throw new Unsupported(`a collation of strength ${strength}`);

@@ -9,6 +9,9 @@ export interface Keys {
   readonly isMissing: boolean;
 }
 
+/** The key of an empty array. An element that is an empty array is another object. */
+export const noElements: readonly Value[] = [];
+
 /** @returns undefined unless this part of a path can name an element of an array */
 export function indexOf(part: string): number | undefined {
   return /^(0|[1-9]\d*)$/.test(part) ? Number(part) : undefined;
@@ -31,7 +34,7 @@ export function valuesAt(doc: Doc, path: string): Keys {
     keys.hasArray = true;
     const part = parts[depth];
     if (part === undefined) {
-      for (const element of array.length > 0 ? array : [array]) keys.values.push(element);
+      for (const element of array.length > 0 ? array : [noElements]) keys.values.push(element);
       return;
     }
     const index = indexOf(part);

@@ -2,7 +2,7 @@
 import { BSONRegExp } from 'bson';
 import { integerOf } from '../../values/numbers.ts';
 import { keyOf } from '../../values/order.ts';
-import { valuesAt } from '../../values/paths.ts';
+import { noElements, valuesAt } from '../../values/paths.ts';
 import type { Doc, Value } from '../../values/value.ts';
 import { docOf, isArray, isDoc } from '../../values/value.ts';
 import { compileExpression } from '../expressions/compile.ts';
@@ -26,7 +26,7 @@ function equalToAny(path: string, values: readonly Value[]): Doc {
 }
 
 function keysAt(doc: Doc, path: string): Value[] {
-  return valuesAt(doc, path).values.filter((value) => !isArray(value) || value.length > 0);
+  return valuesAt(doc, path).values.filter((value) => value !== noElements);
 }
 
 function compileJoin(spec: Doc): (doc: Doc) => Doc {

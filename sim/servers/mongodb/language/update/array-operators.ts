@@ -11,8 +11,8 @@ import { compileElementTest, compileFilter } from '../filter/filter.ts';
 import { equalTo } from '../filter/tests.ts';
 import { compileArraySort } from '../sort.ts';
 import type { Context } from '../types.ts';
-import type { Change, Place } from './edit.ts';
-import { edited } from './edit.ts';
+import type { Change } from './edit.ts';
+import { absent } from './edit.ts';
 import type { Operator } from './field-operators.ts';
 import { idOf } from './field-operators.ts';
 
@@ -23,11 +23,6 @@ function integerIn(spec: Doc, name: string): number | undefined {
     integerOf(value) ??
     fail('BadValue', `The value for ${name} must be an integer value but was given type: ${typeOf(value)}`)
   );
-}
-
-/** There is nothing to take out of a missing array, but its path must not lead through another value. */
-function absent(place: Place): undefined {
-  edited(place.doc, place, () => null);
 }
 
 function without(isUnwanted: (element: Value) => boolean): Change {

@@ -59,6 +59,11 @@ export function edited(doc: Doc, place: Place, change: Change): Doc {
   return edit(doc, 0) as Doc;
 }
 
+/** There is nothing to take from a missing field, but its path must not lead through another value. */
+export function absent(place: Place): undefined {
+  edited(place.doc, place, () => null);
+}
+
 function withElement(array: readonly Value[], index: number, element: Value): readonly Value[] {
   if (array[index] === element) return array;
   if (index - array.length > maxPadding) fail(34, `can't backfill more than ${maxPadding} elements`);

@@ -10,7 +10,7 @@ import { entryOf, fail, fieldAt } from '../fields.ts';
 import type { Context } from '../types.ts';
 import { arrayOperators } from './array-operators.ts';
 import type { Change } from './edit.ts';
-import { childOf, edited } from './edit.ts';
+import { absent, childOf, edited } from './edit.ts';
 import { fieldOperators, idOf } from './field-operators.ts';
 import { isPositional } from './positions.ts';
 
@@ -70,7 +70,7 @@ function rename(from: string, to: Value): Step[] {
     return fieldAt(doc, source);
   };
   return [
-    { parts: source, change: () => undefined },
+    { parts: source, change: (old, place) => (old === undefined ? absent(place) : undefined) },
     { parts: target, change: move },
   ];
 }

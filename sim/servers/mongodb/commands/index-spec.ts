@@ -1,0 +1,82 @@
+/** Checks what a client says of a new index, and completes it as `listIndexes` shows it. */
+import { MongoError } from '../errors.ts';
+import type { Fields } from '../fields.ts';
+import { completed } from '../values/collation.ts';
+import { numberOf } from '../values/numbers.ts';
+import { show } from '../values/text.ts';
+import type { Doc, Value } from '../values/value.ts';
+import { docOf, int, isArray, isDoc } from '../values/value.ts';
+
+const kinds = ['text', 'hashed', '2d', '2dsphere'];
+const partialOperators = ['$eq', '$gt', '$gte', '$lt', '$lte', '$in', '$type', '$exists', '$and', '$or'];
+
+/** @param usualCollation that of the collection */
+export function specOf(given: Fields, usualCollation: Value | undefined): Doc {
+  const key = given.inner('key').all;
+  const problem = problemOf(given, key);
+  if (problem !== undefined)
+    throw new MongoError(
+      'CannotCreateIndex',
+      `Error in specification ${show(given.all)} :: caused by :: ${problem}`,
+    );
+  const option = ['unique', 'sparse', 'partialFilterExpression', 'expireAfterSeconds'].find((name) =>
+    given.all.has(name),
+  );
+  if (option !== undefined && key.size === 1 && numberOf(key.get('_id')) === 1)
+    throw new MongoError(
+      'InvalidIndexSpecificationOption',
+      `The field '${option}' is not valid for an _id index specification. Specification: ${show(given.all)}`,
+    );
+  return docOf({
+    v: int(2),
+    key,
+    name: given.text('name'),
+    ...Object.fromEntries(given.all),
+    unique: given.flag('unique') || undefined,
+    sparse: given.flag('sparse') || undefined,
+    collation: completed(given.doc('collation') ?? (usualCollation as Doc | undefined)),
+    ...([...key.values()].includes('text') && fieldsForText(given, key)),
+    ...([...key.values()].includes('2dsphere') && { '2dsphereIndexVersion': int(3) }),
+  });
+}
+
+function problemOf(given: Fields, key: Doc): string | undefined {
+  const isKind = (kind: Value): boolean =>
+    typeof kind === 'string' ? kinds.includes(kind) : Boolean(numberOf(kind));
+  if (key.size === 0 || ![...key.values()].every(isKind)) return 'bad index key pattern';
+  const seconds = given.get('expireAfterSeconds');
+  if (seconds !== undefined && !((numberOf(seconds) ?? -1) >= 0))
+    return "TTL index 'expireAfterSeconds' option must be numeric, and cannot be less than 0";
+  if (seconds !== undefined && key.size > 1)
+    return 'TTL indexes are single-field indexes, compound indexes do not support TTL';
+  const partial = given.doc('partialFilterExpression');
+  if (partial === undefined) return undefined;
+  if (given.flag('sparse')) return 'cannot mix "partialFilterExpression" and "sparse" options';
+  const operator = operatorsIn(partial).find((name) => !partialOperators.includes(name));
+  return operator && `Expression not supported in partial index: ${operator}`;
+}
+
+function operatorsIn(filter: Value): string[] {
+  if (isArray(filter)) return filter.flatMap(operatorsIn);
+  if (!isDoc(filter)) return [];
+  return [...filter].flatMap(([name, value]) => {
+    if (name === '$exists' && (value === false || numberOf(value) === 0)) return '$not';
+    return name.startsWith('$') ? [name, ...operatorsIn(value)] : operatorsIn(value);
+  });
+}
+
+/** The fields with text move from the key to `weights`. So a collection can have only one such index. */
+function fieldsForText(given: Fields, key: Doc): Record<string, Value> {
+  const paths = [...key.keys()].filter((path) => key.get(path) === 'text' && path !== '_fts');
+  const weights = new Map([...paths.map((path) => [path, int(1)] as const), ...given.inner('weights').all]);
+  const inKey = docOf({ _fts: 'text', _ftsx: int(1) });
+  return {
+    key: new Map(
+      [...key].flatMap(([path, kind]) => (kind === 'text' ? [...inKey] : [[path, kind] as const])),
+    ),
+    weights: new Map([...weights.keys()].sort().map((path) => [path, weights.get(path)!])),
+    default_language: given.get('default_language') ?? 'english',
+    language_override: given.get('language_override') ?? 'language',
+    textIndexVersion: int(3),
+  };
+}
