@@ -1,6 +1,6 @@
 /** Points the variables of an application at the hosts of the scenario. */
 import type { Variables } from './env-files.ts';
-import { schemeOf, serverOfUrl, serverOfVariable, simulated } from './server-kinds.ts';
+import { schemeOf, serverAmong, serverOfUrl, simulated } from './server-kinds.ts';
 import type { Server } from './servers.ts';
 
 /** The application itself. */
@@ -65,7 +65,7 @@ function serverOf(name: string, all: Variables, servers: readonly Server[]): Ser
   const address = urlParts(isAddress(name, value) ? value : sibling('HOST'));
   const port = address.port || sibling('PORT');
   if (schemeOf(value) !== '' && serverOfUrl(value) === undefined) return undefined;
-  const kind = serverOfUrl(value) ?? serverOfVariable(name);
+  const kind = serverOfUrl(value) ?? serverAmong(servers, name);
   const possible = servers.filter((server) => kind === undefined || server.kind === kind);
   const isPublished = ({ container }: Server): boolean =>
     port !== '' &&
@@ -97,6 +97,7 @@ function forServer(name: string, value: string | null, server: Server): string |
   if (kind === 'postgres' && /_(DIALECT|TYPE|CLIENT|DRIVER)$/.test(name) && /^$|sqlite/.test(value ?? ''))
     return name.endsWith('CLIENT') ? 'pg' : 'postgres';
   const isName = /(USER(_?NAME)?|(DB|DATABASE)(_?NAME)?)$/i.test(name);
+  if (kind === 'mongodb') return isName && !/USER/i.test(name) && !value ? 'app' : value;
   return kind === 'postgres' && isName && !value ? 'app' : value;
 }
 
@@ -105,10 +106,14 @@ export function urlOf({ kind, host }: Server, given: string): string {
   const [path = '', query = ''] = rest.split('?');
   const kept = query
     .split('&')
-    .filter((pair) => pair !== '' && !/^(ssl|tls|secure|channel_binding|host)/i.test(pair));
+    .filter(
+      (pair) => pair !== '' && !/^(ssl|tls|secure|channel_binding|host|replicaSet|auth[SM])/i.test(pair),
+    );
   const address = `${host}:${simulated[kind].port}`;
   const after = kept.length === 0 ? '' : `?${kept.join('&')}`;
   const user = login.replace(/^[^:@]*/, (name) => name.replace(/[^\w.%-]/g, ''));
+  // Nobody must log in there.
+  if (kind === 'mongodb') return `mongodb://${address}${path || '/'}${after}`;
   if (kind !== 'postgres') return `${kind}://${user}${address}${path}${after}`;
   const database = /^\/[\w.-]+$/.test(path) ? path : '/app';
   return `${scheme || 'postgres://'}${/^[^:@]/.test(user) ? user : `app${user || '@'}`}${address}${database}${after}`;

@@ -8,6 +8,8 @@ export interface AppServer {
   readonly kind: ServerKind;
   readonly host: string;
   readonly options: { readonly [option: string]: string | number | boolean };
+  /** Passwords by user, for MongoDB. */
+  readonly users: { readonly [user: string]: string };
   /** Files of SQL. */
   readonly schema: readonly string[];
 }

@@ -69,8 +69,8 @@ function unlessBad(read: () => Compose): Compose[] {
 
 function score({ files, containers }: Compose): number {
   const kinds = new Set(containers.map(serverOfContainer));
-  const hasOtherDatabase = containers.some((one) => /SQL|Mongo/.test(unsupportedContainer(one) ?? ''));
-  const database = kinds.has('postgres') ? 4 : hasOtherDatabase ? -1 : 0;
+  const hasOtherDatabase = containers.some((one) => /SQL/.test(unsupportedContainer(one) ?? ''));
+  const database = kinds.has('postgres') ? 4 : kinds.has('mongodb') ? 1 : hasOtherDatabase ? -1 : 0;
   return database + (kinds.has('redis') ? 2 : 0) - (files.some(isForTests) ? 3 : 0);
 }
 

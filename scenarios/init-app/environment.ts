@@ -11,6 +11,8 @@ export interface Environment {
   readonly open: readonly string[];
   /** The password that the programs send to each Redis. */
   readonly passwords: ReadonlyMap<Server, string>;
+  /** The users with which the programs log in at each MongoDB, if variables name one. */
+  readonly users: ReadonlyMap<Server, { readonly [user: string]: string }>;
   /** The servers whose address a variable holds. */
   readonly reached: ReadonlySet<Server>;
 }
@@ -52,7 +54,21 @@ export function environmentOf(
   }
   for (const [name, value] of values)
     if (!isAddress(name, value) || !described.has(name)) values.set(name, secrets.withoutKnown(value));
-  return { values, open: [...variables.keys()].filter((name) => !values.has(name)), passwords, reached };
+  const users = new Map(servers.map((server) => [server, usersIn(namesOf(server), values)]));
+  return {
+    users,
+    values,
+    open: [...variables.keys()].filter((name) => !values.has(name)),
+    passwords,
+    reached,
+  };
+}
+
+function usersIn(names: readonly string[], values: ReadonlyMap<string, string>): { [user: string]: string } {
+  const [user, secret] = [/USER(_?NAME)?$/i, password].map((pattern) =>
+    names.flatMap((name) => (pattern.test(name) && values.get(name)) || []).at(0),
+  );
+  return user === undefined || secret === undefined ? {} : { [user]: secret };
 }
 
 /** A Redis has one password. If one of its variables has it, all get it. */

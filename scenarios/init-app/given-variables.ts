@@ -3,7 +3,7 @@ import { zoneNamed } from '../../sim/guest/index.ts';
 import { isAddress, listenVariable } from './addresses.ts';
 import { merged, type Variables } from './env-files.ts';
 import { isNext, type Programs } from './programs.ts';
-import { serverOfUrl, serverOfVariable, type ServerKind } from './server-kinds.ts';
+import { serverAmong, serverOfUrl, serverOfVariable, type ServerKind } from './server-kinds.ts';
 import type { Server } from './servers.ts';
 import type { Sources } from './sources.ts';
 
@@ -17,6 +17,8 @@ const urlUses: { readonly [Kind in ServerKind]?: RegExp } = {
   // With three arguments, the first one of Sequelize is the name of a database.
   postgres:
     /(?:\bconnectionString: ?|\b(?:postgres|new Sequelize)\(\s*)(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)\b(?!!?,\s*(?:process\.|env\.|[A-Z'"]))/g,
+  mongodb:
+    /\b(?:mongoose\.(?:connect|createConnection)|new MongoClient|MongoClient\.connect|MongooseModule\.forRoot)\(\s*(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)\b/g,
   redis: /\bnew (?:IO)?Redis\(\s*(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)(?<!PORT|HOST)\b/g,
 };
 
@@ -54,7 +56,7 @@ export function givenVariables(
 export function neededByCode(sources: Sources, given: Variables, servers: readonly Server[]): Variables {
   const { variables: read, required } = sources;
   const kindOf = (name: string) =>
-    serverOfUrl(given.get(name) ?? read.get(name) ?? null) ?? serverOfVariable(name);
+    serverOfUrl(given.get(name) ?? read.get(name) ?? null) ?? serverAmong(servers, name);
   const addressed = new Set(
     [...given]
       .filter(([name, value]) => isAddress(name, value) && value !== '')

@@ -14,6 +14,7 @@ export const applying = new Map([
   ['graphile-migrate', ['migrate']],
   ['postgrator', ['max']],
   ['ley', ['up']],
+  ['migrate-mongo', ['up']],
 ]);
 
 /** These need a native binary. Their migrations are files of plain SQL. */

@@ -84,7 +84,7 @@ export class Launcher {
 
   /** An argument may hold the URL of a server. */
   #pointed(word: string): string {
-    return word.replace(/\b(postgres(ql)?|rediss?):\/\/.*/, (url) => {
+    return word.replace(/\b(postgres(ql)?|mongodb(\+srv)?|rediss?):\/\/.*/, (url) => {
       const { variables } = pointAtHosts(new Map([['URL', url]]), this.#found.servers, this.#self);
       return variables.get('URL') ?? url;
     });

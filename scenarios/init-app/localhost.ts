@@ -10,7 +10,7 @@ export const localhostFile = 'localhost.cjs';
 
 const local = String.raw`(?:localhost|127\.0\.0\.1)`;
 const connects = new RegExp(
-  String.raw`\bhost['"]?: ['"]?${local}(?!:\d)|[:=(] ?['"\x60]?(?:postgres|redis)\w*://(?:[^\s@]{0,99}@)?${local}`,
+  String.raw`\bhost['"]?: ['"]?${local}(?!:\d)|[:=(] ?['"\x60]?(?:postgres|mongodb|redis)\w*://(?:[^\s@]{0,99}@)?${local}`,
 );
 const listens = new RegExp(String.raw`\.listen\([^)]{0,99}['"]${local}['"]`);
 

@@ -31,16 +31,7 @@ interface Reading {
 export function findMigrations(reading: Reading, started: readonly Step[], database?: Container): Migrations {
   const { project, sources } = reading;
   const initial = initialFiles(project, database);
-  const migrations = firstFound(
-    () => started.filter(isMigration).slice(0, 1),
-    () =>
-      fromScripts(
-        reading,
-        /migrat|schema|(db|database).*(init|setup|sync|up)|(init|setup).?db/i,
-        isMigration,
-      ),
-    () => usualCommand(reading),
-  );
+  const migrations = migrationJobs(reading, started);
   const selfMigrating = sources.first(
     /\bmigrate\(\w+, ?\{\s*migrationsFolder|migrationsRun: true|\.runMigrations\(|\.migrate\.latest\(|migrateToLatest\(|sequelize\.sync\(|synchronize: true/,
   );
@@ -48,11 +39,7 @@ export function findMigrations(reading: Reading, started: readonly Step[], datab
   const hasUndo = files.some((file) =>
     /^-- ?(migrate:down|\+(goose|migrate) down|down migration)/im.test(project.peek(file)),
   );
-  const seeds = firstFound(
-    () => started.filter(isSeed).slice(0, 1),
-    () => fromScripts(reading, /seed/i, isSeed),
-    () => prismaSeed(reading),
-  );
+  const seeds = seedJobs(reading, started);
   const outside = seeds.map((seed) => externalApiOf(reading, seed)).find(Boolean);
   const hasTables = migrations.length + files.length + initial.schema.length > 0;
   return {
@@ -69,6 +56,29 @@ export function findMigrations(reading: Reading, started: readonly Step[], datab
           ]),
     ],
   };
+}
+
+/** It needs no tables, so seeds may run without migrations. */
+export function jobsOfMongodb(reading: Reading, started: readonly Step[]): readonly Step[] {
+  const seeds = seedJobs(reading, started).filter((seed) => externalApiOf(reading, seed) === undefined);
+  return [...migrationJobs(reading, started), ...seeds];
+}
+
+function migrationJobs(reading: Reading, started: readonly Step[]): Step[] {
+  const names = /migrat|schema|(db|database).*(init|setup|sync|up)|(init|setup).?db/i;
+  return firstFound(
+    () => started.filter(isMigration).slice(0, 1),
+    () => fromScripts(reading, names, isMigration),
+    () => usualCommand(reading),
+  );
+}
+
+function seedJobs(reading: Reading, started: readonly Step[]): Step[] {
+  return firstFound(
+    () => started.filter(isSeed).slice(0, 1),
+    () => fromScripts(reading, /seed/i, isSeed),
+    () => prismaSeed(reading),
+  );
 }
 
 function firstFound<T>(...searches: readonly (() => T[])[]): T[] {
@@ -146,7 +156,12 @@ function initialFiles(project: Project, database?: Container): Pick<Migrations, 
       (file) =>
         `${file} is left out: schema takes plain SQL for the default database, and other users and databases stand for the defaults. If it makes tables or extensions, put those statements into a file for schema.`,
     );
-  return { schema, notes };
+  const passwords = schema
+    .filter((file) => /\b(USER|ROLE)\b[^;]*\bPASSWORD\b/i.test(project.peek(file)))
+    .map(
+      (file) => `${file} gives a role a password. If the application logs in as that role, put it into env.`,
+    );
+  return { schema, notes: [...notes, ...passwords] };
 }
 
 function isPlainSql(project: Project, file: string): boolean {

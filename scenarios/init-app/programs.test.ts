@@ -199,12 +199,12 @@ test('addons get stand-ins or leave to load, and one command installs what is mi
     'node_modules/odd/package.json': '{}',
     'node_modules/odd/binding.gyp': '',
   };
-  const app = appOf(files, needing('bcrypt', 'argon2', 'sharp', 'odd', 'mongoose', 'pg'));
+  const app = appOf(files, needing('bcrypt', 'argon2', 'sharp', 'odd', 'kafkajs', 'pg'));
   expect(Object.fromEntries(app.modules)).toEqual({ bcrypt: './bcrypt.cjs', argon2: './argon2.cjs' });
   expect(app).toMatchObject({ addons: ['sharp'], manager: { name: 'pnpm' } });
   expect(app.missingPackages).toEqual(['@electric-sql/pglite@0.6', 'bcryptjs', 'hash-wasm']);
   expect(app.notes.join('\n')).toMatch(
-    /MongoDB is not simulated \(the package mongoose\)[^]*odd is a native addon/,
+    /Kafka is not simulated \(the package kafkajs\)[^]*odd is a native addon/,
   );
 });
 

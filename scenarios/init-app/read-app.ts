@@ -9,7 +9,7 @@ import { exampleFile, merged, privateFiles, readEnvFile } from './env-files.ts';
 import { givenVariables } from './given-variables.ts';
 import { Launcher } from './launcher.ts';
 import { installed, packageManagerOf, packagesOf, readManifest, type Manifest } from './manifest.ts';
-import { findMigrations } from './migrations.ts';
+import { findMigrations, jobsOfMongodb } from './migrations.ts';
 import { notesOnBuild, notesOnCode, notesOnDocument, notesOnNode, notesOnServers } from './notes.ts';
 import { findPrograms, isNext, type Programs } from './programs.ts';
 import type { Project } from './project.ts';
@@ -51,8 +51,10 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const document = findApiDocument(project, sources, given);
   const launcher = new Launcher({ project, manifest, sources, programs, containers, servers, given, folder });
   const database = servers.find(({ kind }) => kind === 'postgres');
-  const migrations =
-    database && findMigrations({ project, manifest, sources, finder }, programs.steps, database.container);
+  const reading = { project, manifest, sources, finder };
+  const migrations = database && findMigrations(reading, programs.steps, database.container);
+  const hasMongodb = servers.some(({ kind }) => kind === 'mongodb');
+  const jobs = migrations?.jobs ?? (hasMongodb ? jobsOfMongodb(reading, programs.steps) : []);
   const driver = packages.includes('postgres') && !packages.includes('pg') ? 'postgres' : 'pg';
   const upAndDown =
     migrations?.upAndDown === undefined
@@ -85,7 +87,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
       ...launcher.programOf(step, container?.env),
       host: hostName(name, hosts),
     })),
-    setup: (migrations?.jobs ?? []).map((step) => launcher.programOf(step)),
+    setup: jobs.map((step) => launcher.programOf(step)),
     upAndDown,
     forwarded: launcher.forwarded,
     url: launcher.url,
@@ -122,12 +124,14 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
 function serverOf(server: Server, { environment }: Launcher, schema: readonly string[]): AppServer {
   const { kind, host } = server;
   const requirepass = environment.passwords.get(server);
+  const users = kind === 'mongodb' ? environment.users.get(server)! : {};
   const options = {
     postgres: {},
+    mongodb: {},
     redis: { ...redisOptions(server), ...(requirepass !== undefined && { requirepass }) },
     smtp: { port: simulated.smtp.port },
   }[kind];
-  return { kind, host, options, schema };
+  return { kind, host, options, users, schema };
 }
 
 /** The aliases of module-alias lead to the build, but a run has the sources. */

@@ -15,9 +15,10 @@ export function scenarioText(app: App, folder: string): string {
       env.size > 0 ? `env: ${object(['...env', ...fields(env)])}` : 'env',
       ...shared,
     ]);
-  const server = ({ kind, host, options, schema }: AppServer): string => {
+  const server = ({ kind, host, options, users, schema }: AppServer): string => {
     const all = [
       ...fields(Object.entries(options)),
+      ...(Object.keys(users).length > 0 ? [`users: ${object(fields(Object.entries(users)))}`] : []),
       ...(schema.length > 0 ? [`schema: ${list(schema.map(path))}`] : []),
     ];
     return `${key(host)}: ${kind}(${all.length > 0 ? object(all) : ''}),`;

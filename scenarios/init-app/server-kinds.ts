@@ -1,7 +1,7 @@
 /** How images, packages, addresses and names of variables tell which server is meant. */
 import type { Container } from './compose.ts';
 
-export type ServerKind = 'postgres' | 'redis' | 'smtp';
+export type ServerKind = 'postgres' | 'mongodb' | 'redis' | 'smtp';
 
 interface Signs {
   readonly title: string;
@@ -20,6 +20,17 @@ interface Simulated extends Signs {
 
 /** The order counts: `REDIS_DB_HOST` is of Redis. */
 export const simulated: { readonly [Kind in ServerKind]: Simulated } = {
+  mongodb: {
+    title: 'MongoDB',
+    image: /^mongo(db(-(community|enterprise)-server|-atlas-local)?)?$/,
+    package:
+      /^(mongodb|mongoose|agenda|connect-mongo|@(mikro-orm|fastify)\/mongodb|@(nestjs\/mongoose|typegoose\/typegoose))$/,
+    scheme: /^mongodb(\+srv)?$/,
+    variable: /MONGO(?!_?EXPRESS)/,
+    host: 'mongo',
+    port: 27_017,
+    packages: [],
+  },
   redis: {
     title: 'Redis',
     image: /^(redis(-stack(-server)?)?|valkey|keydb|dragonfly)$/,
@@ -63,7 +74,6 @@ export const notSimulated: readonly Signs[] = [
     package: /^(mysql2?|mariadb)$/,
     scheme: /^(mysql|mariadb)/,
   },
-  { title: 'MongoDB', image: /^mongo(db.*)?$/, package: /^(mongodb|mongoose)$/, scheme: /^mongodb/ },
   {
     title: 'SQL Server',
     image: /mssql|sql-edge/,
@@ -110,12 +120,24 @@ export function unsupportedContainer(container: Container): string | undefined {
 
 export function serverOfVariable(name: string): ServerKind | undefined {
   if (
-    /MONGO|MYSQL|MARIA|MSSQL|SQLITE|DYNAMO|INFLUX|CLICKHOUSE|RABBIT|AMQP|KAFKA|SQS|GEO|REST|UPSTASH/i.test(
+    /ME_CONFIG|MYSQL|MARIA|MSSQL|SQLITE|DYNAMO|INFLUX|CLICKHOUSE|RABBIT|AMQP|KAFKA|SQS|GEO|REST|UPSTASH/i.test(
       name,
     )
   )
     return undefined;
   return serverKinds.find((kind) => simulated[kind].variable.test(name.toUpperCase()));
+}
+
+/** A name such as `DB_HOST` is of MongoDB if that is the only database. */
+export function serverAmong(
+  servers: readonly { readonly kind: ServerKind }[],
+  name: string,
+): ServerKind | undefined {
+  const kind = serverOfVariable(name);
+  const has = (wanted: ServerKind): boolean => servers.some((server) => server.kind === wanted);
+  return kind === 'postgres' && !/POSTGRES|PG|SQL/.test(name) && !has(kind) && has('mongodb')
+    ? 'mongodb'
+    : kind;
 }
 
 export function schemeOf(value: string | null): string {

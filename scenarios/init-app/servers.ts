@@ -40,11 +40,12 @@ export function findServers(
   const servers = serverKinds.flatMap((kind): Server[] => {
     const { host } = simulated[kind];
     const declared = containers.filter((one) => serverOfContainer(one) === kind);
-    if (declared.length > 0)
+    // Tools such as Graylog bring a MongoDB of their own.
+    if (declared.length > 0 && (kind !== 'mongodb' || isUsed(kind, packages, variables)))
       return declared.map((container) => ({ kind, container, host: hostName(container.name, taken) }));
     return isUsed(kind, packages, variables) ? [{ kind, host: hostName(host, taken) }] : [];
   });
-  const order: readonly ServerKind[] = ['postgres', 'redis', 'smtp'];
+  const order: readonly ServerKind[] = ['postgres', 'mongodb', 'redis', 'smtp'];
   return servers.sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
 }
 
@@ -55,6 +56,8 @@ function isUsed(kind: ServerKind, packages: readonly string[], variables: Variab
   if ([...variables.values()].some((value) => serverOfUrl(value) === kind)) return true;
   const hasAddress = own.some(([name]) => /HOST|URL|URI|SERVER/.test(name));
   const hasClient = packages.some((name) => simulated[kind].package.test(name));
+  // A template may have drivers for both, and use one.
+  if (kind === 'mongodb' && packages.some((name) => simulated.postgres.package.test(name))) return hasAddress;
   if (kind === 'smtp') return hasClient && hasAddress;
   return hasClient || own.some(([name]) => /^(REDIS|POSTGRES).*(HOST|URL)/.test(name));
 }
