@@ -17,8 +17,11 @@ async function linesOf(text: string, argv: readonly string[] = [], options: RunO
   return (await runHosts(projectWith({ 'program.mjs': text }), hosts, options)).linesByHost['program']!;
 }
 
-test.each(Object.entries(answers))('%s is as on a real server', async (name, answer) => {
-  expect(await linesOf(casesText, [name, 'mongo'])).toEqual([answer]);
+// They share a world, because each world loads the driver anew.
+test('the cases are as on a real server', async () => {
+  const names = Object.keys(answers);
+  const lines = await linesOf(casesText, ['mongo', ...names]);
+  expect(Object.fromEntries(lines.map((line, i) => [names[i], line]))).toEqual(answers);
 });
 
 test('a crash loses a write with w: 1, and keeps the others with their indexes and receipts', async () => {

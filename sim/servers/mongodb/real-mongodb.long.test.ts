@@ -39,7 +39,7 @@ describe.skipIf(isSkipped)(isSkipped ? 'MongoDB is not installed' : 'a real Mong
   // Whether a real server lets these race depends on its cores.
   const { upserts: _, halfDone: __, ...certain } = answers;
   test.each(Object.entries(certain))('%s', async (name, answer) => {
-    const { stdout } = await promisify(execFile)(process.execPath, [casesFile, name, address], {
+    const { stdout } = await promisify(execFile)(process.execPath, [casesFile, address, name], {
       timeout: 60_000,
     });
     expect(stdout.trim()).toBe(answer);

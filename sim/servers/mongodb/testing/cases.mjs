@@ -1,13 +1,13 @@
-/** A program for a real server and for the simulated one. It prints a line for the case that it is given. */
+/** A program for a real server and for the simulated one. It prints a line for each case that it is given. */
 import { connect } from 'node:net';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BSON, Long, MongoClient } from 'mongodb';
 
-const [name, address] = process.argv.slice(2);
-const client = await MongoClient.connect(`mongodb://${address}/${name}?replicaSet=rs0`);
-const db = client.db();
-const things = await db.createCollection('things');
+const [address, ...names] = process.argv.slice(2);
+const client = await MongoClient.connect(`mongodb://${address}/?replicaSet=rs0`);
+/** Each case has its own. */
+let db, things;
 const numbered = (count) => Array.from({ length: count }, (_, n) => ({ _id: n, n }));
 const outcome = (promise) =>
   promise.then(
@@ -224,5 +224,9 @@ const cases = {
   },
 };
 
-console.log(String(await cases[name]()));
+for (const name of names) {
+  db = client.db(name);
+  things = await db.createCollection('things');
+  console.log(String(await cases[name]().catch((error) => error)));
+}
 process.exit();
