@@ -11,13 +11,14 @@ import type { Write } from '../storage/store.ts';
 import { boundsOf } from '../storage/plan.ts';
 import { sizeOf } from '../values/codec.ts';
 import type { Doc, Value } from '../values/value.ts';
-import { docOf, isArray } from '../values/value.ts';
+import { depthOf, docOf, isArray, isDoc } from '../values/value.ts';
 import type { Request } from './request.ts';
 import { NOTHING, whenUnlocked } from './request.ts';
 import type { Found } from './selection.ts';
 import { contextOf, Selection } from './selection.ts';
 
 export const DOC_BYTES_MAX = 16 << 20;
+const DEPTH_MAX = 180;
 
 export interface Statement {
   /** Its place in its command. */
@@ -85,6 +86,8 @@ function write(
       'BSONObjectTooLarge',
       `object to insert too large. size in bytes: ${sizeOf(one.doc)}, max size: ${DOC_BYTES_MAX}`,
     );
+  if (one.doc !== null && depthOf(one.doc) > DEPTH_MAX)
+    throw new MongoError('Overflow', `Document exceeds maximum nesting depth of ${DEPTH_MAX}`);
   const retryable = inTransaction ? null : session;
   access.write(one, retryable?.receiptOf(index, docOf(result)));
   retryable?.results.set(index, docOf(result));
@@ -98,6 +101,12 @@ function withId(doc: Doc): Doc {
     throw new MongoError(
       'InvalidIdField',
       `The '_id' value cannot be of type ${isArray(id) ? 'array' : 'regex'}`,
+    );
+  const operator = isDoc(id) ? [...id.keys()].find((name) => /^\$(?!(ref|id|db)$)/.test(name)) : undefined;
+  if (operator !== undefined)
+    throw new MongoError(
+      'DollarPrefixedFieldName',
+      `_id fields may not contain '$'-prefixed fields: ${operator} is not valid for storage.`,
     );
   return new Map([['_id', id], ...doc]);
 }

@@ -2,7 +2,7 @@
 import { MongoError } from '../errors.ts';
 import { numberOf } from '../values/numbers.ts';
 import type { Doc, Value } from '../values/value.ts';
-import { isDoc } from '../values/value.ts';
+import { isDoc, maxDepth } from '../values/value.ts';
 
 /** Undefined is a missing field. */
 export type Maybe = Value | undefined;
@@ -28,11 +28,16 @@ export function isTrue(value: Maybe): boolean {
   return value != null && value !== false && numberOf(value) !== 0;
 }
 
+export function split(path: string): string[] {
+  const parts = path.split('.');
+  return parts.length > maxDepth ? fail('Overflow', 'FieldPath is too long') : parts;
+}
+
 /** The parts of a path in a pipeline, a projection or a sort. */
 export function partsOf(path: string): string[] {
   if (path === '') fail(40_352, 'FieldPath cannot be constructed with empty string');
   if (path.endsWith('.')) fail(40_353, "FieldPath must not end with a '.'.");
-  const parts = path.split('.');
+  const parts = split(path);
   if (parts.includes('')) fail(15_998, 'FieldPath field names may not be empty strings.');
   if (parts.some((part) => /^\$(?!(ref|id|db)$)/.test(part)))
     fail(16_410, "FieldPath field names may not start with '$'. Consider using $getField or $setField.");

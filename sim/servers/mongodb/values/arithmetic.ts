@@ -74,8 +74,12 @@ export function sum(values: readonly Numeric[]): Numeric {
     );
   }
   const decimals = values.filter((value) => value instanceof Decimal128);
-  if (decimals.length > 0)
-    return decimals.reduce<Numeric>(add, sum(values.filter((value) => !(value instanceof Decimal128))));
+  if (decimals.length > 0) {
+    const others = sum(values.filter((value) => !(value instanceof Decimal128)));
+    // Unlike `add`, it takes all digits of a double.
+    const exact = exactOf(others);
+    return decimals.reduce<Numeric>(add, exact ? toDecimal128(exact) : others);
+  }
   let [total, lost] = [0, 0];
   for (const value of values.map(doubleOf)) {
     const next = total + value;

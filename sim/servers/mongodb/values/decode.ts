@@ -3,9 +3,7 @@ import { Binary, BSONRegExp, Code, Decimal128, MaxKey, MinKey, ObjectId, Timesta
 import { MongoError, Unsupported } from '../errors.ts';
 import { typeCodes } from './types.ts';
 import type { Doc, Value } from './value.ts';
-import { int } from './value.ts';
-
-const maxDepth = 200;
+import { int, maxDepth } from './value.ts';
 
 export function decode(bytes: Uint8Array, at = 0): Doc {
   return new Reader(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length), at).doc();

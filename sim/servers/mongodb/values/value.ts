@@ -10,12 +10,23 @@ export type Value =
   | (null | boolean | string | number | bigint | Date | readonly Value[] | Doc)
   | (Int32 | Decimal128 | ObjectId | Binary | BSONRegExp | Timestamp | Code | MinKey | MaxKey);
 
+/** Of the documents in a message, and of paths. */
+export const maxDepth = 200;
+
 export function isDoc(value: Value | undefined): value is Doc {
   return value instanceof Map;
 }
 
 export function isArray(value: Value | undefined): value is readonly Value[] {
   return Array.isArray(value);
+}
+
+/** How many documents and arrays lie within each other. */
+export function depthOf(value: Value): number {
+  if (!isDoc(value) && !isArray(value)) return 0;
+  let deepest = 0;
+  for (const inner of value.values()) deepest = Math.max(deepest, depthOf(inner));
+  return deepest + 1;
 }
 
 export function int(value: number): Int32 {

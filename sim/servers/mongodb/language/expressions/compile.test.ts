@@ -21,6 +21,10 @@ function evaluated(expression: unknown) {
 
 test('expressions give what they give on the real server', () => {
   const answers: [unknown, unknown][] = [
+    [
+      [{ $sum: [0.5, dec('1')] }, { $substr: ['abcd', 1, 2.5] }],
+      [dec('1.5'), 'bc'],
+    ],
     [{ $add: [2147483647, 1] }, 2147483648n],
     [{ $add: [9223372036854775807n, 1] }, 9223372036854776000],
     [{ $add: [0.1, 0.2, 0.3] }, 0.6000000000000001],

@@ -1,6 +1,6 @@
 /** The operators on strings. */
 import { Binary, BSONRegExp } from 'bson';
-import { isNumeric } from '../../values/numbers.ts';
+import { isNumeric, numberOf } from '../../values/numbers.ts';
 import { compare } from '../../values/order.ts';
 import { typeOf } from '../../values/types.ts';
 import type { Doc, Value } from '../../values/value.ts';
@@ -10,7 +10,7 @@ import { fail } from '../fields.ts';
 import { regexOf } from '../regex.ts';
 import { textOf } from './conversions.ts';
 import type { Operator, Operators } from './operator.ts';
-import { anyNumber, asInteger, asText, listed, named, strict } from './operator.ts';
+import { anyNumber, asInteger, asText, listed, mistyped, named, strict } from './operator.ts';
 
 const whitespace =
   '\0\t\n\v\f\r \u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a';
@@ -92,7 +92,8 @@ function indexing(unitsOf: (text: string) => ArrayLike<unknown>): Operator {
 
 const substringOfBytes = listed(3, ([text, from, length], site) => {
   const bytes = Buffer.from(coerced(text));
-  const [start, count] = [asInteger(from, site, 16_034), asInteger(length, site, 16_035)];
+  const start = Math.trunc(numberOf(from) ?? mistyped(from, 'a number', site, 16_034));
+  const count = Math.trunc(numberOf(length) ?? mistyped(length, 'a number', site, 16_035));
   if (start < 0) fail(50_752, `${site.name}: starting index must be non-negative (got: ${start})`);
   const end = count < 0 ? bytes.length : start + count;
   for (const [at, code] of [

@@ -6,7 +6,7 @@ import type { Doc, Value } from '../../values/value.ts';
 import { isArray, isDoc } from '../../values/value.ts';
 import { compileExpression } from '../expressions/compile.ts';
 import type { Maybe } from '../fields.ts';
-import { entryOf, fail, firstName, isOperator, isTrue } from '../fields.ts';
+import { entryOf, fail, firstName, isOperator, isTrue, split } from '../fields.ts';
 import { refuseIfReal } from '../refused.ts';
 import type { Context, Filter } from '../types.ts';
 import type { Found, Subject } from './subject.ts';
@@ -37,7 +37,7 @@ function compileClause(name: string, operand: Value, context: Context): Clause {
     const compile = entryOf(clauses, name) ?? fail('BadValue', `unknown top level operator: ${name}.`);
     return compile(operand, context);
   }
-  const parts = name.split('.');
+  const parts = split(name);
   const condition = compileCondition(operand, context);
   return (root, found) => condition({ root, parts, found });
 }

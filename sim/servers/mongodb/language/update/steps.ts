@@ -6,7 +6,7 @@ import { typeOf } from '../../values/types.ts';
 import type { Doc, Value } from '../../values/value.ts';
 import { isArray, isDoc } from '../../values/value.ts';
 import type { Maybe } from '../fields.ts';
-import { entryOf, fail, fieldAt } from '../fields.ts';
+import { entryOf, fail, fieldAt, split } from '../fields.ts';
 import type { Context } from '../types.ts';
 import { arrayOperators } from './array-operators.ts';
 import type { Change } from './edit.ts';
@@ -23,7 +23,7 @@ const operators = { ...fieldOperators, ...arrayOperators };
 
 function partsOf(path: string): string[] {
   if (path === '') fail('EmptyFieldName', 'An empty update path is not valid.');
-  const parts = path.split('.');
+  const parts = split(path);
   if (parts.includes(''))
     fail('EmptyFieldName', `The update path '${path}' contains an empty field name, which is not allowed.`);
   return parts;

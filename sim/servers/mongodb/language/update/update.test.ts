@@ -179,6 +179,7 @@ test('updates do what they do on the real server', () => {
     [[{}, [{ $replaceWith: { x: '$n' } }]], { _id: 1, x: 1 }],
     [[{}, [{ $match: {} }]], error(72)],
     [[{}, [{ $set: { _id: 2 } }]], error(66)],
+    [[{}, { $rename: { 'n.x': 'y' } }], error(28)],
   ];
   for (const [question, answer] of answers) {
     const [filter, update, arrayFilters] = question;
@@ -188,7 +189,7 @@ test('updates do what they do on the real server', () => {
 
 test('upserts insert what they insert on the real server', () => {
   const answers: [unknown[], unknown][] = [
-    [[{ z: 1, b: 2, _id: 1 }, { $set: { y: 1, a: 1 } }], { _id: 1, b: 2, z: 1, a: 1, y: 1 }],
+    [[{ _id: 1 }, { $set: { $x: 1 } }], { _id: 1, $x: 1 }],
     [
       [{ _id: 1, 'a.b': 1, 'a.0': 2 }, { $setOnInsert: { 'c.0': 1 } }],
       { _id: 1, a: { '0': 2, b: 1 }, c: { '0': 1 } },

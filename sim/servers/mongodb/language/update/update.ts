@@ -27,6 +27,7 @@ function withIdFirst(doc: Doc, id = doc.get('_id')): Doc {
   return id === undefined || firstName(doc) === '_id' ? doc : new Map([['_id', id], ...doc]);
 }
 
+/** Only an insert may make such fields. */
 function checkNames(doc: Doc): void {
   for (const name of doc.keys())
     if (/^\$(?!(ref|id|db)$)/.test(name))
@@ -52,7 +53,8 @@ function byReplacement(replacement: Doc): Update {
     checkNames(replacement);
     return replaced(doc, replacement);
   }
-  return { isReplacement: true, overwritten: null, apply, insert: (filter) => apply(seedOf(filter, true)) };
+  const insert = (filter: Doc): Doc => replaced(seedOf(filter, true), replacement);
+  return { isReplacement: true, overwritten: null, apply, insert };
 }
 
 function byPipeline(stages: readonly Value[], context: Context): Update {
@@ -98,7 +100,7 @@ function byOperators(update: Doc, arrayFilters: readonly Doc[], context: Context
     const result = applied(doc, hasPositions ? stepsIn(doc, match) : steps, isInsert);
     if (doc.has('_id') && !isIdentical(doc.get('_id'), result.get('_id')))
       fail('ImmutableField', "Performing an update on the path '_id' would modify the immutable field '_id'");
-    if (hasDollar) checkNames(result);
+    if (hasDollar && !isInsert) checkNames(result);
     return result;
   }
 

@@ -2,7 +2,7 @@
 import { BSONRegExp } from 'bson';
 import type { Doc, Value } from '../../values/value.ts';
 import { isArray, isDoc } from '../../values/value.ts';
-import { fail, isOperator } from '../fields.ts';
+import { fail, isOperator, split } from '../fields.ts';
 import type { Step } from './steps.ts';
 import { applied, conflictOf } from './steps.ts';
 
@@ -19,7 +19,7 @@ function valuesOf(condition: Value): readonly Value[] {
 function equalitiesOf(filter: Doc): Step[] {
   return [...filter].flatMap(([path, condition]) => {
     if (!path.startsWith('$'))
-      return valuesOf(condition).map((value) => ({ parts: path.split('.'), change: () => value }));
+      return valuesOf(condition).map((value) => ({ parts: split(path), change: () => value }));
     const allHold = isArray(condition) && (path === '$and' || (path === '$or' && condition.length === 1));
     return allHold ? condition.filter(isDoc).flatMap(equalitiesOf) : [];
   });
