@@ -1,6 +1,7 @@
 /** Filters: `{ age: { $gt: 3 }, $or: [...] }`. */
 import { BSONRegExp } from 'bson';
 import { integerOf, numberOf } from '../../values/numbers.ts';
+import { compareTexts } from '../../values/order.ts';
 import { show } from '../../values/text.ts';
 import type { Doc, Value } from '../../values/value.ts';
 import { isArray, isDoc } from '../../values/value.ts';
@@ -16,6 +17,8 @@ import { among, equalTo, like, matching, tests } from './tests.ts';
 type Clause = (doc: Doc, found: Found) => boolean;
 type Condition = (subject: Subject) => boolean;
 
+const ranks = ['$elemMatch', '$eq', '$lte', '$lt', '$gt', '$gte', '$regex', '$mod', '$exists', '$in'];
+
 const unheeded = (): Found => ({ position: null });
 
 export function compileFilter(filter: Doc, context: Context): Filter {
@@ -26,8 +29,17 @@ export function compileFilter(filter: Doc, context: Context): Filter {
   };
 }
 
+/** If several arrays match, the last gives its position to `$`. So the order is that of the real server. */
+function compareClauses([a, x]: readonly [string, Value], [b, y]: readonly [string, Value]): number {
+  const rankOf = (operand: Value): number =>
+    ranks.indexOf(isOperator(operand) ? firstName(operand as Doc) : '$eq');
+  return Number(a === '$expr') - Number(b === '$expr') || rankOf(x) - rankOf(y) || compareTexts(a, b);
+}
+
 function compileClauses(filter: Doc, context: Context): Clause {
-  const all = [...filter].map(([name, operand]) => compileClause(name, operand, context));
+  const all = [...filter]
+    .sort(compareClauses)
+    .map(([name, operand]) => compileClause(name, operand, context));
   return (doc, found) => all.every((clause) => clause(doc, found));
 }
 

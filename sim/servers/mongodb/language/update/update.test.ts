@@ -111,6 +111,16 @@ test('updates do what they do on the real server', () => {
       },
     ],
     [
+      [{ l: 1, 'd.k': 2 }, { $set: { 'd.$.k': 0 } }],
+      {
+        ...old,
+        d: [
+          { k: 0, t: [1, 2] },
+          { k: 2, t: [3] },
+        ],
+      },
+    ],
+    [
       [{ 'd.k': 1, 'd.t': 3 }, { $set: { 'd.$.k': 0 } }],
       {
         ...old,
@@ -180,6 +190,46 @@ test('updates do what they do on the real server', () => {
     [[{}, [{ $match: {} }]], error(72)],
     [[{}, [{ $set: { _id: 2 } }]], error(66)],
     [[{}, { $rename: { 'n.x': 'y' } }], error(28)],
+    [
+      [{ l: 1, d: { $elemMatch: { k: 2 } } }, { $set: { 'd.$.k': 0 } }],
+      {
+        ...old,
+        d: [
+          { k: 0, t: [1, 2] },
+          { k: 2, t: [3] },
+        ],
+      },
+    ],
+    [
+      [{ 'd.k': { $in: [2, 7] }, l: 1 }, { $set: { 'd.$.k': 0 } }],
+      {
+        ...old,
+        d: [
+          { k: 1, t: [1, 2] },
+          { k: 0, t: [3] },
+        ],
+      },
+    ],
+    [
+      [{ 'd.k': { $gt: 1 }, l: 1 }, { $set: { 'd.$.k': 0 } }],
+      {
+        ...old,
+        d: [
+          { k: 1, t: [1, 2] },
+          { k: 0, t: [3] },
+        ],
+      },
+    ],
+    [
+      [{ 'd.k': 1, l: { $elemMatch: { $gt: 1 } } }, { $set: { 'd.$.k': 0 } }],
+      {
+        ...old,
+        d: [
+          { k: 0, t: [1, 2] },
+          { k: 2, t: [3] },
+        ],
+      },
+    ],
   ];
   for (const [question, answer] of answers) {
     const [filter, update, arrayFilters] = question;
