@@ -7,5 +7,5 @@ export { compileFilter } from './filter/filter.ts';
 export { compileProjection } from './projection.ts';
 export { compileSort } from './sort.ts';
 export { compilePipeline } from './stages/pipeline.ts';
-export type { Context, Filter, Match, Pipeline, Update } from './types.ts';
+export type { Context, Filter, Match, Update } from './types.ts';
 export { compileUpdate } from './update/update.ts';
