@@ -25,13 +25,24 @@ export class Fields {
     return (numberOf(value) ?? this.#wrong(name, 'bool')) !== 0;
   }
 
-  /** @throws MongoError if it is negative */
-  count(name: string): number | undefined {
+  /** @throws MongoError if it is negative or too high */
+  count(name: string, most = 2 ** 63): number | undefined {
     const value = this.get(name);
     if (value === undefined) return undefined;
-    const number = Math.trunc(numberOf(value) ?? this.#wrong(name, 'long'));
-    if (number >= 0) return number;
-    throw new MongoError('BadValue', `BSON field '${name}' value must be >= 0, actual value '${number}'`);
+    const number = Math.trunc(numberOf(value) ?? this.#wrong(name, 'long')) || 0;
+    if (number >= 0 && number <= most) return number;
+    const rule = number < 0 ? '>= 0' : `<= ${most}`;
+    throw new MongoError('BadValue', `BSON field '${name}' value must be ${rule}, actual value '${number}'`);
+  }
+
+  /** For a timer. */
+  milliseconds(name: string): number | undefined {
+    return this.count(name, 2 ** 31 - 1);
+  }
+
+  long(name: string): bigint {
+    const value = this.required(name);
+    return typeof value === 'bigint' ? value : this.#wrong(name, 'long');
   }
 
   text(name: string): string {
@@ -42,6 +53,10 @@ export class Fields {
   doc(name: string): Doc | undefined {
     const value = this.get(name);
     return value === undefined || isDoc(value) ? value : this.#wrong(name, 'object');
+  }
+
+  requiredDoc(name: string): Doc {
+    return this.doc(name) ?? (this.required(name) as never);
   }
 
   /** Empty if it is missing. */

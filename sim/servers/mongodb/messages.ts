@@ -7,6 +7,8 @@ export const MESSAGE_BYTES_MAX = 48_000_000;
 const HEADER_BYTES = 16;
 const [OP_REPLY, OP_QUERY, OP_MSG] = [1, 2004, 2013];
 const [CHECKSUM, MORE_TO_COME, EXHAUST_ALLOWED] = [1, 2, 1 << 16];
+/** A server must understand the lower 16 flags. */
+const UNKNOWN_FLAGS = 0xffff - CHECKSUM - MORE_TO_COME;
 
 export interface Message {
   readonly id: number;
@@ -47,7 +49,7 @@ export class MessageReader {
     const [id, op, flags] = [bytes.readInt32LE(4), bytes.readInt32LE(12), bytes.readUInt32LE(HEADER_BYTES)];
     const isLegacy = op === OP_QUERY;
     const has = (flag: number): boolean => !isLegacy && (flags & flag) !== 0;
-    if (!isLegacy && op !== OP_MSG) this.isBroken = true;
+    if (!isLegacy && (op !== OP_MSG || has(UNKNOWN_FLAGS))) this.isBroken = true;
     else
       messages.push({
         id,
@@ -74,7 +76,14 @@ export function commandIn({ bytes, isLegacy }: Message): Doc {
     else throw new MongoError(40_430, 'Multiple body sections in message');
   }
   if (body === undefined) throw new MongoError(40_587, 'OP_MSG messages must have a body');
-  return sequences.length === 0 ? body : new Map([...body, ...sequences]);
+  const command = new Map(body);
+  for (const [name, docs] of sequences) {
+    if (body.has(name))
+      throw new MongoError(40_433, `Duplicate field between body and document sequence ${name}`);
+    if (command.has(name)) throw new MongoError(40_431, `Duplicate document sequence: ${name}`);
+    command.set(name, docs);
+  }
+  return command;
 }
 
 function sequenceIn(bytes: Buffer, from: number, end: number): [string, Doc[]] {

@@ -9,7 +9,7 @@ import { compare } from '../values/order.ts';
 import type { Doc } from '../values/value.ts';
 import { docOf, int } from '../values/value.ts';
 import type { Commands, Request } from './request.ts';
-import { namespaceOf, NOTHING, whenUnlocked } from './request.ts';
+import { fullNameIn, namespaceOf, NOTHING, whenUnlocked } from './request.ts';
 
 export const collections: Commands = {
   create: { writes: true, inTransactions: true, run: create },
@@ -63,13 +63,14 @@ function dropAll({ server: { store } }: Request, all: readonly Collection[]): Do
 function rename(request: Request): Doc {
   const { fields, server } = request;
   const collection = existing(request, fields.text('renameCollection'));
-  const target = server.store.collections.get(fields.text('to'));
+  const to = fullNameIn(fields, 'to');
+  const target = server.store.collections.get(to);
   if (target === collection) throw new MongoError('IllegalOperation', "Can't rename a collection to itself");
   if (target !== undefined && !fields.flag('dropTarget'))
     throw new MongoError('NamespaceExists', 'target namespace exists');
   demandUnused(server.store, collection);
   dropAll(request, target === undefined ? [] : [target]);
-  server.store.rename(collection, fields.text('to'));
+  server.store.rename(collection, to);
   return NOTHING;
 }
 

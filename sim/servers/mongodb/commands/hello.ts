@@ -51,7 +51,7 @@ async function hello({ name, fields, server, client }: Request): Promise<Doc> {
   const topologyVersion = docOf({ processId, counter: 0n });
   // A monitor that knows this version waits for news, and there are none.
   if (compare(fields.get('topologyVersion') ?? null, topologyVersion) === 0)
-    await sleep(fields.count('maxAwaitTimeMS'));
+    await sleep(fields.milliseconds('maxAwaitTimeMS'));
   return docOf({
     topologyVersion,
     hosts: [address],
@@ -77,7 +77,7 @@ async function hello({ name, fields, server, client }: Request): Promise<Doc> {
 }
 
 function setParameter({ fields, server }: Request): Doc {
-  const seconds = fields.count('ttlMonitorSleepSecs');
+  const seconds = fields.count('ttlMonitorSleepSecs', 86_400);
   if (!seconds) throw new Unsupported(`the parameter ${[...fields.all.keys()][1]}`);
   server.expireEvery(seconds);
   return NOTHING;

@@ -47,6 +47,8 @@ function problemOf(given: Fields, key: Doc): string | undefined {
   const seconds = given.get('expireAfterSeconds');
   if (seconds !== undefined && !((numberOf(seconds) ?? -1) >= 0))
     return "TTL index 'expireAfterSeconds' option must be numeric, and cannot be less than 0";
+  if ((numberOf(seconds) ?? 0) >= 2 ** 31)
+    return "TTL index 'expireAfterSeconds' option must be within an acceptable range";
   if (seconds !== undefined && key.size > 1)
     return 'TTL indexes are single-field indexes, compound indexes do not support TTL';
   const partial = given.doc('partialFilterExpression');

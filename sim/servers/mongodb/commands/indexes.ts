@@ -31,6 +31,7 @@ const distinguishing = ['key', 'collation', 'partialFilterExpression', 'unique',
 function create(request: Request): Doc {
   const { fields, access, server, inTransaction } = request;
   const namespace = namespaceOf(request);
+  fields.required('indexes');
   const isNew = !server.store.collections.has(namespace);
   const collection = access.target(namespace);
   const before = collection.specs;

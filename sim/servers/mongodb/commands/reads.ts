@@ -17,7 +17,7 @@ export const reads: Commands = {
   getMore: {
     inTransactions: true,
     run: ({ fields, server }) =>
-      server.cursors.more(fields.get('getMore') as bigint, fields.count('batchSize') || Infinity),
+      server.cursors.more(fields.long('getMore'), fields.count('batchSize') || Infinity),
   },
   killCursors: { inTransactions: true, run: killCursors },
 };
@@ -52,6 +52,7 @@ function aggregate(request: Request): Doc {
       'FailedToParse',
       "The 'cursor' option is required, except for aggregate with the explain argument",
     );
+  fields.required('pipeline');
   const stages = fields.list('pipeline');
   // A first `$match` may use an index.
   const first = isDoc(stages[0]) && stages[0].size === 1 ? stages[0].get('$match') : undefined;

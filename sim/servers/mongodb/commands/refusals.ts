@@ -1,7 +1,6 @@
 /** What the real server can do, and this one refuses by name. */
 import { simulator } from '../../simulator.ts';
-import type { MongoError } from '../errors.ts';
-import { Unsupported } from '../errors.ts';
+import { MongoError, Unsupported } from '../errors.ts';
 
 const commands = `
   collMod collStats compact configureFailPoint convertToCapped createRole createSearchIndexes createUser
@@ -10,7 +9,14 @@ const commands = `
   validate`;
 
 export function isUnsupportedCommand(name: string): boolean {
-  return commands.split(/\s+/).includes(name);
+  return commands.trim().split(/\s+/).includes(name);
+}
+
+/** A mistake of ours fails only its command, and counts as a refusal. A failure of the disk ends the server. */
+export function asReply(thrown: unknown, command: string): MongoError {
+  if (thrown instanceof MongoError) return thrown;
+  if (Object.hasOwn(thrown as Error, 'syscall')) throw thrown;
+  return new Unsupported(`this ${command} (${String(thrown)})`, 'Please report this as a bug of Stormglass.');
 }
 
 /** So that a violation which follows from it does not count against the client. */

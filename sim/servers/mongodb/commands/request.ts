@@ -5,6 +5,7 @@ import type { Server } from '../server.ts';
 import type { Session } from '../sessions.ts';
 import type { Access } from '../storage/access.ts';
 import { Locked } from '../storage/access.ts';
+import { typeOf } from '../values/types.ts';
 import type { Doc } from '../values/value.ts';
 
 /** What a connection keeps between its commands. */
@@ -46,13 +47,20 @@ export const NOTHING: Doc = new Map();
 /** The collection that a field names, with its database: `shop.orders`. */
 export function namespaceOf({ fields, database, name }: Request, field = name): string {
   const collection = fields.get(field);
-  if (
-    typeof collection === 'string' &&
-    /^[^$.\0][^$\0]*$/.test(collection) &&
-    /^[^/\\. "$]{1,63}$/.test(database)
-  )
-    return `${database}.${collection}`;
-  throw new MongoError('InvalidNamespace', `Invalid namespace specified '${database}.${String(collection)}'`);
+  if (typeof collection === 'string') return checked(database, collection);
+  throw new MongoError('InvalidNamespace', `collection name has invalid type ${typeOf(collection)}`);
+}
+
+/** For a field that names the database too. */
+export function fullNameIn(fields: Fields, field: string): string {
+  const [database, ...rest] = fields.text(field).split('.');
+  return checked(database!, rest.join('.'));
+}
+
+function checked(database: string, collection: string): string {
+  const name = `${database}.${collection}`;
+  if (/^[^$.\0][^$\0]*$/.test(collection) && /^[^/\\. "$\0]{1,63}$/.test(database)) return name;
+  throw new MongoError('InvalidNamespace', `Invalid namespace specified '${name}'`);
 }
 
 /** Calls `step` again whenever a transaction that was in its way has ended. */

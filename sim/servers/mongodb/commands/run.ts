@@ -13,10 +13,10 @@ import { aboutServer, greetings } from './hello.ts';
 import { indexes } from './indexes.ts';
 import { logins } from './login.ts';
 import { reads } from './reads.ts';
-import { isUnsupportedCommand, noteIfUnsupported } from './refusals.ts';
+import { asReply, isUnsupportedCommand, noteIfUnsupported } from './refusals.ts';
 import type { Command, Request } from './request.ts';
 import { NOTHING } from './request.ts';
-import { idOf, transactionOf, transactions } from './transactions.ts';
+import { sessionOf, transactionOf, transactions } from './transactions.ts';
 import { writes } from './writes.ts';
 
 const commands = new Map(
@@ -25,6 +25,7 @@ const commands = new Map(
   ),
 );
 const transient = ['WriteConflict', 'NoSuchTransaction'];
+const levels = ['local', 'available', 'majority', 'linearizable', 'snapshot'];
 const signature = docOf({ hash: new Binary(Buffer.alloc(20)), keyId: 0n });
 
 /** What the connection gives to each of its commands. */
@@ -42,19 +43,19 @@ export function isGreeting(command: Doc): boolean {
 /** @returns the reply, also for an error */
 export async function replyTo(command: Doc, caller: Caller): Promise<Doc> {
   const fields = new Fields(command, nameOf(command));
-  const [lsid, number] = [fields.get('lsid'), fields.get('txnNumber')];
-  const inTransaction = fields.get('autocommit') === false;
+  const { server } = caller;
   try {
-    if (lsid === undefined || number === undefined)
-      return succeeded(await run(fields, caller, null), caller.server);
-    const session = caller.server.sessions.of(idOf(lsid));
-    return succeeded(await session.inTurn(() => runInSession(fields, caller, session)), caller.server);
-  } catch (error) {
-    if (!(error instanceof MongoError)) throw error;
-    const isTransient = inTransaction && transient.includes(error.codeName);
+    const session = sessionOf(fields, server);
+    const reply = await (session?.inTurn(() => runInSession(fields, caller, session)) ??
+      run(fields, caller, null));
+    return new Map([...reply, ['ok', 1], ...timesOf(server)]);
+  } catch (thrown) {
+    const error = asReply(thrown, nameOf(command));
+    const isTransient = fields.get('autocommit') === false && transient.includes(error.codeName);
     return new Map([
       ...docOf({ errorLabels: isTransient ? ['TransientTransactionError'] : undefined }),
       ...failed(error),
+      ...timesOf(server),
     ]);
   }
 }
@@ -65,12 +66,9 @@ export function failed(error: MongoError): Doc {
   return new Map([...docOf({ ok: 0, errmsg, code: int(code), codeName }), ...details]);
 }
 
-function succeeded(reply: Doc, { store }: Server): Doc {
+function timesOf({ store }: Server): Doc {
   const clusterTime = new Timestamp({ t: Math.floor(Date.now() / 1_000), i: store.version });
-  return new Map([
-    ...reply,
-    ...docOf({ ok: 1, $clusterTime: docOf({ clusterTime, signature }), operationTime: clusterTime }),
-  ]);
+  return docOf({ $clusterTime: docOf({ clusterTime, signature }), operationTime: clusterTime });
 }
 
 async function runInSession(fields: Fields, caller: Caller, session: Session): Promise<Doc> {
@@ -95,7 +93,8 @@ async function run(fields: Fields, caller: Caller, session: Session | null): Pro
       'OperationNotSupportedInTransaction',
       `Cannot run '${name}' in a multi-document transaction.`,
     );
-  const level = fields.inner('readConcern').get('level');
+  fields.milliseconds('maxTimeMS');
+  const level = levelOf(fields.inner('readConcern'));
   if (level === 'snapshot' && !inTransaction)
     throw new Unsupported('a read from a snapshot outside a transaction');
   const access = transaction ?? directAccess(store);
@@ -121,6 +120,15 @@ function commandNamed(name: string): Command {
   if (command !== undefined) return command;
   if (isUnsupportedCommand(name)) throw new Unsupported(`the command ${name}`);
   throw new MongoError('CommandNotFound', `no such command: '${name}'`);
+}
+
+function levelOf(concern: Fields): string {
+  const level = concern.get('level') === undefined ? 'local' : concern.text('level');
+  if (levels.includes(level)) return level;
+  throw new MongoError(
+    'BadValue',
+    `Enumeration value '${level}' for field 'readConcern.level' is not a valid value.`,
+  );
 }
 
 /** With `w: 1` alone, the reply comes before the journal is on disk. @returns further fields of the reply */

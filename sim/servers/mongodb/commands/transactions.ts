@@ -1,24 +1,45 @@
 /** Begins, continues and ends the transactions of sessions. */
 import { MongoError } from '../errors.ts';
 import type { Fields } from '../fields.ts';
+import type { Server } from '../server.ts';
 import type { Session } from '../sessions.ts';
 import { COMMIT } from '../sessions.ts';
 import type { Store } from '../storage/store.ts';
 import { Transaction } from '../storage/transaction.ts';
 import { toJson } from '../values/text.ts';
-import type { Doc, Value } from '../values/value.ts';
+import type { Doc } from '../values/value.ts';
 import type { Commands, Request } from './request.ts';
 import { NOTHING } from './request.ts';
 
 export const transactions: Commands = {
   commitTransaction: { writes: true, inTransactions: true, run: commit },
   abortTransaction: { writes: true, inTransactions: true, run: abort },
-  endSessions: { run: (request) => abortAll(request, request.fields.list('endSessions').map(idOf)) },
+  endSessions: {
+    run: (request) =>
+      abortAll(
+        request,
+        request.fields.list('endSessions').map((id) => toJson(id)),
+      ),
+  },
   killAllSessions: { run: (request) => abortAll(request, [...request.server.sessions.byId.keys()]) },
 };
 
-export function idOf(lsid: Value): string {
-  return toJson(lsid);
+/** @returns null unless it is a retryable write, or belongs to a transaction. @throws MongoError */
+export function sessionOf(fields: Fields, { sessions }: Server): Session | null {
+  const lsid = fields.doc('lsid');
+  for (const [name, needed] of [
+    ['startTransaction', 'autocommit'],
+    ['autocommit', 'txnNumber'],
+    ['txnNumber', 'lsid'],
+  ] as const)
+    if (fields.get(name) !== undefined && fields.get(needed) === undefined)
+      throw new MongoError(
+        'InvalidOptions',
+        `'${name}' field requires '${needed}' field to also be specified`,
+      );
+  if (fields.flag('autocommit'))
+    throw new MongoError('InvalidOptions', 'Specifying autocommit=true is not allowed.');
+  return fields.get('txnNumber') === undefined ? null : sessions.of(toJson(lsid!));
 }
 
 /**
@@ -50,20 +71,20 @@ export function transactionOf(
   );
 }
 
-function sessionOf({ name, session, inTransaction }: Request): Session {
+function ownSession({ name, session, inTransaction }: Request): Session {
   if (inTransaction) return session!;
   throw new MongoError('InvalidOptions', `${name} must be run within a transaction`);
 }
 
 function commit(request: Request): Doc {
-  const session = sessionOf(request);
+  const session = ownSession(request);
   if (!session.results.has(COMMIT)) session.transaction!.commit(session.receiptOf(COMMIT, NOTHING));
   session.results.set(COMMIT, NOTHING);
   return NOTHING;
 }
 
 function abort(request: Request): Doc {
-  sessionOf(request).transaction!.abort();
+  ownSession(request).transaction!.abort();
   return NOTHING;
 }
 

@@ -2,11 +2,12 @@
 import { MongoError } from '../errors.ts';
 import type { Fields } from '../fields.ts';
 import { compileProjection } from '../language/index.ts';
+import { numberOf } from '../values/numbers.ts';
 import type { Doc } from '../values/value.ts';
 import { docOf, int } from '../values/value.ts';
 import { noteIfUnsupported } from './refusals.ts';
 import type { Commands, Request } from './request.ts';
-import { namespaceOf, NOTHING } from './request.ts';
+import { fullNameIn, namespaceOf, NOTHING } from './request.ts';
 import { contextOf, Selection } from './selection.ts';
 import type { Result } from './statements.ts';
 import { change, insert } from './statements.ts';
@@ -24,15 +25,27 @@ type Outcome = Result | MongoError;
 async function insertAll(request: Request): Promise<Doc> {
   const namespace = namespaceOf(request);
   return replyOf(
-    await runEach(request, 'documents', ({ all }, index) => insert(request, { index, namespace }, all)),
+    await runEach(
+      request,
+      'documents',
+      ({ all }, index) =>
+        () =>
+          insert(request, { index, namespace }, all),
+    ),
   );
 }
 
 async function updateAll(request: Request): Promise<Doc> {
   const namespace = namespaceOf(request);
   const outcomes = await runEach(request, 'updates', (options, index) => {
-    const [filter, update, isMulti] = [options.inner('q').all, options.required('u'), options.flag('multi')];
-    return change(request, { index, namespace, filter, update, isMulti, options });
+    const [filter, update, isMulti] = [
+      options.requiredDoc('q'),
+      options.required('u'),
+      options.flag('multi'),
+    ];
+    options.flag('upsert');
+    options.each('arrayFilters');
+    return () => change(request, { index, namespace, filter, update, isMulti, options });
   });
   const upserted = outcomes.flatMap((one, index) =>
     isError(one) || one.upserted === undefined ? [] : docOf({ index: int(index), _id: one.upserted }),
@@ -47,8 +60,11 @@ async function updateAll(request: Request): Promise<Doc> {
 async function deleteAll(request: Request): Promise<Doc> {
   const namespace = namespaceOf(request);
   const outcomes = await runEach(request, 'deletes', (options, index) => {
-    const [filter, isMulti] = [options.inner('q').all, options.count('limit') === 0];
-    return change(request, { index, namespace, filter, update: undefined, isMulti, options });
+    const [filter, limit] = [options.requiredDoc('q'), numberOf(options.required('limit')) ?? 0];
+    if (limit !== 0 && limit !== 1)
+      throw new MongoError('FailedToParse', `The limit field in delete objects must be 0 or 1. Got ${limit}`);
+    const isMulti = limit === 0;
+    return () => change(request, { index, namespace, filter, update: undefined, isMulti, options });
   });
   return replyOf(outcomes);
 }
@@ -86,23 +102,19 @@ async function findAndModify(request: Request): Promise<Doc> {
 /** Statements for any collections, from `client.bulkWrite()`. */
 async function bulkWrite(request: Request): Promise<Doc> {
   const { fields, server } = request;
-  const namespaces = fields.each('nsInfo').map((one) => one.text('ns'));
+  const namespaces = fields.each('nsInfo').map((one) => fullNameIn(one, 'ns'));
   const kinds = fields.each('ops').map(({ all }) => [...all.keys()][0] ?? '');
   const outcomes = await runEach(request, 'ops', (options, index) => {
     const namespace = namespaces[options.count(kinds[index]!) ?? -1];
     if (namespace === undefined)
       throw new MongoError('BadValue', `BulkWrite ops entry ${index} has an invalid nsInfo index.`);
-    if (kinds[index] === 'insert')
-      return insert(request, { index, namespace }, options.inner('document').all);
+    if (kinds[index] === 'insert') {
+      const doc = options.requiredDoc('document');
+      return () => insert(request, { index, namespace }, doc);
+    }
     const update = kinds[index] === 'update' ? options.required('updateMods') : undefined;
-    return change(request, {
-      index,
-      namespace,
-      filter: options.inner('filter').all,
-      update,
-      isMulti: options.flag('multi'),
-      options,
-    });
+    const [filter, isMulti] = [options.requiredDoc('filter'), options.flag('multi')];
+    return () => change(request, { index, namespace, filter, update, isMulti, options });
   });
   const items = outcomes.flatMap((one, index) => {
     if (isError(one)) return new Map([...docOf({ ok: 0, idx: int(index), n: int(0) }), ...errorFields(one)]);
@@ -128,30 +140,34 @@ async function bulkWrite(request: Request): Promise<Doc> {
   return new Map([...server.cursors.open('admin.$cmd.bulkWrite', items, { size: Infinity }), ...counts]);
 }
 
-/** What statements before an error have done stays, unless they belong to a transaction. */
+/**
+ * What statements before an error have done stays, unless they belong to a transaction.
+ * @param read checks the fields of a statement. Unless all are right, none runs
+ */
 async function runEach(
   request: Request,
   name: string,
-  run: (statement: Fields, index: number) => Promise<Result>,
+  read: (statement: Fields, index: number) => () => Promise<Result>,
 ): Promise<Outcome[]> {
   const { fields, session, inTransaction } = request;
-  const statements = fields.each(name);
+  fields.required(name);
+  const [statements, isOrdered] = [fields.each(name).map(read), fields.flag('ordered', true)];
   if (statements.length === 0 || statements.length > BATCH_MAX)
     throw new MongoError(
       'InvalidLength',
       `Write batch sizes must be between 1 and ${BATCH_MAX}. Got ${statements.length} operations.`,
     );
   const outcomes: Outcome[] = [];
-  for (const [index, statement] of statements.entries()) {
+  for (const [index, run] of statements.entries()) {
     if (index > 0) await request.giveWay();
     try {
-      outcomes.push(await run(statement, index));
+      outcomes.push(await run());
     } catch (error) {
       if (!(error instanceof MongoError) || endsCommand.includes(error.codeName)) throw error;
       noteIfUnsupported(error);
       outcomes.push(error);
       if (inTransaction) session!.transaction!.abort();
-      if (inTransaction || fields.flag('ordered', true)) break;
+      if (inTransaction || isOrdered) break;
     }
   }
   return outcomes;

@@ -2,7 +2,7 @@
 import { MongoError } from '../errors.ts';
 import { show } from '../values/text.ts';
 import type { Doc, Value } from '../values/value.ts';
-import type { Key } from './sorted-index.ts';
+import type { Key } from './index-keys.ts';
 import { SortedIndex } from './sorted-index.ts';
 
 /** Another document that has a key of a unique index. */

@@ -1,13 +1,17 @@
 /** Chooses the index for a query. A plan finds at least the documents that match; the filter does the rest. */
 import { BSONRegExp, MaxKey, MinKey } from 'bson';
 import { MongoError } from '../errors.ts';
-import { numberOf } from '../values/numbers.ts';
+import { compileFilter } from '../language/index.ts';
+import { isNumeric, numberOf } from '../values/numbers.ts';
 import type { Collator } from '../values/order.ts';
 import { compare } from '../values/order.ts';
 import type { Doc, Value } from '../values/value.ts';
-import { isArray, isDoc } from '../values/value.ts';
+import { docOf, isArray, isDoc } from '../values/value.ts';
 import type { Collection } from './collection.ts';
-import type { Key, KeyRange, SortedIndex } from './sorted-index.ts';
+import type { Key } from './index-keys.ts';
+import { rootOf } from './index-keys.ts';
+import { plainContext } from './plain-context.ts';
+import type { KeyRange, SortedIndex } from './sorted-index.ts';
 
 export interface Query {
   readonly filter: Doc;
@@ -46,7 +50,7 @@ export function planOf({ indexes }: Collection, query: Query): Plan {
   const isHinted = hint !== undefined && !(isDoc(hint) && hint.size === 0);
   const plans = (isHinted ? [hinted(indexes, hint)] : indexes).flatMap((index) => {
     const plan = planWith(index, bounds, query);
-    const isComplete = (plan.score >= 1 || !index.isSparse) && covers(index, bounds);
+    const isComplete = (plan.score >= 1 || !index.isSparse) && covers(index, bounds, query);
     return !index.isInert && (isHinted || (plan.score > 0 && isComplete)) ? [plan] : [];
   });
   return plans.sort((a, b) => b.score - a.score)[0] ?? scan;
@@ -86,12 +90,22 @@ function hinted(indexes: readonly SortedIndex[], hint: Value): SortedIndex {
   );
 }
 
-/** A partial index has all that a query can find, if it would have a document of the query's equalities. */
-function covers({ partial }: SortedIndex, bounds: ReadonlyMap<string, Bounds>): boolean {
-  const equalities = [...bounds].flatMap(([path, { points }]) =>
-    points?.length === 1 ? [[path, points[0]!] as const] : [],
-  );
-  return partial === null || partial(new Map(equalities)) !== null;
+/** A partial index has all that a query can find, if each of its conditions follows from an equality. */
+function covers(index: SortedIndex, bounds: ReadonlyMap<string, Bounds>, query: Query): boolean {
+  const conditions = (index.spec.get('partialFilterExpression') as Doc | undefined) ?? [];
+  return [...conditions].every(([path, condition]) => {
+    const meets = compileFilter(docOf({ value: condition }), plainContext(index.collator));
+    // Equal numbers may be of different types.
+    const asksType = isDoc(condition) && condition.has('$type');
+    const implies = (value: Value): boolean =>
+      !differs(index, query, value) && !(asksType && isNumeric(value)) && meets(docOf({ value })) !== null;
+    return bounds.get(path)?.points?.every(implies) ?? false;
+  });
+}
+
+/** Whether the index and the query may compare this value in different ways. */
+function differs({ collator }: SortedIndex, query: Query, value: Value): boolean {
+  return collator?.id !== query.collator?.id && (typeof value === 'string' || isDoc(value));
 }
 
 function planWith(
@@ -101,11 +115,13 @@ function planWith(
 ): Plan & { score: number } {
   const hasOwnOrder = index.collator?.id !== query.collator?.id;
   const boundsAt = (field: number): Bounds => {
-    const bounds = all.get(index.paths[field] ?? '') ?? {};
-    const hasText = Object.values(bounds)
-      .flat()
-      .some((one: Value) => typeof one === 'string' || isDoc(one));
-    return hasOwnOrder && hasText ? {} : bounds;
+    const path = index.paths[field] ?? '';
+    const bounds = all.get(path) ?? {};
+    // A key comes from one element of an array, but two conditions may be met by two elements.
+    const sharesArray =
+      index.isMultikey && index.paths.slice(0, field).some((other) => rootOf(other) === rootOf(path));
+    const values = Object.values(bounds).flat() as Value[];
+    return sharesArray || values.some((one) => differs(index, query, one)) ? {} : bounds;
   };
   let [prefixes, fixed]: [Key[], number] = [[[]], 0];
   for (let { points } = boundsAt(0); points !== undefined; { points } = boundsAt((fixed += 1))) {

@@ -1,16 +1,13 @@
 /** One index of a collection: the keys of its documents, in order. */
-import { MongoError } from '../errors.ts';
 import type { Filter } from '../language/index.ts';
 import { compileFilter } from '../language/index.ts';
 import { numberOf } from '../values/numbers.ts';
 import type { Collator } from '../values/order.ts';
 import { collatorOf, compare } from '../values/order.ts';
-import { valuesAt } from '../values/paths.ts';
-import type { Doc, Value } from '../values/value.ts';
+import type { Doc } from '../values/value.ts';
+import type { Key } from './index-keys.ts';
+import { keysIn } from './index-keys.ts';
 import { plainContext } from './plain-context.ts';
-
-/** Values for the first fields of an index. */
-export type Key = readonly Value[];
 
 /** Both ends belong to it, with all keys that begin with them. */
 export interface KeyRange {
@@ -33,12 +30,12 @@ export class SortedIndex {
   readonly collator: Collator | null;
   readonly isUnique: boolean;
   readonly isSparse: boolean;
-  /** Null: it has all documents. */
-  readonly partial: Filter | null;
   /** An index for text, places or wildcards stays empty, and no query uses it. */
   readonly isInert: boolean;
   /** Whether a document has ever had an array in it. */
   isMultikey = false;
+  /** Null: it has all documents. */
+  readonly #partial: Filter | null;
   readonly #entries: Entry[] = [];
 
   constructor(spec: Doc) {
@@ -51,7 +48,7 @@ export class SortedIndex {
     this.collator = collatorOf(spec.get('collation') as Doc | undefined);
     this.isUnique = this.name === '_id_' || spec.get('unique') === true;
     this.isSparse = spec.get('sparse') === true;
-    this.partial = partial === undefined ? null : compileFilter(partial, plainContext(this.collator));
+    this.#partial = partial === undefined ? null : compileFilter(partial, plainContext(this.collator));
     this.isInert = [...key].some(
       ([path, kind]) => path.includes('$**') || (typeof kind === 'string' && kind !== 'hashed'),
     );
@@ -59,23 +56,9 @@ export class SortedIndex {
 
   /** @throws MongoError if two of its fields are different arrays */
   keysOf(doc: Doc): Key[] {
-    if (this.isInert || this.partial?.(doc) === null) return [];
-    const found = this.paths.map((path) => valuesAt(doc, path));
-    if (this.isSparse && found.every(({ values }) => values.length === 0)) return [];
-    const arrays = new Set(
-      this.paths.filter((_, i) => found[i]!.hasArray).map((path) => path.split('.')[0]!),
-    );
-    if (arrays.size > 1)
-      throw new MongoError(
-        'CannotIndexParallelArrays',
-        `cannot index parallel arrays [${[...arrays].reverse().join('] [')}]`,
-      );
-    this.isMultikey ||= arrays.size > 0;
-    let keys: Key[] = [[]];
-    for (const { values, isMissing } of found) {
-      const all = isMissing || values.length === 0 ? [...values, null] : values;
-      keys = keys.flatMap((key) => all.map((value) => [...key, value]));
-    }
+    if (this.isInert || this.#partial?.(doc) === null) return [];
+    const { keys, hasArray } = keysIn(doc, this.paths, this.isSparse);
+    this.isMultikey ||= hasArray;
     keys.sort((a, b) => this.compare(a, b));
     return keys.filter((key, i) => i === 0 || this.compare(keys[i - 1]!, key) !== 0);
   }

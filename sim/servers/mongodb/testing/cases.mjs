@@ -127,6 +127,27 @@ const cases = {
       renamed,
     ].join('; ');
   },
+  async partialIndexes() {
+    await things.insertMany([{ n: 1, a: 'x', b: 'A', c: new Long(1) }]);
+    const found = [];
+    for (const [partialFilterExpression, filter, collation] of [
+      [{ a: null }, {}],
+      [{ b: 'a' }, { b: 'a' }, { locale: 'en', strength: 2 }],
+      [{ c: { $type: 'int' } }, { c: 1 }],
+    ]) {
+      await things.createIndex({ n: 1 }, { partialFilterExpression });
+      found.push(await things.countDocuments({ n: 1, ...filter }, { collation }));
+      await things.dropIndexes();
+    }
+    return found;
+  },
+  async keysOfElements() {
+    await things.createIndex({ 'logins.site': 1, 'logins.id': 1 }, { unique: true });
+    const add = (...pairs) =>
+      outcome(things.insertOne({ logins: pairs.map(([site, id]) => ({ site, id })) }));
+    const added = [await add(['a', 1], ['b', 2]), await add(['a', 2]), await add(['c', 3], ['b', 2])];
+    return [...added, await things.countDocuments({ 'logins.site': 'a', 'logins.id': 2 })];
+  },
   async conflicts() {
     await things.insertMany(numbered(3));
     const [first, second, third, fourth] = [transaction(), transaction(), transaction(), transaction()];
@@ -174,10 +195,16 @@ const cases = {
   async retries() {
     await things.insertMany(numbered(1));
     const session = client.startSession();
+    // The driver may have used this session before.
     const add = (number) =>
       db
         .command(
-          { findAndModify: 'things', update: { $inc: { n: 1 } }, new: true, txnNumber: new Long(number) },
+          {
+            findAndModify: 'things',
+            update: { $inc: { n: 1 } },
+            new: true,
+            txnNumber: new Long(1_000 + number),
+          },
           { session },
         )
         .then(
@@ -221,6 +248,23 @@ const cases = {
       await outcome(db.command({ nonsense: 1 })),
       await outcome(db.command({ ping: 1 })),
     ].join();
+  },
+  async badCommands() {
+    await things.insertMany(numbered(1));
+    const all = { q: {}, limit: 0 };
+    const codes = [];
+    for (const command of [
+      { delete: 'things', deletes: [all, { limit: 0 }] },
+      { delete: 'things', deletes: [{ q: {}, limit: 2 }] },
+      { update: 'things', updates: [{ q: 'n', u: {} }] },
+      { insert: 'things' },
+      { find: 'things', maxTimeMS: 2 ** 40 },
+      { find: 'things', readConcern: { level: 'high' } },
+      { find: 'things', autocommit: false },
+      { createIndexes: 'things', indexes: [{ key: { at: 1 }, name: 'at', expireAfterSeconds: 2 ** 60 }] },
+    ])
+      codes.push(await outcome(db.command(command)));
+    return [...codes, await outcome(things.insertOne({ _id: { $a: 1 } })), await values()];
   },
 };
 

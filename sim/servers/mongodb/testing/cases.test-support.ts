@@ -13,6 +13,8 @@ export const answers = {
   indexOrder: '312,12,321-,13,13,-; 321,12,321-,13,13,-',
   uniqueIndexes:
     '11000; ok,ok,11000,ok,11000; 2; E11000 duplicate key error collection: uniqueIndexes.things index: b_1 dup key: { b: 1 }; {"b":1}; 86',
+  partialIndexes: '1,1,1',
+  keysOfElements: 'ok,ok,11000,2',
   conflicts:
     'ok; 112 TransientTransactionError; 251 TransientTransactionError; 112 TransientTransactionError; 0,1,2; 1,10,2,7; 0,1,2; 112 TransientTransactionError',
   caughtError: '11000; 251 TransientTransactionError; 0',
@@ -21,4 +23,5 @@ export const answers = {
   retries: '1,1,2,225,2',
   batches: '1 1 1 1 3,4,5',
   badMessages: 'closed,closed,22,59,ok',
+  badCommands: '40414,9,14,40414,2,2,72,67,52,0',
 };
