@@ -506,7 +506,7 @@ export type ProgramObservation =
       from: number;
       /** The line of the program that sent it: `shop.ts:14`; empty: unknown. */
       place: string;
-      protocol: 'http' | 'redis' | 'postgres';
+      protocol: 'http' | 'redis' | 'postgres' | 'mongodb';
       text: string;
       values: readonly string[];
       /** The name of its connection, in every traced run. */
@@ -565,6 +565,8 @@ export type ProgramObservation =
    * A PostgreSQL server ran the statement of a request, on the connection `session`. `done`: `UPDATE 1`;
    * empty if it failed. `rows`: of its result, as text. `inTransaction`: whether its transaction goes on.
    * `touched`: how often it wrote or locked a row, also in functions; missing if that was not counted.
+   * Of MongoDB, `session` is the transaction, `done` is `FOUND 1`, `CHANGED 1`, `COMMIT` or `ROLLBACK`, and
+   * `touched` counts the places at which the command could give way.
    */
   | {
       kind: 'statementRan';

@@ -1,6 +1,12 @@
 /** The shape of a request: its route, statement, command or script, with `*` and `?` in place of values. */
+import { shapeOfMongoCall } from './mongodb.ts';
 
-export type Protocol = 'http' | 'redis' | 'postgres';
+export type Protocol = 'http' | 'redis' | 'postgres' | 'mongodb';
+
+/** Whether its server tells each end of a statement or a transaction, by `statementRan`. */
+export function hasStatements(protocol: string): boolean {
+  return protocol === 'postgres' || protocol === 'mongodb';
+}
 
 /** Of a longer shape, the middle is left out. Statements that begin alike mostly differ at their end. */
 const HEAD = 120;
@@ -11,7 +17,9 @@ const TAIL = 80;
  * @param text as in the note `requestTaken`
  */
 export function shapeOf(protocol: Protocol, text: string): string {
-  const shape = { http: routeOf, redis: commandOf, postgres: statementOf }[protocol](text);
+  const shape = { http: routeOf, redis: commandOf, postgres: statementOf, mongodb: shapeOfMongoCall }[
+    protocol
+  ](text);
   return shape.length <= HEAD + TAIL ? shape : `${shape.slice(0, HEAD)} … ${shape.slice(-TAIL)}`;
 }
 

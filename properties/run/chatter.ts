@@ -23,6 +23,8 @@ export function isChatter({ protocol, text, answer, heard }: Asked): boolean {
   if (protocol === 'redis' && optional.test(text)) return true;
   if (answer.startsWith('error ')) return false;
   if (protocol === 'redis') return ofRedis.test(text);
+  if (protocol === 'mongodb')
+    return /^[^(]*\b(create|createIndexes|listIndexes|listCollections|killCursors)\(/.test(text);
   if (protocol !== 'postgres') return false;
   return (
     catalog.test(text) ||

@@ -2,6 +2,7 @@
  * What requests read and write, in the terms of the server that has the data: keys of Redis, files, rows of
  * tables, resources of HTTP services.
  */
+import { mongoCallIn } from '../data/mongodb.ts';
 import { readsAndWrites } from '../data/sql.ts';
 import type { Request } from './requests.ts';
 
@@ -67,11 +68,21 @@ function accessesIn(request: Request, isLeaf: boolean): readonly Access[] {
       isTemporary,
     }));
   if (protocol === 'postgres') return ofStatement(request, text, values);
+  if (protocol === 'mongodb') return ofDocuments(request);
   if (!isLeaf) return [];
   const [method = '', target = ''] = text.split(' ');
   const writes = !/^(GET|HEAD|OPTIONS)$/.test(method);
   const name = target.replace(/\?.*/, '').replace(/^\/-\/requests$/, '/');
   return [{ request, name, where: nowhere, writes, replaces: method === 'PUT', seen: request.order }];
+}
+
+/** The writes of a transaction are noted at its commit, so those that were rolled back do not count. */
+function ofDocuments(request: Request): readonly Access[] {
+  const call = mongoCallIn(request.text);
+  if (call === null) return [];
+  const writes = request.used.some(({ before, after }) => before !== after);
+  const replaces = writes && /"\$set":|\.(replaceOne|findOneAndReplace)\(/.test(request.text);
+  return [{ request, name: call.collection, where: call.where, writes, replaces, seen: request.order }];
 }
 
 function ofStatement(request: Request, text: string, values: readonly string[]): readonly Access[] {

@@ -33,7 +33,7 @@ export interface Request {
   /** The line of the asker's program that sent it: `shop.ts:14`; empty: unknown. */
   readonly place: string;
   /** `file`: the program uses a file of its own host. */
-  readonly protocol: 'http' | 'redis' | 'postgres' | 'file';
+  readonly protocol: 'http' | 'redis' | 'postgres' | 'mongodb' | 'file';
   readonly text: string;
   /** Of the parameters of an SQL statement. */
   readonly values: readonly string[];
@@ -232,7 +232,9 @@ class Reader {
     request.ran = { step, observed };
     request.rows = rows;
     const connection = this.#carriers.get(request.id);
-    if (connection === undefined) return;
+    // A transaction of MongoDB may use any connection.
+    if (request.protocol === 'mongodb') request.inTransaction = inTransaction;
+    if (connection === undefined || request.protocol === 'mongodb') return;
     request.inTransaction = inTransaction || this.#inTransaction.has(connection);
     if (inTransaction) this.#inTransaction.add(connection);
     else this.#inTransaction.delete(connection);
@@ -248,7 +250,7 @@ class Reader {
       ...(isTemporary === true && { isTemporary }),
     };
     const asked = this.#found.get(request);
-    if (asked?.protocol === 'redis') asked.used.push(used);
+    if (asked?.protocol === 'redis' || asked?.protocol === 'mongodb') asked.used.push(used);
     else {
       const file = useOfFile(used, how, request, this.#record.steps.host[step]!, step, this.#found.size);
       const found = { ...file, observed, answerObserved: observed };

@@ -1,4 +1,4 @@
-/** Finds lost updates of keys in Redis, and of files. Recorded runs tell the value of a key at each use. */
+/** Finds lost updates of keys, documents and files. Recorded runs tell the value of each at every use. */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import type { LostUpdate, Step } from './lost-update.ts';
 import { stepOf } from './lost-update.ts';
@@ -61,7 +61,7 @@ function undone(data: string, use: Use, write: Step, uses: readonly Use[], isFil
   return [...names].flatMap((part): LostUpdate[] => {
     const reading = readings.findLast((one) => covers(one, part));
     const was = reading && partsOf(reading.before, isWhole);
-    if (!reading?.step || !was) return [];
+    if (!reading?.step || !was || !covers(use, part)) return [];
     // Several may fill a cache at the same time.
     if (use.isTemporary && reading.before === null) return [];
     const values = [was.get(part), now.get(part), next.get(part)] as const;

@@ -21,9 +21,9 @@ export interface LostUpdatesOptions {
 }
 
 /**
- * No change of data in Redis, PostgreSQL or files is lost: no request writes what it had read before another
- * one changed it. Atomic commands, locks, transactions that refuse, and compared versions prevent that. Only
- * for `services()`.
+ * No change of data in a database or a file is lost: no request writes what it had read before another one
+ * changed it. Atomic commands, locks, transactions that refuse, and compared versions prevent that. Only for
+ * `services()`.
  *
  * ```ts
  * properties: [lostUpdates({ except: ['last-seen:*'] })]

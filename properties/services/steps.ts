@@ -1,6 +1,6 @@
 /** Names the step of each request of a run, and finds what it did and for which call. */
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';
-import { shapeOf } from '../data/step.ts';
+import { hasStatements, shapeOf } from '../data/step.ts';
 
 /** A request that a server has answered. */
 export interface StepTaken {
@@ -30,7 +30,7 @@ interface Open {
   rows: number;
 }
 
-const ends = /^(COMMIT|END|EXEC)\b/i;
+const ends = /^(COMMIT|END|EXEC|commitTransaction)\b/i;
 const changesSchema = /^(CREATE|ALTER|DROP|TRUNCATE)\b/;
 const sqlWrite = /\b(INSERT INTO|UPDATE \S+( \S+){0,2} SET|DELETE FROM|MERGE INTO)\b/i;
 /** These take something from Redis, perhaps while another request runs. */
@@ -68,9 +68,9 @@ export class Steps {
   /** An SQL statement that has no answer yet, as if it wrote one row. Null for other requests. */
   underWay(request: string, { node: server }: Pick<Envelope, 'node'>): StepTaken | null {
     const taken = this.#open.get(request)?.taken;
-    if (taken?.protocol !== 'postgres' || taken.via === undefined) return null;
+    if (taken === undefined || !hasStatements(taken.protocol) || taken.via === undefined) return null;
     const { text, from: sender, via: connection } = taken;
-    const step = this.#nameOf(sender, server, shapeOf('postgres', text));
+    const step = this.#nameOf(sender, server, shapeOf(taken.protocol, text));
     const call = this.#calls.get(request) ?? null;
     return {
       request,
@@ -119,7 +119,7 @@ export class Steps {
     if (!inTransaction) this.#lastWrites.delete(connection);
     else if (hasWritten) this.#lastWrites.set(connection, shape);
     const isEnd = protocol !== 'http' && ends.test(shape) && lastWrite !== undefined;
-    const isCommit = protocol === 'postgres' ? isEnd || (hasWritten && !inTransaction) : isEnd && hasWritten;
+    const isCommit = hasStatements(protocol) ? isEnd || (hasWritten && !inTransaction) : isEnd && hasWritten;
     const hasTaken = protocol === 'redis' && takes.test(text) && !/^\(?(nil|null)/i.test(answer);
     const what = isEnd ? `${shape} after ${lastWrite}` : shape;
     return {
@@ -147,6 +147,6 @@ function rowsOf({ done, touched }: ObservationOf<'statementRan'>, hasWritten: bo
 /** @param done as PostgreSQL says it: `UPDATE 1`, `SELECT 0`, `CREATE TABLE` */
 function hasChanged(text: string, done: string): boolean {
   if (changesSchema.test(done)) return true;
-  if (!/ [1-9]\d*$/.test(done)) return false;
+  if (!/ [1-9]\d*$/.test(done) || done.startsWith('FOUND')) return false;
   return !done.startsWith('SELECT') || sqlWrite.test(text.replace(/\s+/g, ' '));
 }

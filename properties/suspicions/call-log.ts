@@ -6,7 +6,7 @@ import { addAt } from '../map-entries.ts';
 import type { Handlers } from '../property.ts';
 import { CallIds } from './call-ids.ts';
 import type { Written } from './writes.ts';
-import { idempotencyKeyOf, keyWrite, outsideWrite, sqlWrites } from './writes.ts';
+import { documentWrites, idempotencyKeyOf, keyWrite, outsideWrite, sqlWrites } from './writes.ts';
 
 export interface ServiceRole {
   readonly name: string;
@@ -246,9 +246,10 @@ export class CallLog {
   #ran({ request: id, session, done, inTransaction }: ObservationOf<'statementRan'>): void {
     const request = this.#requests.get(id);
     if (request === undefined || request.taken.isPreparation === true) return;
+    const writesOf = request.taken.protocol === 'mongodb' ? documentWrites : sqlWrites;
     if (done === '') request.hasFailed = true;
     else
-      for (const written of sqlWrites(request.taken, done, this.serviceOf(request.server).name))
+      for (const written of writesOf(request.taken, done, this.serviceOf(request.server).name))
         addAt(this.#transactions, session, { written, request, isSure: true });
     const made = this.#transactions.get(session) ?? [];
     const isUndone = done === '' || done.includes('ROLLBACK');

@@ -1,5 +1,6 @@
-/** What a request writes: rows of PostgreSQL, keys of Redis, or something at an outside service. */
+/** What a request writes: rows, documents, keys of Redis, or something at an outside service. */
 import type { ObservationOf } from '../../core/observe.ts';
+import { mongoCallIn } from '../data/mongodb.ts';
 import { shapeOf } from '../data/step.ts';
 
 export interface Written {
@@ -48,6 +49,16 @@ export function sqlWrites({ text, values }: Taken, done: string, service: string
       hasChanged,
     };
   });
+}
+
+/** @param done as in `statementRan` */
+export function documentWrites({ text }: Taken, done: string, service: string): readonly Written[] {
+  const call = mongoCallIn(text);
+  if (call === null || !done.startsWith('CHANGED')) return [];
+  const { collection: target, method } = call;
+  const kind = /delete/i.test(method) ? 'removal' : method.startsWith('insert') ? 'row' : 'change';
+  const step = `${service}: ${shapeOf('mongodb', text)}`;
+  return [{ kind, step, target, label: `${target}.${method}`, text, hasChanged: done !== 'CHANGED 0' }];
 }
 
 /** Null: it only read the key. */

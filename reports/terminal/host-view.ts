@@ -61,10 +61,7 @@ export function formatData({ host, pattern, rows, others }: HostData, run: RunHo
   if (rows === null)
     return [
       head,
-      ...hanging(
-        '  ',
-        `No Redis, PostgreSQL or stub runs here at this event. --dump ${name} shows the host.`,
-      ),
+      ...hanging('  ', `No database or stub runs here at this event. --dump ${name} shows the host.`),
     ];
   if (rows.length > 0) return [head, ...rows.map((row) => `  ${row}`)];
   const instead = others.length === 0 ? 'It has no data.' : `It has, for example: ${others.join(', ')}`;

@@ -4,6 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { CannotRun } from '../cannot-run.ts';
 import type { Guest } from '../guest/index.ts';
 import { makeTracer, noteSimulatorError } from '../guest/index.ts';
+import { HeldStatements } from '../held-statements.ts';
+import type { HostPorts } from '../host.ts';
 import { makeBalancerHost } from './balancer/host.ts';
 import { supervisorOf } from '../supervisor.ts';
 import { makePostgresHost } from './postgres/host.ts';
@@ -22,7 +24,7 @@ export function serverProgram(name: string): string {
 /** The `Program.prepare` of a built-in server. */
 export function attachServer(guest: Guest): void {
   const fleet = supervisorOf(guest.ports)?.fleet;
-  const { random } = guest.ports;
+  const { random, statements: held = new HeldStatements() } = guest.ports as HostPorts;
   const value: Simulator = {
     // Stories follow a request through a balancer as through any program.
     tracer: guest.program.entry === serverProgram('balancer') ? null : makeTracer(guest),
@@ -30,6 +32,7 @@ export function attachServer(guest: Guest): void {
     postgres: makePostgresHost(guest),
     stub: makeStubHost(guest),
     showData: (list) => void (guest.machine.listData = list),
+    held,
     below: (bound) => random.below(bound),
     kept<T extends object>(make: () => T): T {
       if (!keptByHost.has(random)) keptByHost.set(random, make());

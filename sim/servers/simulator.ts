@@ -1,6 +1,7 @@
 /** What the program of a built-in server may ask of the simulator. `attach.ts` is the other side. */
 import process from 'node:process';
 import type { Tracer } from '../guest/index.ts';
+import type { HeldStatements } from '../held-statements.ts';
 import type { BalancerHost } from './balancer/host.ts';
 import type { Host } from './postgres/host.ts';
 import type { StubHost } from './stub/host.ts';
@@ -16,6 +17,8 @@ export interface Simulator {
    * keys, tables or paths by name.
    */
   showData(list: (isWanted?: (name: string) => boolean) => readonly string[]): void;
+  /** The statements that faults stop and hold. */
+  readonly held: HeldStatements;
   /** A random number of the host, from 0. Such numbers decide timing, apart from the program's own. */
   readonly below: (bound: number) => number;
   /** A value that outlives the program, as its files do. Only the first boot calls `make`. */

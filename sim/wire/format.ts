@@ -1,6 +1,7 @@
 /** Describes the data that programs send over connections, for traces and stories. */
 import { formatHttp } from './http.ts';
 import { formatHttp2 } from './http2.ts';
+import { formatMongodb } from './mongodb.ts';
 import { formatPostgres } from './postgres.ts';
 import { formatRedis } from './redis.ts';
 
@@ -20,6 +21,7 @@ export function formatBytes(data: Uint8Array, asks: boolean, max = TEXT_MAX): st
   const text = decoder.decode(start);
   const words =
     formatHttp(text) ??
+    formatMongodb(start, asks) ??
     formatRedis(text, asks) ??
     formatPostgres(start, asks) ??
     formatHttp2(data) ??

@@ -3,6 +3,7 @@ import { joined } from './bytes.ts';
 import { formatChunk } from './format.ts';
 import type { Exchange } from './http-messages.ts';
 import { HttpMessages, isStartOfHttp } from './http-messages.ts';
+import { formatMongodb, isMongodb } from './mongodb.ts';
 import type { Part } from './part.ts';
 import { formatPostgres, isStartOfPostgres } from './postgres.ts';
 import { formatRedis } from './redis.ts';
@@ -12,14 +13,19 @@ const TEXT_MAX = 2_000;
 const decoder = new TextDecoder();
 
 export class Splitter {
-  #first: 'http' | 'postgres' | 'redis' | 'other' | null = null;
+  #first: 'http' | 'postgres' | 'mongodb' | 'redis' | 'other' | null = null;
   readonly #exchange: Exchange = { methods: [], upgrade: null };
   /** The server's, then the client's. */
   readonly #http = [new HttpMessages(this.#exchange), new HttpMessages(this.#exchange)] as const;
   readonly #frames = [new WebSocketMessages(), new WebSocketMessages()] as const;
 
-  get protocol(): 'http' | 'websocket' | 'postgres' | 'redis' | 'other' {
+  get protocol(): 'http' | 'websocket' | 'postgres' | 'mongodb' | 'redis' | 'other' {
     return this.#exchange.upgrade ?? this.#first ?? 'other';
+  }
+
+  /** Whether a built-in server tells the requests in it, and leaves out those of its handshake. */
+  get hasHandshake(): boolean {
+    return this.#first === 'postgres' || this.#first === 'mongodb';
   }
 
   split(isClient: boolean, chunks: readonly Uint8Array[]): readonly Part[] {
@@ -42,14 +48,16 @@ export class Splitter {
   /** A chunk that has no parts of its own. */
   textOf(data: Uint8Array, isClient: boolean): string {
     if (this.protocol === 'postgres') return formatPostgres(data, isClient) ?? '';
+    if (this.protocol === 'mongodb') return formatMongodb(data, isClient) ?? '';
     const words = this.protocol === 'redis' ? formatRedis(startOf(data), isClient) : null;
     return words === null || words === '' ? formatChunk(data) : words;
   }
 }
 
-function protocolOf(first: Uint8Array): 'http' | 'postgres' | 'redis' | 'other' {
+function protocolOf(first: Uint8Array): 'http' | 'postgres' | 'mongodb' | 'redis' | 'other' {
   if (isStartOfHttp(first)) return 'http';
   if (isStartOfPostgres(first)) return 'postgres';
+  if (isMongodb(first)) return 'mongodb';
   return formatRedis(startOf(first), true) === null ? 'other' : 'redis';
 }
 

@@ -24,7 +24,8 @@ export function workOfReader(
   const arrived = flow.takeArrived();
   const answers = arrived.flatMap((one) => one.answers ?? []);
   // The chunk may have only a part of a message. A handshake belongs to the one who connected.
-  const hasRequests = conversation.isWithDatabase || /^(http|postgres)$/.test(conversation.splitter.protocol);
+  const { isWithDatabase, splitter } = conversation;
+  const hasRequests = isWithDatabase || splitter.hasHandshake || splitter.protocol === 'http';
   const begun = hasRequests ? undefined : flow.markAt(flow.read - 1)?.writer?.cause;
   const cause = arrived[0]?.cause ?? begun;
   if (cause === undefined) return { ...store, request, isShared: true };

@@ -206,7 +206,7 @@ export class Trail {
     if (writer == null) return plainOrigin(currentWriter(this.#guest));
     if (form === 'body') return { ...plainOrigin(writer), place: writer.place || writer.sender };
     const { splitter, isWithDatabase, usesPromises } = this.conversation!;
-    if (!this.#isClient || (form !== 'head' && !isWithDatabase && splitter.protocol !== 'postgres'))
+    if (!this.#isClient || (form !== 'head' && !isWithDatabase && !splitter.hasHandshake))
       return plainOrigin(writer);
     const isSent = form === 'head' && writer.sender !== '';
     const { promise, ...origin } = isSent
@@ -226,7 +226,7 @@ export class Trail {
   ): void {
     note(this.#guest, { kind: 'dataSent', ...this.#end, ...part, to, ...origin });
     const { isWithDatabase, splitter } = this.conversation!;
-    const isRaw = part.form === 'bytes' && !isWithDatabase && splitter.protocol !== 'postgres';
+    const isRaw = part.form === 'bytes' && !isWithDatabase && !splitter.hasHandshake;
     if (isRaw || part.form === 'message' || part.form === 'push')
       this.own.coming.push({ to, cause: origin.cause });
   }

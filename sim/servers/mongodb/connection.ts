@@ -5,8 +5,9 @@ import { failed, isGreeting, nameOf, replyTo } from './commands/run.ts';
 import { MongoError } from './errors.ts';
 import type { Message } from './messages.ts';
 import { commandIn, MessageReader, replyBytes } from './messages.ts';
-import { drawPauses } from './pauses.ts';
+import { Pauses } from './pauses.ts';
 import type { Server } from './server.ts';
+import { Trace } from './trace.ts';
 import { numberOf } from './values/numbers.ts';
 import type { Doc } from './values/value.ts';
 
@@ -24,34 +25,45 @@ export class Connection {
     let answered = Promise.resolve();
     socket.setNoDelay(true).on('error', () => undefined);
     socket.on('data', (data: Buffer) => {
-      for (const message of reader.read(data)) answered = answered.then(() => this.#answer(message));
+      const messages = reader.read(data);
+      let left = messages.reduce((sum, { bytes }) => sum + bytes.length, reader.left);
+      for (const message of messages) {
+        const command = parsed(message);
+        const trace = command instanceof MongoError ? null : Trace.of(command, socket, left);
+        left -= message.bytes.length;
+        answered = answered.then(() => this.#answer(message, command, trace));
+      }
       if (reader.isBroken) socket.destroy();
     });
   }
 
-  async #answer(message: Message): Promise<void> {
-    const command = parsed(message);
+  async #answer(message: Message, command: Doc | MongoError, trace: Trace | null): Promise<void> {
     if (command instanceof MongoError) return void this.#send(message, failed(command), message.id, true);
     // A monitor gets an answer to one `hello` again and again.
     const isStream =
       message.allowsExhaust && isGreeting(command) && Boolean(numberOf(command.get('maxAwaitTimeMS')));
     let [asked, responseTo] = [command, message.id];
+    const pauses = new Pauses(trace);
+    const caller = {
+      server: this.#server,
+      client: this.#client,
+      watcher: trace,
+      giveWay: () => pauses.giveWay(),
+    };
     do {
-      const reply = await replyTo(asked, {
-        server: this.#server,
-        client: this.#client,
-        giveWay: drawPauses(),
-      });
+      const reply = await replyTo(asked, caller);
       if (isStream) asked = new Map(command).set('topologyVersion', reply.get('topologyVersion') ?? null);
-      responseTo = this.#send(message, reply, responseTo, !isStream);
+      responseTo = this.#send(message, reply, responseTo, !isStream, trace);
     } while (isStream && asked.get('topologyVersion') !== null && this.#socket.writable);
   }
 
   /** @returns the id of the reply */
-  #send(message: Message, reply: Doc, responseTo: number, isLast: boolean): number {
+  #send(message: Message, reply: Doc, responseTo: number, isLast: boolean, trace?: Trace | null): number {
     const id = (this.#lastReplyId += 1);
-    if (message.wantsReply && this.#socket.writable)
-      this.#socket.write(replyBytes(message, { id, responseTo, isLast }, reply));
+    if (!message.wantsReply || !this.#socket.writable) return id;
+    const bytes = replyBytes(message, { id, responseTo, isLast }, reply);
+    trace?.answered(reply, bytes.length);
+    this.#socket.write(bytes);
     return id;
   }
 }

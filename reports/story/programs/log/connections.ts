@@ -1,4 +1,5 @@
 /** Connections that were opened, refused or ended. */
+import { hasStatements } from '../../../../properties/data/step.ts';
 import type { Change, Connection } from '../../../../properties/run/connections.ts';
 import { connectionsOf, isComplete } from '../../../../properties/run/connections.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
@@ -153,7 +154,7 @@ function weightOf(run: Run, connection: Connection, end: Change | null): Pick<En
     end.timerMs !== undefined || requestsOn(run, connection).every(({ isRoutine }) => isRoutine);
   return {
     isBad: false,
-    isRoutine: end.isClient && connection.requests[0]?.protocol === 'postgres' && isSpare,
+    isRoutine: end.isClient && hasStatements(connection.requests[0]?.protocol ?? '') && isSpare,
   };
 }
 

@@ -1,4 +1,5 @@
 /** Puts the log of a recorded run together from its sources. */
+import { shapeOfMongoCall } from '../../../../properties/data/mongodb.ts';
 import type { Finding } from '../../../../properties/finding.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
 import type { Request } from '../../../../properties/run/requests.ts';
@@ -104,6 +105,7 @@ function nameOf(record: RunRecord, entry: Draft, strand: Strand | null, polls: R
 
 /** A request without its values, which a race may change: even its key. */
 function skeletonOf({ protocol, text }: Request): string {
+  if (protocol === 'mongodb') return shapeOfMongoCall(text);
   const words =
     protocol === 'postgres'
       ? [text.replaceAll(/'[^']*'/g, '')]

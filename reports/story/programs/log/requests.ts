@@ -159,6 +159,8 @@ function askerWords(record: RunRecord, request: Request, isStateful: boolean): s
   const { asker, sent, taken, protocol, connection, inTransaction } = request;
   const { at } = record.steps;
   const isSql = protocol === 'postgres';
+  if (protocol === 'mongodb' && inTransaction === true)
+    return `${hostName(asker, record)} (in a transaction)`;
   const transaction = !isSql ? '' : inTransaction === true ? ', in a transaction' : ', no transaction';
   const on =
     (isSql || isStateful) && connection !== undefined ? ` (connection ${connection}${transaction})` : '';

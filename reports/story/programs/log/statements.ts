@@ -1,4 +1,6 @@
 /** SQL statements that did not run at one moment: when each began, and what it missed from then on. */
+import { mongoCallIn } from '../../../../properties/data/mongodb.ts';
+import { hasStatements } from '../../../../properties/data/step.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
 import type { Request } from '../../../../properties/run/requests.ts';
 import { countWhile, type RunRecord } from '../../../../properties/run/run-record.ts';
@@ -38,8 +40,9 @@ export function actsAtEnd(request: Request): boolean {
   return waitedFor !== undefined || stopped.by === 'trigger' || !isPlainRead;
 }
 
-/** Whether it is one SQL statement that writes, and has a subquery. */
+/** Whether it is one SQL statement that writes and has a subquery, or an upsert of MongoDB. */
 export function readsThenWrites({ protocol, text }: Request): boolean {
+  if (protocol === 'mongodb') return mongoCallIn(text)?.isUpsert === true;
   return protocol === 'postgres' && writesRows.test(text) && /\bselect\b/i.test(text) && !/;\s*\S/.test(text);
 }
 
@@ -82,6 +85,8 @@ function connectionWords(
 }
 
 function howWords(record: RunRecord, request: Request): string {
+  if (request.protocol === 'mongodb')
+    return `${readsThenWrites(request) ? 'found no document' : 'was half done'}, and gave way to other commands for a moment`;
   const holders = holderWords(record, request);
   const paused = 'took its snapshot, and gave way to other statements for a moment';
   const waited = `had to wait for a lock${holders === '' ? '' : ` of ${holders}`}`;
@@ -99,11 +104,17 @@ function readsOldData(request: Request, tableLocks: readonly Request[]): boolean
 
 function meanwhileWords(
   record: RunRecord,
-  { stopped }: Request,
+  { stopped, protocol }: Request,
   { write, step }: Commit,
   isBlind: boolean,
 ): string {
   const [began, committed] = [stopped!.step, step].map((one) => instant(record.steps.at[one]!));
+  if (protocol === 'mongodb') {
+    const change = `${hostName(write.asker, record)} wrote to the same collection at ${committed!}`;
+    return isBlind
+      ? `Its search at ${began!} had found no document, and ${change}. An upsert does not search again before it inserts`
+      : `It began at ${began!}, and ${change}`;
+  }
   const fact = `It began at ${began!}, and ${connectionWords(record, write)} committed a change to the same table at ${committed!}`;
   return isBlind ? `${fact}. Its SELECT did not see that change: it read the snapshot from before` : fact;
 }
@@ -114,7 +125,7 @@ function commitsIn(requests: readonly Request[]): readonly Commit[] {
   const commits: Commit[] = [];
   for (const one of requests) {
     const { protocol, asker, server, connection, answer, ran } = one;
-    if (protocol !== 'postgres' || ran === undefined) continue;
+    if (!hasStatements(protocol) || ran === undefined) continue;
     const key = `${asker} ${server} ${connection}`;
     const writes = answer === 'ROLLBACK' ? [] : (open.get(key) ?? []);
     if (answer !== 'COMMIT' && changesData(one)) writes.push(one);

@@ -37,7 +37,12 @@ function find(request: Request): Doc {
   const project = compileProjection(fields.doc('projection') ?? NOTHING, context);
   let skipped = fields.count('skip') ?? 0;
   function* docs(): Generator<Doc> {
-    for (const { doc, match } of selection.found()) if ((skipped -= 1) < 0) yield project(doc, match);
+    for (const { doc, match } of selection.found()) {
+      if ((skipped -= 1) >= 0) continue;
+      const shown = project(doc, match);
+      request.watcher?.read(namespace, doc, shown === doc ? undefined : [...shown.keys()]);
+      yield shown;
+    }
   }
   const [size, limit] = [fields.count('batchSize'), fields.count('limit')];
   return server.cursors.open(namespace, docs(), { size, limit, isSingle: fields.flag('singleBatch') });

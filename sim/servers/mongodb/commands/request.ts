@@ -15,6 +15,16 @@ export interface Client {
   login: ((message: string) => string) | null;
 }
 
+/** Hears what one command does, in a recorded run. */
+export interface Watcher {
+  /** @param fields those that the client gets; undefined: all */
+  read(namespace: string, doc: Doc, fields?: readonly string[]): void;
+  /** Others can see the change now. @param overwritten the paths that got a value, whatever they had */
+  wrote(namespace: string, before: Doc | null, after: Doc | null, overwritten: readonly string[]): void;
+  /** It has done its work, and may still wait for the disk. */
+  ran(reply: Doc): void;
+}
+
 export interface Request {
   /** Of the command. */
   readonly name: string;
@@ -26,6 +36,7 @@ export interface Request {
   /** Null unless it is a retryable write, or belongs to a transaction. */
   readonly session: Session | null;
   readonly inTransaction: boolean;
+  readonly watcher: Watcher | null;
   /** Call it where other commands may come between. Null: none does this time. */
   giveWay(): Promise<void> | null;
 }

@@ -29,7 +29,7 @@ const levels = ['local', 'available', 'majority', 'linearizable', 'snapshot'];
 const signature = docOf({ hash: new Binary(Buffer.alloc(20)), keyId: 0n });
 
 /** What the connection gives to each of its commands. */
-export type Caller = Pick<Request, 'server' | 'client' | 'giveWay'>;
+export type Caller = Pick<Request, 'server' | 'client' | 'watcher' | 'giveWay'>;
 
 export function nameOf(command: Doc): string {
   const [name = ''] = command.keys();
@@ -52,9 +52,11 @@ export async function replyTo(command: Doc, caller: Caller): Promise<Doc> {
   } catch (thrown) {
     const error = asReply(thrown, nameOf(command));
     const isTransient = fields.get('autocommit') === false && transient.includes(error.codeName);
+    const reply = failed(error);
+    caller.watcher?.ran(reply);
     return new Map([
       ...docOf({ errorLabels: isTransient ? ['TransientTransactionError'] : undefined }),
-      ...failed(error),
+      ...reply,
       ...timesOf(server),
     ]);
   }
@@ -107,6 +109,7 @@ async function run(fields: Fields, caller: Caller, session: Session | null): Pro
     session,
     inTransaction,
   });
+  caller.watcher?.ran(reply);
   if (transaction?.state === 'open') return reply;
   // What such a read returns survives a crash.
   if (level === 'majority' || level === 'linearizable') await store.journal.flush();

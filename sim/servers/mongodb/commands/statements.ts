@@ -10,6 +10,7 @@ import { compileUpdate } from '../language/index.ts';
 import type { Write } from '../storage/store.ts';
 import { boundsOf } from '../storage/plan.ts';
 import { sizeOf } from '../values/codec.ts';
+import { toJson } from '../values/text.ts';
 import type { Doc, Value } from '../values/value.ts';
 import { depthOf, docOf, isArray, isDoc } from '../values/value.ts';
 import type { Request } from './request.ts';
@@ -72,7 +73,8 @@ function earlierResult({ session }: Request, { index }: Statement): Result | und
 
 function add(request: Request, statement: Statement, doc: Doc, result: Result): Result {
   const collection = request.access.target(statement.namespace);
-  return write(request, statement, { collection, id: (collection.lastId += 1), doc }, result);
+  const onCommit = () => request.watcher?.wrote(statement.namespace, null, doc, []);
+  return write(request, statement, { collection, id: (collection.lastId += 1), doc, onCommit }, result);
 }
 
 function write(
@@ -171,7 +173,21 @@ class Changing {
     // It then locks nothing, also in a transaction.
     if (doc === before) return { n: 1, modified: 0, ...docs };
     const collection = this.#selection.collection!;
-    return write(this.#request, this.#statement, { collection, id, doc }, { n: 1, modified: 1, ...docs });
+    const onCommit = () =>
+      this.#request.watcher?.wrote(collection.name, before, doc, this.#overwritten(before));
+    return write(
+      this.#request,
+      this.#statement,
+      { collection, id, doc, onCommit },
+      { n: 1, modified: 1, ...docs },
+    );
+  }
+
+  /** A field that the filter has checked is not overwritten blindly. */
+  #overwritten(before: Doc): readonly string[] {
+    const checked = toJson(this.#statement.filter);
+    const paths = this.#update === null ? [] : (this.#update.overwritten ?? [...before.keys()]);
+    return paths.filter((path) => !checked.includes(`"${path.split('.')[0]!}`));
   }
 
   #upsert(update: Update): Result {
@@ -180,7 +196,7 @@ class Changing {
     return add(this.#request, this.#statement, doc, result);
   }
 
-  /** The real server repeats an upsert that lost a race, if its filter is just the key of the unique index. */
+  /** The real server repeats an upsert that lost a race, if its filter is just the unique key. */
   #triesAgainAfter(error: unknown): boolean {
     const { filter, isMulti } = this.#statement;
     const pattern = (error instanceof MongoError && (error.details.get('keyPattern') as Doc)) || NOTHING;

@@ -92,6 +92,8 @@ async function findAndModify(request: Request): Promise<Doc> {
   const match = (before && new Selection(request, namespace, context, { filter }).matches(before)) ?? {
     position: null,
   };
+  if (doc !== undefined && doc === after)
+    request.watcher?.read(namespace, doc, [...project(doc, match).keys()]);
   const updatedExisting = update === undefined ? undefined : before !== undefined;
   return docOf({
     lastErrorObject: docOf({ n: int(n), updatedExisting, upserted }),

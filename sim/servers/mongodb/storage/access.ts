@@ -44,6 +44,7 @@ export function directAccess(store: Store): Access {
       if (holder !== undefined) throw new Locked(holder.ended);
       if (duplicates[0] !== undefined) throw collection.duplicateError(duplicates[0]);
       store.commit([write], receipt);
+      write.onCommit?.();
     },
   };
 }

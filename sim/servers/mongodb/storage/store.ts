@@ -10,6 +10,8 @@ export interface Write {
   readonly id: number;
   /** Null removes the document. */
   readonly doc: Doc | null;
+  /** Called when others can see it. */
+  readonly onCommit?: (() => void) | undefined;
 }
 
 export class Store {

@@ -33,6 +33,7 @@ export class Transaction implements Access {
   /** The documents that others have changed since it began, as they were then. */
   readonly #before = new Map<Collection, Versions>();
   readonly #created: Collection[] = [];
+  readonly #onCommit: (() => void)[] = [];
   readonly #timer = setTimeout(() => this.abort(), LIFETIME_MS);
   #resolve!: () => void;
 
@@ -87,6 +88,7 @@ export class Transaction implements Access {
     if (duplicate !== undefined) throw collection.duplicateError(duplicate);
     written.set(id, doc);
     indexed.put(id, doc);
+    if (write.onCommit !== undefined) this.#onCommit.push(write.onCommit);
   }
 
   /** Whether it has written that document, one of these, or one with the same unique key. */
@@ -114,6 +116,7 @@ export class Transaction implements Access {
       [...written].map(([id, doc]) => ({ collection, id, doc })),
     );
     this.#store.commit(writes, receipt);
+    for (const tell of this.#onCommit) tell();
   }
 
   abort(): void {

@@ -1,0 +1,99 @@
+/** In a recorded run: tells what one command asks, which documents it uses, and what it answers. */
+import type { Tracer } from '../../guest/index.ts';
+import { simulator } from '../simulator.ts';
+import type { Watcher } from './commands/request.ts';
+import { MongoError } from './errors.ts';
+import { toJson } from './values/text.ts';
+import type { Doc } from './values/value.ts';
+import { commandWords, cut, outcomeOf } from './words.ts';
+
+/** Drivers send these for themselves. */
+const OF_DRIVER = /^(hello|ismaster|ping|buildinfo|sasl\w+|endSessions)$/i;
+/** Of the documents that one command reads. */
+const READS_MAX = 100;
+
+export class Trace implements Watcher {
+  /** The id of the request. */
+  readonly id: string;
+  /** Those at which it could give way. */
+  places = 0;
+  readonly #tracer: Tracer;
+  readonly #socket: object;
+  readonly #command: Doc;
+  readonly #name: string;
+  #reads = 0;
+
+  /**
+   * Null if the run is not recorded, or the command is not worth it.
+   * @param left the number of bytes that have arrived since the beginning of its message
+   */
+  static of(command: Doc, socket: object, left: number): Trace | null {
+    const tracer = simulator()?.tracer;
+    const [name = ''] = command.keys();
+    if (!tracer || OF_DRIVER.test(name)) return null;
+    return new Trace(tracer, socket, command, name, left);
+  }
+
+  private constructor(tracer: Tracer, socket: object, command: Doc, name: string, left: number) {
+    this.#tracer = tracer;
+    this.#socket = socket;
+    this.#command = command;
+    this.#name = name;
+    this.id = tracer.take(socket, { protocol: 'mongodb', text: wordsOf(command, name), values: [] }, left);
+  }
+
+  read(namespace: string, doc: Doc, fields?: readonly string[]): void {
+    if ((this.#reads += 1) > READS_MAX) return;
+    const text = textOf(doc);
+    this.#tracer.use(this.id, { key: keyOf(namespace, doc), before: text, after: text, how: 'read', fields });
+  }
+
+  wrote(namespace: string, before: Doc | null, after: Doc | null, overwritten: readonly string[]): void {
+    const replaces = before !== null && after !== null && overwritten.length > 0;
+    this.#tracer.use(this.id, {
+      key: keyOf(namespace, (before ?? after)!),
+      before: textOf(before),
+      after: textOf(after),
+      ...(replaces && { how: 'replaced', fields: overwritten }),
+    });
+  }
+
+  /** @param place at which a trigger has stopped it */
+  pauses(place?: number): void {
+    this.#tracer.pauses(this.id, place);
+  }
+
+  ran(reply: Doc): void {
+    const command = this.#command;
+    const { done } = outcomeOf(this.#name, reply);
+    const isPart = command.get('autocommit') === false;
+    const session = isPart
+      ? toJson([command.get('lsid') ?? null, command.get('txnNumber') ?? null])
+      : this.id;
+    const goesOn = isPart && !['', 'COMMIT', 'ROLLBACK'].includes(done);
+    this.#tracer.ran(this.id, session, { done, rows: [] }, goesOn, this.places);
+  }
+
+  /** Call it before the reply is written. @param length of its message */
+  answered(reply: Doc, length: number): void {
+    this.#tracer.answer(this.#socket, this.id, outcomeOf(this.#name, reply).text, length);
+  }
+}
+
+function wordsOf(command: Doc, name: string): string {
+  try {
+    return commandWords(command);
+  } catch (error) {
+    if (error instanceof MongoError) return name;
+    throw error;
+  }
+}
+
+/** `orders:7`. Programs seldom use two databases with the same collections. */
+function keyOf(namespace: string, doc: Doc): string {
+  return `${namespace.slice(namespace.indexOf('.') + 1)}:${toJson(doc.get('_id') ?? null).replace(/^"|"$/g, '')}`;
+}
+
+function textOf(doc: Doc | null): string | null {
+  return doc === null ? null : cut(toJson(doc));
+}

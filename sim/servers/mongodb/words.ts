@@ -1,0 +1,105 @@
+/** Puts commands and replies into words, as MongoDB's shell would write them. Checkers read them, too. */
+import { Fields } from './fields.ts';
+import { toJson } from './values/text.ts';
+import type { Doc, Value } from './values/value.ts';
+import { docOf, isArray, isDoc } from './values/value.ts';
+
+/** Checkers compare values, so they need longer ones than people. */
+const TEXT_MAX = 4_000;
+const DOCS_SHOWN = 5;
+
+type Call = readonly [method: string, ...args: (Value | undefined)[]];
+
+/** `orders.updateOne({"n":1}, {…}, {"upsert":true})`. @throws MongoError if it is malformed */
+export function commandWords(command: Doc): string {
+  const [name, subject] = [...command][0] ?? ['', null];
+  const [method, ...args] = callOf(name, new Fields(command, name));
+  const call = `${method}(${args.flatMap((one) => (one === undefined ? [] : toJson(one))).join(', ')})`;
+  return cut(typeof subject === 'string' ? `${subject}.${call}` : call.replace(/\(\)$/, ''));
+}
+
+function callOf(name: string, fields: Fields): Call {
+  const statements = fields.each(`${name}s`);
+  const [first = fields] = statements;
+  const upsert = first.flag('upsert') ? docOf({ upsert: true }) : undefined;
+  if (statements.length > 1) return ['bulkWrite', statements.map(({ all }) => all)];
+  switch (name) {
+    case 'find':
+      return [fields.count('limit') === 1 ? 'findOne' : 'find', fields.inner('filter').all];
+    case 'insert': {
+      const docs = fields.list('documents');
+      return docs.length === 1 ? ['insertOne', docs[0]] : ['insertMany', docs];
+    }
+    case 'update': {
+      const update = first.get('u');
+      return [
+        isReplacement(update) ? 'replaceOne' : first.flag('multi') ? 'updateMany' : 'updateOne',
+        first.get('q'),
+        update,
+        upsert,
+      ];
+    }
+    case 'delete':
+      return [first.count('limit') === 1 ? 'deleteOne' : 'deleteMany', first.get('q')];
+    case 'findAndModify': {
+      const update = fields.get('update');
+      const what = update === undefined ? 'Delete' : isReplacement(update) ? 'Replace' : 'Update';
+      return [`findOneAnd${what}`, fields.inner('query').all, update, upsert];
+    }
+    case 'createIndexes':
+      return [name, fields.each('indexes').map((one) => one.get('name') ?? null)];
+    default:
+      return [name, fields.get('pipeline') ?? fields.get('ops') ?? fields.get('key'), fields.get('query')];
+  }
+}
+
+function isReplacement(update: Value | undefined): boolean {
+  return isDoc(update) && [...update.keys()][0]?.startsWith('$') !== true;
+}
+
+export interface Outcome {
+  /** `inserted 1`, the documents, or `error DuplicateKey: …` */
+  readonly text: string;
+  /** As in the note `statementRan`. */
+  readonly done: string;
+}
+
+export function outcomeOf(name: string, reply: Doc): Outcome {
+  const fields = new Fields(reply, name);
+  const [error] = reply.has('errmsg') ? [fields] : fields.each('writeErrors');
+  if (error !== undefined)
+    return { text: `error ${error.count('code')}: ${cut(error.text('errmsg'))}`, done: '' };
+  if (name === 'commitTransaction') return { text: 'COMMIT', done: 'COMMIT' };
+  if (name === 'abortTransaction') return { text: 'ROLLBACK', done: 'ROLLBACK' };
+  const changed = (text: string, count: number): Outcome => ({ text, done: `CHANGED ${count}` });
+  const [n = 0, modified = 0] = [fields.count('n'), fields.count('nModified')];
+  if (name === 'insert') return changed(`inserted ${n}`, n);
+  if (name === 'delete') return changed(`deleted ${n}`, n);
+  if (name === 'update') {
+    const inserted = fields.list('upserted').length;
+    const matched = `matched ${n - inserted}, ${inserted > 0 ? `inserted ${inserted}` : `modified ${modified}`}`;
+    return changed(matched, inserted + modified);
+  }
+  if (name === 'findAndModify') {
+    const last = fields.inner('lastErrorObject');
+    const doc = cut(toJson(reply.get('value') ?? null));
+    return changed(last.get('upserted') === undefined ? doc : `inserted 1: ${doc}`, last.count('n') ?? 0);
+  }
+  if (name === 'bulkWrite') {
+    const count = ['nInserted', 'nModified', 'nUpserted', 'nDeleted'].reduce(
+      (sum, one) => sum + fields.count(one)!,
+      0,
+    );
+    return changed(`changed ${count}`, count);
+  }
+  const cursor = fields.inner('cursor');
+  const found = cursor.get('firstBatch') ?? cursor.get('nextBatch') ?? fields.get('values');
+  if (!isArray(found)) return { text: name === 'count' ? String(n) : 'ok', done: 'FOUND 0' };
+  const more = found.length > DOCS_SHOWN ? `, and ${found.length - DOCS_SHOWN} more` : '';
+  const text = found.length === 0 ? 'nothing' : cut(found.slice(0, DOCS_SHOWN).map(toJson).join(', ')) + more;
+  return { text, done: `FOUND ${found.length}` };
+}
+
+export function cut(text: string): string {
+  return text.length <= TEXT_MAX ? text : `${text.slice(0, TEXT_MAX)}…`;
+}
