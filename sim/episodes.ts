@@ -157,7 +157,7 @@ export class Episodes {
     this.fireOne(this.onRequests, request, nowUs, (match) => matchesRequest(match, request));
   }
 
-  /** Lets a statement stop where a trigger waits for it. An older trigger may wait for a row that it lacks. */
+  /** Lets a statement stop for the newest trigger. An older one may wait for a row that never comes. */
   statementTaken(statement: AnsweredRequest, nowUs: number): void {
     const trigger = this.onStatements.findLast(
       ({ afterUs, match }) => afterUs <= nowUs && matchesRequest(match, statement),

@@ -1,4 +1,4 @@
-/** Ordinary services with a race inside one SQL statement, and their mended forms. No two calls share data. */
+/** Services with a race inside one SQL statement, and their mended forms. No two calls share data. */
 import { join } from 'node:path';
 import { atEnd, calls, inMacrotask, postgres, production, runSeed, scenario, services } from '../index.ts';
 import type { Nemesis, Scenario } from '../index.ts';
