@@ -8,6 +8,7 @@ import type { Doc } from '../values/value.ts';
 import type { Key } from './index-keys.ts';
 import { keysIn } from './index-keys.ts';
 import { plainContext } from './plain-context.ts';
+import { SortedList } from './sorted-list.ts';
 
 /** Both ends belong to it, with all keys that begin with them. */
 export interface KeyRange {
@@ -36,7 +37,7 @@ export class SortedIndex {
   isMultikey = false;
   /** Null: it has all documents. */
   readonly #partial: Filter | null;
-  readonly #entries: Entry[] = [];
+  readonly #entries = new SortedList<Entry>((a, b) => this.compare(a.key, b.key) || a.id - b.id);
 
   constructor(spec: Doc) {
     const key = spec.get('key') as Doc;
@@ -78,30 +79,16 @@ export class SortedIndex {
       after === null ? [] : this.keysOf(after),
     ];
     if (old.length === next.length && old.every((key, i) => this.compare(key, next[i]!) === 0)) return;
-    for (const key of old) this.#entries.splice(this.#placeOf(key, id), 1);
-    for (const key of next) this.#entries.splice(this.#placeOf(key, id), 0, { key, id });
+    for (const key of old) this.#entries.remove({ key, id });
+    for (const key of next) this.#entries.add({ key, id });
   }
 
   /** The ids of the documents in a range. It keeps its place by the last key, so it sees later changes. */
   *scan({ first, last }: KeyRange, isBackwards = false): Generator<number> {
-    let at = isBackwards ? this.#placeOf(last, Infinity) - 1 : this.#placeOf(first, -Infinity);
-    for (let entry = this.#entries[at]; entry !== undefined; entry = this.#entries[at]) {
-      if (isBackwards ? this.compare(entry.key, first) < 0 : this.compare(entry.key, last) > 0) return;
-      yield entry.id;
-      if (this.#entries[at] === entry) at += isBackwards ? -1 : 1;
-      else at = isBackwards ? this.#placeOf(entry.key, entry.id) - 1 : this.#placeOf(entry.key, entry.id + 1);
+    const [from, to, step] = isBackwards ? [last, first, -1 as const] : [first, last, 1 as const];
+    for (const { key, id } of this.#entries.beyond({ key: from, id: -step * Infinity }, step)) {
+      if (step * this.compare(key, to) > 0) return;
+      yield id;
     }
-  }
-
-  /** The number of entries before this one. */
-  #placeOf(key: Key, id: number): number {
-    let [low, high] = [0, this.#entries.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const entry = this.#entries[middle]!;
-      if ((this.compare(entry.key, key) || entry.id - id) < 0) low = middle + 1;
-      else high = middle;
-    }
-    return low;
   }
 }
