@@ -61,9 +61,9 @@ test('a killed child process pays twice, and the job that checks first holds', a
 });
 
 test('two workers claim one job, and SKIP LOCKED gives each its own', async () => {
-  await project.expectAsShown('run --scenario mailer-scenario.ts --seed 2', 1);
-  project.fix('mailer.ts', /const next = .*;/);
-  await project.expectToHold('mailer-scenario.ts', 10);
+  await project.expectAsShown('run --scenario sender-scenario.ts --seed 2', 1);
+  project.fix('sender.ts', /const next = .*;/);
+  await project.expectToHold('sender-scenario.ts', 10);
 });
 
 // It comes last, because the other tests need the mistakes.

@@ -43,7 +43,13 @@ function fragments(): string[] {
 
 test('the blocks that are not type-checked here are those that other tests run', () => {
   // services.long.test.ts runs the fixes, and .ci/install the project for Jest.
-  const fixed = [...examples.map(({ file }) => file), 'src/server.ts', 'payout-job.ts', 'orders.ts'];
+  const fixed = [
+    ...examples.map(({ file }) => file),
+    'src/server.ts',
+    'sender.ts',
+    'payout-job.ts',
+    'orders.ts',
+  ];
   expect([...fixes.keys()].sort()).toEqual(fixed.sort());
   expect([...forJest.keys()]).toEqual(['package.json', 'tsconfig.json', 'wallet.test.ts']);
 });
@@ -96,6 +102,8 @@ test('all other blocks type-check', () => {
       "register.ts",
       "seats.test.ts",
       "selectors.ts",
+      "sender-scenario.ts",
+      "sender.ts",
       "shop-deployed.ts",
       "src/server.ts",
       "tickets.ts",
@@ -130,9 +138,9 @@ test('all other blocks type-check', () => {
     'pg.d.ts',
     `declare module 'pg' {
        class Pool {
-         constructor(options: { connectionString: string | undefined } | { host: string; user: string });
+         constructor(options: { connectionString: string | undefined } | { host: string; user: string; query_timeout?: number });
          on(event: 'error', listener: (error: Error) => void): this;
-         query(text: string, values: unknown[]): Promise<{ rows: any[] }>;
+         query(text: string, values?: unknown[]): Promise<{ rows: any[] }>;
        }
      }`,
   );
