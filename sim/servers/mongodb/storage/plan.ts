@@ -21,12 +21,14 @@ export interface Query {
 }
 
 export interface Plan {
-  /** Null: all documents, in the order of their insertion. */
+  /** Null, and no branches: all documents, in the order of their insertion. */
   readonly index: SortedIndex | null;
   readonly ranges: readonly KeyRange[];
   readonly isBackwards: boolean;
   /** Whether it finds them in the order that the query asks for. */
   readonly isSorted: boolean;
+  /** For `$or`: it finds what these find, one after the other. */
+  readonly branches?: readonly Plan[];
 }
 
 /** What a filter demands of one path. */
@@ -40,7 +42,8 @@ export interface Bounds {
 const RANGES_MAX = 10_000;
 
 /** @throws MongoError if the hint names no index */
-export function planOf({ indexes }: Collection, query: Query): Plan {
+export function planOf(collection: Collection, query: Query): Plan {
+  const { indexes } = collection;
   const { hint, sort } = query;
   const natural = numberOf((isDoc(hint) ? hint.get('$natural') : undefined) ?? sort?.get('$natural'));
   const isSorted = sort === undefined || sort.has('$natural');
@@ -53,7 +56,14 @@ export function planOf({ indexes }: Collection, query: Query): Plan {
     const isComplete = (plan.score >= 1 || !index.isSparse) && covers(index, bounds, query);
     return !index.isInert && (isHinted || (plan.score > 0 && isComplete)) ? [plan] : [];
   });
-  return plans.sort((a, b) => b.score - a.score)[0] ?? scan;
+  return plans.sort((a, b) => b.score - a.score)[0] ?? { ...scan, ...branchesOf(collection, query) };
+}
+
+/** Null unless each branch of an `$or` has an index. */
+function branchesOf(collection: Collection, { filter, collator }: Query): Pick<Plan, 'branches'> | null {
+  const filters = filter.get('$or') as readonly Doc[] | undefined;
+  const branches = filters?.map((one) => planOf(collection, { filter: one, collator }));
+  return branches?.every(({ index }) => index !== null) ? { branches } : null;
 }
 
 /** By path. It leaves out values that match more than their equals: null, arrays and patterns. */
@@ -160,13 +170,16 @@ function directionFor({ paths, directions }: SortedIndex, fixed: number, sort: D
 }
 
 /** The ids of the documents, as they are when each is asked for. */
-export function* idsOf({ docs }: Collection, { index, ranges, isBackwards }: Plan): Generator<number> {
-  if (index === null) return yield* isBackwards ? [...docs.keys()].reverse() : docs.keys();
-  const seen = new Set<number>();
-  for (const range of ranges)
-    for (const id of index.scan(range, isBackwards)) {
-      // As on the real server, a document that moves ahead in another index comes again.
-      if (index.isMultikey && seen.size === seen.add(id).size) continue;
-      yield id;
-    }
+export function* idsOf({ docs }: Collection, plan: Plan): Generator<number> {
+  if (plan.index === null && plan.branches === undefined)
+    return yield* plan.isBackwards ? [...docs.keys()].reverse() : docs.keys();
+  // Otherwise a document that moves ahead in the index comes again, as on the real server.
+  const seen = plan.index?.isMultikey === false ? null : new Set<number>();
+  for (const { index, ranges, isBackwards } of plan.branches ?? [plan])
+    for (const range of ranges)
+      for (const id of index!.scan(range, isBackwards)) {
+        if (seen?.has(id)) continue;
+        seen?.add(id);
+        yield id;
+      }
 }

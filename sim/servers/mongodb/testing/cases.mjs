@@ -141,6 +141,12 @@ const cases = {
     }
     return found;
   },
+  async branches() {
+    await things.createIndexes([{ key: { a: 1 } }, { key: { b: 1 } }]);
+    await things.insertMany([{ a: 1, b: 1 }, { a: 1 }, { b: 1 }, { c: 1 }]);
+    const count = (...$or) => things.countDocuments({ $or });
+    return [await count({ a: 1 }, { b: 1 }), await count({ a: 1 }, { c: 1 })];
+  },
   async keysOfElements() {
     await things.createIndex({ 'logins.site': 1, 'logins.id': 1 }, { unique: true });
     const add = (...pairs) =>

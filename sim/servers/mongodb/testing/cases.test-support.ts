@@ -14,6 +14,7 @@ export const answers = {
   uniqueIndexes:
     '11000; ok,ok,11000,ok,11000; 2; E11000 duplicate key error collection: uniqueIndexes.things index: b_1 dup key: { b: 1 }; {"b":1}; 86',
   partialIndexes: '1,1,1',
+  branches: '3,3',
   keysOfElements: 'ok,ok,11000,2',
   conflicts:
     'ok; 112 TransientTransactionError; 251 TransientTransactionError; 112 TransientTransactionError; 0,1,2; 1,10,2,7; 0,1,2; 112 TransientTransactionError',
