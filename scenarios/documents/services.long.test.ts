@@ -12,12 +12,13 @@ const project = projectOf(
     'recipes/lost-update',
     'recipes/killed-worker',
     'recipes/job-claimed-twice',
+    'recipes/upsert-twice',
     'guides/production',
     'guides/shrink',
     'guides/read-a-failure',
     'guides/replay-and-debug',
   ],
-  ['express', 'ioredis', 'pg', '@electric-sql', '@grpc'],
+  ['express', 'ioredis', 'pg', 'mongodb', '@electric-sql', '@grpc'],
 );
 
 test('the backend loses an update in PostgreSQL, and holds if the database does the sum', async () => {

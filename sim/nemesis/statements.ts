@@ -41,7 +41,8 @@ export interface SlowStatementOptions {
 
 /**
  * Lets single statements of `postgres()` give way to others: after they have taken their snapshot, and before
- * they write or lock their first row.
+ * they write or lock their first row. An upsert of `mongodb()` gives way before its insert, and a write of
+ * several documents after the first.
  * @throws BadFaultError if an option is wrong
  */
 export function slowStatements(options: SlowStatementOptions = {}): Nemesis {

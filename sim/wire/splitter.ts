@@ -48,7 +48,9 @@ export class Splitter {
   /** A chunk that has no parts of its own. */
   textOf(data: Uint8Array, isClient: boolean): string {
     if (this.protocol === 'postgres') return formatPostgres(data, isClient) ?? '';
-    if (this.protocol === 'mongodb') return formatMongodb(data, isClient) ?? '';
+    // Its monitors greet the server all the time.
+    if (this.protocol === 'mongodb')
+      return /^command (?!hello|ismaster).*/i.exec(formatMongodb(data, isClient) ?? '')?.[0] ?? '';
     const words = this.protocol === 'redis' ? formatRedis(startOf(data), isClient) : null;
     return words === null || words === '' ? formatChunk(data) : words;
   }

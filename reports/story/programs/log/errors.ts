@@ -38,7 +38,11 @@ function entryOf(record: RunRecord, way: readonly Seen[], expected: readonly str
   const isUncaught = way.some(({ by }) => by === 'nobody');
   // Node has errors of its own that no program sees.
   if (!isOwn && !isUncaught && way.every((one) => one.within === '')) return [];
-  const isRoutine = !isOwn && !isUncaught && (isLoading || expected.some((one) => text.includes(one)));
+  // Packages look for that file to learn whether they run in a container.
+  const isRoutine =
+    !isOwn &&
+    !isUncaught &&
+    (isLoading || text.includes('/.dockerenv') || expected.some((one) => text.includes(one)));
   const cause = way.findLast((one) => !one.cause.startsWith('boot '))?.cause ?? first.cause;
   // An error of Node has no line. Then it is where it first met the program.
   const lines = {

@@ -81,7 +81,7 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
   switch (observation.kind) {
     case 'printed': {
       const { level, text: line } = observation as ObservationOf<'printed'>;
-      const isGreeting = atUs < greetingUs && /ready to accept connections/i.test(line);
+      const isGreeting = atUs < greetingUs && /(ready to accept|waiting for) connections/i.test(line);
       return { kind: 'printed', text: text(), isBad: level !== 'log', isRoutine: isGreeting };
     }
     case 'deployed':
@@ -113,6 +113,9 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
 /** Built-in servers have started by then. */
 const greetingUs = 100_000;
 
+/** The driver of MongoDB watches its server and its pool all the time. */
+const ofMonitor = /^mongodb\/lib\/(sdam\/monitor|cmap\/connection_pool)/;
+
 function ofTimer({ place, within, wrapper, repeats, ms, cause, work }: ObservationOf<'timerRan'>): Said {
   const length = ms === undefined ? '' : ` of ${preciseDuration(ms * 1_000)}`;
   const owner = work ?? cause;
@@ -123,6 +126,7 @@ function ofTimer({ place, within, wrapper, repeats, ms, cause, work }: Observati
     ...(place !== '' && { place }),
     ...(within !== undefined && { within }),
     ...(wrapper !== undefined && { wrapper }),
+    ...(place === '' && ofMonitor.test(within ?? '') && { isRoutine: true }),
   };
 }
 
