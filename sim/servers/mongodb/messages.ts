@@ -1,4 +1,4 @@
-/** The messages of MongoDB's wire protocol. A connection opens with the old OP_QUERY, and then uses OP_MSG. */
+/** The messages of MongoDB's wire protocol. A connection opens with the old OP_QUERY, then uses OP_MSG. */
 import { MongoError } from './errors.ts';
 import { decode, encode } from './values/codec.ts';
 import type { Doc, Value } from './values/value.ts';

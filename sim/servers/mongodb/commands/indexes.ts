@@ -29,7 +29,7 @@ export const indexes: Commands = {
 const distinguishing = ['key', 'collation', 'partialFilterExpression', 'unique', 'sparse'];
 
 function create(request: Request): Doc {
-  const { fields, access, server, inTransaction } = request;
+  const { fields, access, server, session, inTransaction } = request;
   const namespace = namespaceOf(request);
   fields.required('indexes');
   const isNew = !server.store.collections.has(namespace);
@@ -42,7 +42,7 @@ function create(request: Request): Doc {
   }
   const counts = { numIndexesBefore: int(before.length), numIndexesAfter: int(specs.length) };
   if (specs.length === before.length) return docOf({ ...counts, note: 'all indexes already exist' });
-  if (inTransaction && !isNew)
+  if (inTransaction && !session!.transaction!.hasFresh(collection))
     throw new MongoError(
       'OperationNotSupportedInTransaction',
       `Cannot create new indexes on existing collection ${namespace} in a multi-document transaction.`,

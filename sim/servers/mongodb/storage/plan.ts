@@ -1,4 +1,4 @@
-/** Chooses the index for a query. A plan finds at least the documents that match; the filter does the rest. */
+/** Chooses the index for a query. A plan finds at least all that match; the filter does the rest. */
 import { BSONRegExp, MaxKey, MinKey } from 'bson';
 import { MongoError } from '../errors.ts';
 import { compileFilter } from '../language/index.ts';

@@ -28,7 +28,7 @@ export class SortedList<T> {
     if (items.length === 0 && block < this.#blocks.length - 1) this.#blocks.splice(block, 1);
   }
 
-  /** The items after `start` (1) or before it (-1). It keeps its place by the last one, so it sees changes. */
+  /** The items after `start` (1) or before it (-1). It sees changes that are made on the way. */
   *beyond(start: T, step: 1 | -1): Generator<T> {
     for (let last = start; ;) {
       let [block, at] = this.#placeOf(last, step === 1);

@@ -103,6 +103,11 @@ export class Transaction implements Access {
     return this.#own.has(collection);
   }
 
+  /** Whether it has created the collection, and nobody has used it since. */
+  hasFresh(collection: Collection): boolean {
+    return this.#created.includes(collection) && collection.lastId === 0 && !this.uses(collection);
+  }
+
   /** Call it before another one's write takes effect. */
   keepBefore({ collection, id }: Write): void {
     const versions: Versions = this.#before.get(collection) ?? new Map();

@@ -179,6 +179,20 @@ const cases = {
       await values(),
     ].join('; ');
   },
+  async indexesInTransaction() {
+    const own = transaction();
+    const fresh = await db.createCollection('fresh', own);
+    const results = [
+      await outcome(fresh.createIndex({ a: 1 }, own)),
+      await outcome(fresh.createIndex({ b: 1 }, own)),
+    ];
+    await own.session.commitTransaction();
+    return [
+      ...results,
+      (await fresh.indexes()).length,
+      await outcome(things.createIndex({ a: 1 }, transaction())),
+    ];
+  },
   async writeSkew() {
     await things.insertMany(numbered(2));
     const both = [transaction(), transaction()];

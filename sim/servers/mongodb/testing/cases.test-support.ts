@@ -19,6 +19,7 @@ export const answers = {
   conflicts:
     'ok; 112 TransientTransactionError; 251 TransientTransactionError; 112 TransientTransactionError; 0,1,2; 1,10,2,7; 0,1,2; 112 TransientTransactionError',
   caughtError: '11000; 251 TransientTransactionError; 0',
+  indexesInTransaction: 'ok,ok,3,263',
   writeSkew: '0',
   plainWriteWaits: '50; 0; 6',
   retries: '1,1,2,225,2',
