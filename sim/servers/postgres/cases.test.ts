@@ -26,7 +26,19 @@ test('a connection for replication is refused by name', async () => {
   await expect(linesOf(program)).rejects.toThrow('connections for replication cannot be simulated');
 });
 
-test('bytes that are no messages, and a command for the shell, harm no other connection', async () => {
+test.each([
+  ["COPY (SELECT 1) TO PROGRAM 'cat'", 'could not execute command "cat"'],
+  ["COPY (SELECT 1) TO '/tmp/rows'", 'Read-only file system'],
+  ["CREATE TABLESPACE more LOCATION '/tmp'", 'Read-only file system'],
+])('what would leave the server is refused by name: %s', async (statement, message) => {
+  const program = `import pg from 'pg'; await new pg.Pool().query(${JSON.stringify(statement)});`;
+  await expect(linesOf(program)).rejects.toMatchObject({
+    code: 'UNSUPPORTED',
+    message: expect.stringContaining(message),
+  });
+});
+
+test('bytes that are no messages harm no other connection', async () => {
   const program = `import { once } from 'node:events';
     import { connect } from 'node:net';
     import pg from 'pg';
@@ -36,7 +48,6 @@ test('bytes that are no messages, and a command for the shell, harm no other con
       socket.write(junk);
       await once(socket, 'close');
     }
-    await pool.query("COPY (SELECT 1) TO PROGRAM 'cat'").catch(({ message }) => console.log(message));
     console.log((await pool.query('SELECT count(*) FROM pg_stat_activity')).rows[0].count);`;
-  expect(await linesOf(program)).toEqual(['could not execute command "cat": Not supported', '1']);
+  expect(await linesOf(program)).toEqual(['1']);
 });

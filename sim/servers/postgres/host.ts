@@ -31,8 +31,8 @@ export interface Backend {
   readonly pid: number;
   /** Gives it messages of its client. @param pause for the statement among them */
   send(bytes: Uint8Array, pause?: Pause | null): void;
-  /** How often its statement has written or locked a row. Undefined: it was sent with a pause. */
-  touched(): number | undefined;
+  /** How often its statement has written or locked a row. */
+  touched(): number;
   hangUp(): void;
   /** Cancels its statement, if it has one. */
   cancel(): void;
@@ -74,6 +74,8 @@ export function makePostgresHost(guest: Guest): Host {
       const kept = keptByHost.get(random) ?? created(kernel);
       keptByHost.set(random, kept);
       const { cluster } = kept;
+      // The monotonic clock begins anew with each boot.
+      cluster.reachedMs = 0;
       endBackends(kernel, cluster, here());
       guest.machine.saveData = () => {
         inOwnSession(kernel, cluster, { at: here() }, (run) => run('CHECKPOINT'));
@@ -95,19 +97,15 @@ export function makePostgresHost(guest: Guest): Host {
   };
 }
 
-/** No statement reaches it, so what is left of it counts the rows. */
-const NEVER: Pause = { places: 'rows', nth: 2 ** 30, ms: 0 };
-
 function backendOf(process: Process, run: () => Step): Backend {
-  let isCounting = false;
   return {
     pid: process.pid,
     send(bytes, pause = null) {
       process.input.push(bytes);
-      isCounting = pause === null;
-      process.pause = pause ?? NEVER;
+      process.pause = pause;
+      process.touched = 0;
     },
-    touched: () => (isCounting ? NEVER.nth - process.pause!.nth : undefined),
+    touched: () => process.touched,
     hangUp: () => void (process.isHungUp = true),
     cancel: () => void process.signals.push(Signal.cancel),
     run,

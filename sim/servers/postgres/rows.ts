@@ -7,6 +7,9 @@ const ROWS_MAX = 10;
 /** … and of a table that was asked for by name. */
 const WANTED_ROWS_MAX = 1_000;
 
+/** Its session cancels a query that meets a lock. */
+const [CANCELLED, LOCKED] = ['57014', 'a transaction has locked this table'];
+
 type InDatabase = <T>(database: string, work: (run: Query) => T) => T;
 
 /** The tables of other databases than the default have the name of theirs in front. */
@@ -24,9 +27,11 @@ export function rowsIn(inDatabase: InDatabase, isWanted?: (table: string) => boo
 function rowsOfTables(run: Query, isWanted?: (table: string) => boolean): readonly string[] {
   const ask = (text: string): readonly (readonly (string | null)[])[] => {
     const answer = messagesOf(run(text));
-    const problem = errorField(answer, 'M');
+    const problem = errorField(answer, 'C') === CANCELLED ? LOCKED : errorField(answer, 'M');
     return problem === '' ? rowsOf(answer) : [[problem]];
   };
+  const refusal = errorField(messagesOf(run('')), 'M');
+  if (refusal !== '') return [`The rows cannot be read now: ${refusal}`];
   const tables = ask(
     `SELECT quote_ident(schemaname) || '.' || quote_ident(relname), relname FROM pg_stat_user_tables ORDER BY 1`,
   );

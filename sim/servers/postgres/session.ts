@@ -6,6 +6,7 @@ import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HigherIsolation } from './higher-isolation.ts';
 import type { Backend, Pause, Server, Step } from './host.ts';
+import { noteLimits } from './limits.ts';
 import type { Message } from './protocol.ts';
 import { messagesOf, stateAfter } from './protocol.ts';
 import { Trace } from './trace.ts';
@@ -39,7 +40,7 @@ interface Working {
 }
 
 export class Session {
-  readonly #server: ServerState;
+  readonly #shared: ServerState;
   readonly #socket: Socket;
   readonly #backend: Backend;
   readonly #trace: Trace | null;
@@ -60,7 +61,7 @@ export class Session {
   #timer: NodeJS.Timeout | undefined;
 
   constructor(state: ServerState, socket: Socket, backend: Backend, start: Message) {
-    this.#server = state;
+    this.#shared = state;
     this.#socket = socket;
     this.#backend = backend;
     this.#batches = [[start]];
@@ -81,9 +82,10 @@ export class Session {
     this.#batch = [];
   }
 
-  /** As on a real server, a statement that waits does not notice it, and may still commit. */
+  /** As on a real server, a statement that waits notices it only with `client_connection_check_interval`. */
   hangUp(): void {
     this.#isHungUp = true;
+    if (this.#batches.length === 0) this.#backend.hangUp();
     this.wake(null);
   }
 
@@ -103,7 +105,7 @@ export class Session {
     this.#isAtWork = true;
     while (this.#isWoken || (this.#working === null && (this.#batches.length > 0 || this.#isHungUp))) {
       // The statement must follow the last look at once: another transaction may begin during any wait.
-      while (this.#mustWaitForTurn()) if (!(await this.#server.turns.next())) break;
+      while (this.#mustWaitForTurn()) if (!(await this.#shared.turns.next())) break;
       while (this.#isHeld()) await sleep(HELD_MS);
       if (this.#working === null) this.#beginBatch();
       this.#isWoken = false;
@@ -111,12 +113,12 @@ export class Session {
       const request = this.#working?.request;
       const write = this.#take(step);
       if (step.busyMs >= 1) await sleep(step.busyMs);
-      if (step.isDurable) await this.#server.commit();
+      if (step.isDurable) await this.#shared.commit();
       write();
-      for (const pid of step.woken) this.#server.sessions.get(pid)?.wake(request ?? null);
+      for (const pid of step.woken) this.#shared.sessions.get(pid)?.wake(request ?? null);
       // It stays at work, so nothing wakes it again.
       if (step.wait === null) return this.#end();
-      if (this.#state === 'I') this.#server.turns.transactionEnded();
+      if (this.#state === 'I') this.#shared.turns.transactionEnded();
     }
     this.#isAtWork = false;
   }
@@ -125,7 +127,7 @@ export class Session {
     const batch = this.#batches.shift();
     if (batch === undefined) return this.#isHungUp ? this.#backend.hangUp() : undefined;
     const traced = this.#trace?.statementOf(batch);
-    const stop = traced && this.#server.server.held.takeStop(traced.id);
+    const stop = traced && this.#shared.server.held.takeStop(traced.id);
     const pause: Pause | null =
       stop === undefined ? this.#drawPause(batch[0]!) : { places: 'rows', nth: stop, ms: STOP_MS };
     this.#backend.send(Buffer.concat(batch.map(({ bytes }) => bytes)), pause);
@@ -134,20 +136,21 @@ export class Session {
   }
 
   #drawPause({ type, bytes }: Message): Pause | null {
-    const { server, sessions } = this.#server;
+    const { server, sessions } = this.#shared;
     return sessions.size > 1 && type !== '' ? server.pauses.draw(bytes) : null;
   }
 
   /** As a process without a core, a backend that a fault holds sees signals only when it goes on. */
   #isHeld(): boolean {
     const request = this.#working?.request;
-    return request !== undefined && this.#server.server.held.isHeld(request);
+    return request !== undefined && this.#shared.server.held.isHeld(request);
   }
 
   /** Notes what a step has done. @returns a function that writes its output */
   #take({ bytes, wait, timeoutMs }: Step): () => void {
     const [working, trace, messages] = [this.#working, this.#trace, messagesOf(bytes)];
     const wokenBy = working === null ? this.#wokenBy : null;
+    noteLimits(messages);
     this.#wokenBy = null;
     this.#state = wait === null ? 'I' : stateAfter(messages, this.#state);
     this.#key ??= messages.find(({ type }) => type === 'K')?.bytes.subarray(5) ?? null;
@@ -181,7 +184,7 @@ export class Session {
 
   #tracesOf(pids: readonly number[]): Trace[] {
     return pids.flatMap((pid) => {
-      const other = this.#server.sessions.get(pid);
+      const other = this.#shared.sessions.get(pid);
       return other === undefined ? [] : other.#trace!;
     });
   }
@@ -191,14 +194,14 @@ export class Session {
     const [next] = this.#batches;
     if (this.#working !== null || next === undefined) return false;
     if (!this.#isolation.beginsAlone(this.#trace?.statementOf(next), this.#state)) return false;
-    return [...this.#server.sessions.values()].some(
+    return [...this.#shared.sessions.values()].some(
       (other) => other.#state !== 'I' || other.#working?.isAlone === true,
     );
   }
 
   #end(): void {
-    this.#server.sessions.delete(this.#backend.pid);
-    this.#server.turns.transactionEnded();
+    this.#shared.sessions.delete(this.#backend.pid);
+    this.#shared.turns.transactionEnded();
     this.#socket.destroySoon();
   }
 }

@@ -15,6 +15,7 @@ import { isInvoke, Stacks } from '../wasm/stacks.ts';
 import { evaluate } from './evaluate.ts';
 import { unpackExtensions } from './extensions.ts';
 import type { FileSystem } from './files.ts';
+import { writesInPlace } from './read-only.ts';
 import type { Hooked, Patched } from './functions.ts';
 import { patch } from './functions.ts';
 import { Libraries } from './libraries.ts';
@@ -47,6 +48,8 @@ type Imported = (...args: number[]) => unknown;
 export interface System {
   /** Milliseconds since the epoch. */
   wallMs(): number;
+  /** The same for the file system, which does not wait for it. */
+  fileTimeMs(): number;
   monotonicMs(): number;
   randomByte(): number;
   /** @param ms 0: none */
@@ -82,7 +85,7 @@ export class PostgresModule<Wait> {
     const { folder, main } = findPackage();
     const patched = ownWork(() => patch(readFileSync(join(folder, 'dist/pglite.wasm'))));
     const module = new PostgresModule<Wait>(system, patched);
-    const { PGlite, MemoryFS } = evaluate(main, () => system.wallMs(), module.#wasm()) as PgliteExports;
+    const { PGlite, MemoryFS } = evaluate(main, () => system.fileTimeMs(), module.#wasm()) as PgliteExports;
     const fs = new MemoryFS();
     const init = fs.init.bind(fs);
     fs.init = async (db, options) => {
@@ -190,7 +193,12 @@ export class PostgresModule<Wait> {
     const free = (at: number): unknown => this.exports['free']!(at);
     this.libraries = new Libraries(() => this.memory, real, free);
     for (const space of Object.values(imports))
-      Object.assign(space, this.libraries.imports, this.#systemCalls());
+      Object.assign(
+        space,
+        this.libraries.imports,
+        this.#systemCalls(),
+        writesInPlace(real, () => this.memory),
+      );
     this.#main = ownWork(() => this.stacks.load(this.#patched.binary, imports, isInvoke));
     // Emscripten allocates the memory of a library with it.
     const calloc = (count: Value, size: Value): number =>

@@ -13,11 +13,13 @@ export const noWorld: Surroundings = { wallMs: 1_700_000_000_000, monotonicMs: 0
 
 /** After this many reads of the clock without a wait, a statement may be waiting for time to pass. */
 const FREE_LOOKS = 2_000;
-const LOOK_MS = 1 / 64;
+const LOOK_MS = 1 / 256;
 
 export class Clock {
   surroundings = noWorld;
   #looks = 0;
+  /** How far another process of this server has got ahead. Its rows must not be from the future. */
+  #headStartMs = 0;
 
   /** How far it is ahead of its host. */
   get aheadMs(): number {
@@ -27,10 +29,12 @@ export class Clock {
     return this.surroundings.monotonicMs + this.aheadMs;
   }
   get wallMs(): number {
-    return this.surroundings.wallMs + this.aheadMs;
+    return this.surroundings.wallMs + Math.max(this.aheadMs, this.#headStartMs);
   }
 
-  set(surroundings: Surroundings): void {
+  /** @param reachedMs the latest monotonic time that a process of this server has seen */
+  set(surroundings: Surroundings, reachedMs = 0): void {
+    this.#headStartMs = reachedMs - surroundings.monotonicMs;
     this.surroundings = surroundings;
     this.#looks = 0;
   }

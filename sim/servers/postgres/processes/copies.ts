@@ -27,15 +27,13 @@ export class Copies {
     return copy;
   }
 
-  /** @param copies results of `of` that nobody will read again */
-  free(copies: readonly Uint8Array[]): void {
-    for (const { buffer } of copies) {
-      const size = buffer.byteLength;
-      if (!this.#given.delete(buffer) || this.#spareBytes + size > SPARE_BYTES_MAX) continue;
-      this.#spareBytes += size;
-      const spare = this.#spare.get(size);
-      if (spare === undefined) this.#spare.set(size, [buffer]);
-      else spare.push(buffer);
-    }
+  /** @param copy a result of `of` that nobody will read again */
+  free({ buffer }: Uint8Array): void {
+    const size = buffer.byteLength;
+    if (!this.#given.delete(buffer) || this.#spareBytes + size > SPARE_BYTES_MAX) return;
+    this.#spareBytes += size;
+    const spare = this.#spare.get(size);
+    if (spare === undefined) this.#spare.set(size, [buffer]);
+    else spare.push(buffer);
   }
 }

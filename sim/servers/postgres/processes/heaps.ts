@@ -76,7 +76,7 @@ export class Heaps {
   }
 
   #dropCopy(chunk: Chunk): void {
-    if (chunk.saved !== null) this.#copies.free([chunk.saved]);
+    if (chunk.saved !== null) this.#copies.free(chunk.saved);
     chunk.saved = null;
   }
 }

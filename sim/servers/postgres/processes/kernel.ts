@@ -31,6 +31,8 @@ export interface Cluster {
   readonly taken: Set<number>;
   /** Whether `pg_reload_conf()` was called. New backends then read the configuration, too. */
   hasReloaded?: boolean;
+  /** The monotonic time to which a client's statement has last driven its clock ahead. */
+  reachedMs?: number;
 }
 
 /** What a process has done until it waited or ended. */
@@ -113,7 +115,7 @@ export class Kernel {
 
   /** Runs a process until it waits or ends. @throws CannotRun */
   run(cluster: Cluster, process: Process, surroundings: Surroundings): Step {
-    this.#clock.set(surroundings);
+    this.#clock.set(surroundings, cluster.reachedMs);
     this.#hasSynced = false;
     try {
       this.#resume(cluster, process);
@@ -131,6 +133,7 @@ export class Kernel {
         'Run the command again. If it happens again, leave out the statement before it.',
       );
     }
+    if (this.#clock.aheadMs > 0 && process.pid >= PROCESS) cluster.reachedMs = this.#clock.monotonicMs;
     const { wait, alarmAtMs, output } = process;
     const woken = [...cluster.processes.values()].filter(
       (other) => other !== process && this.#isWoken(other),
@@ -284,6 +287,7 @@ export class Kernel {
         if (clock.aheadMs > 0) this.#ringIfDue();
         return clock.wallMs;
       },
+      fileTimeMs: () => clock.wallMs,
       monotonicMs: () => clock.monotonicMs,
       randomByte: () => clock.surroundings.below(256),
       setAlarm: (ms) => {

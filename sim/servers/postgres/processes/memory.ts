@@ -75,7 +75,7 @@ export class Memory {
   }
 
   free({ bytes }: Saved): void {
-    this.#copies.free([bytes]);
+    this.#copies.free(bytes);
   }
 
   #save(ranges: readonly Range[]): Saved {

@@ -14,8 +14,8 @@ import type { Module, Process, Task } from './process.ts';
 export const CONNECTIONS = 100;
 
 const settings = Object.entries({
-  // Small, because each world has a copy.
-  shared_buffers: '1MB',
+  // Small, because each world has a copy. But a backend that waits keeps up to ten buffers pinned.
+  shared_buffers: '8MB',
   min_dynamic_shared_memory: '4MB',
   max_connections: CONNECTIONS,
   max_wal_senders: 0,

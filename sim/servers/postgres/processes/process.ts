@@ -44,6 +44,8 @@ export class Process {
   readonly signals: number[] = [];
   alarmAtMs = Infinity;
   pause: Pause | null = null;
+  /** How often its statement has written or locked a row. */
+  touched = 0;
   /** Null while it is in place. */
   saved: SavedProcess | null;
   /** Its open files and libraries, while it is not in place. */

@@ -7,7 +7,7 @@ import type { Module, Process, Task } from './process.ts';
 const CLIENT_READ = 0x0600_0000;
 const LOCK_CLASS = 3;
 /** Of `WaitEvent.events` (waiteventset.h). */
-const [LATCH_SET, SOCKET_READABLE] = [1, 2];
+const [LATCH_SET, SOCKET_READABLE, SOCKET_CLOSED] = [1, 2, 128];
 /** The offsets of `WaitEventSet.latch` and `WaitEvent.events`. */
 const [LATCH, EVENTS] = [16, 4];
 /** The offsets of the length and the items of an array with one dimension. */
@@ -62,6 +62,8 @@ export class Waits {
     const kind = info === CLIENT_READ ? 'client' : info >> 24 === LOCK_CLASS ? 'lock' : 'other';
     const happened = (): number => {
       if (latch !== 0 && module.word(latch) !== 0) return LATCH_SET;
+      // Only `pq_check_connection` asks without a wait event.
+      if (info === 0 && self.isHungUp) return SOCKET_CLOSED;
       return kind === 'client' && (self.input.length > 0 || self.isHungUp) ? SOCKET_READABLE : 0;
     };
     // `pg_stat_activity` shows it.
@@ -91,6 +93,7 @@ export class Waits {
   #mayPause(isRow: boolean): number {
     const self = this.#running();
     const { pause } = self;
+    if (isRow) self.touched += 1;
     if (pause === null || (pause.places === 'rows' && !isRow)) return GO_ON;
     // Then it may hold a lightweight lock, for which no other process can wait here.
     if (this.#isSet('InterruptHoldoffCount') || this.#isSet('CritSectionCount')) return GO_ON;

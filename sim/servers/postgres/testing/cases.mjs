@@ -323,6 +323,38 @@ const cases = {
     for (let i = 0; i < 150; i++) await code(a.query('SELECT pg_sleep(0.001), 1 / (random() * 0)::int'));
     return rows(a, 'SELECT 1 n');
   },
+  // Each one that waits keeps its buffers pinned.
+  async manyWaiters(a) {
+    for (const name of ['w', 'w1', 'w2', 'w3'])
+      await a.query(
+        `CREATE TABLE ${name} (id int PRIMARY KEY, n int, pad char(1000)) WITH (fillfactor = 10); INSERT INTO ${name} SELECT generate_series(0, 40), 0, ''`,
+      );
+    await a.query('BEGIN; UPDATE w SET n = 1 WHERE id = 0');
+    const update =
+      'UPDATE w SET n = w.n + 1 FROM w1, w2, w3 WHERE w.id = 0 AND w1.id = $1 AND w2.id = $1 AND w3.id = $1';
+    const all = await Promise.all(Array.from({ length: 40 }, () => client()));
+    const waiting = all.map((one, i) => code(one.query(update, [i])));
+    await sleep(300);
+    await a.query('COMMIT');
+    return [...new Set(await Promise.all(waiting))].join();
+  },
+  async noFuture(a, b) {
+    await a.query('CREATE TABLE stamps (at timestamptz)');
+    const insert = a.query('INSERT INTO stamps SELECT clock_timestamp() FROM generate_series(1, 20000)');
+    await sleep(20);
+    const seen = await rows(b, 'SELECT count(*) FROM stamps WHERE at > clock_timestamp()');
+    await insert;
+    return seen;
+  },
+  async connectionCheck(a, b) {
+    await a.query('SELECT pg_advisory_lock(20)');
+    await b.query('SET client_connection_check_interval = 100');
+    const waiting = code(b.query('SELECT pg_advisory_lock(21), pg_advisory_lock(20)'));
+    await sleep(100);
+    b.connection.stream.destroy();
+    await waiting;
+    return within(3000, code(a.query('SELECT pg_advisory_lock(21)')));
+  },
   async reload(a, b) {
     await a.query("ALTER SYSTEM SET work_mem = '5MB'");
     await a.query('SELECT pg_reload_conf()');

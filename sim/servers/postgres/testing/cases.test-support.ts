@@ -39,5 +39,8 @@ export const answers = {
   hangUp: '[{"n":11}]',
   recursion: '54001 stack depth limit exceeded [{"n":1}]',
   manyErrors: '[{"n":1}]',
+  manyWaiters: 'ok',
+  noFuture: '[{"count":"0"}]',
+  connectionCheck: 'ok',
   reload: '[{"work_mem":"5MB"}][{"work_mem":"5MB"}]',
 };
