@@ -565,7 +565,7 @@ export type ProgramObservation =
    * A PostgreSQL server ran the statement of a request, on the connection `session`. `done`: `UPDATE 1`;
    * empty if it failed. `rows`: of its result, as text. `inTransaction`: whether its transaction goes on.
    * `touched`: how often it wrote or locked a row, also in functions; missing if that was not counted.
-   * Of MongoDB, `session` is the transaction, `done` is `FOUND 1`, `CHANGED 1`, `COMMIT` or `ROLLBACK`, and
+   * Of MongoDB, `session` is the transaction, `done` is `FOUND`, `CHANGED 1`, `COMMIT` or `ROLLBACK`, and
    * `touched` counts the places at which the command could give way.
    */
   | {

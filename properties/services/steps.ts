@@ -147,6 +147,6 @@ function rowsOf({ done, touched }: ObservationOf<'statementRan'>, hasWritten: bo
 /** @param done as PostgreSQL says it: `UPDATE 1`, `SELECT 0`, `CREATE TABLE` */
 function hasChanged(text: string, done: string): boolean {
   if (changesSchema.test(done)) return true;
-  if (!/ [1-9]\d*$/.test(done) || done.startsWith('FOUND')) return false;
+  if (!/ [1-9]\d*$/.test(done)) return false;
   return !done.startsWith('SELECT') || sqlWrite.test(text.replace(/\s+/g, ' '));
 }

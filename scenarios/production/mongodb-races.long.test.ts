@@ -14,7 +14,7 @@ async function firstViolation(shop: Scenario, seeds: number): Promise<string | n
 
 test.each([
   ['look then insert', /there are two documents/],
-  ['read then save', /totals:1\.n was read as .* that change is lost/],
+  ['read then save', /shop\.totals:1\.n was read as .* that change is lost/],
   ['an upsert without a unique index', /there are two documents/],
   ['a transaction without a retry', /500 .*Write conflict/],
 ] as const)('%s is found within 20 seeds', async (name, message) => {

@@ -55,6 +55,8 @@ export function shopWith({ index = '', ...forms }: Mistake, form: 'wrong' | 'rig
     'shop.mjs': `import { createServer } from 'node:http';
       import { MongoClient } from 'mongodb';
       const client = new MongoClient('mongodb://mongo/shop', { socketTimeoutMS: 5_000 });
+      // Without this, one failed first command would leave the client closed for good.
+      while (await client.connect().then(() => false, () => true));
       const [things, totals] = ['things', 'totals'].map((name) => client.db().collection(name));
       async function work(name, amount) {
         if (name === 'twice') return things.aggregate([{ $sortByCount: '$name' }, { $match: { count: { $gt: 1 } } }]).toArray();

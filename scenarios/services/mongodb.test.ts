@@ -8,10 +8,10 @@ const client = `import assert from 'node:assert';
   import { MongoClient } from 'mongodb';
   const pages = new MongoClient('mongodb://mongo/site').db().collection('pages');
   export const visit = () => pages.updateOne({ path: '/' }, { $inc: { n: 1 } }, { upsert: true });
-  export async function change({ update }) {
+  export async function change({ filter, update }) {
     await pages.findOne();
     await sleep(400);
-    await pages.updateOne({}, update);
+    await pages.updateOne(filter, update);
   }
   export async function isOne() {
     assert.equal(await pages.countDocuments(), 1);
@@ -46,12 +46,23 @@ test('an upsert that gives way makes a second document, and the story says why',
   expect(views![0]!.state).toMatchObject({ holds: [document, document] });
 });
 
+const lost = [
+  expect.stringMatching(/site\.pages:\w+\.n was read as 1, and later overwritten with 7/) as string,
+];
+
 test.each([
-  [{ $set: { n: 7 } }, [expect.stringMatching(/pages:\w+\.n was read as 1, and later overwritten with 7/)]],
-  [{ $inc: { n: 7 }, $set: { title: 'Home' } }, []],
-])('lostUpdates() tells a value that is set from one that is added: %j', async (update, messages) => {
-  const ops = [{ f: 'visit' }, { f: 'change', update }, { f: 'visit' }];
+  [{ path: '/' }, { $set: { n: 7 } }, lost],
+  [{}, { $inc: { n: 7 }, $set: { title: 'Home' } }, []],
+  [{ n: { $lt: 7 } }, { $set: { n: 7 } }, []],
+  [{ path: '/' }, { $set: { path: '/moved', n: 7 } }, []],
+])('lostUpdates() accuses only a blind write: %j, %j', async (filter, update, messages) => {
+  const ops = [{ f: 'visit' }, { f: 'change', filter, update }, { f: 'visit' }];
   expect((await run([lostUpdates()], ops)).findings.map(({ message }) => message)).toEqual(messages);
+});
+
+test('a full disk ends the server, which is no violation', async () => {
+  const faults = [{ atMs: 50, forMs: 200, fault: 'disk-full-for-a-while', hosts: ['mongo'] }];
+  expect((await run([], [{ f: 'visit' }], faults)).findings).toEqual([]);
 });
 
 test('wrong options are refused at once', () => {

@@ -10,7 +10,8 @@ import { runSeed } from '../run/run-seed.ts';
 import type { SetUpOrder, SetUpResult } from '../services/set-up.ts';
 import { JobHosts } from './job-hosts.ts';
 
-const SEED = 1;
+/** No campaign reaches it. With a seed of the runs, a job and a service would draw the same UUIDs. */
+const SEED = 2_147_483_629;
 /** The virtual time for all jobs. It lies just before the runs, so that no row is from their future. */
 const LENGTH_MS = 600_000;
 /** The processor time for one virtual second, in which a job may insert all its rows. */

@@ -1,5 +1,6 @@
 /** The program of a simulated MongoDB server. It also runs on Node itself, where it keeps nothing. */
 import { mkdir, open } from 'node:fs/promises';
+import type { Socket } from 'node:net';
 import { createServer } from 'node:net';
 import { hostname } from 'node:os';
 import process from 'node:process';
@@ -11,6 +12,8 @@ import { Server } from './server.ts';
 import { Journal } from './storage/journal.ts';
 
 const FOLDER = '/var/lib/mongodb';
+/** `ExitCode::abrupt` */
+const FATAL = 14;
 const record = Buffer.alloc(64);
 
 const host = simulator();
@@ -21,21 +24,37 @@ const journal = new Journal(durable, sync);
 const server = new Server(settings, `${host === undefined ? '127.0.0.1' : hostname()}:${port}`, journal);
 let file: ReturnType<typeof open> | undefined;
 let connections = 0;
+let isStopping = false;
+const sockets = new Set<Socket>();
 
-host?.saveData(() => durable);
+host?.saveData(() => journal.withoutReceipts());
 host?.showData((isWanted) => documentsIn(server.store, isWanted));
-createServer((socket) => new Connection(server, socket, (connections += 1))).listen(
-  Number(port),
-  host === undefined ? '127.0.0.1' : undefined,
-);
-process.on('SIGTERM', () => void journal.flush().then(() => process.exit()));
+createServer((socket) => {
+  if (isStopping) return socket.destroy();
+  sockets.add(socket.on('close', () => sockets.delete(socket)));
+  return new Connection(server, socket, (connections += 1));
+}).listen(Number(port), host === undefined ? '127.0.0.1' : undefined);
+// A clean stop loses nothing that was answered.
+process.on('SIGTERM', () => {
+  isStopping = true;
+  for (const socket of sockets) socket.destroy();
+  void journal.flush().then(() => process.exit());
+});
 // eslint-disable-next-line no-console
 console.log('Waiting for connections');
 
 /** A disk that fails ends the program, as it ends the real server. */
 async function sync(): Promise<void> {
   if (host === undefined) return;
-  const log = await (file ??= mkdir(FOLDER, { recursive: true }).then(() => open(`${FOLDER}/journal`, 'a')));
-  await log.write(record);
-  await log.datasync();
+  try {
+    const log = await (file ??= mkdir(FOLDER, { recursive: true }).then(() =>
+      open(`${FOLDER}/journal`, 'a'),
+    ));
+    await log.write(record);
+    await log.datasync();
+  } catch (error) {
+    // eslint-disable-next-line no-console
+    console.error(`The journal cannot be written: ${(error as Error).message}`);
+    process.exit(FATAL);
+  }
 }

@@ -5,10 +5,11 @@ import type { Watcher } from './commands/request.ts';
 import { MongoError } from './errors.ts';
 import { toJson } from './values/text.ts';
 import type { Doc } from './values/value.ts';
-import { commandWords, cut, outcomeOf } from './words.ts';
+import { commandWords, cut, replyWords } from './words.ts';
 
 /** Drivers send these for themselves. */
 const OF_DRIVER = /^(hello|ismaster|ping|buildinfo|sasl\w+|endSessions)$/i;
+const WRITES = /^(insert|update|delete|findAndModify|bulkWrite)$/i;
 /** Of the documents that one command reads. */
 const READS_MAX = 100;
 
@@ -22,6 +23,8 @@ export class Trace implements Watcher {
   readonly #command: Doc;
   readonly #name: string;
   #reads = 0;
+  /** A retry that gets its first result again has none. */
+  #changes = 0;
 
   /**
    * Null if the run is not recorded, or the command is not worth it.
@@ -48,6 +51,18 @@ export class Trace implements Watcher {
     this.#tracer.use(this.id, { key: keyOf(namespace, doc), before: text, after: text, how: 'read', fields });
   }
 
+  used(namespace: string, doc: Doc): void {
+    if ((this.#reads += 1) <= READS_MAX) this.wrote(namespace, doc, doc, []);
+  }
+
+  changed(): void {
+    this.#changes += 1;
+  }
+
+  waits(): void {
+    this.#tracer.waits(this.id, []);
+  }
+
   wrote(namespace: string, before: Doc | null, after: Doc | null, overwritten: readonly string[]): void {
     const replaces = before !== null && after !== null && overwritten.length > 0;
     this.#tracer.use(this.id, {
@@ -65,18 +80,26 @@ export class Trace implements Watcher {
 
   ran(reply: Doc): void {
     const command = this.#command;
-    const { done } = outcomeOf(this.#name, reply);
     const isPart = command.get('autocommit') === false;
     const session = isPart
       ? toJson([command.get('lsid') ?? null, command.get('txnNumber') ?? null])
       : this.id;
+    const done = this.#doneBy(reply, isPart);
     const goesOn = isPart && !['', 'COMMIT', 'ROLLBACK'].includes(done);
     this.#tracer.ran(this.id, session, { done, rows: [] }, goesOn, this.places);
   }
 
   /** Call it before the reply is written. @param length of its message */
   answered(reply: Doc, length: number): void {
-    this.#tracer.answer(this.#socket, this.id, outcomeOf(this.#name, reply).text, length);
+    this.#tracer.answer(this.#socket, this.id, replyWords(this.#name, reply), length);
+  }
+
+  /** As in the note `statementRan`. Outside a transaction, what came before an error stays. */
+  #doneBy(reply: Doc, inTransaction: boolean): string {
+    const words = replyWords(this.#name, reply);
+    if (words.startsWith('error ') && (inTransaction || this.#changes === 0)) return '';
+    if (words === 'COMMIT' || words === 'ROLLBACK') return words;
+    return WRITES.test(this.#name) ? `CHANGED ${this.#changes}` : 'FOUND';
   }
 }
 
@@ -89,9 +112,9 @@ function wordsOf(command: Doc, name: string): string {
   }
 }
 
-/** `orders:7`. Programs seldom use two databases with the same collections. */
+/** `shop.orders:7` */
 function keyOf(namespace: string, doc: Doc): string {
-  return `${namespace.slice(namespace.indexOf('.') + 1)}:${toJson(doc.get('_id') ?? null).replace(/^"|"$/g, '')}`;
+  return `${namespace}:${toJson(doc.get('_id') ?? null).replace(/^"|"$/g, '')}`;
 }
 
 function textOf(doc: Doc | null): string | null {

@@ -57,47 +57,42 @@ function isReplacement(update: Value | undefined): boolean {
   return isDoc(update) && [...update.keys()][0]?.startsWith('$') !== true;
 }
 
-export interface Outcome {
-  /** `inserted 1`, the documents, or `error DuplicateKey: …` */
-  readonly text: string;
-  /** As in the note `statementRan`. */
-  readonly done: string;
-}
-
-export function outcomeOf(name: string, reply: Doc): Outcome {
+/** `inserted 1`, the documents, or `error 11000: …` */
+export function replyWords(name: string, reply: Doc): string {
   const fields = new Fields(reply, name);
   const [error] = reply.has('errmsg') ? [fields] : fields.each('writeErrors');
-  if (error !== undefined)
-    return { text: `error ${error.count('code')}: ${cut(error.text('errmsg'))}`, done: '' };
-  if (name === 'commitTransaction') return { text: 'COMMIT', done: 'COMMIT' };
-  if (name === 'abortTransaction') return { text: 'ROLLBACK', done: 'ROLLBACK' };
-  const changed = (text: string, count: number): Outcome => ({ text, done: `CHANGED ${count}` });
-  const [n = 0, modified = 0] = [fields.count('n'), fields.count('nModified')];
-  if (name === 'insert') return changed(`inserted ${n}`, n);
-  if (name === 'delete') return changed(`deleted ${n}`, n);
-  if (name === 'update') {
-    const inserted = fields.list('upserted').length;
-    const matched = `matched ${n - inserted}, ${inserted > 0 ? `inserted ${inserted}` : `modified ${modified}`}`;
-    return changed(matched, inserted + modified);
+  if (error !== undefined) return `error ${error.count('code')}: ${cut(error.text('errmsg'))}`;
+  const n = fields.count('n') ?? 0;
+  switch (name) {
+    case 'commitTransaction':
+      return 'COMMIT';
+    case 'abortTransaction':
+      return 'ROLLBACK';
+    case 'insert':
+      return `inserted ${n}`;
+    case 'delete':
+      return `deleted ${n}`;
+    case 'count':
+      return String(n);
+    case 'update': {
+      const { length: inserted } = fields.list('upserted');
+      return `matched ${n - inserted}, ${inserted > 0 ? `inserted ${inserted}` : `modified ${fields.count('nModified')}`}`;
+    }
+    case 'findAndModify': {
+      const doc = cut(toJson(reply.get('value') ?? null));
+      return fields.inner('lastErrorObject').get('upserted') === undefined ? doc : `inserted 1: ${doc}`;
+    }
+    default: {
+      const cursor = fields.inner('cursor');
+      const found = cursor.get('firstBatch') ?? cursor.get('nextBatch') ?? fields.get('values');
+      return isArray(found) && name !== 'bulkWrite' ? listWords(found) : 'ok';
+    }
   }
-  if (name === 'findAndModify') {
-    const last = fields.inner('lastErrorObject');
-    const doc = cut(toJson(reply.get('value') ?? null));
-    return changed(last.get('upserted') === undefined ? doc : `inserted 1: ${doc}`, last.count('n') ?? 0);
-  }
-  if (name === 'bulkWrite') {
-    const count = ['nInserted', 'nModified', 'nUpserted', 'nDeleted'].reduce(
-      (sum, one) => sum + fields.count(one)!,
-      0,
-    );
-    return changed(`changed ${count}`, count);
-  }
-  const cursor = fields.inner('cursor');
-  const found = cursor.get('firstBatch') ?? cursor.get('nextBatch') ?? fields.get('values');
-  if (!isArray(found)) return { text: name === 'count' ? String(n) : 'ok', done: 'FOUND 0' };
+}
+
+function listWords(found: readonly Value[]): string {
   const more = found.length > DOCS_SHOWN ? `, and ${found.length - DOCS_SHOWN} more` : '';
-  const text = found.length === 0 ? 'nothing' : cut(found.slice(0, DOCS_SHOWN).map(toJson).join(', ')) + more;
-  return { text, done: `FOUND ${found.length}` };
+  return found.length === 0 ? 'nothing' : cut(found.slice(0, DOCS_SHOWN).map(toJson).join(', ')) + more;
 }
 
 export function cut(text: string): string {

@@ -85,6 +85,8 @@ function connectionWords(
 }
 
 function howWords(record: RunRecord, request: Request): string {
+  if (request.protocol === 'mongodb' && request.waitedFor !== undefined)
+    return 'had to wait for an open transaction';
   if (request.protocol === 'mongodb')
     return `${readsThenWrites(request) ? 'found no document' : 'was half done'}, and gave way to other commands for a moment`;
   const holders = holderWords(record, request);

@@ -40,12 +40,17 @@ function find(request: Request): Doc {
     for (const { doc, match } of selection.found()) {
       if ((skipped -= 1) >= 0) continue;
       const shown = project(doc, match);
-      request.watcher?.read(namespace, doc, shown === doc ? undefined : [...shown.keys()]);
+      request.watcher?.read(namespace, doc, shown === doc ? undefined : wholeFields(shown, doc));
       yield shown;
     }
   }
   const [size, limit] = [fields.count('batchSize'), fields.count('limit')];
   return server.cursors.open(namespace, docs(), { size, limit, isSingle: fields.flag('singleBatch') });
+}
+
+/** The fields that a projection has left as they are. */
+export function wholeFields(shown: Doc, doc: Doc): string[] {
+  return [...shown].flatMap(([name, value]) => (doc.get(name) === value ? name : []));
 }
 
 function aggregate(request: Request): Doc {
@@ -63,7 +68,13 @@ function aggregate(request: Request): Doc {
   const first = isDoc(stages[0]) && stages[0].size === 1 ? stages[0].get('$match') : undefined;
   const { namespace, context, selection } = select(request, isDoc(first) ? first : NOTHING);
   const pipeline = compilePipeline(stages.slice(isDoc(first) ? 1 : 0), context);
-  return server.cursors.open(namespace, pipeline(selection.docs()), {
+  function* docs(): Generator<Doc> {
+    for (const doc of selection.docs()) {
+      request.watcher?.used(namespace, doc);
+      yield doc;
+    }
+  }
+  return server.cursors.open(namespace, pipeline(docs()), {
     size: fields.inner('cursor').count('batchSize'),
   });
 }

@@ -12,10 +12,9 @@ export function isUnsupportedCommand(name: string): boolean {
   return commands.trim().split(/\s+/).includes(name);
 }
 
-/** A mistake of ours fails only its command, and counts as a refusal. A failed disk ends the server. */
+/** A mistake of ours fails only its command, and counts as a refusal. */
 export function asReply(thrown: unknown, command: string): MongoError {
   if (thrown instanceof MongoError) return thrown;
-  if (Object.hasOwn(thrown as Error, 'syscall')) throw thrown;
   return new Unsupported(`this ${command} (${String(thrown)})`, 'Please report this as a bug of Stormglass.');
 }
 

@@ -19,6 +19,12 @@ export interface Client {
 export interface Watcher {
   /** @param fields those that the client gets; undefined: all */
   read(namespace: string, doc: Doc, fields?: readonly string[]): void;
+  /** It has used the document in a way that no later write builds on. */
+  used(namespace: string, doc: Doc): void;
+  /** It has changed a document, perhaps in a transaction. */
+  changed(): void;
+  /** It waits for a transaction. */
+  waits(): void;
   /** Others can see the change now. @param overwritten the paths that got a value, whatever they had */
   wrote(namespace: string, before: Doc | null, after: Doc | null, overwritten: readonly string[]): void;
   /** It has done its work, and may still wait for the disk. */
@@ -75,13 +81,14 @@ function checked(database: string, collection: string): string {
 }
 
 /** Calls `step` again whenever a transaction that was in its way has ended. */
-export async function whenUnlocked<T>({ fields }: Request, step: () => T): Promise<T> {
+export async function whenUnlocked<T>({ fields, watcher }: Request, step: () => T): Promise<T> {
   const untilMs = performance.now() + (fields.count('maxTimeMS') || Infinity);
   for (;;) {
     try {
       return step();
     } catch (error) {
       if (!(error instanceof Locked)) throw error;
+      watcher?.waits();
       await within(untilMs - performance.now(), error.ended);
     }
   }

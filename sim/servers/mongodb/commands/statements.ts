@@ -10,7 +10,6 @@ import { compileUpdate } from '../language/index.ts';
 import type { Write } from '../storage/store.ts';
 import { boundsOf } from '../storage/plan.ts';
 import { sizeOf } from '../values/codec.ts';
-import { toJson } from '../values/text.ts';
 import type { Doc, Value } from '../values/value.ts';
 import { depthOf, docOf, isArray, isDoc } from '../values/value.ts';
 import type { Request } from './request.ts';
@@ -78,7 +77,7 @@ function add(request: Request, statement: Statement, doc: Doc, result: Result): 
 }
 
 function write(
-  { access, session, inTransaction }: Request,
+  { access, session, inTransaction, watcher }: Request,
   { index }: Statement,
   one: Write,
   result: Result,
@@ -92,6 +91,7 @@ function write(
     throw new MongoError('Overflow', `Document exceeds maximum nesting depth of ${DEPTH_MAX}`);
   const retryable = inTransaction ? null : session;
   access.write(one, retryable?.receiptOf(index, docOf(result)));
+  watcher?.changed();
   retryable?.results.set(index, docOf(result));
   return result;
 }
@@ -183,11 +183,14 @@ class Changing {
     );
   }
 
-  /** A field that the filter has checked is not overwritten blindly. */
+  /** None if the filter is a guard: if it has more than equalities, or tests a field that is set. */
   #overwritten(before: Doc): readonly string[] {
-    const checked = toJson(this.#statement.filter);
-    const paths = this.#update === null ? [] : (this.#update.overwritten ?? [...before.keys()]);
-    return paths.filter((path) => !checked.includes(`"${path.split('.')[0]!}`));
+    const { filter } = this.#statement;
+    const paths = this.#update === null ? [] : (this.#update.overwritten ?? [...before.keys()].slice(1));
+    const bounds = boundsOf(filter);
+    const isGuard = (path: string): boolean =>
+      bounds.get(path)?.points?.length !== 1 || paths.some((one) => one.split('.')[0] === path.split('.')[0]);
+    return [...filter.keys()].some((path) => path !== '_id' && isGuard(path)) ? [] : paths;
   }
 
   #upsert(update: Update): Result {

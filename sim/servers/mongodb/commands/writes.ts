@@ -5,6 +5,7 @@ import { compileProjection } from '../language/index.ts';
 import { numberOf } from '../values/numbers.ts';
 import type { Doc } from '../values/value.ts';
 import { docOf, int } from '../values/value.ts';
+import { wholeFields } from './reads.ts';
 import { noteIfUnsupported } from './refusals.ts';
 import type { Commands, Request } from './request.ts';
 import { fullNameIn, namespaceOf, NOTHING } from './request.ts';
@@ -93,7 +94,7 @@ async function findAndModify(request: Request): Promise<Doc> {
     position: null,
   };
   if (doc !== undefined && doc === after)
-    request.watcher?.read(namespace, doc, [...project(doc, match).keys()]);
+    request.watcher?.read(namespace, doc, wholeFields(project(doc, match), doc));
   const updatedExisting = update === undefined ? undefined : before !== undefined;
   return docOf({
     lastErrorObject: docOf({ n: int(n), updatedExisting, upserted }),

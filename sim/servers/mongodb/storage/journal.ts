@@ -26,6 +26,11 @@ export class Journal {
     return this.#durable.map((bytes) => decode(bytes));
   }
 
+  /** For a set-up, whose sessions mean nothing to a run. */
+  withoutReceipts(): Uint8Array[] {
+    return this.entries().map((entry) => encode(new Map([...entry].filter(([name]) => name !== 'receipt'))));
+  }
+
   append(entry: Doc): void {
     this.#pending.push(entry);
     this.#timer ??= setTimeout(() => void this.flush(), FLUSH_MS);
