@@ -67,6 +67,12 @@ test('two workers claim one job, and SKIP LOCKED gives each its own', async () =
   await project.expectToHold('sender-scenario.ts', 10);
 });
 
+test('an upsert makes two documents, and a unique index prevents that', async () => {
+  await project.expectAsShown('run --scenario visits-scenario.ts --seed 2', 1);
+  project.fix('visits.ts', /const pages = .*;/);
+  await project.expectToHold('visits-scenario.ts', 2);
+});
+
 // It comes last, because the other tests need the mistakes.
 test.each(examples)('with the fix of $file, twenty seeds hold', async ({ scenario, file, mistake }) => {
   project.fix(file, mistake);
