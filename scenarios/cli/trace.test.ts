@@ -76,7 +76,7 @@ test('--grep finds lines in any case, and --dump keys by pattern', () => {
   expect(text).toMatch(/^ \d+ 0.30\d s shop printed Order 7\n\n/);
   expect(text).toContain('redis jobs:*\n jobs:1 = a\n jobs:2 = b\n\n');
   expect(text).toContain('Nothing matches. It has, for example: jobs:1, jobs:2, other');
-  expect(text).toContain('No Redis, PostgreSQL or stub runs here');
+  expect(text).toContain('No database or stub runs here');
 });
 
 test.each([

@@ -1,4 +1,4 @@
-/** What the server knows of a session: its newest transaction, or the results of its newest retryable write. */
+/** What the server knows of a session: its newest transaction or retryable write. */
 import { MongoError } from './errors.ts';
 import type { Transaction } from './storage/transaction.ts';
 import type { Doc } from './values/value.ts';

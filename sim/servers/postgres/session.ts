@@ -85,7 +85,7 @@ export class Session {
   /** As on a real server, a statement that waits notices it only with `client_connection_check_interval`. */
   hangUp(): void {
     this.#isHungUp = true;
-    if (this.#batches.length === 0) this.#backend.hangUp();
+    this.#passOnHangUp();
     this.wake(null);
   }
 
@@ -103,11 +103,12 @@ export class Session {
 
   async #work(): Promise<void> {
     this.#isAtWork = true;
-    while (this.#isWoken || (this.#working === null && (this.#batches.length > 0 || this.#isHungUp))) {
+    while (this.#isWoken || (this.#working === null && this.#batches.length > 0)) {
       // The statement must follow the last look at once: another transaction may begin during any wait.
       while (this.#mustWaitForTurn()) if (!(await this.#shared.turns.next())) break;
       while (this.#isHeld()) await sleep(HELD_MS);
       if (this.#working === null) this.#beginBatch();
+      this.#passOnHangUp();
       this.#isWoken = false;
       const step = this.#backend.run();
       const request = this.#working?.request;
@@ -123,9 +124,14 @@ export class Session {
     this.#isAtWork = false;
   }
 
+  /** The backend reads all that the client has sent before it reads the end. */
+  #passOnHangUp(): void {
+    if (this.#isHungUp && this.#batches.length === 0) this.#backend.hangUp();
+  }
+
   #beginBatch(): void {
     const batch = this.#batches.shift();
-    if (batch === undefined) return this.#isHungUp ? this.#backend.hangUp() : undefined;
+    if (batch === undefined) return;
     const traced = this.#trace?.statementOf(batch);
     const stop = traced && this.#shared.server.held.takeStop(traced.id);
     const pause: Pause | null =

@@ -355,6 +355,17 @@ const cases = {
     await waiting;
     return within(3000, code(a.query('SELECT pg_advisory_lock(21)')));
   },
+  // A backend that ends must drop its temporary table, and waits for that.
+  async lockedAtExit(a, b) {
+    await b.query('CREATE TEMP TABLE own (n int)');
+    const [{ name }] = (await b.query('SELECT pg_my_temp_schema()::regnamespace AS name')).rows;
+    await a.query(`BEGIN; LOCK ${name}.own`);
+    b.connection.stream.destroy();
+    await sleep(200);
+    await a.query('COMMIT');
+    await sleep(200);
+    return rows(a, "SELECT count(*) FROM pg_class WHERE relname = 'own'");
+  },
   async reload(a, b) {
     await a.query("ALTER SYSTEM SET work_mem = '5MB'");
     await a.query('SELECT pg_reload_conf()');

@@ -42,5 +42,6 @@ export const answers = {
   manyWaiters: 'ok',
   noFuture: '[{"count":"0"}]',
   connectionCheck: 'ok',
+  lockedAtExit: '[{"count":"0"}]',
   reload: '[{"work_mem":"5MB"}][{"work_mem":"5MB"}]',
 };
