@@ -120,6 +120,8 @@ export type CoreErrorCode =
   | 'ENTRY_TOO_LARGE'
   | 'NOT_LEADER'
   | 'NOT_MEMBER'
+  /** The request needs an operator's certificate. */
+  | 'NOT_OPERATOR'
   | 'WRONG_GROUP'
   | 'LOG_CORRUPT'
   | 'IDENTITY_LOST'

@@ -293,7 +293,7 @@ export class Client {
     if (call === undefined) return;
     call.lastRefusal = { error: message.code };
     if (message.code === 'NOT_MEMBER') this.#dispatcher.someAreStrangers = true;
-    if (message.code === 'ENTRY_TOO_LARGE') {
+    if (message.code === 'ENTRY_TOO_LARGE' || message.code === 'NOT_OPERATOR') {
       // No replica accepts it.
       if (call.op !== null) this.#giveUp(call);
       return;

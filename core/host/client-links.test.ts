@@ -4,6 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import type { Address } from './address.ts';
 import { ClientLinks } from './client-links.ts';
 import { showMemberList } from './member-list.ts';
+import { Network } from './network.ts';
 
 const servers: Server[] = [];
 afterEach(() => servers.splice(0).forEach((server) => server.close()));
@@ -24,7 +25,7 @@ test('a client that reaches no member tries the given addresses too, and keeps t
   const given = await silent(() => (calls += 1));
   const member = await silent(() => {});
   const followed: (readonly number[])[] = [];
-  const links = new ClientLinks('c', 1, new Map([[0, given]]), {
+  const links = new ClientLinks('c', 1, new Map([[0, given]]), new Network({}), {
     frame: () => true,
     lost: () => {},
     mayHaveChanged: () => {},

@@ -10,6 +10,7 @@ import { Link } from './link.ts';
 import { LinkSet } from './link-set.ts';
 import { addressesOf, parseMemberList } from './member-list.ts';
 import type { Addresses } from './member-list.ts';
+import type { Network } from './network.ts';
 
 export interface ClientLinksEvents {
   /** @returns false if the frame is invalid */
@@ -30,6 +31,7 @@ const firstSpareId = 1_000_000;
 export class ClientLinks {
   readonly #links: LinkSet;
   readonly #events: ClientLinksEvents;
+  readonly #network: Network;
   readonly #given: Addresses;
   /** The given addresses at first, and later the members that were told last. */
   #inUse: Addresses;
@@ -44,14 +46,21 @@ export class ClientLinks {
   readonly connected: Promise<void> = new Promise((resolve) => (this.#connected = resolve));
   #silence: NodeJS.Timeout | null = null;
 
-  constructor(cluster: string, node: number, addresses: Addresses, events: ClientLinksEvents) {
+  constructor(
+    cluster: string,
+    node: number,
+    addresses: Addresses,
+    network: Network,
+    events: ClientLinksEvents,
+  ) {
+    this.#network = network;
     this.#events = events;
     this.#given = addresses;
     this.#inUse = addresses;
     const from = { cluster, role: 'client', id: node, instance: '', boot: 1, report: null } as const;
     this.#links = new LinkSet(
       (id, address) =>
-        new Link(address, greetingOf({ ...from, target: id }), {
+        new Link(address, greetingOf({ ...from, target: id }), network, {
           up: (peer) => this.#isUp(id, peer),
           down: () => this.#isDown(id),
           frame: (frame) => events.frame(id, frame),
@@ -101,6 +110,7 @@ export class ClientLinks {
   close(): void {
     if (this.#silence !== null) clearTimeout(this.#silence);
     this.#links.close();
+    this.#network.close();
   }
 
   #use(members: Addresses): void {

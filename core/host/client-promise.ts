@@ -29,13 +29,18 @@ import type { GroupMembers } from './group-members.ts';
 import { founderList, isAsWished, mistakeIn, wishOf } from './member-list.ts';
 import type { MemberChange } from './member-list.ts';
 import { nextAfter } from './member-errors.ts';
+import { Network } from './network.ts';
+import type { NetworkOptions } from './network.ts';
 import { systemRandom } from './system-random.ts';
 
 /** How to reach a group. */
-export interface ConnectOptions extends Pick<
-  ClientConfig,
-  'attemptTimeoutUs' | 'giveUpUs' | 'sessionTtlUs' | 'readsAt' | 'retryMinUs' | 'retryMaxUs'
-> {
+export interface ConnectOptions
+  extends
+    NetworkOptions,
+    Pick<
+      ClientConfig,
+      'attemptTimeoutUs' | 'giveUpUs' | 'sessionTtlUs' | 'readsAt' | 'retryMinUs' | 'retryMaxUs'
+    > {
   /**
    * Addresses of replicas: of all, in the order of their ids, so that none is missed while others are down.
    * If the members have changed since, the client finds the present ones as long as one of these answers.
@@ -109,7 +114,14 @@ export class GroupClient {
    */
   constructor(options: ConnectOptions) {
     const addresses = parsePeers(options.peers);
-    const { peers: _peers, cluster = 'stormglass', onNotice = () => {}, ...config } = options;
+    const {
+      peers: _peers,
+      cluster = 'stormglass',
+      onNotice = () => {},
+      tls: _tls,
+      insecure: _insecure,
+      ...config
+    } = options;
     // It tells the sessions of clients apart.
     const node = randomInt(2 ** 47);
     this.#giveUpUs = config.giveUpUs ?? usualGiveUpUs;
@@ -133,7 +145,7 @@ export class GroupClient {
       this.#held.wake(nowUs);
       this.#flush();
     });
-    this.#links = new ClientLinks(cluster, node, known, {
+    this.#links = new ClientLinks(cluster, node, known, new Network(options), {
       frame: (from, frame) => this.#frame(from, frame),
       lost: (id) => this.#lost(id),
       mayHaveChanged: (from) => this.#learn(from),

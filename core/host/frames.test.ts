@@ -53,7 +53,7 @@ describe('a handshake', () => {
     instance: 'i',
     boot: 3,
     target: 1,
-    report: { founders: 3, starts: [{ boot: 3, mark: 7 }], lastIndex: 9, repairing: true },
+    report: { founders: 3, starts: [{ boot: 3, mark: 7 }], lastIndex: 9, repairing: true, level: 3 },
   } as const;
 
   test('is decoded as it was encoded', () => {

@@ -7,6 +7,7 @@
  * is refused.
  */
 import { ByteReader, ByteWriter, crc32c } from '../bytes.ts';
+import { levels } from '../level.ts';
 
 /** Version of the messages' format. */
 export const protocolVersion = 1;
@@ -33,6 +34,12 @@ export interface FolderReport {
   readonly lastIndex: number;
   /** Its log was damaged, so it may end early. */
   readonly repairing: boolean;
+  /** The level of its release (core/level.ts). */
+  readonly level: number;
+}
+
+export function levelOf(report: FolderReport | null): number {
+  return report?.level ?? levels.first;
 }
 
 /** From the process that connects: a replica or a client. */
@@ -210,11 +217,13 @@ function writeReport(w: ByteWriter, report: FolderReport | null): void {
   }
   w.u53(report.lastIndex);
   w.flag(report.repairing);
+  w.u32(report.level);
 }
 
 function readReport(r: ByteReader): FolderReport | null {
   if (r.left === 0) return null;
   const founders = r.u32();
   const starts = Array.from({ length: r.u32() }, () => ({ boot: r.u53(), mark: r.u32() }));
-  return { founders, starts, lastIndex: r.u53(), repairing: r.flag() };
+  const [lastIndex, repairing] = [r.u53(), r.flag()];
+  return { founders, starts, lastIndex, repairing, level: r.left === 0 ? levels.memberChanges : r.u32() };
 }

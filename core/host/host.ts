@@ -6,7 +6,9 @@
  * observation is known before any other process can act on it.
  */
 import type { Server } from 'node:net';
+import type { ClientMessage } from '../client-messages.ts';
 import { replicaCodec } from '../codec.ts';
+import { ownLevel } from '../level.ts';
 import { maySend } from '../message-table.ts';
 import type { Envelope, Observation, ObservationOf } from '../observe.ts';
 import type { DiskError } from '../ports.ts';
@@ -24,13 +26,17 @@ import { oldCopy } from './folder-fit.ts';
 import { HostError } from './host-error.ts';
 import type { Link } from './link.ts';
 import { Listener } from './listener.ts';
+import type { Caller } from './listener.ts';
 import { addressesOf, parseMemberList, showMemberList } from './member-list.ts';
 import type { MemberList } from './member-list.ts';
+import type { Network } from './network.ts';
 import type { OutQueue } from './out-queue.ts';
+import { needsOperator } from './operator-rights.ts';
 import { PeerMemory } from './peer-memory.ts';
 import { Peers } from './peers.ts';
 import { refusalOfMembers } from './refusal-of-members.ts';
-import type { HostDisk, RunningReplica, StartOptions, Stopped } from './start.ts';
+import type { RunningReplica, Stopped } from './running-replica.ts';
+import type { HostDisk, StartOptions } from './start.ts';
 import { systemRandom } from './system-random.ts';
 
 /** Clocks of real machines drift less than those of the worlds: 500 parts per million. */
@@ -66,6 +72,7 @@ export class Host implements RunningReplica {
   readonly #replica: Replica;
   readonly #listener: Listener;
   readonly #peers: Peers;
+  readonly #network: Network;
   /** Those that `#peers` follows. */
   #members: Members = nobody;
   /** Connections of clients, by the number that the replica uses for them. */
@@ -83,7 +90,7 @@ export class Host implements RunningReplica {
   #ended = false;
   #ending: Promise<void> | null = null;
 
-  constructor(options: StartOptions, origin: Origin, folder: DataFolder, server: Server) {
+  constructor(options: StartOptions, origin: Origin, folder: DataFolder, server: Server, network: Network) {
     const { id, cluster, known, founders } = origin;
     const { boot, instance } = folder;
     this.id = id;
@@ -91,6 +98,7 @@ export class Host implements RunningReplica {
     this.boot = boot;
     this.#options = options;
     this.#folder = folder;
+    this.#network = network;
     this.#envelope = { at: systemClock.monotonicUs(), node: id, group, boot, seq: 0 };
     this.stopped = new Promise((resolve) => (this.#onStopped = resolve));
     const synced = (token: number, error: DiskError | null): void =>
@@ -134,25 +142,26 @@ export class Host implements RunningReplica {
         ...options.replica,
       },
     );
-    const report = { founders, starts: folder.starts, ...recovered };
+    const report = { founders, starts: folder.starts, ...recovered, level: ownLevel };
     const notice = (line: string): void => this.#notice(line);
     this.#peers = new Peers(
-      { id, address: this.address, cluster, report },
+      { id, address: this.address, cluster, report, network },
       folder,
       new PeerMemory(folder.path, notice),
       {
-        frame: (from, frame) => this.#frame(from, 'replica', frame),
+        frame: (from, frame) => this.#frameOfPeer(from, frame),
         reached: () => this.#replica.reached,
         isOldCopy: (text) => this.#endOldCopy(text),
         notice,
       },
     );
     this.#listener = new Listener(server, {
+      network,
       self: { kind: 'accepted', id, instance, boot, cluster, report },
       refuses: (greeting) => this.#peers.refuses(greeting),
       opened: (greeting, connection) => this.#opened(greeting, connection),
-      frame: (from, { role }, frame) =>
-        role === 'replica' ? this.#peers.frame(from, frame) : this.#frame(from, role, frame),
+      frame: (from, caller, frame) =>
+        caller.role === 'replica' ? this.#peers.frame(from, frame) : this.#frameOfClient(from, caller, frame),
       closed: (from, greeting, connection) => this.#closed(from, greeting, connection),
       notice,
     });
@@ -187,6 +196,7 @@ export class Host implements RunningReplica {
     this.#options.onEvent?.();
     await this.#peers.close();
     await this.#listener.close();
+    this.#network.close();
     await this.#disk.shut();
     this.#folder.release();
   }
@@ -308,10 +318,23 @@ export class Host implements RunningReplica {
     return greeting.id;
   }
 
-  #frame(from: number, role: Greeting['role'], frame: Uint8Array): boolean {
+  #frameOfPeer(from: number, frame: Uint8Array): boolean {
     const message = replicaCodec.decode(frame);
-    if (!maySend(role, message)) return false;
+    if (!maySend('replica', message)) return false;
     this.#event(() => this.#replica.receive(from, message));
+    return true;
+  }
+
+  #frameOfClient(from: number, caller: Caller, frame: Uint8Array): boolean {
+    const message = replicaCodec.decode(frame) as ClientMessage;
+    if (!maySend('client', message)) return false;
+    if (caller.isOperator || !needsOperator(message)) this.#event(() => this.#replica.receive(from, message));
+    else {
+      this.#notice(`a client was refused: NOT_OPERATOR: it sent ${replicaCodec.describe(message)}`);
+      const { boot, attempt } = message;
+      const refusal = { type: 'refusal', boot, attempt, code: 'NOT_OPERATOR', leader: -1 };
+      this.#event(() => this.#send(from, refusal));
+    }
     return true;
   }
 

@@ -1,9 +1,11 @@
 /**
  * The core on a real machine: `startReplica` runs one replica in this process, `GroupClient` talks to a group
- * of them. Only this folder of `core/` uses Node. It works on loopback only, for now.
+ * of them. Only this folder of `core/` uses Node.
  */
 export { startReplica } from './start.ts';
-export type { HostDisk, HostOptions, RunningReplica, StartOptions, Stopped } from './start.ts';
+export type { HostDisk, HostOptions, StartOptions } from './start.ts';
+export type { RunningReplica, Stopped } from './running-replica.ts';
+export type { NetworkOptions, TlsFiles } from './network.ts';
 export { joinGroup } from './join.ts';
 export type { JoinOptions } from './join.ts';
 export { restoreGroup } from './restore.ts';

@@ -14,7 +14,8 @@ import { listenOn } from './listener.ts';
 import { parseMemberList, showMemberList } from './member-list.ts';
 import type { MemberList } from './member-list.ts';
 import { clusterOf, startAs } from './start.ts';
-import type { RunningReplica, StartOptions } from './start.ts';
+import type { RunningReplica } from './running-replica.ts';
+import type { StartOptions } from './start.ts';
 
 /** How to start a replica that joins a group. */
 export interface JoinOptions extends StartOptions {

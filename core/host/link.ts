@@ -10,8 +10,9 @@ import { connect } from 'node:net';
 import type { Address } from './address.ts';
 import { showAddress } from './address.ts';
 import { FrameReader } from './frames.ts';
-import { decodeHandshake, encodeHandshake } from './handshake.ts';
+import { decodeHandshake, encodeHandshake, levelOf } from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';
+import type { Network } from './network.ts';
 import { OutQueue } from './out-queue.ts';
 
 /**
@@ -45,6 +46,8 @@ export class Link {
   readonly #greeting: Greeting;
   readonly #events: LinkEvents;
   isUp = false;
+  /** The level of the replica that answered last (core/level.ts). */
+  level = 0;
   #closed = false;
   #waitMs: number = backoffMs.first;
   #timer: NodeJS.Timeout | null = null;
@@ -53,7 +56,7 @@ export class Link {
   /** Of the newest socket. */
   #queue: OutQueue | null = null;
 
-  constructor(address: Address, greeting: Greeting, events: LinkEvents) {
+  constructor(address: Address, greeting: Greeting, _network: Network, events: LinkEvents) {
     this.#address = address;
     this.#greeting = greeting;
     this.#events = events;
@@ -109,6 +112,7 @@ export class Link {
     if (answer?.kind === 'accepted' && (role === 'client' || answer.id === target)) {
       if (this.#events.accepts?.(answer) !== false) {
         this.isUp = true;
+        this.level = levelOf(answer.report);
         this.#reportedDown = false;
         this.#waitMs = backoffMs.first;
         this.#lastNotice = '';

@@ -11,6 +11,7 @@ import { FrameReader } from './frames.ts';
 import { decodeHandshake, encodeHandshake, protocolVersion } from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';
 import { HostError, systemCode } from './host-error.ts';
+import type { Network } from './network.ts';
 import { OutQueue } from './out-queue.ts';
 
 /** How long to wait for the greeting. */
@@ -18,7 +19,14 @@ const greetingMs = 5_000;
 /** Maximum of connections, from clients and peers together. */
 const connectionsMax = 4_000;
 
+/** The process at the other end of a connection. */
+export interface Caller extends Greeting {
+  /** It may change the members and the limits, and take a backup. Without TLS, every client may. */
+  readonly isOperator: boolean;
+}
+
 export interface ListenerEvents {
+  readonly network: Network;
   /** The replica that listens. */
   readonly self: Accepted & { readonly cluster: string };
   /** Why to refuse this replica, or null. Cluster and target are right. */
@@ -26,7 +34,7 @@ export interface ListenerEvents {
   /** A connection is ready. @returns the number for its messages */
   opened(greeting: Greeting, connection: OutQueue): number;
   /** A frame arrived. @returns false to close the connection, if the frame is invalid */
-  frame(from: number, greeting: Greeting, frame: Uint8Array): boolean;
+  frame(from: number, caller: Caller, frame: Uint8Array): boolean;
   closed(from: number, greeting: Greeting, connection: OutQueue): void;
   notice(line: string): void;
 }
@@ -77,7 +85,7 @@ export class Listener {
     const connection = new OutQueue(socket);
     const reader = new FrameReader();
     const tooLong = setTimeout(() => socket.destroy(), greetingMs);
-    let greeting: Greeting | null = null;
+    let greeting: Caller | null = null;
     let from = 0;
     const take = (frame: Uint8Array): boolean => {
       if (greeting !== null) {
@@ -107,7 +115,7 @@ export class Listener {
   }
 
   /** Answers a greeting. @returns null if it was refused */
-  #greeted(socket: Socket, frame: Uint8Array): Greeting | null {
+  #greeted(socket: Socket, frame: Uint8Array): Caller | null {
     const said = decodeHandshake(frame);
     if (said === null || said.kind !== 'greeting') {
       this.#events.notice('a stranger does not speak this protocol');
@@ -122,7 +130,7 @@ export class Listener {
     }
     const { id, instance, boot, report } = this.#events.self;
     socket.write(encodeHandshake({ kind: 'accepted', id, instance, boot, report }));
-    return said;
+    return { ...said, isOperator: said.role === 'client' };
   }
 
   #refusalOf(said: Greeting): Refusal | null {

@@ -9,12 +9,16 @@
 import { readFileSync } from 'node:fs';
 import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { levels } from '../level.ts';
+import { levelOf } from './handshake.ts';
 import type { FolderReport, Start } from './handshake.ts';
 import { systemCode } from './host-error.ts';
 
 interface Known extends Start {
   /** Its log was durable and committed up to here. */
   readonly reached: number;
+  /** Releases of level 2 did not write it. */
+  readonly level?: number;
 }
 
 /** How long changes are collected before they are written. */
@@ -38,13 +42,19 @@ export class PeerMemory {
     return this.#known.has(peer);
   }
 
+  /** The level of the peer's last start; `null` if it is unknown, or the first level. */
+  levelOf(peer: number): number | null {
+    const known = this.#known.get(peer);
+    return known === undefined ? null : (known.level ?? levels.memberChanges);
+  }
+
   /** Remembers a peer that has connected. @param report `null`: an older version runs there now */
   met(peer: number, boot: number, report: FolderReport | null): void {
     const mark = report?.starts.at(-1)?.mark;
     const known = this.#known.get(peer);
-    if (mark === known?.mark) return;
+    if (mark === known?.mark && report?.level === known?.level) return;
     if (mark === undefined) this.#known.delete(peer);
-    else this.#known.set(peer, { boot, mark, reached: known?.reached ?? 0 });
+    else this.#known.set(peer, { boot, mark, reached: known?.reached ?? 0, level: levelOf(report) });
     this.#saveSoon();
   }
 

@@ -5,6 +5,7 @@
  * A replica sends on the links that it made. A message to one that is no member leaves on the connection that
  * it made itself: for one, to a removed replica that asks for votes.
  */
+import { levels } from '../level.ts';
 import { showAddress } from './address.ts';
 import type { Address } from './address.ts';
 import type { DataFolder } from './data-folder.ts';
@@ -13,6 +14,7 @@ import type { FolderReport, Greeting, Refusal } from './handshake.ts';
 import { Link } from './link.ts';
 import { LinkSet } from './link-set.ts';
 import type { Addresses } from './member-list.ts';
+import type { Network } from './network.ts';
 import type { OutQueue } from './out-queue.ts';
 import type { PeerMemory } from './peer-memory.ts';
 
@@ -32,6 +34,7 @@ export interface Self {
   readonly address: string;
   readonly cluster: string;
   readonly report: FolderReport;
+  readonly network: Network;
 }
 
 interface Incoming {
@@ -83,6 +86,12 @@ export class Peers {
   knowsChanges(id: number): boolean | null {
     if (id === this.#self.id || this.#memory.knowsChanges(id)) return true;
     return this.#incoming.get(id)?.knowsChanges ?? null;
+  }
+
+  /** The level of a member's release; `null` if this replica has not met it. */
+  levelOf(id: number): number | null {
+    if (id === this.#self.id) return this.#self.report.level;
+    return this.#memory.levelOf(id) ?? (this.#incoming.has(id) ? levels.first : null);
   }
 
   /** Tells the peers how far this replica's log has come. */
@@ -165,7 +174,7 @@ export class Peers {
     const { instance, boot } = this.#folder;
     const { cluster, report } = this.#self;
     const from = { cluster, role: 'replica', id: this.#self.id, instance, boot, report } as const;
-    return new Link(address, greetingOf({ ...from, target: id }), {
+    return new Link(address, greetingOf({ ...from, target: id }), this.#self.network, {
       accepts: (peer) => this.#accepts(id, peer.instance, peer.boot, peer.report),
       up: () => {
         if (this.#listening.has(id)) this.#sendProgressTo(id);

@@ -11,6 +11,9 @@ import type { Origin } from './host.ts';
 import { HostError } from './host-error.ts';
 import { listenOn } from './listener.ts';
 import { founderList } from './member-list.ts';
+import { Network } from './network.ts';
+import type { NetworkOptions } from './network.ts';
+import type { RunningReplica } from './running-replica.ts';
 
 /** A disk that can be closed. */
 export interface HostDisk extends Disk {
@@ -35,11 +38,13 @@ export interface HostOptions extends StartOptions {
 }
 
 /** Options of every replica on a real machine. */
-export interface StartOptions {
+export interface StartOptions extends NetworkOptions {
   /** The replica's folder. It is created if it does not exist. */
   readonly folder: string;
   /** Name of the cluster (default `stormglass`). Processes of other clusters are refused. */
   readonly cluster?: string;
+  /** Where to listen, if that is not the address that the others know: `0.0.0.0:7000`. */
+  readonly bind?: string;
   readonly replica?: ReplicaOptions;
   /**
    * Receives each observation. The envelope is reused; its `at` is the machine's monotonic clock in
@@ -52,34 +57,6 @@ export interface StartOptions {
   readonly onNotice?: (line: string) => void;
   /** Replaces `FileDisk` in tests. */
   readonly disk?: (folder: string, ended: SyncEnded) => HostDisk;
-}
-
-/** Why a replica has stopped. */
-export interface Stopped {
-  /** `DISK_FAILED`, `LOG_CORRUPT`, `FOLDER_UNUSABLE`, …; `THREW` for a bug of the core. */
-  readonly code: string;
-  readonly message: string;
-}
-
-/** A replica that runs in this process. */
-export interface RunningReplica {
-  readonly id: number;
-  readonly address: string;
-  /** How often a replica has started in this folder. */
-  readonly boot: number;
-  /** Resolves when the replica has stopped because of an error; never because of `stop`. */
-  readonly stopped: Promise<Stopped>;
-  /** Current term. */
-  readonly term: number;
-  /** The leader of that term as far as this replica knows; −1 for none. */
-  readonly leader: number;
-  /** The state as plain data, for debugging. */
-  describe(): unknown;
-  /**
-   * Closes connections, waits for fsyncs, and releases the folder. Acknowledged data is durable even without
-   * it.
-   */
-  stop(): Promise<void>;
 }
 
 /**
@@ -122,7 +99,7 @@ export async function startAs(options: StartOptions, origin: Origin, founding: F
   let folder: DataFolder | null = null;
   try {
     folder = DataFolder.open(options.folder, origin.cluster, origin.id, founding);
-    return new Host(options, origin, folder, server);
+    return new Host(options, origin, folder, server, new Network(options));
   } catch (error) {
     server.close();
     folder?.release();

@@ -1,37 +1,9 @@
 /** The commands and their options, as `--help` prints them. `main.ts` says what each command does. */
 import type { InferredOptionType, Options } from 'yargs';
 import { standardSeeds } from './arguments.ts';
-
-/**
- * If an option is repeated, the last value counts. (yargs' own setting would also keep only the last of
- * several scenario names.)
- */
-const last = (value: string | readonly string[]): string => {
-  const given: unknown = [value].flat().at(-1);
-  if (typeof given === 'string') return given;
-  throw new Error('an option that takes a value cannot be switched off with --no-…');
-};
-const text = (describe: string) => ({ type: 'string', requiresArg: true, coerce: last, describe }) as const;
-const repeated = (describe: string) =>
-  ({
-    ...text(describe),
-    coerce: (value: string | readonly string[]): readonly string[] => [value].flat(),
-  }) as const;
-const flag = (describe: string) => ({ type: 'boolean', default: false, describe }) as const;
-/** On, unless it is switched off with `--no-…`. */
-const usual = (describe: string) => ({ type: 'boolean', default: true, describe }) as const;
-const needed = (describe: string) => ({ type: 'string', demandOption: true, describe }) as const;
-const several = (describe: string) => ({ type: 'string', array: true, describe }) as const;
-const folder = (describe: string) =>
-  ({
-    ...text(describe),
-    /** Rejects an empty name: with an empty shell variable, files would end up in the current folder. */
-    coerce(value: string | readonly string[]): string {
-      const name = last(value);
-      if (name !== '') return name;
-      throw new Error('--out takes a folder; got ""');
-    },
-  }) as const;
+import { groupCommands } from './group/commands.ts';
+import { flag, folder, needed, repeated, several, text, usual } from './option-kinds.ts';
+import type { Command } from './option-kinds.ts';
 
 const json = flag('print one JSON document to standard output');
 const scenario = text('file that defines the scenario');
@@ -45,15 +17,6 @@ const ignore = repeated('go on past findings whose message or property contains 
 const whatIf = usual(
   'show on report pages what happens without each fault; needs some hundred extra runs a page (--no-what-if: off)',
 );
-
-export interface Command {
-  readonly aliases?: readonly string[];
-  /** The options that are words of their own. All others begin with `--`. */
-  readonly words?: string;
-  readonly about: string;
-  readonly options: { readonly [name: string]: Options };
-  readonly example?: readonly [command: string, about: string];
-}
 
 /** `--help` keeps this order: what users of services need comes first, and the Raft core last. */
 export const commands = {
@@ -249,46 +212,7 @@ export const commands = {
     about: 'Raft core: measure how many seeds it takes to catch each planted bug',
     options: { ids: several('bugs to catch (all)'), json },
   },
-  serve: {
-    about: 'Raft core: run one real replica, with files and TCP on loopback',
-    options: {
-      id: text('position of this replica in --peers, from 0'),
-      peers: text(
-        'addresses of all replicas that found the group, in order of their ids: 127.0.0.1:7000,127.0.0.1:7001',
-      ),
-      'moved-from': text('the --peers of the last start, if the addresses have changed on purpose'),
-      join: text('instead of --id and --peers: join the group that has a replica at this address'),
-      listen: text('with --join, and for a replica that has joined before: its address'),
-      dir: text('folder for its data; created if missing'),
-      cluster: text('name of the cluster; replicas of other clusters are refused (stormglass)'),
-      observe: text('append what the replica observes to this file, as JSON Lines'),
-    },
-  },
-  members: {
-    about: 'Raft core: show or change the members of a real group',
-    options: {
-      peers: { ...text('addresses of the group: 127.0.0.1:7000,127.0.0.1:7001'), demandOption: true },
-      add: text('addresses of new replicas, which vote; start them with serve --join'),
-      'add-learner': text('addresses of new replicas that serve reads and do not vote'),
-      remove: text('ids of replicas that leave for good: 0,2'),
-      within: text('how long new replicas may take to get the log (30s)'),
-      cluster: text('name of the cluster (stormglass)'),
-      json: flag('print one JSON document'),
-    },
-    example: [
-      'stormglass members --peers 127.0.0.1:7000 --remove 2 --add 127.0.0.1:7003',
-      'replace a lost replica by a new one',
-    ],
-  },
-  restore: {
-    about: "Raft core: make a new group from a copy of a real replica's folder",
-    options: {
-      from: { ...text('the copy; it is not changed'), demandOption: true },
-      dir: { ...text('new folder'), demandOption: true },
-      cluster: { ...text('name of the new group, which the old one must not have'), demandOption: true },
-      listen: { ...text('address of the replica: 127.0.0.1:7000'), demandOption: true },
-    },
-  },
+  ...groupCommands,
 } as const satisfies { readonly [name: string]: Command };
 
 export const commonOptions = {

@@ -14,7 +14,8 @@ import { packageVersion } from '../project/build-identity.ts';
 import { InputError, type InputProblem } from '../input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { oneSeed } from './arguments.ts';
-import { commands, commonOptions, type ArgumentsOf, type Command, type CommandName } from './commands.ts';
+import { commands, commonOptions, type ArgumentsOf, type CommandName } from './commands.ts';
+import type { Command } from './option-kinds.ts';
 import { standardInput } from './check/history-input.ts';
 import { endWithNpm } from './npm-above.ts';
 import { endWithReader, Outlet } from '../output/outlet.ts';
@@ -64,9 +65,10 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
       'try: npx stormglass init app --entry src/server.ts',
     ]);
   },
-  serve: async (args) => (await import('./serve.ts')).serve(args, new Outlet(args.color, false)),
-  restore: async (args) => (await import('./restore.ts')).restore(args, new Outlet(args.color, false)),
-  members: async (args) => (await import('./members.ts')).members(args, new Outlet(args.color, args.json)),
+  serve: async (args) => (await import('./group/serve.ts')).serve(args, new Outlet(args.color, false)),
+  restore: async (args) => (await import('./group/restore.ts')).restore(args, new Outlet(args.color, false)),
+  members: async (args) =>
+    (await import('./group/members.ts')).members(args, new Outlet(args.color, args.json)),
 };
 
 async function main(words: readonly string[]): Promise<number> {

@@ -6,7 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { modelNamed, modelNames } from '../../properties/history/linearizability/models-by-name.ts';
 import { builtInFaults } from '../../sim/nemesis/built-in.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
-import { commands, commonOptions, type Command } from '../cli/commands.ts';
+import { commands, commonOptions } from '../cli/commands.ts';
+import type { Command } from '../cli/option-kinds.ts';
 import * as stormglass from '../index.ts';
 import { configSchema } from '../project/config-schema.ts';
 

@@ -1,10 +1,11 @@
 /** `stormglass members`: shows the members of a real group, or changes them. */
-import { GroupClient, HostError, OperationError } from '../../core/host/index.ts';
-import type { GroupMembers, MemberChange } from '../../core/host/index.ts';
-import { InputError } from '../input/input-error.ts';
-import type { Outlet } from '../output/outlet.ts';
-import { wallTime } from './arguments.ts';
-import type { ArgumentsOf } from './commands.ts';
+import { GroupClient, HostError, OperationError } from '../../../core/host/index.ts';
+import type { GroupMembers, MemberChange } from '../../../core/host/index.ts';
+import { InputError } from '../../input/input-error.ts';
+import type { Outlet } from '../../output/outlet.ts';
+import { wallTime } from '../arguments.ts';
+import type { ArgumentsOf } from '../commands.ts';
+import { networkOf } from './network-flags.ts';
 
 /** @returns 0, or 1 if the group could not be reached or refused the change */
 export async function members(args: ArgumentsOf<'members'>, outlet: Outlet): Promise<number> {
@@ -27,10 +28,16 @@ export async function members(args: ArgumentsOf<'members'>, outlet: Outlet): Pro
   }
 }
 
-function clientOf({ peers, cluster }: ArgumentsOf<'members'>): GroupClient {
+function clientOf(args: ArgumentsOf<'members'>): GroupClient {
+  const { peers, cluster } = args;
   const onNotice = (line: string): void => void process.stderr.write(`${line}\n`);
   try {
-    return new GroupClient({ peers: peers.split(','), onNotice, ...(cluster !== undefined && { cluster }) });
+    return new GroupClient({
+      peers: peers.split(','),
+      onNotice,
+      ...networkOf(args),
+      ...(cluster !== undefined && { cluster }),
+    });
   } catch (error) {
     if (error instanceof HostError) throw new InputError(error.code, error.what, [error.next]);
     throw error;

@@ -1,8 +1,8 @@
 /** `stormglass restore`: a backup becomes a new group. */
-import { HostError, restoreGroup } from '../../core/host/index.ts';
-import { InputError } from '../input/input-error.ts';
-import type { Outlet } from '../output/outlet.ts';
-import type { ArgumentsOf } from './commands.ts';
+import { HostError, restoreGroup } from '../../../core/host/index.ts';
+import { InputError } from '../../input/input-error.ts';
+import type { Outlet } from '../../output/outlet.ts';
+import type { ArgumentsOf } from '../commands.ts';
 
 export async function restore(
   { from, dir, cluster, listen }: ArgumentsOf<'restore'>,

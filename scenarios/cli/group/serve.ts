@@ -1,14 +1,15 @@
 /** `stormglass serve`: runs one replica of a real cluster as a process, until a signal stops it. */
-import { joinGroup, startReplica } from '../../core/host/index.ts';
-import type { RunningReplica, StartOptions, Stopped } from '../../core/host/index.ts';
-import { HostError } from '../../core/host/host-error.ts';
-import type { Envelope, Observation } from '../../core/observe.ts';
-import { exitCodes } from '../../reports/result/verdict.ts';
-import { InputError } from '../input/input-error.ts';
-import { ObservationFile } from '../recording/observation-file.ts';
-import type { Outlet } from '../output/outlet.ts';
-import { stopOnSignal } from '../input/stop-on-signal.ts';
-import type { ArgumentsOf } from './commands.ts';
+import { joinGroup, startReplica } from '../../../core/host/index.ts';
+import type { RunningReplica, StartOptions, Stopped } from '../../../core/host/index.ts';
+import { HostError } from '../../../core/host/host-error.ts';
+import type { Envelope, Observation } from '../../../core/observe.ts';
+import { exitCodes } from '../../../reports/result/verdict.ts';
+import { InputError } from '../../input/input-error.ts';
+import { ObservationFile } from '../../recording/observation-file.ts';
+import type { Outlet } from '../../output/outlet.ts';
+import { stopOnSignal } from '../../input/stop-on-signal.ts';
+import type { ArgumentsOf } from '../commands.ts';
+import { networkOf } from './network-flags.ts';
 
 /**
  * Runs until a signal arrives or the replica stops by itself.
@@ -28,6 +29,7 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
     leading = now;
   };
   const hooks: Omit<StartOptions, 'folder'> = {
+    ...networkOf(given),
     onNotice: (line) => outlet.say([line]),
     onEvent: () => {
       record?.flush();

@@ -1,0 +1,13 @@
+/**
+ * A replica's level says which messages and log entries its release knows. It gets none of a higher level.
+ *
+ * | level | knows |
+ * |---|---|
+ * | 1 | keys, locks and barriers |
+ * | 2 | changes of the members |
+ * | 3 | watches, listings, session keys, limits of the group, and the requests of operators |
+ */
+export const levels = { first: 1, memberChanges: 2, fleets: 3 } as const;
+
+/** The level of this release. */
+export const ownLevel: number = levels.fleets;
