@@ -5,7 +5,7 @@ import { networkFlags } from './network-flags.ts';
 
 export const groupCommands = {
   serve: {
-    about: 'Raft core: run one real replica, with files and TCP on loopback',
+    about: 'Raft core: run one real replica, with files and TCP',
     options: {
       id: text('position of this replica in --peers, from 0'),
       peers: text(
@@ -14,6 +14,7 @@ export const groupCommands = {
       'moved-from': text('the --peers of the last start, if the addresses have changed on purpose'),
       join: text('instead of --id and --peers: join the group that has a replica at this address'),
       listen: text('with --join, and for a replica that has joined before: its address'),
+      bind: text('where to listen, if that is not the address that the others know: 0.0.0.0:7000'),
       dir: text('folder for its data; created if missing'),
       cluster: text('name of the cluster; replicas of other clusters are refused (stormglass)'),
       ...networkFlags,

@@ -37,6 +37,7 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
     },
     ...(record !== null && { onObservation: (o: Observation, e: Envelope) => record.add(o, e) }),
     ...(given.cluster !== undefined && { cluster: given.cluster }),
+    ...(given.bind !== undefined && { bind: given.bind }),
   };
   running = await startAt(place, hooks, stop);
   if (running === null) return endedBy(stop);
