@@ -4,7 +4,7 @@ import type { Client } from './commands/request.ts';
 import { failed, isGreeting, nameOf, replyTo } from './commands/run.ts';
 import { MongoError } from './errors.ts';
 import type { Message } from './messages.ts';
-import { commandIn, MessageReader, replyBytes } from './messages.ts';
+import { commandIn, MessageReader, removedRead, replyBytes } from './messages.ts';
 import { Pauses } from './pauses.ts';
 import type { Server } from './server.ts';
 import { Trace } from './trace.ts';
@@ -38,6 +38,8 @@ export class Connection {
   }
 
   async #answer(message: Message, command: Doc | MongoError, trace: Trace | null): Promise<void> {
+    const removed = removedRead(message);
+    if (removed !== null) return void this.#send(message, removed, message.id, true);
     if (command instanceof MongoError) return void this.#send(message, failed(command), message.id, true);
     // A monitor gets an answer to one `hello` again and again.
     const isStream =

@@ -46,6 +46,7 @@ const codes = {
   UnsupportedOpQueryCommand: 352,
   BSONObjectTooLarge: 10_334,
   DuplicateKey: 11_000,
+  IDLUnknownField: 40_415,
 } as const;
 
 export class MongoError extends Error {

@@ -1,11 +1,18 @@
 /** The messages of MongoDB's wire protocol. A connection opens with the old OP_QUERY, then uses OP_MSG. */
+import { checksumOf } from './checksum.ts';
 import { MongoError } from './errors.ts';
 import { decode, encode } from './values/codec.ts';
 import type { Doc, Value } from './values/value.ts';
+import { docOf, int } from './values/value.ts';
 
 export const MESSAGE_BYTES_MAX = 48_000_000;
 const HEADER_BYTES = 16;
-const [OP_REPLY, OP_QUERY, OP_MSG] = [1, 2004, 2013];
+/** Four bytes of flags follow the header. */
+const BODY_START = HEADER_BYTES + 4;
+const [OP_REPLY, OP_QUERY, OP_GET_MORE, OP_MSG] = [1, 2004, 2005, 2013];
+/** The old update, insert, delete and killCursors have no reply for an error. No compression is agreed. */
+const CLOSING_OPS = [2001, 2002, 2006, 2007, 2012];
+const QUERY_FAILURE = 2;
 const [CHECKSUM, MORE_TO_COME, EXHAUST_ALLOWED] = [1, 2, 1 << 16];
 /** A server must understand the lower 16 flags. */
 const UNKNOWN_FLAGS = 0xffff - CHECKSUM - MORE_TO_COME;
@@ -20,7 +27,7 @@ export interface Message {
 }
 
 export class MessageReader {
-  /** Whether a header was impossible. The real server then closes the connection without a reply. */
+  /** Whether a header or a checksum was wrong. The real server then closes the connection without a reply. */
   isBroken = false;
   /** The number of bytes of a message that is not complete. */
   left = 0;
@@ -35,7 +42,7 @@ export class MessageReader {
       const all = this.#chunks.length === 1 ? this.#chunks[0]! : Buffer.concat(this.#chunks);
       const length = all.readInt32LE(0);
       const isWhole = length <= all.length;
-      this.isBroken = length < HEADER_BYTES + 4 || length > MESSAGE_BYTES_MAX;
+      this.isBroken = length < BODY_START || length > MESSAGE_BYTES_MAX;
       if (this.isBroken) break;
       this.#chunks = [isWhole ? all.subarray(length) : all];
       this.left = this.#chunks[0]!.length;
@@ -47,10 +54,14 @@ export class MessageReader {
 
   #add(messages: Message[], bytes: Buffer): void {
     const [id, op, flags] = [bytes.readInt32LE(4), bytes.readInt32LE(12), bytes.readUInt32LE(HEADER_BYTES)];
-    const isLegacy = op === OP_QUERY;
+    const isLegacy = op === OP_QUERY || op === OP_GET_MORE;
     const has = (flag: number): boolean => !isLegacy && (flags & flag) !== 0;
-    if (!isLegacy && (op !== OP_MSG || has(UNKNOWN_FLAGS))) this.isBroken = true;
-    else
+    // The real server skips a message of an unknown kind.
+    if (!isLegacy && op !== OP_MSG) return void (this.isBroken = CLOSING_OPS.includes(op));
+    this.isBroken = isLegacy
+      ? !bytes.includes(0, BODY_START)
+      : has(UNKNOWN_FLAGS) || (has(CHECKSUM) && !endsWithChecksum(bytes));
+    if (!this.isBroken)
       messages.push({
         id,
         isLegacy,
@@ -61,16 +72,29 @@ export class MessageReader {
   }
 }
 
+function endsWithChecksum(bytes: Buffer): boolean {
+  return checksumOf(bytes.subarray(0, -4)) === bytes.readUInt32LE(bytes.length - 4);
+}
+
+/** @returns the reply if it reads a collection in the way that MongoDB 5.1 has removed, else null */
+export function removedRead({ bytes, isLegacy }: Message): Doc | null {
+  if (!isLegacy) return null;
+  const isQuery = bytes.readInt32LE(12) === OP_QUERY;
+  if (isQuery && bytes.toString('utf8', BODY_START, bytes.indexOf(0, BODY_START)).endsWith('.$cmd'))
+    return null;
+  const $err = `${isQuery ? 'OP_QUERY' : 'OP_GET_MORE'} is no longer supported. The client driver may require an upgrade.`;
+  return docOf({ $err, code: int(5_739_101), ok: 0 });
+}
+
 /** Each sequence of documents becomes a field of the command. @throws MongoError */
 export function commandIn({ bytes, isLegacy }: Message): Doc {
-  const start = HEADER_BYTES + 4;
   // The name of a collection follows the flags, and then two numbers.
-  if (isLegacy) return new Map([...decode(bytes, bytes.indexOf(0, start) + 9), ['$db', 'admin']]);
+  if (isLegacy) return new Map([...decode(bytes, bytes.indexOf(0, BODY_START) + 9), ['$db', 'admin']]);
   const end = bytes.length - ((bytes[HEADER_BYTES]! & CHECKSUM) === 0 ? 0 : 4);
   const sequences: [string, Value][] = [];
   let body: Doc | undefined;
-  for (let at = start; at < end; at += 1 + lengthAt(bytes, at + 1, end)) {
-    if (bytes[at] === 1) sequences.push(sequenceIn(bytes, at + 1, at + 1 + lengthAt(bytes, at + 1, end)));
+  for (let at = BODY_START; at < end; at += 1 + lengthAt(bytes, at + 1, end)) {
+    if (bytes[at] === 1) sequences.push(sequenceIn(bytes, at + 1, end));
     else if (bytes[at] !== 0) throw new MongoError(40_432, `Unknown section kind ${bytes[at]}`);
     else if (body === undefined) body = decode(bytes, at + 1);
     else throw new MongoError(40_430, 'Multiple body sections in message');
@@ -86,7 +110,10 @@ export function commandIn({ bytes, isLegacy }: Message): Doc {
   return command;
 }
 
-function sequenceIn(bytes: Buffer, from: number, end: number): [string, Doc[]] {
+function sequenceIn(bytes: Buffer, from: number, messageEnd: number): [string, Doc[]] {
+  const end = from + 4 <= messageEnd ? from + bytes.readInt32LE(from) : Infinity;
+  if (end < from + 4 || end > messageEnd)
+    throw new MongoError('Overflow', 'Invalid advance past end of buffer');
   const nameEnd = bytes.indexOf(0, from + 4);
   const docs: Doc[] = [];
   if (nameEnd < 0 || nameEnd >= end) throw new MongoError('InvalidBSON', 'A sequence has no name');
@@ -113,7 +140,7 @@ export function replyBytes(
     id,
     responseTo,
     isLegacy ? OP_REPLY : OP_MSG,
-    isLast ? 0 : MORE_TO_COME,
+    reply.has('$err') ? QUERY_FAILURE : isLast ? 0 : MORE_TO_COME,
   ];
   for (const [i, word] of words.entries()) head.writeInt32LE(word, 4 * i);
   // The number of documents.

@@ -10,8 +10,31 @@ import { docOf, int, isArray, isDoc } from '../values/value.ts';
 const kinds = ['text', 'hashed', '2d', '2dsphere'];
 const partialOperators = ['$eq', '$gt', '$gte', '$lt', '$lte', '$in', '$type', '$exists', '$and', '$or'];
 
+const options = `
+  key name v ns unique sparse hidden background dropDups clustered prepareUnique partialFilterExpression
+  expireAfterSeconds collation storageEngine weights default_language language_override textIndexVersion
+  2dsphereIndexVersion coarsestIndexedLevel finestIndexedLevel bits min max bucketSize wildcardProjection`
+  .trim()
+  .split(/\s+/);
+
+/** @throws MongoError if an option is unknown */
+export function checkOptions({ all }: Fields): void {
+  const unknown = [...all.keys()].find((name) => !options.includes(name));
+  if (unknown !== undefined)
+    throw new MongoError(
+      'InvalidIndexSpecificationOption',
+      `The field '${unknown}' is not valid for an index specification. Specification: ${show(all)}`,
+    );
+}
+
 /** @param usualCollation that of the collection */
 export function specOf(given: Fields, usualCollation: Value | undefined): Doc {
+  const missing = ['key', 'name'].find((name) => given.get(name) === undefined);
+  if (missing !== undefined)
+    throw new MongoError(
+      'FailedToParse',
+      `The '${missing}' field is a required property of an index specification`,
+    );
   const key = given.inner('key').all;
   const problem = problemOf(given, key);
   if (problem !== undefined)

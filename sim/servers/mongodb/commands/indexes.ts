@@ -6,7 +6,7 @@ import { show } from '../values/text.ts';
 import type { Doc, Value } from '../values/value.ts';
 import { docOf, int, isArray } from '../values/value.ts';
 import { existing } from './collections.ts';
-import { specOf } from './index-spec.ts';
+import { checkOptions, specOf } from './index-spec.ts';
 import type { Commands, Request } from './request.ts';
 import { namespaceOf, whenUnlocked } from './request.ts';
 
@@ -32,6 +32,9 @@ function create(request: Request): Doc {
   const { fields, access, server, session, inTransaction } = request;
   const namespace = namespaceOf(request);
   fields.required('indexes');
+  if (fields.list('indexes').length === 0)
+    throw new MongoError('BadValue', 'Must specify at least one index to create');
+  if (!fields.flag('ignoreUnknownIndexOptions')) fields.each('indexes').forEach(checkOptions);
   const isNew = !server.store.collections.has(namespace);
   const collection = access.target(namespace);
   const before = collection.specs;

@@ -1,6 +1,7 @@
 /** The commands that read documents. */
 import { MongoError, Unsupported } from '../errors.ts';
 import { compilePipeline, compileProjection } from '../language/index.ts';
+import { numberOf } from '../values/numbers.ts';
 import { compare } from '../values/order.ts';
 import { noElements, valuesAt } from '../values/paths.ts';
 import type { Doc } from '../values/value.ts';
@@ -16,8 +17,10 @@ export const reads: Commands = {
   count: { run: count },
   getMore: {
     inTransactions: true,
-    run: ({ fields, server }) =>
-      server.cursors.more(fields.long('getMore'), fields.count('batchSize') || Infinity),
+    run({ fields, server }) {
+      fields.required('collection');
+      return server.cursors.more(fields.long('getMore'), fields.count('batchSize') || Infinity);
+    },
   },
   killCursors: { inTransactions: true, run: killCursors },
 };
@@ -56,7 +59,10 @@ export function wholeFields(shown: Doc, doc: Doc): string[] {
 function aggregate(request: Request): Doc {
   const { fields, server } = request;
   fields.refuse('explain');
-  if (typeof fields.get('aggregate') !== 'string') throw new Unsupported('a pipeline without a collection');
+  const number = numberOf(fields.get('aggregate'));
+  if (number === 1) throw new Unsupported('a pipeline without a collection');
+  if (number !== undefined)
+    throw new MongoError('BadValue', "The 'aggregate' field must specify a collection name or 1");
   if (fields.get('cursor') === undefined)
     throw new MongoError(
       'FailedToParse',
@@ -83,7 +89,9 @@ function count(request: Request): Doc {
   const { fields } = request;
   const { length } = [...select(request, fields.doc('query')).selection.found()];
   const skipped = fields.count('skip') ?? 0;
-  return docOf({ n: int(Math.min(Math.max(0, length - skipped), fields.count('limit') || Infinity)) });
+  const limit = numberOf(fields.get('limit') ?? 0);
+  if (limit === undefined) throw new MongoError('BadValue', 'limit value is not a valid number');
+  return docOf({ n: int(Math.min(Math.max(0, length - skipped), Math.trunc(Math.abs(limit)) || Infinity)) });
 }
 
 function distinct(request: Request): Doc {
@@ -99,7 +107,11 @@ function distinct(request: Request): Doc {
   });
 }
 
-function killCursors({ fields, server }: Request): Doc {
+function killCursors(request: Request): Doc {
+  const { fields, server } = request;
+  // The cursor of `listCollections` has a name that no collection may have, so any text passes.
+  if (typeof fields.get('killCursors') !== 'string') namespaceOf(request);
+  fields.required('cursors');
   const ids = fields.list('cursors') as readonly bigint[];
   const cursorsKilled = ids.filter((id) => server.cursors.kill(id));
   const cursorsNotFound = ids.filter((id) => !cursorsKilled.includes(id));

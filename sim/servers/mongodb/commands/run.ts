@@ -6,11 +6,13 @@ import type { Server } from '../server.ts';
 import type { Session } from '../sessions.ts';
 import { directAccess } from '../storage/access.ts';
 import { numberOf } from '../values/numbers.ts';
-import type { Doc } from '../values/value.ts';
-import { docOf, int } from '../values/value.ts';
+import { show } from '../values/text.ts';
+import type { Doc, Value } from '../values/value.ts';
+import { docOf, int, isDoc } from '../values/value.ts';
 import { collections } from './collections.ts';
 import { aboutServer, greetings } from './hello.ts';
 import { indexes } from './indexes.ts';
+import { checkFields } from './known-fields.ts';
 import { logins } from './login.ts';
 import { reads } from './reads.ts';
 import { asReply, isUnsupportedCommand, noteIfUnsupported } from './refusals.ts';
@@ -24,6 +26,7 @@ const commands = new Map(
     Object.entries(some),
   ),
 );
+const MEMBERS_MAX = 50;
 const transient = ['WriteConflict', 'NoSuchTransaction'];
 const levels = ['local', 'available', 'majority', 'linearizable', 'snapshot'];
 const signature = docOf({ hash: new Binary(Buffer.alloc(20)), keyId: 0n });
@@ -45,6 +48,7 @@ export async function replyTo(command: Doc, caller: Caller): Promise<Doc> {
   const fields = new Fields(command, nameOf(command));
   const { server } = caller;
   try {
+    checkFields(nameOf(command), command);
     const session = sessionOf(fields, server);
     const reply = await (session?.inTurn(() => runInSession(fields, caller, session)) ??
       run(fields, caller, null));
@@ -96,6 +100,7 @@ async function run(fields: Fields, caller: Caller, session: Session | null): Pro
       `Cannot run '${name}' in a multi-document transaction.`,
     );
   fields.milliseconds('maxTimeMS');
+  if (command.writes) checkMembers(fields.inner('writeConcern').get('w'));
   const level = levelOf(fields.inner('readConcern'));
   if (level === 'snapshot' && !inTransaction)
     throw new Unsupported('a read from a snapshot outside a transaction');
@@ -132,6 +137,13 @@ function levelOf(concern: Fields): string {
     'BadValue',
     `Enumeration value '${level}' for field 'readConcern.level' is not a valid value.`,
   );
+}
+
+function checkMembers(w: Value = 'majority'): void {
+  const count = numberOf(w) ?? -1;
+  if (typeof w === 'string' || isDoc(w) || (count >= 0 && count <= MEMBERS_MAX)) return;
+  const text = `w has to be a string, an object, or a number from 0 to ${MEMBERS_MAX}; found: ${show(w)}`;
+  throw new MongoError('FailedToParse', text);
 }
 
 /** With `w: 1` alone, the reply comes before the journal is on disk. @returns further fields of the reply */

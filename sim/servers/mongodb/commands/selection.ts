@@ -8,6 +8,7 @@ import type { Query } from '../storage/plan.ts';
 import { planOf } from '../storage/plan.ts';
 import { collatorOf } from '../values/order.ts';
 import type { Doc } from '../values/value.ts';
+import { isDoc } from '../values/value.ts';
 import type { Request } from './request.ts';
 import { NOTHING } from './request.ts';
 
@@ -42,6 +43,8 @@ export class Selection {
   /** @throws MongoError */
   constructor(request: Request, namespace: string, context: Context, query: Omit<Query, 'collator'>) {
     const sort = query.sort?.size === 0 ? undefined : query.sort;
+    if (query.hint !== undefined && typeof query.hint !== 'string' && !isDoc(query.hint))
+      throw new MongoError('FailedToParse', 'Hint must be a string or an object');
     this.matches = compileFilter(query.filter, context);
     this.#request = request;
     this.#namespace = namespace;

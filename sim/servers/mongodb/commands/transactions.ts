@@ -27,6 +27,7 @@ export const transactions: Commands = {
 /** @returns null unless it is a retryable write, or belongs to a transaction. @throws MongoError */
 export function sessionOf(fields: Fields, { sessions }: Server): Session | null {
   const lsid = fields.doc('lsid');
+  if (lsid !== undefined) fields.inner('lsid').required('id');
   for (const [name, needed] of [
     ['startTransaction', 'autocommit'],
     ['autocommit', 'txnNumber'],

@@ -4,7 +4,7 @@ import type { Fields } from '../fields.ts';
 import { compileProjection } from '../language/index.ts';
 import { numberOf } from '../values/numbers.ts';
 import type { Doc } from '../values/value.ts';
-import { docOf, int } from '../values/value.ts';
+import { docOf, int, isArray, isDoc } from '../values/value.ts';
 import { wholeFields } from './reads.ts';
 import { noteIfUnsupported } from './refusals.ts';
 import type { Commands, Request } from './request.ts';
@@ -44,7 +44,9 @@ async function updateAll(request: Request): Promise<Doc> {
       options.required('u'),
       options.flag('multi'),
     ];
-    options.flag('upsert');
+    if (isArray(update)) options.each('u');
+    else if (!isDoc(update))
+      throw new MongoError('FailedToParse', 'Update argument must be either an object or an array');
     options.each('arrayFilters');
     return () => change(request, { index, namespace, filter, update, isMulti, options });
   });

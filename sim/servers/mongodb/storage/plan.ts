@@ -50,9 +50,11 @@ export function planOf(collection: Collection, query: Query): Plan {
   const scan = { index: null, ranges: [], isBackwards: natural === -1, isSorted };
   if (natural !== undefined) return scan;
   const bounds = boundsOf(query.filter);
+  const withNull = boundsOf(query.filter, (value) => value === null || isExact(value));
   const isHinted = hint !== undefined && !(isDoc(hint) && hint.size === 0);
   const plans = (isHinted ? [hinted(indexes, hint)] : indexes).flatMap((index) => {
-    const plan = planWith(index, bounds, query);
+    // A sparse index lacks the documents without the field, and an array may match null without that key.
+    const plan = planWith(index, index.isSparse || index.isMultikey ? bounds : withNull, query);
     const isComplete = (plan.score >= 1 || !index.isSparse) && covers(index, bounds, query);
     return !index.isInert && (isHinted || (plan.score > 0 && isComplete)) ? [plan] : [];
   });
@@ -66,18 +68,23 @@ function branchesOf(collection: Collection, { filter, collator }: Query): Pick<P
   return branches?.every(({ index }) => index !== null) ? { branches } : null;
 }
 
-/** By path. It leaves out values that match more than their equals: null, arrays and patterns. */
-export function boundsOf(filter: Doc, found = new Map<string, Bounds>()): ReadonlyMap<string, Bounds> {
+/** By path. By default, it leaves out values that match more than their equals: null, arrays and patterns. */
+export function boundsOf(
+  filter: Doc,
+  isPoint = isExact,
+  found = new Map<string, Bounds>(),
+): ReadonlyMap<string, Bounds> {
   for (const [path, condition] of filter) {
-    if (path === '$and' && isArray(condition)) for (const one of condition) boundsOf(one as Doc, found);
+    if (path === '$and' && isArray(condition))
+      for (const one of condition) boundsOf(one as Doc, isPoint, found);
     if (path.startsWith('$')) continue;
     const hasOperators = isDoc(condition) && [...condition.keys()][0]?.startsWith('$') === true;
     const bounds = found.get(path) ?? {};
     found.set(path, bounds);
     for (const [operator, value] of hasOperators ? condition : [['$eq', condition] as const]) {
-      if (operator === '$in' && isArray(value) && value.every(isExact)) bounds.points ??= value;
+      if (operator === '$in' && isArray(value) && value.every(isPoint)) bounds.points ??= value;
+      if (operator === '$eq' && isPoint(value)) bounds.points = [value];
       if (!isExact(value)) continue;
-      if (operator === '$eq') bounds.points = [value];
       if (operator === '$gt' || operator === '$gte') bounds.low = value;
       if (operator === '$lt' || operator === '$lte') bounds.high = value;
     }

@@ -26,14 +26,18 @@ function transaction() {
 }
 
 /** @returns the code of the reply, or 'closed' */
-async function sendRaw(length, body) {
+async function sendRaw(length, body, { op = 2013, flags = 0, then = [] } = {}) {
   const [host, port = 27017] = address.split(':');
   const head = Buffer.alloc(20);
-  for (const [i, word] of [length ?? 20 + body.length, 1, 0, 2013].entries()) head.writeInt32LE(word, 4 * i);
+  for (const [i, word] of [length ?? 20 + body.length, 1, 0, op, flags].entries())
+    head.writeInt32LE(word, 4 * i);
   const socket = connect(port, host).on('error', () => {});
-  socket.write(Buffer.concat([head, body]));
+  socket.write(Buffer.concat([head, body, ...then]));
   const reply = await new Promise((resolve) => socket.on('data', resolve).on('close', () => resolve(null)));
-  return reply === null ? 'closed' : BSON.deserialize(reply.subarray(21)).code;
+  if (reply === null) return 'closed';
+  // An OP_REPLY has a longer header, and a checksum may follow the document.
+  const doc = reply.subarray(reply[12] === 1 ? 36 : 21);
+  return BSON.deserialize(doc, { allowObjectSmallerThanBufferSize: true }).code ?? 'ok';
 }
 
 const cases = {
@@ -268,6 +272,59 @@ const cases = {
       await outcome(db.command({ nonsense: 1 })),
       await outcome(db.command({ ping: 1 })),
     ].join();
+  },
+  async oddMessages() {
+    const ping = Buffer.concat([Buffer.of(0), BSON.serialize({ ping: 1, $db: 'admin' })]);
+    const pingHead = Buffer.from(Int32Array.of(20 + ping.length, 2, 0, 2013, 0).buffer);
+    const withChecksum = (sum) => Buffer.concat([ping, Buffer.from(Uint32Array.of(sum).buffer)]);
+    const query = Buffer.concat([Buffer.from('a.b\0'), Buffer.alloc(8), BSON.serialize({})]);
+    return [
+      await sendRaw(null, ping, { op: 77, then: [pingHead, ping] }),
+      await sendRaw(null, ping, { op: 2002 }),
+      await sendRaw(null, withChecksum(5), { flags: 1 }),
+      await sendRaw(null, withChecksum(0xa8697e32), { flags: 1 }),
+      await sendRaw(null, Buffer.concat([ping, Buffer.of(1, 99, 0, 0, 0, 97, 0)])),
+      await sendRaw(null, Buffer.from('abc'), { op: 2004 }),
+      await sendRaw(null, query, { op: 2004 }),
+    ];
+  },
+  async wrongFields() {
+    const codes = [];
+    for (const command of [
+      { find: 'things', limits: 1 },
+      { find: 'things', limits: null },
+      { find: 'things', limit: null, comment: [1], noCursorTimeout: true },
+      { find: 'things', hint: 1 },
+      { update: 'things', updates: [{ q: {}, u: {}, many: true }] },
+      { update: 'things', updates: [{ q: {}, u: 1 }] },
+      { insert: 'things', documents: [{ n: 1 }], ordered: 1 },
+      { insert: 'things', documents: [{ n: 1 }], writeConcern: { journal: true } },
+      { insert: 'things', documents: [{ n: 1 }], writeConcern: { w: -1 } },
+      { killCursors: 'things', cursors: ['a'] },
+      { createIndexes: 'things', indexes: [{ key: { n: 1 }, name: 'n', uniq: true }] },
+      { hello: 1, anything: 1 },
+    ])
+      codes.push(await outcome(db.command(command)));
+    // The command never reaches the transaction, so that goes on.
+    const options = transaction();
+    await things.insertOne({ n: 2 }, options);
+    codes.push(await outcome(db.command({ find: 'things', limits: 1 }, options)));
+    return [...codes, await outcome(options.session.commitTransaction()), await values()];
+  },
+  async nullInIndex() {
+    await things.insertMany([
+      { n: 1, a: null, b: 2 },
+      { n: 2, b: 1 },
+      { n: 3, a: 1, b: 0 },
+    ]);
+    const found = [];
+    for (const options of [{}, { sparse: true }, { partialFilterExpression: { a: { $exists: true } } }]) {
+      await things.createIndex(options.sparse ? { a: 1 } : { a: 1, b: 1 }, options);
+      for (const a of [null, { $in: [1, null] }])
+        found.push((await things.find({ a }).toArray()).map(({ n }) => n).join(''));
+      await things.dropIndexes();
+    }
+    return found;
   },
   async badCommands() {
     await things.insertMany(numbered(1));

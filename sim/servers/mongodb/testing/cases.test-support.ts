@@ -25,5 +25,8 @@ export const answers = {
   retries: '1,1,2,225,2',
   batches: '1 1 1 1 3,4,5',
   badMessages: 'closed,closed,22,59,ok',
+  oddMessages: 'ok,closed,closed,ok,15,closed,5739101',
+  wrongFields: '40415,40415,ok,9,40415,9,14,40415,9,14,197,ok,40415,ok,2',
+  nullInIndex: '21,213,12,123,12,123',
   badCommands: '40414,9,14,40414,2,2,72,67,52,0',
 };

@@ -65,9 +65,15 @@ export function completed(spec: Doc | undefined): Doc | undefined {
 
 function rulesOf(spec: Doc): Rules {
   const unknown = [...spec.keys()].find((name) => name !== 'locale' && !Object.hasOwn(defaults, name));
-  if (unknown) throw new MongoError(40_415, `BSON field 'collation.${unknown}' is an unknown field.`);
+  if (unknown)
+    throw new MongoError('IDLUnknownField', `BSON field 'collation.${unknown}' is an unknown field.`);
   const locale = spec.get('locale');
-  if (typeof locale !== 'string')
+  if (locale != null && typeof locale !== 'string')
+    throw new MongoError(
+      'TypeMismatch',
+      "BSON field 'collation.locale' is the wrong type, expected type 'string'",
+    );
+  if (locale == null)
     throw new MongoError(40_414, "BSON field 'collation.locale' is missing but a required field");
   if (locale !== 'simple' && !locales.test(locale))
     throw new Unsupported(`the collation of the locale ${show(locale)}`, 'Use "en" in simulated runs.');
