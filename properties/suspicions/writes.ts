@@ -1,4 +1,4 @@
-/** What a request writes: rows, documents, keys of Redis, or something at an outside service. */
+/** Finds the writes of a request: to rows, documents, keys of Redis, or an outside service. */
 import type { ObservationOf } from '../../core/observe.ts';
 import { mongoCallIn } from '../data/mongodb.ts';
 import { shapeOf } from '../data/step.ts';

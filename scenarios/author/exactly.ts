@@ -82,7 +82,7 @@ export interface ExactFault {
    */
   readonly on?: {
     readonly event: string;
-    /** Of a request or a statement, as in `Pattern`. */
+    /** This and the next fields narrow down the request or the statement, as in `Pattern`. */
     readonly step?: string;
     readonly text?: string;
     readonly kind?: string;

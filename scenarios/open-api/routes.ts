@@ -48,7 +48,7 @@ export function routesOf(document: ApiDocument): readonly Route[] {
   });
 }
 
-/** What a document, a path or an operation puts before its paths: `/api/v1`, or nothing. */
+/** A document, a path or an operation may put a prefix such as `/api/v1` before its paths. */
 export function basePathOf(holder: Part): string {
   const [server] = listOf(holder['servers']).filter(isPart);
   const variables = (server?.['variables'] ?? {}) as { readonly [name: string]: Part | undefined };

@@ -4,10 +4,10 @@ import { atEnd, calls, healthy, mongodb, production, scenario, services } from '
 import type { Scenario } from '../index.ts';
 
 interface Mistake {
-  /** What the service does for a `name`, wrongly and rightly. */
+  /** The service runs one of these two for each `name`. */
   readonly wrong: string;
   readonly right: string;
-  /** What the right form does once, at its start. */
+  /** The right form runs this once, at its start. */
   readonly index?: string;
 }
 

@@ -21,7 +21,7 @@ export interface Pair {
   readonly fault: Fault;
   /** Whom it hits: `MATCHED`, `SERVER` or `REQUEST`. */
   readonly select: string;
-  /** Of `pause`: the row before which the statement gives way. */
+  /** With `pause`, the statement gives way before this row. */
   readonly row?: number;
 }
 

@@ -54,7 +54,7 @@ export class JobHosts {
     return this.#order.jobs.find((_, i) => this.#kernelOfJob(i)?.service.life.exitCode !== 0);
   }
 
-  /** What is known of that job, and whether it has failed to reach a host. */
+  /** Explains why that job has not ended. `missesHost` is true if it has failed to reach a host. */
   whyRunning(): { readonly facts: readonly string[]; readonly missesHost: boolean } {
     const kernel = this.#kernelOfJob(this.#order.jobs.indexOf(this.job!));
     if (kernel === undefined) return { facts: [], missesHost: false };

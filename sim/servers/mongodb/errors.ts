@@ -66,7 +66,7 @@ export class MongoError extends Error {
 
 /** The real server can do it. A violation after this error may be no mistake of the client. */
 export class Unsupported extends MongoError {
-  /** What to do instead, as a sentence. */
+  /** The user reads this advice, so it is a whole sentence. */
   readonly instead: string;
 
   /** @param what `the operator $text` */

@@ -1,4 +1,4 @@
-/** What the server knows of a session: its newest transaction or retryable write. */
+/** The server keeps only the newest transaction or retryable write of a session. */
 import { MongoError } from './errors.ts';
 import type { Transaction } from './storage/transaction.ts';
 import type { Doc } from './values/value.ts';
@@ -12,7 +12,7 @@ export class Session {
   number = -1n;
   /** Null also after a restart. */
   transaction: Transaction | null = null;
-  /** Of the statements under `number` that have changed something. */
+  /** A retry gets these again. Only statements under `number` that changed something have one. */
   readonly results = new Map<number, Doc>();
   #turn: Promise<unknown> = Promise.resolve();
 

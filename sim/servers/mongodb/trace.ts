@@ -10,7 +10,7 @@ import { commandWords, cut, replyWords } from './words.ts';
 /** Drivers send these for themselves. */
 const OF_DRIVER = /^(hello|ismaster|ping|buildinfo|sasl\w+|endSessions)$/i;
 const WRITES = /^(insert|update|delete|findAndModify|bulkWrite)$/i;
-/** Of the documents that one command reads. */
+/** The trace records at most this many of the documents that one command reads. */
 const READS_MAX = 100;
 
 export class Trace implements Watcher {

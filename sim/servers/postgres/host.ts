@@ -53,7 +53,7 @@ export interface Host {
   open(schema: readonly Schema[]): Promise<Server>;
 }
 
-/** What a host keeps across its boots. */
+/** A host keeps this across its boots. */
 interface Kept {
   readonly cluster: Cluster;
   lastPid: number;

@@ -48,9 +48,9 @@ export class Session {
   readonly #batches: Message[][];
   #batch: Message[] = [];
   #working: Working | null = null;
-  /** Of the transaction, as in `ReadyForQuery`. */
+  /** `ReadyForQuery` reports the state of the transaction with this letter. */
   #state = 'I';
-  /** What a client must know to cancel a statement. */
+  /** A client must know this to cancel a statement. */
   #key: Buffer | null = null;
   #isHungUp = false;
   /** Whether the backend has a reason to run, and whether `#work` is under way. */

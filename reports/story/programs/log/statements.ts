@@ -12,7 +12,7 @@ export interface Stopped {
   /** The step in which it stopped first, and the index of that note in `record.observations`. */
   readonly step: number;
   readonly observed: number;
-  /** What it did then: `took its snapshot, and gave way to other statements`. Null: a fault tells that. */
+  /** The story says: `took its snapshot, and gave way to other statements`. Null if a fault tells that. */
   readonly how: string | null;
   /** A sentence without its full stop about the first change of its data that another statement made. */
   readonly meanwhile?: string;
@@ -29,7 +29,7 @@ interface Commit {
 
 const writesRows = /^\s*(with\b.*\b)?(insert|update|delete|merge)\b/is;
 const locksRows = /\bfor\s+(update|share|no\s+key|key\s+share)\b/i;
-/** Who waits for one of these takes its snapshot afterwards. */
+/** A statement that waits for one of these takes its snapshot afterwards. */
 const locksTable = /(^|;)\s*(lock|alter|create|drop|truncate|reindex|refresh|vacuum|cluster)\b/i;
 
 /** Whether its effect comes when it ends. A plain read has it at its snapshot. */

@@ -1,4 +1,4 @@
-/** What the server says of itself. It is the primary of a replica set with one member. */
+/** The server describes itself as the primary of a replica set with one member. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ObjectId } from 'bson';
 import { Unsupported } from '../errors.ts';

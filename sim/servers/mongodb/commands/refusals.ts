@@ -1,4 +1,4 @@
-/** What the real server can do, and this one refuses by name. */
+/** This server refuses some commands of the real one by name. */
 import { simulator } from '../../simulator.ts';
 import { MongoError, Unsupported } from '../errors.ts';
 

@@ -8,7 +8,7 @@ import { Locked } from '../storage/access.ts';
 import { typeOf } from '../values/types.ts';
 import type { Doc } from '../values/value.ts';
 
-/** What a connection keeps between its commands. */
+/** A connection keeps this between its commands. */
 export interface Client {
   readonly id: number;
   /** The next step of a login that has begun. */
@@ -32,7 +32,6 @@ export interface Watcher {
 }
 
 export interface Request {
-  /** Of the command. */
   readonly name: string;
   readonly fields: Fields;
   readonly database: string;

@@ -31,7 +31,6 @@ const transient = ['WriteConflict', 'NoSuchTransaction'];
 const levels = ['local', 'available', 'majority', 'linearizable', 'snapshot'];
 const signature = docOf({ hash: new Binary(Buffer.alloc(20)), keyId: 0n });
 
-/** What the connection gives to each of its commands. */
 export type Caller = Pick<Request, 'server' | 'client' | 'watcher' | 'giveWay'>;
 
 export function nameOf(command: Doc): string {
@@ -116,7 +115,7 @@ async function run(fields: Fields, caller: Caller, session: Session | null): Pro
   });
   caller.watcher?.ran(reply);
   if (transaction?.state === 'open') return reply;
-  // What such a read returns survives a crash.
+  // The result of such a read must survive a crash.
   if (level === 'majority' || level === 'linearizable') await store.journal.flush();
   return command.writes
     ? new Map([...reply, ...(await awaitWriteConcern(fields.inner('writeConcern'), caller.server))])

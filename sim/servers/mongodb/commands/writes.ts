@@ -146,7 +146,7 @@ async function bulkWrite(request: Request): Promise<Doc> {
 }
 
 /**
- * What statements before an error have done stays, unless they belong to a transaction.
+ * An error does not undo earlier statements, unless they belong to a transaction.
  * @param read checks the fields of a statement. Unless all are right, none runs
  */
 async function runEach(

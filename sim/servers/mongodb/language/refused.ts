@@ -1,4 +1,4 @@
-/** What the real server knows and ours does not. */
+/** The real server knows these names, so they get a refusal and not the error for an unknown name. */
 import { Unsupported } from '../errors.ts';
 
 const names = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/).map((name) => `$${name}`));

@@ -1,7 +1,7 @@
 import type { Collator } from '../values/order.ts';
 import type { Doc, Value } from '../values/value.ts';
 
-/** What one command gives to its filters, updates and pipelines. */
+/** The filters, updates and pipelines of one command share this. */
 export interface Context {
   readonly collator: Collator | null;
   /** The values of its `let`. That of a `$lookup` can name a missing field. */

@@ -31,7 +31,7 @@ export interface Plan {
   readonly branches?: readonly Plan[];
 }
 
-/** What a filter demands of one path. */
+/** A filter puts these bounds on one path. */
 export interface Bounds {
   /** It equals one of these. */
   points?: readonly Value[];

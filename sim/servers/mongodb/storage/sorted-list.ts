@@ -41,7 +41,7 @@ export class SortedList<T> {
     }
   }
 
-  /** Of the first item that is not less than this one, or that is greater. */
+  /** Finds the first item that is not less than this one. With `isAfter`, it must be greater. */
   #placeOf(item: T, isAfter = false): Place {
     const isBefore = (other: T): boolean => Math.sign(this.#compare(other, item)) < Number(isAfter);
     const block = countWhile(this.#blocks.length - 1, (i) => isBefore(this.#blocks[i]!.at(-1)!));

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 export const casesFile = resolve('sim/servers/mongodb/testing/cases.mjs');
 export const casesText = readFileSync(casesFile, 'utf8');
 
-/** What MongoDB prints. `real-mongodb.long.test.ts` checks that. */
+/** `real-mongodb.long.test.ts` checks that a real MongoDB gives these answers. */
 export const answers = {
   upserts: 'twice true; by the key ok; with more 11000,ok',
   halfDone: 'true',

@@ -10,7 +10,7 @@ export type Value =
   | (null | boolean | string | number | bigint | Date | readonly Value[] | Doc)
   | (Int32 | Decimal128 | ObjectId | Binary | BSONRegExp | Timestamp | Code | MinKey | MaxKey);
 
-/** Of the documents in a message, and of paths. */
+/** The documents in a message, and paths, may have this many levels. */
 export const maxDepth = 200;
 
 export function isDoc(value: Value | undefined): value is Doc {

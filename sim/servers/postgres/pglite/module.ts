@@ -44,7 +44,7 @@ interface PgliteExports {
 
 type Imported = (...args: number[]) => unknown;
 
-/** What PostgreSQL asks of an operating system, besides files and the hooked functions. */
+/** PostgreSQL needs this from an operating system, besides files and the hooked functions. */
 export interface System {
   /** Milliseconds since the epoch. */
   wallMs(): number;

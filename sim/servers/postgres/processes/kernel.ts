@@ -35,7 +35,7 @@ export interface Cluster {
   reachedMs?: number;
 }
 
-/** What a process has done until it waited or ended. */
+/** A step lasts until the process waits or ends. */
 export interface Step {
   readonly bytes: Buffer;
   /** It changed data, which must be on disk before its client gets the bytes. */
@@ -64,9 +64,9 @@ export class Kernel {
   #memory!: Memory;
   #heaps!: Heaps;
   #forked!: { readonly saved: SavedProcess; readonly files: readonly (OpenFile | null)[] };
-  /** What new clusters are copies of; null until the first one has ended. */
+  /** New clusters are copies of this. It is null until the first one has ended. */
   #template: { readonly shared: Saved; readonly files: DataFiles } | null = null;
-  /** What is in place. The process, if there is one, belongs to the cluster. */
+  /** These two are in memory now. The process, if there is one, belongs to the cluster. */
   #cluster: Cluster | null = null;
   #process: Process | null = null;
   #hasSynced = false;

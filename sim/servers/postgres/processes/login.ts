@@ -18,7 +18,7 @@ const ACCESS_SHARE_LOCK = 1;
 const NAME_BYTES = 64;
 /** The offsets of `HeapTupleData.t_data`, and of fields in the header to which it points. */
 const [DATA, INFOMASK, HEADER_LENGTH, NULL_BITS] = [16, 20, 22, 23];
-/** Of `pg_authid.rolpassword`, from 0. */
+/** This is `pg_authid.rolpassword`. Columns count from 0. */
 const PASSWORD_COLUMN = 10;
 
 export interface Names {

@@ -5,7 +5,7 @@ import type { PostgresModule } from '../pglite/module.ts';
 import type { Chunk } from './heaps.ts';
 import type { SavedProcess } from './memory.ts';
 
-/** What a suspended process waits for. A signal and its alarm wake it, too. */
+/** A suspended process waits for this. A signal and its alarm wake it, too. */
 export interface Wait {
   readonly kind: 'client' | 'lock' | 'pause' | 'other';
   /** On the monotonic clock. */

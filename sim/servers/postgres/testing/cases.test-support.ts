@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 export const casesFile = resolve('sim/servers/postgres/testing/cases.mjs');
 export const casesText = readFileSync(casesFile, 'utf8');
 
-/** What PostgreSQL prints. `real-postgres.long.test.ts` checks that. */
+/** `real-postgres.long.test.ts` checks that a real PostgreSQL gives these answers. */
 export const answers = {
   claim: '[{"id":1}] [{"id":1}]',
   stale: '[{"total":10}]',

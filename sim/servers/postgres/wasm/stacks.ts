@@ -41,7 +41,7 @@ interface Instantiated extends Rewritten {
   readonly continuations: Map<number, Continuation>;
 }
 
-/** What the runtime of Emscripten must tell. It is asked only after the first module is loaded. */
+/** The runtime of Emscripten answers these. Ask it only after the first module is loaded. */
 export interface Runtime {
   /** Free memory for the frames of one stack. */
   framesAt(): number;

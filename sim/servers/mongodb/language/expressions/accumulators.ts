@@ -1,4 +1,4 @@
-/** What `$group` makes of the values in a group. Some of them are also operators on arrays. */
+/** `$group` reduces the values of a group with these. Some of them are also operators on arrays. */
 import { divide, sum } from '../../values/arithmetic.ts';
 import { doubleOf, integerOf, isNumeric } from '../../values/numbers.ts';
 import { compare } from '../../values/order.ts';

@@ -1,4 +1,4 @@
-/** What the operators of expressions are made of. */
+/** The operators of expressions share these types and helpers. */
 import { integerOf } from '../../values/numbers.ts';
 import { typeOf } from '../../values/types.ts';
 import type { Doc, Value } from '../../values/value.ts';

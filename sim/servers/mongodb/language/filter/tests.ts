@@ -26,7 +26,7 @@ export function matching(pattern: string, options: string): ValueTest {
       : value instanceof BSONRegExp && value.pattern === pattern && value.options === options;
 }
 
-/** What a value means without an operator. */
+/** Without an operator, a pattern matches texts, and any other value matches its equals. */
 export const like: Maker = (operand, collator) =>
   operand instanceof BSONRegExp ? matching(operand.pattern, operand.options) : equalTo(operand, collator);
 

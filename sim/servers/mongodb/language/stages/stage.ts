@@ -1,4 +1,4 @@
-/** What the stages of pipelines are made of. */
+/** The stages of pipelines share these types and helpers. */
 import { typeOf } from '../../values/types.ts';
 import type { Doc, Value } from '../../values/value.ts';
 import { isDoc } from '../../values/value.ts';

@@ -1,4 +1,4 @@
-/** What an upsert takes from its filter. */
+/** An upsert copies the equalities of its filter into the new document. */
 import { BSONRegExp } from 'bson';
 import type { Doc, Value } from '../../values/value.ts';
 import { isArray, isDoc } from '../../values/value.ts';
