@@ -52,10 +52,15 @@ export interface MembersRequest {
   readonly attempt: number;
 }
 
+/** The `attempt` of a reply that nobody waits for: a replica tells that the members have changed. */
+export const announcement = 0;
+
 /** The members in force. */
 export interface ToldMembers {
   readonly voters: readonly number[];
   readonly learners: readonly number[];
+  /** The voters before, while old and new ones decide together. Older releases do not tell them. */
+  readonly outgoing?: readonly number[];
   /** The log entry that made them the members; 0: they founded the group. */
   readonly since: number;
   /** Where they are, as real hosts write it (host/member-list.ts). */

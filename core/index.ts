@@ -17,6 +17,7 @@ export type {
   Sent,
   ClientOperation,
   ClientOutputs,
+  Following,
   OwnEnded,
   ReadsAt,
 } from './client/client.ts';

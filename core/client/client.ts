@@ -32,10 +32,11 @@ import { withDefaults } from './options.ts';
 import type { ClientConfig } from './options.ts';
 import { OutputQueue } from './outputs.ts';
 import type { ClientOutputs, Sent } from './outputs.ts';
+import { Roster } from './roster.ts';
 import { Session } from './session.ts';
 import { isCancelled, releaseAfter } from './withdrawal.ts';
 import type { GivenUp } from './withdrawal.ts';
-import type { ClientMessage, Refusal, ReplyMessage } from '../client-messages.ts';
+import type { ClientMessage, Refusal, ReplyMessage, ToldMembers } from '../client-messages.ts';
 import { limits } from '../errors.ts';
 import type { Command, RequestCommand } from '../machine/commands.ts';
 import { frees, isReadOperation } from '../machine/operations.ts';
@@ -45,7 +46,7 @@ import type { Outcome } from '../observe.ts';
 import type { Random } from '../ports.ts';
 
 export type { ClientOperation } from './calls.ts';
-export type { ClientConfig, ReadsAt } from './options.ts';
+export type { ClientConfig, Following, ReadsAt } from './options.ts';
 export type { ClientOutputs, OwnEnded, Sent } from './outputs.ts';
 
 /**
@@ -61,6 +62,7 @@ export class Client {
   readonly #calls = new CallList();
   readonly #outputs = new OutputQueue();
   readonly #dispatcher: Dispatcher;
+  readonly #roster: Roster | null;
   #session: Session | null = null;
   /** The client's own calls. */
   #opening: Call | null = null;
@@ -75,6 +77,9 @@ export class Client {
     this.#config = withDefaults(config);
     this.#random = random;
     this.#dispatcher = new Dispatcher(this.#config, random, this.#calls, this.#outputs);
+    const { following, attemptTimeoutUs } = this.#config;
+    const use = (nowUs: number, peers: readonly Peer[]): void => this.#use(nowUs, peers);
+    this.#roster = following && new Roster(following, attemptTimeoutUs, this.#dispatcher, this.#outputs, use);
   }
 
   /**
@@ -110,9 +115,10 @@ export class Client {
   }
 
   /** Handles a message of a replica. Copies, late answers and answers to abandoned operations are ignored. */
-  receive(nowUs: number, from: number, message: ClientMessage): void {
+  receive(nowUs: number, from: number, received: ClientMessage): void {
+    const message = this.#roster === null ? received : this.#roster.receive(nowUs, from, received);
     const peer = this.#dispatcher.peerOf(from);
-    if (peer === null) return;
+    if (peer === null || message === null) return;
     switch (message.type) {
       case 'reply':
         this.#replied(nowUs, peer, message);
@@ -131,6 +137,7 @@ export class Client {
 
   /** Call this when `nextWakeUs()` has come; earlier does no harm. */
   wake(nowUs: number): void {
+    this.#roster?.wake(nowUs);
     const calls = this.#calls.all;
     for (let i = 0; i < calls.length;) {
       const call = calls[i]!;
@@ -155,7 +162,38 @@ export class Client {
    */
   unreachable(nowUs: number, node: number): void {
     const peer = this.#dispatcher.peerOf(node);
-    if (peer === null) return;
+    if (peer !== null) this.#leave(nowUs, peer);
+    this.#roster?.lost(nowUs, node);
+    this.#advance(nowUs);
+  }
+
+  /**
+   * For a client that follows the members: a connection is ready, for the first time or again.
+   * @param id of the replica that answered
+   * @param level of its release (core/level.ts)
+   */
+  connected(nowUs: number, node: number, id: number, level: number): void {
+    this.#roster?.connected(nowUs, node, id, level);
+    this.#roster?.wake(nowUs);
+  }
+
+  /** For a client that does not follow the members by itself: the group has these replicas now. */
+  follow(nowUs: number, servers: readonly number[]): void {
+    const dispatcher = this.#dispatcher;
+    this.#use(
+      nowUs,
+      servers.map((node) => dispatcher.peerOf(node) ?? dispatcher.newPeer(node)),
+    );
+    this.#advance(nowUs);
+  }
+
+  #use(nowUs: number, peers: readonly Peer[]): void {
+    for (const peer of this.#dispatcher.peers) if (!peers.includes(peer)) this.#leave(nowUs, peer);
+    this.#dispatcher.use(peers);
+  }
+
+  /** Calls that wait for this replica go to another one. */
+  #leave(nowUs: number, peer: Peer): void {
     this.#dispatcher.lose(peer);
     for (const call of this.#calls.all) {
       if (call.peer !== peer || (call.state !== 'hello' && call.state !== 'sent')) continue;
@@ -163,14 +201,6 @@ export class Client {
       call.hops = 0;
       call.dueUs = nowUs + this.#retryAfterUs();
     }
-    this.#advance(nowUs);
-  }
-
-  /** The group has these replicas now. */
-  follow(nowUs: number, servers: readonly number[]): void {
-    for (const { node } of this.#dispatcher.without(servers)) this.unreachable(nowUs, node);
-    this.#dispatcher.follow(servers);
-    this.#advance(nowUs);
   }
 
   /** The next request goes to this replica first. */
@@ -182,6 +212,7 @@ export class Client {
   nextWakeUs(): number {
     let next = this.#session === null || this.#renewing !== null ? never : this.#session.keepAliveAtUs;
     if (this.#turnUs < next) next = this.#turnUs;
+    if (this.#roster !== null && this.#roster.dueUs < next) next = this.#roster.dueUs;
     const calls = this.#calls.all;
     for (let i = 0; i < calls.length; i += 1) {
       const call = calls[i]!;
@@ -371,6 +402,8 @@ export class Client {
       if (call.op !== null && call.op.f === 'close' && error === null) this.#lose(call.session);
     }
     if (call.kind === 'operation') this.#giveTurn(nowUs);
+    else if (call.op?.f === 'members' || call.op?.f === 'changeMembers')
+      this.#roster?.learn(nowUs, peer.node, value as ToldMembers);
   }
 
   /** The request is in the log and waits. The same attempt gets the final answer. */

@@ -44,11 +44,11 @@ export class Dispatcher {
     const nonce = boot === 1 ? 0 : (boot - 1) * attemptsPerBoot;
     this.#nonce = nonce;
     this.#firstNonce = nonce;
-    this.#peers = servers.map((node) => this.#newPeer(node));
+    this.#peers = servers.map((node) => this.newPeer(node));
     this.#target = this.#anyPeer();
   }
 
-  #newPeer(node: number): Peer {
+  newPeer(node: number): Peer {
     return { node, boot: 0, attempts: this.#firstNonce, hello: 0, repliedAtUs: -1 };
   }
 
@@ -56,15 +56,15 @@ export class Dispatcher {
     this.#target = this.peerOf(node) ?? this.#target;
   }
 
-  /** Replicas that are none of these. */
-  without(servers: readonly number[]): readonly Peer[] {
-    return this.#peers.filter(({ node }) => !servers.includes(node));
+  /** The replicas that get calls. */
+  get peers(): readonly Peer[] {
+    return this.#peers;
   }
 
-  /** The group has other replicas now. Calls at those that are gone must have been turned away before. */
-  follow(servers: readonly number[]): void {
-    this.#peers = servers.map((node) => this.peerOf(node) ?? this.#newPeer(node));
-    if (!this.#peers.includes(this.#target)) this.#target = this.#anyPeer();
+  /** Other replicas get the calls now. Calls at those that are gone must have been turned away before. */
+  use(peers: readonly Peer[]): void {
+    this.#peers = peers;
+    if (!peers.includes(this.#target)) this.#target = this.#anyPeer();
   }
 
   /** A number that no boot of this client uses twice. */

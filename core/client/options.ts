@@ -1,8 +1,20 @@
 /** The options of a client, with their defaults. */
+import type { ToldMembers } from '../client-messages.ts';
 import { CoreError, sessionTtl } from '../errors.ts';
+import type { RosterRules } from './roster-rules.ts';
 
 /** Reads go to the leader, to any replica (both by ReadIndex), or through the log, like a write. */
 export type ReadsAt = 'leader' | 'any' | 'log';
+
+/** How a client finds replicas that have joined its group. */
+export interface Following {
+  /** Where the replicas are at first. `servers` must be their places in this list: 0, 1, 2 … */
+  readonly addresses: readonly string[];
+  /** Where the members are that a replica has told, by their ids. */
+  readonly addressesOf: (told: ToldMembers) => ReadonlyMap<number, string>;
+  /** Replaced to plant mistakes. @internal */
+  readonly rules?: RosterRules;
+}
 
 /** Times in microseconds on the client's monotonic clock. */
 export interface ClientConfig {
@@ -27,6 +39,11 @@ export interface ClientConfig {
   /** Bounds of the wait after a refusal that names no leader (20 ms, 50 ms): integers from 1, in order. */
   readonly retryMinUs?: number;
   readonly retryMaxUs?: number;
+  /**
+   * With this, the client follows the members of its group. Its driver then makes the connections that
+   * `ClientOutputs.connect` names, and calls `connected` for each. Default: it keeps to `servers`.
+   */
+  readonly following?: Following | null;
 }
 
 /** How long a client tries in all. */
@@ -41,6 +58,7 @@ export function withDefaults({
   resubscribeUs = 1_000_000,
   retryMinUs = 20_000,
   retryMaxUs = 50_000,
+  following = null,
   ...who
 }: ClientConfig): Required<ClientConfig> {
   if (sessionTtlUs < sessionTtl.minUs || sessionTtlUs > sessionTtl.maxUs) {
@@ -59,5 +77,15 @@ export function withDefaults({
       'Change retryMinUs or retryMaxUs.',
     );
   }
-  return { ...who, attemptTimeoutUs, giveUpUs, sessionTtlUs, readsAt, resubscribeUs, retryMinUs, retryMaxUs };
+  return {
+    ...who,
+    attemptTimeoutUs,
+    giveUpUs,
+    sessionTtlUs,
+    readsAt,
+    resubscribeUs,
+    retryMinUs,
+    retryMaxUs,
+    following,
+  };
 }

@@ -31,6 +31,11 @@ export interface ClientOutputs {
    * @returns a function that is told how the operation ended
    */
   began?(op: Operation): OwnEnded;
+  /**
+   * A client that follows the members wants connections to these addresses, and to no others. The numbers
+   * are those of `send` and `receive`. A number always means the same address.
+   */
+  connect?(addresses: ReadonlyMap<number, string>): void;
 }
 
 /** Receives the end of an operation that the client began itself. The parameters are those of `done`. */
@@ -62,6 +67,12 @@ export class OutputQueue {
   readonly #waits: { readonly id: number; readonly place: number }[] = [];
   /** Completions, and reports of the client's own operations, in their order. */
   readonly #completions: (Parameters<ClientOutputs['done']> | ((outputs: ClientOutputs) => void))[] = [];
+  /** Each is delivered: a connection that was dropped and is wanted again must be made anew. */
+  readonly #connections: ReadonlyMap<number, string>[] = [];
+
+  connect(addresses: ReadonlyMap<number, string>): void {
+    this.#connections.push(addresses);
+  }
 
   send(to: number, message: ClientMessage): void {
     this.#messages.push({ to, message });
@@ -89,6 +100,10 @@ export class OutputQueue {
     const messages = this.#messages;
     const waits = this.#waits;
     for (;;) {
+      while (this.#connections.length > 0) {
+        const addresses = this.#connections.shift()!;
+        outputs.connect?.(addresses);
+      }
       for (let i = 0; i < messages.length; i += 1) outputs.send(messages[i]!.to, messages[i]!.message);
       while (messages.length > 0) messages.pop();
       for (const { id, place } of waits) outputs.waits?.(id, place);

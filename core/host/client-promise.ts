@@ -17,7 +17,7 @@ import type { RegisterValue } from '../machine/registers/registers.ts';
 import type { Context } from '../machine/siblings/operations.ts';
 import { never } from '../never.ts';
 import type { Outcome } from '../observe.ts';
-import { parsePeers } from './address.ts';
+import { parsePeers, showAddress } from './address.ts';
 import { HeldLocks } from './held.ts';
 import type { Held, WithLockOptions } from './held.ts';
 import { GroupBarrier } from './group-barrier.ts';
@@ -26,7 +26,7 @@ import { systemClock, SystemTimers } from './clock.ts';
 import { ClientLinks } from './client-links.ts';
 import { shownMembers } from './group-members.ts';
 import type { GroupMembers } from './group-members.ts';
-import { founderList, isAsWished, mistakeIn, wishOf } from './member-list.ts';
+import { isAsWished, mistakeIn, parseMemberList, wishOf } from './member-list.ts';
 import type { MemberChange } from './member-list.ts';
 import { nextAfter } from './member-errors.ts';
 import { Network } from './network.ts';
@@ -82,6 +82,10 @@ function refused(operation: string, code: string): OperationError {
   return new OperationError(code, 'ok', `${operation} was refused.${nextAfter(code)}`);
 }
 
+function addressesIn({ hosts = '' }: ToldMembers): ReadonlyMap<number, string> {
+  return new Map([...parseMemberList(hosts).addresses].map(([id, address]) => [id, showAddress(address)]));
+}
+
 /** Keys of timers: the next wake-up of the client, and the latest end of a closed one. */
 const wakeKey = 0;
 const leaveKey = 1;
@@ -94,8 +98,6 @@ type Acquire = Extract<ClientOperation, { readonly f: 'acquire' }>;
 export class GroupClient {
   readonly #client: Client;
   readonly #links: ClientLinks;
-  /** A question for the members is under way. */
-  #learning = false;
   readonly #timers: SystemTimers;
   readonly #waiting = new Map<number, (completion: Completion) => void>();
   /** Requests in flight that acquire a lock, give it back, or cancel the wait for it. */
@@ -125,9 +127,9 @@ export class GroupClient {
     // It tells the sessions of clients apart.
     const node = randomInt(2 ** 47);
     this.#giveUpUs = config.giveUpUs ?? usualGiveUpUs;
-    const known = founderList(addresses).addresses;
-    const servers = [...known.keys()];
-    this.#client = new Client({ ...config, servers, node, boot: 1 }, systemRandom);
+    const servers = [...addresses.keys()];
+    const following = { addresses: addresses.map(showAddress), addressesOf: addressesIn };
+    this.#client = new Client({ ...config, servers, following, node, boot: 1 }, systemRandom);
     this.#held = new HeldLocks(
       {
         nowUs: () => systemClock.monotonicUs(),
@@ -145,13 +147,16 @@ export class GroupClient {
       this.#held.wake(nowUs);
       this.#flush();
     });
-    this.#links = new ClientLinks(cluster, node, known, new Network(options), {
+    this.#links = new ClientLinks(cluster, node, new Network(options), {
       frame: (from, frame) => this.#frame(from, frame),
-      lost: (id) => this.#lost(id),
-      mayHaveChanged: (from) => this.#learn(from),
-      follows: (ids) => this.#client.follow(systemClock.monotonicUs(), ids),
+      up: (...replica) => {
+        this.#client.connected(systemClock.monotonicUs(), ...replica);
+        this.#flush();
+      },
+      lost: (from) => this.#lost(from),
       notice: onNotice,
     });
+    this.#flush();
   }
 
   /**
@@ -279,9 +284,7 @@ export class GroupClient {
       throw new OperationError('FAILED', 'fail', 'members did not happen. No replica could be reached.');
     }
     if (this.#links.someAreOlder) throw refused('members', 'MEMBER_TOO_OLD');
-    const reported = (await this.#answer({ f: 'members' })) as ToldMembers;
-    this.#links.learn(reported);
-    return reported;
+    return (await this.#answer({ f: 'members' })) as ToldMembers;
   }
 
   /**
@@ -301,22 +304,7 @@ export class GroupClient {
     if (reported.committed === true && isAsWished(reported, wish)) return shownMembers(reported);
     const asked = { replaces: reported.since, withinUs: withinMs * 1_000 };
     const after = (await this.#answer({ f: 'changeMembers', ...wish, ...asked })) as ToldMembers;
-    this.#links.learn(after);
     return shownMembers(after);
-  }
-
-  /** Finds the present members, if they are others than this client knows. */
-  #learn(from: number): void {
-    if (this.#learning || this.#closed) return;
-    this.#learning = true;
-    this.#client.prefer(from);
-    const id = this.#submit(systemClock.monotonicUs(), { f: 'members' });
-    this.#waiting.set(id, ({ outcome, value }) => {
-      this.#learning = false;
-      if (outcome === 'ok') this.#links.learn(value as ToldMembers);
-    });
-    // The question may come up while the client's outputs are being drained.
-    setImmediate(() => this.#flush());
   }
 
   /**
@@ -381,7 +369,6 @@ export class GroupClient {
     const message = replicaCodec.decode(frame) as ClientMessage | null;
     if (message === null) return false;
     this.#client.receive(systemClock.monotonicUs(), from, message);
-    this.#links.look(from, message);
     this.#flush();
     return true;
   }
@@ -389,6 +376,7 @@ export class GroupClient {
   #flush(): void {
     if (!this.#connected) return;
     this.#client.drain({
+      connect: (addresses) => this.#links.connect(addresses),
       send: (to, message) => this.#send(to, message),
       done: (id, outcome, value, place, session, number, sent) => {
         this.#lockRequests.delete(id);

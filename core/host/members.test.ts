@@ -1,8 +1,7 @@
 /** A group of real replicas whose members change, and folders that must not take part. */
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { ClientLinks } from './client-links.ts';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { joinGroup, restoreGroup } from './index.ts';
 import { freePorts, RealGroup } from './real-group.test-support.ts';
 
@@ -85,25 +84,18 @@ describe('the members of a real group', () => {
     expect(idsOf(await one.changeMembers({ remove: [3] }))).toEqual([0, 1, 2]);
   });
 
-  test('are found by clients that know old ones only, also while a removed replica tells members of long ago', async () => {
-    const learn = vi.spyOn(ClientLinks.prototype, 'learn');
-    onTestFinished(() => learn.mockRestore());
-    const [first, second, last] = await group.startAll();
-    const idle = group.client();
-    await idle.put('a', 1);
-    // A client asks for the members whenever it loses a replica.
+  test('are followed by all connected clients, also if the old replicas stop at once', async () => {
+    const [first, ...others] = await group.startAll();
+    const [unused, reader, writer] = [group.client(), group.client(), group.client()];
+    await writer.put('a', 1);
+    await reader.get('a');
     await group.stop(first!);
-    await expect.poll(() => learn).toHaveBeenCalled();
-    const [idleLinks] = learn.mock.contexts;
     const next = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
     const joining = next.map((address, i) => group.join(address, `next-${i}`));
     await group.client().changeMembers({ remove: [0, 1, 2], add: next });
-    await Promise.all(joining);
-    await group.stop(second!);
-    const learned = () => learn.mock.calls.findLast((_, i) => learn.mock.contexts[i] === idleLinks)![0];
-    await expect.poll(() => learned().voters).toContain(3);
-    await group.stop(last!);
-    expect((await idle.get('a')).value).toBe(1);
+    await Promise.all([...others.map((replica) => group.stop(replica)), ...joining]);
+    for (const client of [unused, reader, writer]) expect((await client.get('a')).value).toBe(1);
+    // This one was away during the change, and tells members of long ago.
     await group.start(0);
     for (const peers of [
       [group.peers[0]!, next[0]!],

@@ -1,10 +1,13 @@
 /**
- * Requests to change the members of the group. The same wish, asked several times, gets one answer for each.
+ * Requests to tell or to change the members of the group. The same wish, asked several times, gets one answer
+ * for each. A client that has asked for the members also hears of each later change, because this replica may
+ * be removed and gone before the client asks again.
  */
+import { announcement } from '../client-messages.ts';
 import type { ChangeRequest, MembersRequest, ToldMembers } from '../client-messages.ts';
 import type { CoreErrorCode } from '../errors.ts';
 import { isKnown } from '../raft/members.ts';
-import type { Wish } from '../raft/members.ts';
+import type { Members, Wish } from '../raft/members.ts';
 import type { ReplicaOptions } from './options.ts';
 import type { Parts } from './parts.ts';
 import type { Attempt } from './replies.ts';
@@ -17,16 +20,40 @@ export class Changes {
   readonly #options: ReplicaOptions;
   /** Attempts that wait for the change under way. */
   #waiting: Attempt[] = [];
+  readonly #announces: boolean;
+  /** Clients that hear of each change, and what they heard last. */
+  readonly #followers = new Set<number>();
+  #announced: Members | null = null;
+  #announcedCommitted = false;
 
   constructor(parts: Parts, options: ReplicaOptions) {
     this.#parts = parts;
     this.#options = options;
+    this.#announces = options.announcesMembers ?? options.memberHosts !== undefined;
   }
 
   emitMembers(to: number, { attempt }: MembersRequest): void {
     const { raft, replies } = this.#parts;
+    if (this.#announces) this.#followers.add(to);
     if (isKnown(raft.members)) replies.send({ to, attempt }, this.#members(), 0);
     else replies.refuse({ to, attempt }, 'NOT_LEADER', raft.leader);
+  }
+
+  /** Tells the clients if the members are others than at the last call, or have been committed since. */
+  announce(): void {
+    if (!this.#announces) return;
+    const { raft, replies } = this.#parts;
+    const [members, isCommitted] = [raft.members, this.#areCommitted];
+    if (members === this.#announced && isCommitted === this.#announcedCommitted) return;
+    this.#announced = members;
+    this.#announcedCommitted = isCommitted;
+    if (!isKnown(members)) return;
+    const told = this.#members();
+    for (const to of this.#followers) replies.send({ to, attempt: announcement }, told, 0);
+  }
+
+  forgetClient(client: number): void {
+    this.#followers.delete(client);
   }
 
   start(now: number, to: number, { attempt, replaces, withinUs, ...asks }: ChangeRequest): void {
@@ -71,16 +98,22 @@ export class Changes {
     }
   }
 
+  /** A replica hears that it was removed only from members that are committed. */
+  get #areCommitted(): boolean {
+    const { raft } = this.#parts;
+    return raft.wasRemoved || raft.members.since <= raft.commitIndex;
+  }
+
   #members(): ToldMembers {
-    const { incoming, learners, since, hosts } = this.#parts.raft.members;
+    const { incoming, outgoing, learners, since, hosts } = this.#parts.raft.members;
     const { memberHosts } = this.#options;
     const reported = { voters: incoming, learners, since };
-    if (memberHosts === undefined) return reported;
+    if (memberHosts === undefined && !this.#announces) return reported;
     return {
       ...reported,
-      hosts: since === 0 ? memberHosts.founders : hosts,
-      committed: since <= this.#parts.raft.commitIndex,
-      met: memberHosts.met(),
+      ...(outgoing.length > 0 && { outgoing }),
+      committed: this.#areCommitted,
+      ...(memberHosts && { hosts: since === 0 ? memberHosts.founders : hosts, met: memberHosts.met() }),
     };
   }
 }

@@ -31,6 +31,11 @@ export interface ReplicaOptions {
    */
   readonly founders?: readonly number[];
   readonly memberHosts?: MemberHosts;
+  /**
+   * Whether clients that have asked for the members are told of each later change, so that they can follow
+   * them (default: only with `memberHosts`).
+   */
+  readonly announcesMembers?: boolean;
   /** Lets an idle group sleep, on hosts that watch each other (core/groups/host.ts). */
   readonly hosts?: Hosts | undefined;
   readonly rules?: RaftRules;

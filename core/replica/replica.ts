@@ -298,6 +298,7 @@ export class Replica implements Process {
     if (this.#reads.areDue) this.#reads.answer();
     if (this.#transfers.isAsked) this.#transfers.answer();
     if (this.#changes.isAsked) this.#changes.answer();
+    this.#changes.announce();
     const snapshotsWork = this.#snapshots.haveWork;
     if (snapshotsWork) this.#snapshots.attend();
     if (snapshotsWork || raft.writePending || raft.repairing) this.#writeLog();
@@ -365,6 +366,7 @@ export class Replica implements Process {
    */
   forgetClient(client: number): void {
     this.#replies.forgetClient(client);
+    this.#changes?.forgetClient(client);
   }
 
   /** Whether the log is durable, so that votes and acknowledgements may be sent. */

@@ -3,6 +3,7 @@
  * made.
  */
 export * from './barriers.ts';
+export * from './clients.ts';
 export * from './disks.ts';
 export * from './elections.ts';
 export * from './fences.ts';

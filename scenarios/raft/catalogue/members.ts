@@ -5,10 +5,23 @@ import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { configurationOrder } from '../../../properties/index.ts';
 import { scenario } from '../../author/define.ts';
 import type { Scenario } from '../../author/scenario.ts';
-import { mix } from '../../author/workload.ts';
+import { inTurn, mix } from '../../author/workload.ts';
 import { memberChanges } from '../replica/member-changes.ts';
 import { replica } from '../replica/replica-system.ts';
 import { replicated, safety, safetyAndProgress } from './standards.ts';
+
+/**
+ * A client that knows only the first servers needs one of them to find the group. A healed quorum may have
+ * none, so all hosts are healed at once.
+ */
+const healedAtOnce = { quorum: 0, all: 9_000 };
+
+/** Clients take turns at these: one reads, one sleeps through whole changes, and one is busy. */
+const readerSleeperWriter = inTurn(
+  mix({ get: 1 }, { thinkMs: [100, 600] }),
+  mix({ put: 1, get: 1 }, { thinkMs: [3_000, 7_000] }),
+  mix({ put: 4, get: 4, cas: 1 }, { thinkMs: [20, 200] }),
+);
 
 export const members: readonly Scenario[] = [
   replicated({
@@ -124,5 +137,39 @@ export const members: readonly Scenario[] = [
     ],
     properties: [...safety, configurationOrder],
     reach: ['members-changed', 'log-truncated', 're-elected'],
+  }),
+  replicated({
+    name: 'removed-stay-up',
+    summary: 'Clients know only the first servers. Removed servers stay up, and tell members of long ago.',
+    nodes: 7,
+    clients: 4,
+    durationMs: 6_000,
+    healMs: healedAtOnce,
+    process: replica({ founders: 3, clientsFollow: true }),
+    workload: memberChanges({ founders: 3, voters: 3 }, readerSleeperWriter),
+    faults: [
+      crashes({ everyMs: [1_000, 3_000], downMs: [100, 3_000], leader: 0.5, power: 0.5 }),
+      partitions({ everyMs: [1_000, 3_000], lastMs: [300, 3_000] }),
+      lossyLinks({ everyMs: [1_500, 4_000], lastMs: [500, 2_000] }),
+    ],
+    properties: [...safetyAndProgress, configurationOrder],
+    reach: ['members-changed', 'leader-removed', 'removed-unaware'],
+  }),
+  /** No links fail: a client that is cut off while all its servers leave has no way to find the group. */
+  replicated({
+    name: 'removed-go-away',
+    summary: 'Clients know only the first servers. All of these are replaced in one step, and end at once.',
+    nodes: 12,
+    clients: 4,
+    durationMs: 6_000,
+    healMs: healedAtOnce,
+    process: replica({ founders: 3, clientsFollow: true, removedEnd: true }),
+    workload: memberChanges(
+      { founders: 3, voters: 3, leaving: 3, everyMs: [1_000, 4_000] },
+      readerSleeperWriter,
+    ),
+    faults: [crashes({ everyMs: [1_500, 3_000], downMs: [100, 1_000], leader: 0.6, power: 0.3 })],
+    properties: [...safetyAndProgress, configurationOrder],
+    reach: ['members-disjoint', 'leader-removed', 'removed-unaware'],
   }),
 ];

@@ -18,6 +18,7 @@ import type { HeldLock } from '../../../core/client/held-lock.ts';
 import type { ClientMessage } from '../../../core/client-messages.ts';
 import { replicaCodec } from '../../../core/codec.ts';
 import { limits, sessionTtl } from '../../../core/errors.ts';
+import { ownLevel } from '../../../core/level.ts';
 import type { Operation } from '../../../core/machine/operations.ts';
 import type { Outcome } from '../../../core/observe.ts';
 import type { Ports, Process, Random } from '../../../core/ports.ts';
@@ -27,6 +28,7 @@ import { checkNames } from '../../author/check-names.ts';
 import { drawRange } from '../../author/workload.ts';
 import { CancelledWaits } from './cancelled-waits.ts';
 import { FencedResource, isStore, ResourceCalls } from './fenced-resource.ts';
+import { endWhenRemoved, FollowingLinks } from './following.ts';
 import { isTurn, LockTasks } from './lock-tasks.ts';
 import type { Ask, ClientProcess, Done, Range, System, Waits } from '../../author/scenario.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
@@ -60,6 +62,10 @@ export interface ReplicaConfiguration {
   readonly resource?: boolean;
   /** So many hosts founded the group. The others stand by. If missing: all. */
   readonly founders?: number;
+  /** Clients know only the founders, and follow the members. If missing: they know all servers. */
+  readonly clientsFollow?: boolean;
+  /** A server ends when it knows that it was removed. If missing: it stays up. */
+  readonly removedEnd?: boolean;
   /** Leaders answer reads from their leases. If missing: they ask the others. */
   readonly leaseReads?: boolean;
   /**
@@ -114,6 +120,13 @@ export interface ReplicaDraws {
    * (`memberChanges`).
    */
   readonly founders?: number;
+  /**
+   * Whether clients know only the founders, and must follow the members, as on real hosts (default: they know
+   * all servers).
+   */
+  readonly clientsFollow?: boolean;
+  /** Whether a server ends as soon as it knows that it was removed (default: it stays up). */
+  readonly removedEnd?: boolean;
   /**
    * Whether leaders answer reads from their leases, without a message (default: no; `drawn`: in half of the
    * seeds).
@@ -180,6 +193,8 @@ export function checkDraws(what: string, draws: ReplicaDraws): void {
     sessionTtlMs: true,
     resource: true,
     founders: true,
+    clientsFollow: true,
+    removedEnd: true,
     leaseReads: true,
     electionMs: true,
     rhoPpm: true,
@@ -233,6 +248,8 @@ export function configure(draws: ReplicaDraws, random: Random): ReplicaConfigura
     ...(draws.pendingReads === undefined ? {} : { pendingReads: given(draws.pendingReads, 0, random) }),
     ...(draws.resource === true ? { resource: true } : {}),
     ...(draws.founders === undefined ? {} : { founders: draws.founders }),
+    ...(draws.clientsFollow === true ? { clientsFollow: true } : {}),
+    ...(draws.removedEnd === true ? { removedEnd: true } : {}),
     ...(draws.leaseReads === true || (draws.leaseReads === 'drawn' && random.below(2) === 0)
       ? { leaseReads: true }
       : {}),
@@ -257,6 +274,7 @@ export function optionsOf(
       timings: { electionMinUs, electionMaxUs: electionMinUs * 2, checkQuorumUs: electionMinUs * 2 },
     }),
     ...(founders !== undefined && { founders: servers.slice(0, founders) }),
+    ...(configuration.clientsFollow === true && { announcesMembers: true }),
     snapshotEveryEntries: configuration.snapshotEveryEntries,
     entriesKeptBehindSnapshot: configuration.entriesKeptBehindSnapshot,
     limits: {
@@ -286,6 +304,8 @@ const CLIENT_RHO_PPM = 10_000;
 export class ReplicaClient implements ClientProcess, ClientOutputs {
   readonly #ports: Ports;
   readonly #client: Client;
+  /** `null`: the client knows all servers by their hosts. */
+  readonly #links: FollowingLinks | null;
   readonly #tasks: LockTasks;
   readonly #resource: ResourceCalls;
   readonly #cancelled: CancelledWaits;
@@ -309,10 +329,16 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
     const { servers, node, boot } = ports;
     const { readsAt = 'leader', sessionTtlUs = sessionTtl.defaultUs } = configuration;
     const make = parts.client ?? ((config, random) => new Client(config, random));
-    this.#client = make({ servers, node, boot, readsAt, sessionTtlUs }, ports.random);
+    const founders = servers.slice(0, configuration.founders);
+    this.#links = configuration.clientsFollow === true ? new FollowingLinks(founders, ports.random) : null;
+    this.#client = make({ servers, ...this.#links?.config, node, boot, readsAt, sessionTtlUs }, ports.random);
     this.#resource = new ResourceCalls(ports, done, servers.length);
     this.#tasks = new LockTasks(ports, this.#client, done, ask, CLIENT_RHO_PPM, parts.holder);
     this.#cancelled = new CancelledWaits(this.#client, ask);
+  }
+
+  start(): void {
+    if (this.#links !== null) this.#flush();
   }
 
   invoke(id: number, operation: unknown): void {
@@ -336,7 +362,8 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
 
   receive(from: number, message: unknown): void {
     if (!this.#resource.receive(message)) {
-      this.#client.receive(this.#ports.clock.monotonicUs(), from, message as ClientMessage);
+      const node = this.#links?.nodeOf(from) ?? from;
+      this.#client.receive(this.#ports.clock.monotonicUs(), node, message as ClientMessage);
     }
     this.#flush();
   }
@@ -357,7 +384,12 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
   }
 
   send(to: number, message: ClientMessage): void {
-    this.#ports.transport.send(to, message);
+    this.#ports.transport.send(this.#links?.hostOf(to) ?? to, message);
+  }
+
+  connect(addresses: ReadonlyMap<number, string>): void {
+    for (const [node, host] of this.#links!.connect(addresses))
+      this.#client.connected(this.#ports.clock.monotonicUs(), node, host, ownLevel);
   }
 
   waits(id: number, place: number): void {
@@ -418,8 +450,12 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
     name: 'replica',
     serversMax: limits.clusterSize,
     configure: (random) => configure(draws, random),
-    process: (ports, configuration) =>
-      make(ports, optionsOf(configuration, parts.options ?? {}, ports.servers)),
+    process(ports, configuration) {
+      const options = optionsOf(configuration, parts.options ?? {}, ports.servers);
+      return configuration.removedEnd === true
+        ? endWhenRemoved(ports, (own) => make(own, options))
+        : make(ports, options);
+    },
     client: (ports, configuration, done, waits, ask) =>
       configuration.resource === true && ports.node === ports.servers.length
         ? new FencedResource(ports, done)

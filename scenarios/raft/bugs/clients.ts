@@ -1,0 +1,46 @@
+/** Mistakes of clients that follow the members of their group. */
+import { Client } from '../../../core/client/client.ts';
+import { rosterRules } from '../../../core/client/roster-rules.ts';
+import type { RosterRules } from '../../../core/client/roster-rules.ts';
+import { never } from '../../../core/never.ts';
+import { replace } from './bug.ts';
+import type { PlantedBug } from './bug.ts';
+import type { ReplicaParts } from '../replica/replica-system.ts';
+
+function rosterRule(rules: Partial<RosterRules>, change: (client: Client) => void = () => {}): ReplicaParts {
+  return {
+    client({ following = null, ...config }, random) {
+      const planted = following && { ...following, rules: { ...rosterRules, ...rules } };
+      const client = new Client({ ...config, following: planted }, random);
+      change(client);
+      return client;
+    },
+  };
+}
+
+/** The removed replica refuses the next read too, and so makes the client ask it again. */
+export const readsStickToRemoved: PlantedBug = {
+  id: 'reads-stick-to-removed',
+  mistake:
+    'A client turns to the replica that has refused a read, to ask it for the members, and stays there.',
+  source: 'Stormglass f16cced, core/host/client-promise.ts',
+  breaks: ['progress'],
+  alsoOff: 'a client leaves replicas that are no members (usesOthers)',
+  scenarios: ['removed-stay-up'],
+  parts: rosterRule({ usesOthers: () => true }, (client) =>
+    replace(client, 'receive', (receive) => (nowUs, from, message) => {
+      receive(nowUs, from, message);
+      if (message.type === 'refusal' && message.code === 'NOT_MEMBER') client.prefer(from);
+    }),
+  ),
+};
+
+/** An idle client gets no such sign before all its replicas are gone. */
+export const clientsLoseGroup: PlantedBug = {
+  id: 'clients-lose-group',
+  mistake: 'A client asks for the members only after a sign that they have changed.',
+  source: 'Stormglass f16cced, core/host/client-links.ts',
+  breaks: ['progress'],
+  scenarios: ['removed-go-away'],
+  parts: rosterRule({ waitBeforeQuestion: () => never }),
+};
