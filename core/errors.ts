@@ -18,7 +18,7 @@ export const timings = {
 /** How long a group has nothing to do before it sleeps, on hosts where groups may. */
 export const sleepAfterUs = 1_000_000;
 
-/** Bounds on what the machine holds and accepts. */
+/** Bounds on what the machine holds and accepts. A group can change those in `GroupLimits`. */
 const machineLimits = {
   /** Of keys, names and actors. */
   keyBytes: 256,
@@ -75,6 +75,10 @@ export const limits = {
   entryBytes: 1024 * 1024,
   /** Reads outside the log in progress at one replica. */
   pendingReads: 1_024,
+  /** Changes that a replica keeps for watches that are behind. */
+  watchHistory: 10_000,
+  /** Polls of watches that wait at one replica. A quiet watch has up to two. */
+  watches: 20_000,
 } as const;
 
 /** Bounds and defaults of times that clients choose, in microseconds. */
@@ -111,7 +115,7 @@ export type CoreErrorCode =
   | 'TOO_MANY_MEMBERS'
   | 'MEMBER_WAS_REMOVED'
   | 'UNKNOWN_MEMBER'
-  /** A member runs an older version, which does not know changes of the members. */
+  /** A member runs an older release, which does not know this request. */
   | 'MEMBER_TOO_OLD'
   /** The leader has never met a member, so it does not know its version. */
   | 'MEMBER_NOT_MET'
@@ -123,6 +127,8 @@ export type CoreErrorCode =
   /** The request needs an operator's certificate. */
   | 'NOT_OPERATOR'
   | 'WRONG_GROUP'
+  /** This replica no longer has the changes that a watch asks for. */
+  | 'WATCH_BEHIND'
   | 'LOG_CORRUPT'
   | 'IDENTITY_LOST'
   | 'SNAPSHOT_CORRUPT'

@@ -190,6 +190,11 @@ export type MachineObservation =
   /** A keepAlive renewed the session. So does each executed request, which `applied` shows. */
   | { kind: 'sessionRenewed'; index: number; session: number }
   | { kind: 'sessionEnded'; index: number; session: number; reason: 'closed' | 'expired' }
+  /**
+   * A key was written, or removed (`value` is null). `session`: the key ends with this one; 0: with none.
+   * Only replicas with the option `emitsKeyChanges` emit it.
+   */
+  | { kind: 'keyChanged'; index: number; key: string; value: number | string | null; session: number }
   /** A request waits for a lock that another owner holds. */
   | (OfLock & { kind: 'lockQueued'; holder: string; number: number })
   /**

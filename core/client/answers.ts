@@ -32,3 +32,13 @@ export function isElsewhere(code: string): boolean {
 export function isWantOfRoom(code: string): boolean {
   return code === 'UNCOMMITTED_FULL' || code === 'TOO_MANY_PROPOSALS' || code === 'LOG_FULL';
 }
+
+/** Whether no replica accepts the request, however often it is repeated. */
+export function isFinal(code: string): boolean {
+  return code === 'ENTRY_TOO_LARGE' || code === 'NOT_OPERATOR' || code === 'MEMBER_TOO_OLD';
+}
+
+/** Whether this replica can never answer the read, although another one may. */
+export function isBeyondReplica(code: string): boolean {
+  return code === 'WATCH_BEHIND' || code === 'MEMBER_TOO_OLD';
+}

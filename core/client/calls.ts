@@ -3,6 +3,7 @@ import type { ClientMessage } from '../client-messages.ts';
 import type { Command } from '../machine/commands.ts';
 import { frees } from '../machine/operations.ts';
 import type { Operation } from '../machine/operations.ts';
+import type { Query } from '../machine/queries.ts';
 import { never } from '../never.ts';
 import type { OwnOperation } from './outputs.ts';
 import type { GivenUp } from './withdrawal.ts';
@@ -14,6 +15,7 @@ import type { GivenUp } from './withdrawal.ts';
  */
 export type ClientOperation =
   | Operation
+  | Query
   | { readonly f: 'transfer'; readonly target: number }
   /** Asks who belongs to the group: `ToldMembers`. */
   | { readonly f: 'members' }
@@ -108,6 +110,10 @@ export class Call {
    */
   hops = 0;
   lastRefusal: unknown = null;
+  /** Replicas that can never answer this read, although others may; and the last one's refusal. */
+  unable: { readonly peers: readonly Peer[]; readonly refusal: unknown } | null = null;
+  /** The log index up to which a parked poll has seen no change. */
+  parkedAt = 0;
   /** The client made this call itself, to withdraw that acquire. */
   withdraws: GivenUp | null = null;
   /** Set for the cancel and the release of a withdrawal. The repeated acquire is no new operation. */
@@ -124,6 +130,11 @@ export class Call {
 /** Whether the call has no session and no number. */
 export function isOutsideLog({ kind }: Call): boolean {
   return kind === 'read' || kind === 'group';
+}
+
+/** A watch has a poll in flight all the time, so polls must not keep other calls waiting. */
+export function isPollCall({ op }: Call): boolean {
+  return op?.f === 'changes';
 }
 
 /**
@@ -169,7 +180,7 @@ export class CallList {
   readonly all: Call[] = [];
   /** Operations, which need a session. */
   operations = 0;
-  /** Calls outside the log that were started. */
+  /** Calls outside the log that were started, except polls. */
   outsideLog = 0;
   /** Operations that withdraw an acquire. */
   withdrawals = 0;
@@ -184,7 +195,7 @@ export class CallList {
     takeOut(this.all, this.all.indexOf(call));
     if (call.kind === 'operation') this.operations -= 1;
     if (call.withdraws !== null) this.withdrawals -= 1;
-    if (isOutsideLog(call) && call.state !== 'waiting') this.outsideLog -= 1;
+    if (isOutsideLog(call) && !isPollCall(call) && call.state !== 'waiting') this.outsideLog -= 1;
   }
 
   moveToEnd(call: Call): void {

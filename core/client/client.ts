@@ -7,7 +7,8 @@
  *
  * **Waiting.** An acquire of a held lock, or an arrival at a barrier, is first answered with "waits". The
  * final answer goes to the same attempt. It may be lost, so the client repeats the request every second. Such
- * an operation may take as long as it asked to wait, plus the usual 5 s.
+ * an operation may take as long as it asked to wait, plus the usual 5 s. The poll of a watch is not
+ * repeated: after that second it ends without changes.
  *
  * **Turns.** If the log has no room (UNCOMMITTED_FULL, TOO_MANY_PROPOSALS, LOG_FULL), operations queue by
  * age. An operation that already waits in the log, and only asks again, goes to the end. Each answer means
@@ -24,23 +25,35 @@
  * The first operation opens the session through the log. The client renews it after a third of its time to
  * live. If an `open` is retried, a spare session may remain, and expires.
  */
-import { errorOf, isElsewhere, isTransferred, isWaiting, isWantOfRoom, renewsSession } from './answers.ts';
-import { Call, CallList, isOutsideLog, isWish, patienceOf, waitsItsTurn } from './calls.ts';
+import {
+  errorOf,
+  isBeyondReplica,
+  isElsewhere,
+  isFinal,
+  isTransferred,
+  isWaiting,
+  isWantOfRoom,
+  renewsSession,
+} from './answers.ts';
+import { Call, CallList, isOutsideLog, isPollCall, isWish, patienceOf, waitsItsTurn } from './calls.ts';
 import type { Attempt, ClientOperation, Peer } from './calls.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { withDefaults } from './options.ts';
 import type { ClientConfig } from './options.ts';
 import { OutputQueue } from './outputs.ts';
 import type { ClientOutputs, Sent } from './outputs.ts';
+import { refusalOfSize } from './oversize.ts';
 import { Roster } from './roster.ts';
 import { Session } from './session.ts';
 import { isCancelled, releaseAfter } from './withdrawal.ts';
 import type { GivenUp } from './withdrawal.ts';
 import type { ClientMessage, Refusal, ReplyMessage, ToldMembers } from '../client-messages.ts';
 import { limits } from '../errors.ts';
+import type { ChangeBatch } from '../machine/change.ts';
 import type { Command, RequestCommand } from '../machine/commands.ts';
 import { frees, isReadOperation } from '../machine/operations.ts';
 import type { Operation } from '../machine/operations.ts';
+import { isQuery } from '../machine/queries.ts';
 import { never } from '../never.ts';
 import type { Outcome } from '../observe.ts';
 import type { Random } from '../ports.ts';
@@ -91,6 +104,8 @@ export class Client {
     if (op.f === 'cancelOf') return this.#submitCancel(nowUs, id, op.id);
     if (op.f === 'changeMembers' && !isWish(op))
       return this.#outputs.done(id, 'ok', { error: 'BAD_COMMAND' }, 0, 0, 0, neverSent);
+    const refusal = refusalOfSize(op);
+    if (refusal !== null) return this.#outputs.done(id, 'ok', refusal, 0, 0, 0, neverSent);
     const kind = this.#kindOf(op);
     this.#calls.add(new Call(kind, id, op, giveUpAtUs ?? nowUs + patienceOf(op) + this.#config.giveUpUs));
     this.#advance(nowUs);
@@ -98,6 +113,7 @@ export class Client {
 
   #kindOf(op: ClientOperation): 'group' | 'read' | 'operation' {
     if (op.f === 'transfer' || op.f === 'members' || op.f === 'changeMembers') return 'group';
+    if (isQuery(op)) return 'read';
     return this.#config.readsAt !== 'log' && isReadOperation(op) ? 'read' : 'operation';
   }
 
@@ -141,6 +157,10 @@ export class Client {
     const calls = this.#calls.all;
     for (let i = 0; i < calls.length;) {
       const call = calls[i]!;
+      if (call.state === 'parked' && isPollCall(call) && nowUs >= Math.min(call.dueUs, call.giveUpAtUs)) {
+        this.#complete(call, 'ok', noChanges, call.parkedAt);
+        continue;
+      }
       if (nowUs >= call.giveUpAtUs) {
         this.#giveUp(call);
         continue; // It is gone from the list: the next one stands at i.
@@ -196,6 +216,7 @@ export class Client {
   #leave(nowUs: number, peer: Peer): void {
     this.#dispatcher.lose(peer);
     for (const call of this.#calls.all) {
+      if (call.peer === peer && call.state === 'parked' && isPollCall(call)) call.dueUs = nowUs;
       if (call.peer !== peer || (call.state !== 'hello' && call.state !== 'sent')) continue;
       call.state = 'backoff';
       call.hops = 0;
@@ -278,6 +299,10 @@ export class Client {
     for (let i = 0; i < calls.all.length; i += 1) {
       const call = calls.all[i]!;
       if (call.state !== 'waiting') continue;
+      if (isPollCall(call)) {
+        this.#dispatcher.attempt(nowUs, call);
+        continue;
+      }
       const held = inFlight >= maxInFlight || (this.#crowded && waitsItsTurn(call));
       if (held && !mayUseReserve(call, session)) continue;
       if (isOutsideLog(call)) {
@@ -324,8 +349,8 @@ export class Client {
     if (call === undefined) return;
     call.lastRefusal = { error: message.code };
     if (message.code === 'NOT_MEMBER') this.#dispatcher.someAreStrangers = true;
-    if (message.code === 'ENTRY_TOO_LARGE' || message.code === 'NOT_OPERATOR') {
-      // No replica accepts it.
+    if (call.kind === 'read' && isBeyondReplica(message.code)) return this.#askAnother(nowUs, call, peer);
+    if (isFinal(message.code)) {
       if (call.op !== null) this.#giveUp(call);
       return;
     }
@@ -349,6 +374,13 @@ export class Client {
     }
     call.state = 'backoff';
     call.dueUs = nowUs + this.#retryAfterUs();
+  }
+
+  /** The read fails when all replicas have refused it in this way. */
+  #askAnother(nowUs: number, call: Call, peer: Peer): void {
+    call.unable = { peers: [...(call.unable?.peers ?? []), peer], refusal: call.lastRefusal };
+    if (!this.#dispatcher.hasAble(call)) this.#giveUp(call);
+    else if (call.peer === peer) this.#dispatcher.attempt(nowUs, call);
   }
 
   #retryAfterUs(): number {
@@ -410,7 +442,8 @@ export class Client {
   #park(nowUs: number, answered: Attempt, place: number): void {
     const { call } = answered;
     call.open.push(answered);
-    if (!call.reportedWaiting) {
+    if (isPollCall(call)) call.parkedAt = place;
+    else if (!call.reportedWaiting) {
       this.#session?.renewed(call.firstSentUs);
       if (call.withdraws === null) this.#outputs.waits(call.id, place);
     }
@@ -455,7 +488,7 @@ export class Client {
   #giveUp(call: Call): void {
     const certain = call.open.length === 0 && !call.maybe;
     if (certain || call.op?.f !== 'acquire' || call.withdraws !== null) {
-      return this.#complete(call, certain ? 'fail' : 'info', call.lastRefusal, 0);
+      return this.#complete(call, certain ? 'fail' : 'info', call.unable?.refusal ?? call.lastRefusal, 0);
     }
     this.#remove(call);
     this.#report(call, 'info', call.lastRefusal, 0);
@@ -522,6 +555,7 @@ function stepOf(givenUp: GivenUp, op: Operation): Call {
   return call;
 }
 
+const noChanges: ChangeBatch = { changes: [] };
 const cancelledTrue = { cancelled: true } as const;
 const neverSent: Sent = { firstUs: -1, roundTripUs: -1 };
 

@@ -90,13 +90,25 @@ export class Dispatcher {
 
   /** The replica for a read that any member can answer. */
   #reader(call: Call): Peer {
+    if (call.unable !== null) return this.#nextAble(call) ?? this.#target;
     if (!this.someAreStrangers || call.peer === null) return this.#anyPeer();
     return this.#peers[(this.#peers.indexOf(call.peer) + 1) % this.#peers.length]!;
   }
 
   /** Whether any replica can answer this call. */
   #isAnywhere(call: Call): boolean {
-    return this.#config.readsAt === 'any' && call.kind === 'read';
+    return call.kind === 'read' && (this.#config.readsAt === 'any' || call.unable !== null);
+  }
+
+  /** The replica after the one that was asked last, without those that can never answer the call. */
+  #nextAble({ peer, unable }: Call): Peer | undefined {
+    const next = this.#peers.indexOf(peer!) + 1;
+    const inTurn = [...this.#peers.slice(next), ...this.#peers.slice(0, next)];
+    return inTurn.find((one) => unable?.peers.includes(one) !== true);
+  }
+
+  hasAble(call: Call): boolean {
+    return this.#nextAble(call) !== undefined;
   }
 
   /** Sends an attempt, or first a `hello`. */

@@ -8,18 +8,26 @@ import { randomInt } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 import { Client } from '../client/client.ts';
 import type { ClientConfig, ClientOperation } from '../client/client.ts';
+import { leaderOf } from '../client/election.ts';
+import type { Leader } from '../client/election.ts';
 import { usualGiveUpUs } from '../client/options.ts';
 import { releaseAfter } from '../client/withdrawal.ts';
 import type { ClientMessage, ToldMembers } from '../client-messages.ts';
 import { replicaCodec } from '../codec.ts';
-import type { Guard } from '../machine/locks/operations.ts';
+import type { Change, WatchSubject } from '../machine/change.ts';
+import type { Guard, Inspected } from '../machine/locks/operations.ts';
+import type { KeyEntry, Page } from '../machine/queries.ts';
+import type { GroupLimits } from '../machine/settings/operations.ts';
 import type { RegisterValue } from '../machine/registers/registers.ts';
+import { limitRanges } from '../machine/settings/settings.ts';
 import type { Context } from '../machine/siblings/operations.ts';
 import { never } from '../never.ts';
 import type { Outcome } from '../observe.ts';
 import { parsePeers, showAddress } from './address.ts';
+import { campaign } from './campaign.ts';
+import type { CampaignOptions, Leadership } from './campaign.ts';
 import { HeldLocks } from './held.ts';
-import type { Held, WithLockOptions } from './held.ts';
+import type { Held, HeldHost, WithLockOptions } from './held.ts';
 import { GroupBarrier } from './group-barrier.ts';
 import type { BarrierOptions } from './group-barrier.ts';
 import { systemClock, SystemTimers } from './clock.ts';
@@ -28,7 +36,10 @@ import { shownMembers } from './group-members.ts';
 import type { GroupMembers } from './group-members.ts';
 import { isAsWished, mistakeIn, parseMemberList, wishOf } from './member-list.ts';
 import type { MemberChange } from './member-list.ts';
-import { nextAfter } from './member-errors.ts';
+import { OperationError, refused, requireDone } from './operation-error.ts';
+import { Streams } from './streams.ts';
+import type { GroupStream, WatchOptions } from './streams.ts';
+import { refusalToSend } from './unsendable.ts';
 import { Network } from './network.ts';
 import type { NetworkOptions } from './network.ts';
 import { systemRandom } from './system-random.ts';
@@ -65,21 +76,20 @@ export interface Completion {
   readonly number: number;
 }
 
-/** An operation that was refused by name, failed, or whose result is unknown. */
-export class OperationError extends Error {
-  /** The name of the refusal (`VALUE_TOO_LARGE`), or `FAILED` | `UNKNOWN`. */
-  readonly code: string;
-  readonly outcome: Outcome;
-  constructor(code: string, outcome: Outcome, message: string) {
-    super(`${code}: ${message}`);
-    this.name = 'OperationError';
-    this.code = code;
-    this.outcome = outcome;
-  }
+/** Conditions of a write. */
+export interface WriteOptions {
+  /** The write happens only while this holding of a lock lasts. Otherwise it throws `STALE_TOKEN`. */
+  readonly guard?: Guard | undefined;
+  /** The key is removed when this client's session ends: at `close()`, or 30 s after the client has died. */
+  readonly ephemeral?: boolean | undefined;
 }
 
-function refused(operation: string, code: string): OperationError {
-  return new OperationError(code, 'ok', `${operation} was refused.${nextAfter(code)}`);
+/** The keys with a prefix. */
+export interface Listing {
+  /** They are sorted by the UTF-16 code units of their keys. */
+  readonly entries: readonly KeyEntry[];
+  /** The log index that the listing shows. A watch with this as `after` reports all later changes. */
+  readonly index: number;
 }
 
 function addressesIn({ hosts = '' }: ToldMembers): ReadonlyMap<number, string> {
@@ -100,9 +110,12 @@ export class GroupClient {
   readonly #links: ClientLinks;
   readonly #timers: SystemTimers;
   readonly #waiting = new Map<number, (completion: Completion) => void>();
-  /** Requests in flight that acquire a lock, give it back, or cancel the wait for it. */
+  /** Requests in flight that acquire a lock, give it back, cancel the wait for it, or end the session. */
   readonly #lockRequests = new Map<number, ClientOperation>();
   readonly #held: HeldLocks;
+  readonly #streams: Streams;
+  /** The last session in which this client wrote an ephemeral key; 0 for none. */
+  #sessionWithKeys = 0;
   readonly #giveUpUs: number;
   #lastId = 0;
   /** The caller has closed the client. It stays connected until its requests for locks have ended. */
@@ -130,15 +143,14 @@ export class GroupClient {
     const servers = [...addresses.keys()];
     const following = { addresses: addresses.map(showAddress), addressesOf: addressesIn };
     this.#client = new Client({ ...config, servers, following, node, boot: 1 }, systemRandom);
-    this.#held = new HeldLocks(
-      {
-        nowUs: () => systemClock.monotonicUs(),
-        submit: (nowUs, operation, giveUpAtUs) => this.#submit(nowUs, operation, giveUpAtUs),
-        sessionUntilUs: (session) => this.#client.sessionUntilUs(session, rhoPpm),
-        changed: () => this.#flush(),
-      },
-      rhoPpm,
-    );
+    const host: HeldHost = {
+      nowUs: () => systemClock.monotonicUs(),
+      submit: (nowUs, operation, giveUpAtUs) => this.#submit(nowUs, operation, giveUpAtUs),
+      sessionUntilUs: (session) => this.#client.sessionUntilUs(session, rhoPpm),
+      changed: () => this.#flush(),
+    };
+    this.#held = new HeldLocks(host, rhoPpm);
+    this.#streams = new Streams(host);
     this.#timers = new SystemTimers(systemClock, (key) => {
       if (key === leaveKey) return this.#disconnect();
       const nowUs = systemClock.monotonicUs();
@@ -164,11 +176,15 @@ export class GroupClient {
    * @throws Error after `close`
    */
   execute(operation: ClientOperation): Promise<Completion> {
-    if (this.#closed) throw new Error('this client is closed: create another one.');
+    this.#requireOpen();
     return new Promise((resolve) => {
       this.#waiting.set(this.#submit(systemClock.monotonicUs(), operation), resolve);
       this.#flush();
     });
+  }
+
+  #requireOpen(): void {
+    if (this.#closed) throw new Error('this client is closed: create another one.');
   }
 
   /** @returns the id that the completion will name */
@@ -176,7 +192,8 @@ export class GroupClient {
     this.#lastId += 1;
     const id = this.#lastId;
     const { f } = operation;
-    if (f === 'acquire' || f === 'release' || f === 'cancelOf') this.#lockRequests.set(id, operation);
+    if (f === 'acquire' || f === 'release' || f === 'cancelOf' || f === 'close')
+      this.#lockRequests.set(id, operation);
     this.#client.submit(nowUs, id, operation, giveUpAtUs);
     return id;
   }
@@ -190,13 +207,21 @@ export class GroupClient {
   }
 
   /** Writes a safe integer or a string. @returns the new version @throws OperationError */
-  async put(key: string, value: RegisterValue): Promise<{ readonly version: number }> {
-    return (await this.#answer({ f: 'put', key, value })) as { version: number };
+  async put(
+    key: string,
+    value: RegisterValue,
+    { guard, ephemeral }: WriteOptions = {},
+  ): Promise<{ readonly version: number }> {
+    const f = ephemeral === true ? 'putEphemeral' : 'put';
+    return (await this.#answer({ f, key, value, guard }, 'put')) as { version: number };
   }
 
   /** Removes a key. @throws OperationError */
-  async delete(key: string): Promise<{ readonly existed: boolean }> {
-    return (await this.#answer({ f: 'delete', key })) as { existed: boolean };
+  async delete(
+    key: string,
+    { guard }: Pick<WriteOptions, 'guard'> = {},
+  ): Promise<{ readonly existed: boolean }> {
+    return (await this.#answer({ f: 'delete', key, guard })) as { existed: boolean };
   }
 
   /**
@@ -208,11 +233,81 @@ export class GroupClient {
     key: string,
     version: number,
     value: RegisterValue,
+    { guard, ephemeral }: WriteOptions = {},
   ): Promise<
     | { readonly done: true; readonly version: number }
     | { readonly done: false; readonly value: RegisterValue | null; readonly version: number }
   > {
-    return (await this.#answer({ f: 'cas', key, version, value })) as Awaited<ReturnType<GroupClient['cas']>>;
+    const f = ephemeral === true ? 'putEphemeral' : 'cas';
+    // Without a version, an ephemeral write would be unconditional.
+    if (version === undefined) throw refused('cas', { error: 'BAD_COMMAND' });
+    const answer = await this.#answer({ f, key, version, value, guard }, 'cas');
+    return answer as Awaited<ReturnType<GroupClient['cas']>>;
+  }
+
+  /**
+   * The keys that begin with `prefix`, and their values. A listing of more than about 500,000 characters is
+   * read in several steps, and later steps may show newer writes than `index`.
+   * @throws OperationError
+   */
+  async list(prefix: string): Promise<Listing> {
+    const { outcome, value, place: index } = await this.execute({ f: 'list', prefix });
+    requireDone('list', outcome, value);
+    const pages = [value as Page];
+    for (let page = pages[0]!; page.more; pages.push(page)) {
+      page = (await this.#answer({ f: 'list', prefix, after: page.entries.at(-1)!.key })) as Page;
+    }
+    return { entries: pages.flatMap(({ entries }) => entries), index };
+  }
+
+  /**
+   * The changes of a key, of the keys with a prefix, or of a lock: each once, in order, and without a gap.
+   * It waits while the group cannot be reached.
+   * @returns a stream that throws OperationError `WATCH_BEHIND` if the group no longer has the next change
+   */
+  watch(subject: WatchSubject, options: WatchOptions = {}): GroupStream<Change> {
+    this.#requireOpen();
+    return this.#streams.watch(subject, options);
+  }
+
+  /**
+   * Waits until this client leads the election, for as long as it takes. Candidates win in the order in
+   * which they came. An election is the lock of that name.
+   * @param name tells the others who leads (up to 240 bytes)
+   * @throws LockError
+   */
+  campaign(election: string, name: string, options: CampaignOptions = {}): Promise<Leadership> {
+    this.#requireOpen();
+    return campaign(this.#held, election, name, options);
+  }
+
+  /** The leader of an election; `null` if it has none. @throws OperationError */
+  async leader(election: string): Promise<Leader | null> {
+    return leaderOf((await this.#answer({ f: 'inspect', lock: election }, 'leader')) as Inspected);
+  }
+
+  /** The leader of an election, and then each new one; `null` while it has none. */
+  observe(election: string, { signal }: Pick<WatchOptions, 'signal'> = {}): GroupStream<Leader | null> {
+    this.#requireOpen();
+    return this.#streams.observe(election, signal);
+  }
+
+  /** The limits of the group. @throws OperationError */
+  async limits(): Promise<GroupLimits> {
+    return (await this.#answer({ f: 'limits' })) as GroupLimits;
+  }
+
+  /**
+   * Changes limits of the group. With TLS, it needs an operator's certificate.
+   * @returns all limits
+   * @throws OperationError; TypeError for a name that is no limit
+   */
+  async setLimits(limits: Partial<GroupLimits>): Promise<GroupLimits> {
+    const unknown = Object.keys(limits).find((name) => !Object.hasOwn(limitRanges, name));
+    if (unknown !== undefined) {
+      throw new TypeError(`"${unknown}" is no limit. The limits are ${Object.keys(limitRanges).join(', ')}.`);
+    }
+    return (await this.#answer({ ...limits, f: 'setLimits' })) as GroupLimits;
   }
 
   /**
@@ -222,7 +317,7 @@ export class GroupClient {
    * @throws LockError if the lock is not acquired, or lost; and what `work` throws
    */
   withLock<T>(lock: string, work: (held: Held) => Promise<T>, options: WithLockOptions = {}): Promise<T> {
-    if (this.#closed) throw new Error('this client is closed: create another one.');
+    this.#requireOpen();
     return this.#held.run(lock, options, work);
   }
 
@@ -283,7 +378,7 @@ export class GroupClient {
     if ((await Promise.race([this.#links.connected, late])) === 'late') {
       throw new OperationError('FAILED', 'fail', 'members did not happen. No replica could be reached.');
     }
-    if (this.#links.someAreOlder) throw refused('members', 'MEMBER_TOO_OLD');
+    if (this.#links.someAreOlder) throw refused('members', { error: 'MEMBER_TOO_OLD' });
     return (await this.#answer({ f: 'members' })) as ToldMembers;
   }
 
@@ -299,7 +394,7 @@ export class GroupClient {
   async changeMembers(change: MemberChange, { withinMs = 30_000 } = {}): Promise<GroupMembers> {
     const reported = await this.#askMembers();
     const mistake = mistakeIn(reported, change);
-    if (mistake !== null) throw refused('changeMembers', mistake);
+    if (mistake !== null) throw refused('changeMembers', { error: mistake });
     const wish = wishOf(reported, change);
     if (reported.committed === true && isAsWished(reported, wish)) return shownMembers(reported);
     const asked = { replaces: reported.since, withinUs: withinMs * 1_000 };
@@ -308,7 +403,8 @@ export class GroupClient {
   }
 
   /**
-   * Ends the client. Pending operations end with `info`, and the session expires.
+   * Ends the client. Pending operations end with `info`, and streams end. Ephemeral keys are removed, unless
+   * work under a lock has begun. Then they stay until the session expires.
    *
    * Waits for locks are cancelled: otherwise a lock would go to a client that is gone, and stay held for a
    * whole lease. The connections stay open until the group has confirmed that, at most as long as an
@@ -319,6 +415,7 @@ export class GroupClient {
     this.#closed = true;
     const nowUs = systemClock.monotonicUs();
     this.#held.close();
+    this.#streams.close();
     const unknown: Completion = { outcome: 'info', value: null, place: 0, session: 0, number: 0 };
     for (const [id, resolve] of [...this.#waiting]) {
       resolve(unknown);
@@ -328,6 +425,9 @@ export class GroupClient {
       this.#submit(nowUs, { f: 'cancelOf', id });
       this.#waiting.set(id, ({ value }) => this.#giveBack(asked, value));
     }
+    // The end of the session would also free the locks under which work still runs.
+    const hasKeys = this.#client.sessionUntilUs(this.#sessionWithKeys, rhoPpm) >= 0;
+    if (hasKeys && !this.#held.hasLeftWork) this.#submit(nowUs, { f: 'close' });
     this.#timers.set(leaveKey, nowUs + this.#giveUpUs);
     this.#flush();
   }
@@ -344,20 +444,12 @@ export class GroupClient {
     this.#links.close();
   }
 
-  async #answer(operation: ClientOperation): Promise<unknown> {
-    const { outcome, value } = await this.execute(operation);
-    const error = (value as { readonly error?: unknown } | null)?.error;
-    const named = typeof error === 'string' ? error : null;
-    if (outcome === 'ok' && named === null) return value;
-    if (outcome === 'ok') throw refused(operation.f, named!);
-    const last = named === null ? '' : ` The last refusal was ${named}.${nextAfter(named)}`;
-    throw outcome === 'fail'
-      ? new OperationError('FAILED', outcome, `${operation.f} did not happen.${last}`)
-      : new OperationError(
-          'UNKNOWN',
-          outcome,
-          `${operation.f} may have happened, or may still happen.${last}`,
-        );
+  /** @param name of the method, for errors */
+  async #answer(operation: ClientOperation, name: string = operation.f): Promise<unknown> {
+    const { outcome, value, session } = await this.execute(operation);
+    if (operation.f === 'putEphemeral' && session > 0) this.#sessionWithKeys = session;
+    requireDone(name, outcome, value);
+    return value;
   }
 
   #lost(target: number): void {
@@ -381,6 +473,7 @@ export class GroupClient {
       done: (id, outcome, value, place, session, number, sent) => {
         this.#lockRequests.delete(id);
         this.#held.completed(id, outcome, value, session, sent);
+        this.#streams.completed(id, outcome, value, place);
         const resolve = this.#waiting.get(id);
         this.#waiting.delete(id);
         resolve?.({ outcome, value, place, session, number });
@@ -396,7 +489,11 @@ export class GroupClient {
 
   #send(to: number, message: ClientMessage): void {
     const link = this.#links.get(to);
-    if (link === undefined || link.send(replicaCodec.encode(message)) || link.isUp) return;
+    if (link === undefined) return;
+    const frame = replicaCodec.encode(message);
+    const refusal = refusalToSend(message, frame.length, link.isUp ? link.level : null);
+    if (refusal !== null) return void setImmediate(() => this.#frame(to, replicaCodec.encode(refusal)));
+    if (link.send(frame) || link.isUp) return;
     // Not connected. The client must know at once, but it may be in the middle of a call now.
     setImmediate(() => {
       if (!link.isUp && this.#connected) this.#lost(to);

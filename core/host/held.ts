@@ -1,9 +1,11 @@
 /** Work under a lock, with promises (core/client/held-lock.ts has the rules). */
 import type { Sent } from '../client/client.ts';
+import { holderOf } from '../client/election.ts';
 import { HeldLock } from '../client/held-lock.ts';
 import type { LockClient, LockEnd } from '../client/held-lock.ts';
 import type { Guard } from '../machine/locks/operations.ts';
 import type { Outcome } from '../observe.ts';
+import { nextAfter } from './advice.ts';
 
 /** How `withLock` waits and renews. */
 export interface WithLockOptions {
@@ -59,6 +61,9 @@ export class HeldLocks {
   /** With a function for each that the end of the client calls. */
   readonly #locks = new Map<HeldLock, () => void>();
   #holders = 0;
+  isClosed = false;
+  /** Work under a lock had begun when the client was closed, and may still run. */
+  hasLeftWork = false;
 
   /** @param rhoPpm bound of the clocks' drift, in parts per million */
   constructor(host: HeldHost, rhoPpm: number) {
@@ -90,13 +95,19 @@ export class HeldLocks {
    * stops.
    */
   close(): void {
+    this.isClosed = true;
     for (const end of [...this.#locks.values()]) end();
   }
 
-  /** Acquires the lock, does the work, and releases the lock. @throws LockError, and what the work throws */
-  async run<T>(name: string, options: WithLockOptions, work: (held: Held) => Promise<T>): Promise<T> {
+  /**
+   * Acquires the lock, does the work, and releases the lock.
+   * @param candidate the name that observers of an election see
+   * @throws LockError, and what the work throws
+   */
+  async run<T>(name: string, options: WithLockOptions, work: (held: Held) => Promise<T>, candidate?: string): Promise<T> {
     const { waitMs = 10_000, ttlMs, signal } = options;
     this.#holders += 1;
+    const task = `h${this.#holders}`;
     const controller = new AbortController();
     let ended: (end: LockEnd, answer: unknown) => void = () => {};
     let started: (token: number) => void = () => {};
@@ -108,7 +119,7 @@ export class HeldLocks {
       this.#host,
       {
         lock: name,
-        holder: `h${this.#holders}`,
+        holder: candidate === undefined ? task : holderOf(task, candidate),
         waitUs: waitMs * 1_000,
         rhoPpm: this.#rhoPpm,
         ...(ttlMs === undefined ? {} : { ttlUs: ttlMs * 1_000 }),
@@ -132,6 +143,7 @@ export class HeldLocks {
     };
     this.#locks.set(lock, () => {
       controller.abort(new LockError('UNKNOWN', `the client was closed; the lease of ${name} will expire.`));
+      this.hasLeftWork ||= working;
       if (working) this.#locks.delete(lock);
       else lock.abort(this.#host.nowUs());
       ended('unknown', { closed: true });
@@ -171,12 +183,12 @@ export class HeldLocks {
     let result: T;
     try {
       result = await work({
-        token,
-        guard: { lock: name, token },
-        signal,
-        mayStart: () => lock.mayStart(this.#host.nowUs()),
-        again: (inner) => this.#again(name, lock, inner),
-      });
+ token,
+ guard: { lock: name, token },
+ signal,
+ mayStart: () => lock.mayStart(this.#host.nowUs()),
+ again: (inner) => this.#again(name, lock, inner),
+ });
     } finally {
       lock.release(this.#host.nowUs());
       this.#host.changed();
@@ -223,7 +235,8 @@ function endError(name: string, how: LockEnd, answer: unknown): LockError {
   if (reported.busy === true) return new LockError('BUSY', `another client holds ${name}.`);
   if (reported.timeout === true) return new LockError('TIMEOUT', `${name} did not become free in time.`);
   if (reported.cancelled === true) return new LockError('CANCELLED', `the wait for ${name} was cancelled.`);
-  return new LockError(reported.error ?? 'NOT_GRANTED', `${name} was refused: ${JSON.stringify(answer)}.`);
+  const { error = 'NOT_GRANTED' } = reported;
+  return new LockError(error, `${name} was refused: ${JSON.stringify(answer)}.${nextAfter(error)}`);
 }
 
 function closedError(name: string): LockError {

@@ -1,4 +1,4 @@
-/** Decides whether a group can have the members that an operator wishes, as far as hosts know. */
+/** Decides whether the releases of a group's members allow a change of the members, or a newer entry. */
 import type { CoreErrorCode } from '../errors.ts';
 import { isMember } from '../raft/members.ts';
 import type { Members, Wish } from '../raft/members.ts';
@@ -25,6 +25,24 @@ export function refusalOfMembers(
   if (present.incoming.some((id) => knowsChanges(id) === false)) return 'MEMBER_TOO_OLD';
   const staying = wished.filter((id) => isMember(present, id));
   return staying.some((id) => knowsChanges(id) === null) ? 'MEMBER_NOT_MET' : null;
+}
+
+/**
+ * Why the log cannot take an entry of this level now, or `null`. A member that cannot decode the entry could
+ * never follow the log again.
+ * @param used the level that the group's log has reached. Older releases are refused since then
+ * @param levelOf the level of a member's release; `null` if it has not been met
+ */
+export function refusalOfLevel(
+  level: number,
+  used: number,
+  { incoming, outgoing, learners }: Members,
+  levelOf: (member: number) => number | null,
+): CoreErrorCode | null {
+  if (level <= used) return null;
+  const known = [...incoming, ...outgoing, ...learners].map(levelOf);
+  if (known.some((one) => one !== null && one < level)) return 'MEMBER_TOO_OLD';
+  return known.includes(null) ? 'MEMBER_NOT_MET' : null;
 }
 
 function knownIn(hosts: string): readonly number[] {

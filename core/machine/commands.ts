@@ -7,10 +7,12 @@
  * | `request` | client | carry out one operation once; it carries what the client has acknowledged |
  * | `keepAlive` | client | renew the session; has no number |
  * | `expire` | leader | end sessions, leases, waits and generations of barriers, each only if its version is still current |
+ * | `raiseTokens` | restore | make all later fencing tokens greater by an amount |
  *
  * A command holds no point in time: every replica counts a time to live from when it applies the entry.
  */
 import { ByteReader, ByteWriter } from '../bytes.ts';
+import { levels } from '../level.ts';
 import { noRanges, rangesAreOrdered } from './acknowledged.ts';
 import type { DeadlineKind, DueDeadline } from './contract.ts';
 import { mixInteger, mixWord } from './digest.ts';
@@ -59,10 +61,16 @@ export interface ExpireCommand {
   readonly due: readonly DueDeadline[];
 }
 
-/** A command in an entry of the log. */
-export type Command = OpenCommand | RequestCommand | KeepAliveCommand | ExpireCommand;
+/** A restored group must give out greater tokens than the old one did after the backup. */
+export interface RaiseTokensCommand {
+  readonly kind: 'raiseTokens';
+  readonly by: number;
+}
 
-const kindTag = { malformed: 0, open: 1, request: 2, keepAlive: 3, expire: 4 } as const;
+/** A command in an entry of the log. */
+export type Command = OpenCommand | RequestCommand | KeepAliveCommand | ExpireCommand | RaiseTokensCommand;
+
+const kindTag = { malformed: 0, open: 1, request: 2, keepAlive: 3, expire: 4, raiseTokens: 5 } as const;
 const dueTag = { session: 1, lease: 2, wait: 3, barrier: 4 } as const satisfies {
   [K in DeadlineKind]: number;
 };
@@ -91,6 +99,8 @@ export function isCommand(value: unknown): value is Command {
       return isId(command.session);
     case 'expire':
       return Array.isArray(command.due) && command.due.every(isDue);
+    case 'raiseTokens':
+      return isCount(command.by);
     default:
       return false;
   }
@@ -101,6 +111,13 @@ function isDue(value: unknown): value is DueDeadline {
   const due = value as DueDeadline;
   const hasId = due.kind === 'session' || due.kind === 'wait' ? isId(due.id) : typeof due.id === 'string';
   return Object.hasOwn(dueTag, due.kind) && hasId && isId(due.version);
+}
+
+/** The lowest level (core/level.ts) of a replica that can decode this command. */
+export function levelOfCommand(decoded: unknown): number {
+  const command = decoded as DecodedCommand | null;
+  const f = command?.kind === 'request' ? command.op?.f : command?.kind;
+  return f === 'putEphemeral' || f === 'setLimits' || f === 'raiseTokens' ? levels.fleets : levels.first;
 }
 
 /** Kept between calls: one command is encoded at a time. */
@@ -134,6 +151,10 @@ export function writeCommand(writer: ByteWriter, command: unknown): void {
     case 'keepAlive':
       writer.u8(kindTag.keepAlive);
       writer.u53(command.session);
+      return;
+    case 'raiseTokens':
+      writer.u8(kindTag.raiseTokens);
+      writer.u53(command.by);
       return;
     case 'expire':
       writer.u8(kindTag.expire);
@@ -174,6 +195,8 @@ export function readCommand(reader: ByteReader): DecodedCommand {
       const session = reader.u53();
       return session > 0 ? { kind: 'keepAlive', session } : malformed;
     }
+    case kindTag.raiseTokens:
+      return { kind: 'raiseTokens', by: reader.u53() };
     case kindTag.expire: {
       const due: DueDeadline[] = [];
       for (let left = reader.u32(); left > 0; left -= 1) {
@@ -223,6 +246,8 @@ export function mixCommand(hash: number, command: unknown): number {
     }
     case 'keepAlive':
       return mixInteger(mixWord(hash, kindTag.keepAlive), command.session);
+    case 'raiseTokens':
+      return mixInteger(mixWord(hash, kindTag.raiseTokens), command.by);
     case 'expire': {
       let h = mixWord(hash, kindTag.expire);
       for (const due of command.due) {
@@ -243,6 +268,8 @@ export function describeCommand(command: unknown): string {
       return `${describeOperation(command.op)} (${command.session}#${command.number})`;
     case 'keepAlive':
       return `keepAlive session ${command.session}`;
+    case 'raiseTokens':
+      return `raise tokens by ${command.by}`;
     case 'expire':
       return `expire ${command.due.map((due) => `${due.kind} ${due.id}@${due.version}`).join(', ')}`;
   }

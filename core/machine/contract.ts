@@ -3,6 +3,7 @@
  * applied entries; the replica keeps the deadlines.
  */
 import type { MachineObservation } from '../observe.ts';
+import type { KeyChange } from './change.ts';
 
 /**
  * A durable answer to a client's request, the same at every retry. An `ok` answer may be a named refusal of
@@ -52,6 +53,8 @@ export interface Effects extends DeadlineSink {
   answer(session: number, number: number, value: unknown, place: number): void;
   /** A transition, for properties and for people. */
   observe(observation: MachineObservation): void;
+  /** A key has changed, which watches must hear. @param session the key ends with this one; 0: with none */
+  changed?(change: KeyChange, session: number): void;
 }
 
 /** The replicated state machine as a replica sees it. */
@@ -87,6 +90,8 @@ export interface Machine {
    * close, …).
    */
   isReserved(command: unknown): boolean;
+  /** The lowest level (core/level.ts) of a replica that can restore the present state. Default: the first. */
+  level?(): number;
   /** Short text for people: `put k7 = 41`. */
   describe(command: unknown): string;
 }

@@ -20,7 +20,7 @@
  *
  * `open` answers `{ session, ttlUs }`, `keepAlive` `{ renewed: true }`, `close` `{ closed: true }`.
  */
-import { limits, sessionTtl } from '../errors.ts';
+import { sessionTtl } from '../errors.ts';
 import type { MachineObservation } from '../observe.ts';
 import { isAcknowledged, noRanges } from './acknowledged.ts';
 import { answered } from './answer.ts';
@@ -45,6 +45,9 @@ import type {
 import type { Guard } from './locks/operations.ts';
 import { frees, isReadOperation } from './operations.ts';
 import type { Operation } from './operations.ts';
+import { isQuery } from './queries.ts';
+import type { Query } from './queries.ts';
+import { plainWriteOf } from './registers/ephemeral-keys.ts';
 import { replyDigest, replyOf, replyTo } from './reply.ts';
 import { machineRules } from './rules.ts';
 import type { MachineRules } from './rules.ts';
@@ -56,7 +59,6 @@ import { MachineState } from './state.ts';
 
 const sessionNotOpen = { error: 'SESSION_NOT_OPEN' } as const;
 const staleRequest = { error: 'STALE_REQUEST' } as const;
-const tooManySessions = { error: 'TOO_MANY_SESSIONS', limit: limits.sessions } as const;
 const badCommand = { error: 'BAD_COMMAND' } as const;
 const renewed = { renewed: true } as const;
 const closed = { closed: true } as const;
@@ -112,6 +114,9 @@ class GroupMachine implements Machine, Effects {
         return this.#keepAlive(index, command);
       case 'expire':
         return this.#expireDue(index, command);
+      case 'raiseTokens':
+        this.#state.settings.raiseTokens(command.by);
+        return silent;
       case 'malformed':
         return answer(0, 0, badCommand, index);
     }
@@ -170,7 +175,11 @@ class GroupMachine implements Machine, Effects {
       case 'put':
       case 'delete':
       case 'cas':
-        return answered(this.#state.registers.apply(index, op));
+        return answered(this.#state.registers.apply(index, op, this.#outer));
+      case 'putEphemeral':
+        return answered(this.#state.registers.apply(index, plainWriteOf(op), this.#outer, session.id));
+      case 'setLimits':
+        return answered(this.#state.settings.setLimits(op));
       case 'close':
         this.#endSessions(index, [session], 'closed');
         this.#settle(index);
@@ -218,7 +227,8 @@ class GroupMachine implements Machine, Effects {
 
   #refusedSession(ttlUs: number): Refusal | null {
     const rules = this.#rules.sessions;
-    if (!rules.mayOpen(this.#state.sessions.size)) return tooManySessions;
+    const limit = this.#state.settings.limits.sessions;
+    if (!rules.mayOpen(this.#state.sessions.size, limit)) return { error: 'TOO_MANY_SESSIONS', limit };
     if (rules.ttlIsAllowed(ttlUs)) return null;
     const { minUs, maxUs } = sessionTtl;
     return { error: 'SESSION_TTL_OUT_OF_RANGE', ttlUs, minUs, maxUs };
@@ -285,8 +295,10 @@ class GroupMachine implements Machine, Effects {
       this.disarm('session', session.id);
       this.observe({ kind: 'sessionEnded', index, session: session.id, reason });
     }
-    for (const session of sessions)
-      this.#state.locks.endHoldingsOf(index, session.id, reason === 'closed', this);
+    for (const { id } of sessions) {
+      this.#state.registers.endKeysOf(index, id, reason === 'closed', this.#outer);
+      this.#state.locks.endHoldingsOf(index, id, reason === 'closed', this);
+    }
   }
 
   // Effects of locks, barriers and siblings go through the machine, because it must remember late answers.
@@ -310,12 +322,29 @@ class GroupMachine implements Machine, Effects {
   }
 
   read(operation: unknown): unknown {
-    if (!isReadOperation(operation)) return badCommand;
+    if (!isReadOperation(operation)) return isQuery(operation) ? this.#answerQuery(operation) : badCommand;
     const refusal = operation.guard === undefined ? null : this.#refusedBy(operation.guard);
     if (refusal !== null) return refusal;
     if (operation.f === 'getSiblings') return this.#state.siblings.read(operation.key);
     // A read does not use the index.
-    return this.#state.registers.apply(0, operation);
+    return this.#state.registers.apply(0, operation, noEffects);
+  }
+
+  #answerQuery(query: Query): unknown {
+    switch (query.f) {
+      case 'list':
+        return this.#state.registers.list(query.prefix, query.after);
+      case 'inspect':
+        return this.#state.locks.inspect(query.lock);
+      case 'limits':
+        return this.#state.settings.limits;
+      case 'changes':
+        return badCommand;
+    }
+  }
+
+  level(): number {
+    return this.#state.level;
   }
 
   digest(): number {

@@ -19,8 +19,14 @@ import {
   writeFields,
 } from './operation-table.ts';
 import { mixPlain, readPlain, readText, writePlain, writeText } from './plain-data.ts';
+import { isQuery, queryShapes } from './queries.ts';
+import type { Query } from './queries.ts';
+import { ephemeralOperations } from './registers/ephemeral-keys.ts';
+import type { EphemeralWrite } from './registers/ephemeral-keys.ts';
 import { isRegisterValue } from './registers/registers.ts';
 import type { RegisterOperation, RegisterValue } from './registers/registers.ts';
+import { settingsOperations } from './settings/operations.ts';
+import type { SettingsOperation } from './settings/operations.ts';
 import { siblingOperations } from './siblings/operations.ts';
 import type { SiblingOperation } from './siblings/operations.ts';
 
@@ -29,7 +35,13 @@ import type { SiblingOperation } from './siblings/operations.ts';
  * guard, it is carried out only while the guard's token is the lock's.
  */
 export type Operation = (
-  RegisterOperation | SiblingOperation | LockOperation | BarrierOperation | { readonly f: 'close' }
+  | RegisterOperation
+  | EphemeralWrite
+  | SiblingOperation
+  | LockOperation
+  | BarrierOperation
+  | SettingsOperation
+  | { readonly f: 'close' }
 ) & {
   readonly guard?: Guard | undefined;
 };
@@ -42,8 +54,15 @@ export type ReadOperation = Extract<
   readonly guard?: Guard | undefined;
 };
 
-const shapes = shapesOf({ ...lockOperations, ...barrierOperations, ...siblingOperations });
+const shapes = shapesOf({
+  ...lockOperations,
+  ...barrierOperations,
+  ...siblingOperations,
+  ...ephemeralOperations,
+  ...settingsOperations,
+});
 const names = new Map([...shapes].map(([f, { tag }]) => [tag, f]));
+const queryNames = new Map([...queryShapes].map(([f, { tag }]) => [tag, f]));
 
 const opTag = { malformed: 0, get: 1, put: 2, delete: 3, cas: 4, close: 5 } as const;
 /** Added to an operation's byte if a guard follows. */
@@ -194,26 +213,33 @@ export function mixOperation(hash: number, op: Operation): number {
 }
 
 export function writeRead(writer: ByteWriter, op: unknown): void {
-  if (isReadOperation(op)) writeOperation(writer, op);
-  else writer.u8(opTag.malformed);
+  if (isReadOperation(op)) return writeOperation(writer, op);
+  if (!isQuery(op)) return writer.u8(opTag.malformed);
+  const shape = queryShapes.get(op.f)!;
+  writer.u8(shape.tag);
+  writeFields(writer, shape, op);
 }
 
 /** Reads what `writeRead` wrote. @throws RangeError for anything else. */
-export function readRead(reader: ByteReader): ReadOperation | typeof malformed {
+export function readRead(reader: ByteReader): ReadOperation | Query | typeof malformed {
   const tag = reader.u8();
   if (tag === opTag.malformed) return malformed;
+  const query = queryNames.get(tag);
+  if (query !== undefined) return readFields(reader, query, queryShapes.get(query)!) as Query;
   const read = readOperation(reader, tag);
   if (!isReadOperation(read)) throw new RangeError(`no such read: ${tag}`);
   return read;
 }
 
 export function mixRead(hash: number, op: unknown): number {
-  return isReadOperation(op) ? mixOperation(hash, op) : mixWord(hash, opTag.malformed);
+  if (isReadOperation(op)) return mixOperation(hash, op);
+  return isQuery(op) ? mixFields(hash, queryShapes.get(op.f)!, op) : mixWord(hash, opTag.malformed);
 }
 
 /** A short text for people: `get k7`. */
 export function describeRead(op: unknown): string {
-  return isReadOperation(op) ? describeOperation(op) : 'malformed read';
+  if (isReadOperation(op)) return describeOperation(op);
+  return isQuery(op) ? describeFields(op.f, queryShapes.get(op.f)!, op) : 'malformed read';
 }
 
 export function describeOperation(op: Operation): string {

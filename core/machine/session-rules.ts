@@ -58,8 +58,8 @@ export const sessionRules = {
     );
   },
 
-  mayOpen(open: number): boolean {
-    return open < limits.sessions;
+  mayOpen(open: number, limit: number = limits.sessions): boolean {
+    return open < limit;
   },
 
   /** Whether a time to live is within the bounds (10 s … 10 min). */

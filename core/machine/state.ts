@@ -1,23 +1,38 @@
 /** The whole state of a machine: its parts, its digest, and its snapshots. */
 import { ByteReader, ByteWriter } from '../bytes.ts';
+import { levels } from '../level.ts';
 import { Barriers } from './barriers/barriers.ts';
 import type { DeadlineSink } from './contract.ts';
 import { mixWord } from './digest.ts';
 import { Locks } from './locks/locks.ts';
+import type { EphemeralKeys } from './registers/ephemeral-keys.ts';
 import { Registers } from './registers/registers.ts';
 import type { MachineRules, StateSection } from './rules.ts';
 import { Sessions } from './sessions.ts';
+import { Settings } from './settings/settings.ts';
 import { Siblings } from './siblings/siblings.ts';
 import type { ConflictConfiguration } from './siblings/strategies.ts';
 
 const snapshotVersion = 2;
 /** A section's byte in a snapshot is its place here, from 1. */
-const sections = ['sessions', 'replies', 'registers', 'locks', 'barriers', 'siblings'] as const;
+const sections = [
+  'sessions',
+  'replies',
+  'registers',
+  'locks',
+  'barriers',
+  'siblings',
+  'settings',
+  'ephemeral',
+] as const;
+type Section = (typeof sections)[number];
 const sectionBit = { sessions: 1, replies: 2, registers: 4, locks: 8, barriers: 16, siblings: 32 } as const;
 
 export class MachineState {
   readonly sessions = new Sessions();
+  readonly settings = new Settings();
   readonly registers: Registers;
+  readonly ephemeral: EphemeralKeys;
   readonly siblings: Siblings;
   readonly locks: Locks;
   readonly barriers: Barriers;
@@ -26,10 +41,15 @@ export class MachineState {
   readonly #covered: number;
 
   constructor(rules: MachineRules, conflicts: ConflictConfiguration) {
-    this.registers = new Registers(rules.registers);
-    this.siblings = new Siblings(rules.siblings, conflicts);
-    this.locks = new Locks(rules.locks, (session) => this.sessions.find(session) !== undefined);
-    this.barriers = new Barriers(rules.barriers);
+    this.registers = new Registers(rules.registers, this.settings);
+    this.ephemeral = this.registers.ephemeral;
+    this.siblings = new Siblings(rules.siblings, this.settings, conflicts);
+    this.locks = new Locks(
+      rules.locks,
+      this.settings,
+      (session) => this.sessions.find(session) !== undefined,
+    );
+    this.barriers = new Barriers(rules.barriers, this.settings);
     this.#sections = rules.sections;
     this.#covered = rules.sections.reduce((sum, section) => sum | sectionBit[section], 0);
   }
@@ -43,14 +63,29 @@ export class MachineState {
     if ((covered & sectionBit.locks) !== 0) digest = mixWord(digest, this.locks.digest);
     if ((covered & sectionBit.barriers) !== 0) digest = mixWord(digest, this.barriers.digest);
     if ((covered & sectionBit.siblings) !== 0) digest = mixWord(digest, this.siblings.digest);
+    if (this.settings.areChanged) digest = mixWord(digest, this.settings.digest);
+    if (this.ephemeral.size > 0) digest = mixWord(digest, this.ephemeral.digest);
     return digest;
+  }
+
+  /** These count only while they are in use, because older releases cannot read them. */
+  get #newerSections(): readonly Section[] {
+    return [
+      ...(this.settings.areChanged ? (['settings'] as const) : []),
+      ...(this.ephemeral.size > 0 ? (['ephemeral'] as const) : []),
+    ];
+  }
+
+  get level(): number {
+    return this.settings.areChanged || this.ephemeral.size > 0 ? levels.fleets : levels.first;
   }
 
   snapshot(): Uint8Array {
     const writer = new ByteWriter(4096);
     writer.u8(snapshotVersion);
-    writer.u8(this.#sections.length);
-    for (const section of this.#sections) {
+    const written = [...this.#sections, ...this.#newerSections];
+    writer.u8(written.length);
+    for (const section of written) {
       writer.u8(sections.indexOf(section) + 1);
       if (section === 'replies') this.sessions.saveReplies(writer);
       else this[section].save(writer);

@@ -1,11 +1,15 @@
 /** Applies committed entries to the machine, in their order, and reports each one. */
 import { crc32c } from '../bytes.ts';
+import { limits } from '../errors.ts';
 import type { Applied, Effects, Machine } from '../machine/contract.ts';
 import type { Deadlines } from '../machine/deadlines.ts';
+import type { MachineObservation } from '../observe.ts';
 import type { Ports } from '../ports.ts';
 import type { Entry } from '../raft/entry.ts';
 import type { Snapshot } from '../raft/messages.ts';
 import type { ProposedCommand } from '../raft/replication.ts';
+import { ChangeHistory } from './change-history.ts';
+import type { ReplicaOptions } from './options.ts';
 import type { Replies } from './replies.ts';
 
 /** The effect of an entry that is not a command. */
@@ -17,13 +21,21 @@ export class Applier {
   /** Index of the last entry that the machine's state contains. */
   applied = 0;
   readonly machine: Machine;
+  readonly history: ChangeHistory;
   readonly #ports: Ports;
   readonly #deadlines: Deadlines;
   readonly #replies: Replies;
   readonly #effects: Effects;
 
-  constructor(ports: Ports, machine: Machine, deadlines: Deadlines, replies: Replies) {
+  constructor(
+    ports: Ports,
+    machine: Machine,
+    deadlines: Deadlines,
+    replies: Replies,
+    options: ReplicaOptions,
+  ) {
     this.machine = machine;
+    this.history = new ChangeHistory(options.watchHistory ?? limits.watchHistory);
     this.#ports = ports;
     this.#deadlines = deadlines;
     this.#replies = replies;
@@ -33,9 +45,25 @@ export class Applier {
       answer: (session, number, value, place) => replies.answered(session, number, value, place),
       observe: (observation) => {
         if (observation.kind === 'sessionEnded') replies.sessionEnded(observation.session);
+        else this.#noteLockChange(observation);
         ports.emit(observation);
       },
+      changed: (change, session) => {
+        this.history.add(change);
+        if (options.emitsKeyChanges !== true) return;
+        const { index, key } = change;
+        const value = change.type === 'put' ? change.value : null;
+        ports.emit({ kind: 'keyChanged', index, key, value, session });
+      },
     };
+  }
+
+  #noteLockChange(o: MachineObservation): void {
+    if (o.kind === 'lockGranted') {
+      this.history.add({ type: 'acquired', index: o.index, lock: o.lock, holder: o.holder, token: o.token });
+    } else if (o.kind === 'lockFreed') {
+      this.history.add({ type: 'freed', index: o.index, lock: o.lock, token: o.token });
+    }
   }
 
   /** Applies the next entry. @param now when: deadlines that it starts count from then */
@@ -63,6 +91,7 @@ export class Applier {
     this.#deadlines.nowUs = this.#ports.clock.monotonicUs();
     this.machine.restore(machine, this.#deadlines);
     this.applied = index;
+    this.history.restartAt(index);
     const digest = this.machine.digest();
     this.#ports.emit({ kind: 'snapshotRestored', index, term, digest, from, file });
   }

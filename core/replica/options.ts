@@ -8,6 +8,7 @@ import type { Wish } from '../raft/members.ts';
 import type { RaftRules } from '../raft/rules.ts';
 import type { RaftLimits, RaftTimings } from '../raft/options.ts';
 import type { Hosts } from '../raft/sleeper.ts';
+import type { WatchRules } from './watches.ts';
 
 /** Knows where members are. Worlds have none: there, a number is enough to reach a server. */
 export interface MemberHosts {
@@ -17,10 +18,13 @@ export interface MemberHosts {
   met(): readonly number[];
   /** Why the group cannot have these members now, or `null`. */
   refusal(wish: Wish): CoreErrorCode | null;
+  /** Why the log cannot take an entry of this level (core/level.ts) now, or `null`. */
+  refusalOfLevel?(level: number): CoreErrorCode | null;
 }
 
 /** All options have defaults. */
 export interface ReplicaOptions {
+  /** On real hosts it must encode commands as `createMachine()` does, because messages carry these bytes. */
   readonly machine?: (group: number) => Machine;
   /** How to treat concurrent values. A machine from `machine` ignores it. */
   readonly conflicts?: ConflictConfiguration;
@@ -53,6 +57,15 @@ export interface ReplicaOptions {
    * machine is suspended, such a read may miss the newest writes. All replicas need the same `timings`.
    */
   readonly leaseReads?: boolean;
+  /**
+   * Changes that the replica keeps for watches that are behind (default 10,000). A long value counts once
+   * more for each 4,096 characters.
+   */
+  readonly watchHistory?: number;
+  /** Replaced to plant mistakes. @internal */
+  readonly watchRules?: WatchRules;
+  /** Whether each change of a key is an observation, `keyChanged`, for properties that need it. */
+  readonly emitsKeyChanges?: boolean;
   /** Creates the deadlines of one boot; replaced to plant mistakes. */
   readonly deadlines?: (rhoPpm: number) => Deadlines;
 }
@@ -95,6 +108,9 @@ export function requireLimits(options: ReplicaOptions, voters: number): void {
   );
   if (!(least >= 1))
     wrong('batch, windows, chunk, uncommitted bytes, pending reads and snapshot interval are at least 1');
+  const { watchHistory = 1 } = options;
+  if (!Number.isSafeInteger(watchHistory) || watchHistory < 1)
+    wrong(`watchHistory is a whole number from 1; got ${watchHistory}`);
   if (limits.snapshotChunkBytes > operatorLimits.messageBytes / 2) {
     wrong(
       `a chunk of ${limits.snapshotChunkBytes} bytes does not fit a message of ${operatorLimits.messageBytes}`,

@@ -3,9 +3,11 @@
  * this replica answers when it has applied that entry.
  */
 import type { ReadRequest } from '../client-messages.ts';
+import { isPoll } from '../machine/queries.ts';
 import type { ReadyReads } from '../raft/pending-reads.ts';
 import type { Parts } from './parts.ts';
 import type { Attempt } from './replies.ts';
+import type { Watches } from './watches.ts';
 
 interface PendingRead extends Attempt {
   readonly op: unknown;
@@ -13,13 +15,15 @@ interface PendingRead extends Attempt {
 
 export class Reads {
   readonly #parts: Parts;
+  readonly #watches: Watches;
   readonly #pending = new Map<number, PendingRead>();
   #lastId = 0;
   /** Reads whose index is known but not applied here yet. */
   #toApply: ReadyReads[] = [];
 
-  constructor(parts: Parts) {
+  constructor(parts: Parts, watches: Watches) {
     this.#parts = parts;
+    this.#watches = watches;
   }
 
   get pending(): number {
@@ -43,7 +47,7 @@ export class Reads {
   }
 
   /** Answers the reads whose index is applied, and refuses those that cannot be served here. */
-  answer(): void {
+  answer(now: number): void {
     const { raft, rules, applier } = this.#parts;
     const ended = raft.takeEndedReads();
     if (ended !== null) {
@@ -51,7 +55,7 @@ export class Reads {
       ended.refused.forEach((id) => this.#refuse(id));
     }
     this.#toApply = this.#toApply.filter(({ index, ids, byLease = false }) => {
-      if (rules.mayServeRead(applier.applied, index)) ids.forEach((id) => this.#serve(id, byLease));
+      if (rules.mayServeRead(applier.applied, index)) ids.forEach((id) => this.#serve(now, id, byLease));
       else if (raft.leader >= 0) return true;
       // No leader sends the missing entries; other replicas may serve the read.
       else ids.forEach((id) => this.#refuse(id));
@@ -69,14 +73,14 @@ export class Reads {
     this.#parts.replies.refuse(this.#take(id), 'NOT_LEADER', this.#parts.raft.leader);
   }
 
-  #serve(id: number, byLease: boolean): void {
+  #serve(now: number, id: number, byLease: boolean): void {
     const { ports, raft, applier, replies } = this.#parts;
     const read = this.#take(id);
     // The read sees everything applied so far, which may be more than it must.
     const { applied, machine } = applier;
-    const value = machine.read(read.op);
     const leading = raft.role === 'leader';
     ports.emit({ kind: 'readServed', index: applied, leading, ...(byLease && { byLease }) });
-    replies.send(read, value, applied);
+    if (isPoll(read.op)) this.#watches.serve(now, read, read.op);
+    else replies.send(read, machine.read(read.op), applied);
   }
 }

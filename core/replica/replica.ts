@@ -10,24 +10,28 @@
  * | term, vote, entries | `raft/state.ts`, written by `wal/` | read back |
  * | sessions, remembered replies, registers, locks, barriers | `machine/` | newest snapshot, then the log after it |
  * | role, commit index, progress of followers | `raft/state.ts` | gone; learnt from the next leader |
- * | clients that wait for an answer | `replies.ts`, `reads.ts`, `transfers.ts` | gone; a retry finds the remembered reply |
+ * | clients that wait for an answer | `replies.ts`, `reads.ts`, `watches.ts`, `transfers.ts` | gone; a retry finds the remembered reply |
  */
 import type { ClientMessage, Request } from '../client-messages.ts';
 import { replicaCodec } from '../codec.ts';
 import { CoreError, limits as operatorLimits, timings as operatorTimings } from '../errors.ts';
 import type { CoreErrorCode } from '../errors.ts';
+import { levels } from '../level.ts';
+import { levelOfCommand } from '../machine/commands.ts';
 import { Deadlines } from '../machine/deadlines.ts';
 import { createMachine } from '../machine/machine.ts';
 import { machineRules } from '../machine/rules.ts';
 import type { Observation } from '../observe.ts';
 import { DiskError } from '../ports.ts';
 import type { Ports, Process } from '../ports.ts';
+import type { Entry } from '../raft/entry.ts';
 import { foundersOf, isMember, nobody } from '../raft/members.ts';
 import type { Members } from '../raft/members.ts';
-import type { RaftMessage } from '../raft/messages.ts';
+import type { RaftMessage, Snapshot } from '../raft/messages.ts';
 import { RaftNode } from '../raft/node.ts';
 import type { ProposedCommand } from '../raft/replication.ts';
 import { raftRules } from '../raft/rules.ts';
+import type { Role } from '../raft/state.ts';
 import { never } from '../never.ts';
 import { Applier } from './applier.ts';
 import { Changes } from './changes.ts';
@@ -36,7 +40,8 @@ import { Replies } from './replies.ts';
 import { Snapshots } from './snapshots.ts';
 import { Transfers } from './transfers.ts';
 import { requireLimits } from './options.ts';
-import type { ReplicaOptions } from './options.ts';
+import type { MemberHosts, ReplicaOptions } from './options.ts';
+import { watchRules, Watches } from './watches.ts';
 import type { WalEvent } from '../wal/contract.ts';
 import { Wal } from '../wal/wal.ts';
 
@@ -46,11 +51,24 @@ const wakeInput = { kind: 'wake' } as const;
 /** Bound of the clocks' drift, in parts per million. */
 const defaultRhoPpm = 10_000;
 
+/** A replica's role, and the indexes of its log. */
+export interface ReplicaProgress {
+  readonly role: Role;
+  readonly commitIndex: number;
+  readonly lastIndex: number;
+  readonly applied: number;
+  /** The digest of the machine's state at `applied`. */
+  readonly digest: number;
+}
+
 /** One group's member on a host. Its id is the host's number. */
 export class Replica implements Process {
   readonly #ports: Ports;
   readonly #replies: Replies;
   readonly #applier: Applier;
+  readonly #memberHosts: MemberHosts | undefined;
+  /** The highest level of an entry or a snapshot that this boot has met. */
+  #level: number = levels.first;
   /** Why this replica has stopped; `null` while it runs. */
   #stopped: string | null = null;
   /** Recovery's own writes are durable, so votes and acknowledgements may be sent. */
@@ -61,6 +79,7 @@ export class Replica implements Process {
   #raft!: RaftNode;
   #snapshots!: Snapshots;
   #reads!: Reads;
+  #watches!: Watches;
   #transfers!: Transfers;
   #changes!: Changes;
   /** What the world was told last; `null`: it need not know, because the members are fixed. */
@@ -80,7 +99,8 @@ export class Replica implements Process {
     requireLimits(options, (options.founders ?? ports.servers).length);
     this.#ports = ports;
     this.#replies = new Replies(ports);
-    this.#applier = new Applier(ports, machine, deadlines, this.#replies);
+    this.#applier = new Applier(ports, machine, deadlines, this.#replies, options);
+    this.#memberHosts = options.memberHosts;
     try {
       this.#recover(options);
     } catch (error) {
@@ -114,6 +134,7 @@ export class Replica implements Process {
       repairing: recovered.repairing,
     });
     if (snapshot !== null) applier.restore(snapshot, 'disk', '');
+    this.#noteLevelOf(entries);
     const { founders = ports.servers } = options;
     const members = founders.includes(ports.node) ? foundersOf(founders) : nobody;
     if (options.founders !== undefined) {
@@ -137,7 +158,8 @@ export class Replica implements Process {
     this.#wal = wal;
     this.#raft = raft;
     this.#snapshots = new Snapshots(parts, options);
-    this.#reads = new Reads(parts);
+    this.#watches = new Watches(parts, options.watchRules ?? watchRules);
+    this.#reads = new Reads(parts, this.#watches);
     this.#transfers = new Transfers(parts);
     this.#changes = new Changes(parts, options);
   }
@@ -211,7 +233,9 @@ export class Replica implements Process {
     const tooLarge = body.length > operatorLimits.entryBytes;
     const noRoom = refusal ?? (tooLarge ? null : this.#raft.bytesRefusal(body.length));
     if (noRoom !== null && !this.#applier.machine.isReserved(command)) return noRoom;
-    return tooLarge ? 'ENTRY_TOO_LARGE' : null;
+    if (tooLarge) return 'ENTRY_TOO_LARGE';
+    const level = levelOfCommand(command);
+    return level > levels.first ? (this.#memberHosts?.refusalOfLevel?.(level) ?? null) : null;
   }
 
   wake(_key: number): void {
@@ -295,7 +319,8 @@ export class Replica implements Process {
     if (this.#emittedMembers !== null) this.#emitMembers();
     if (this.#applier.applied < raft.commitIndex) this.#applyCommitted(now);
     // This runs after every input, and usually no part has work. These checks cost less than the calls.
-    if (this.#reads.areDue) this.#reads.answer();
+    if (this.#reads.areDue) this.#reads.answer(now);
+    if (this.#watches.areDue) this.#watches.answer(now);
     if (this.#transfers.isAsked) this.#transfers.answer();
     if (this.#changes.isAsked) this.#changes.answer();
     this.#changes.announce();
@@ -333,9 +358,15 @@ export class Replica implements Process {
     if (wal.busy || this.#snapshots.replaceLog() || this.#rejoin() || !raft.writePending) return;
     const batch = raft.takeWrite();
     if (batch === null) return;
+    this.#noteLevelOf(batch.entries);
     const { file, end } = wal.write(batch);
     const { lastIndex, lastTerm } = raft.issued!;
     this.#ports.emit({ kind: 'recordsWritten', file, end, lastIndex, lastTerm });
+  }
+
+  #noteLevelOf(entries: readonly Entry[]): void {
+    if (this.#memberHosts === undefined) return;
+    for (const { command } of entries) this.#level = Math.max(this.#level, levelOfCommand(command));
   }
 
   /** Writes the log without the mark of a repair, if the repair is over. @returns whether it did */
@@ -352,8 +383,7 @@ export class Replica implements Process {
    * thrown on.
    */
   #fail(thrown: unknown): void {
-    const next = 'Replace the disk; the replica must not go on with this one.';
-    const error = thrown instanceof DiskError ? new CoreError('DISK_FAILED', thrown.message, next) : thrown;
+    const error = thrown instanceof DiskError ? diskFailed(thrown) : thrown;
     if (!(error instanceof CoreError)) throw error;
     this.#stopped = error.code;
     this.#ports.timers.cancel(raftTimer);
@@ -394,6 +424,34 @@ export class Replica implements Process {
     return this.#raft === undefined ? 0 : Math.min(this.#raft.durableIndex, this.#raft.commitIndex);
   }
 
+  /** The lowest level (core/level.ts) of a release that can read this replica's log and snapshot. */
+  get level(): number {
+    return Math.max(this.#level, this.#applier.machine.level?.() ?? levels.first);
+  }
+
+  /** The members as of the last committed entry, or those that removed this replica. */
+  get committedMembers(): Members {
+    const raft = this.#raft;
+    if (raft === undefined) return nobody;
+    return raft.wasRemoved ? raft.members : raft.membersAt(raft.commitIndex);
+  }
+
+  /** The newest snapshot, and the committed entries after it. No byte is copied. */
+  committedLog(): { readonly snapshot: Snapshot | null; readonly entries: readonly Entry[] } {
+    const raft = this.#raft;
+    const { snapshot } = raft;
+    const after = snapshot?.index ?? 0;
+    const length = Math.max(0, raft.commitIndex - after);
+    return { snapshot, entries: Array.from({ length }, (_, i) => raft.entryAt(after + 1 + i)) };
+  }
+
+  /** How far this replica has come. */
+  get status(): ReplicaProgress {
+    const { applied, machine } = this.#applier;
+    const { role = 'follower', commitIndex = 0, lastIndex = 0 } = this.#raft ?? {};
+    return { role, commitIndex, lastIndex, applied, digest: machine.digest() };
+  }
+
   /** The state as plain data, for debugging. */
   describe(): unknown {
     const { applied, machine } = this.#applier;
@@ -411,4 +469,12 @@ export class Replica implements Process {
       reads: this.#reads.pending,
     };
   }
+}
+
+function diskFailed({ code, message }: DiskError): CoreError {
+  const next =
+    code === 'ENOSPC'
+      ? 'The disk is full. Make room on it, and start the replica again.'
+      : 'Replace the disk; the replica must not go on with this one.';
+  return new CoreError('DISK_FAILED', message, next);
 }

@@ -13,6 +13,7 @@ import { answered } from '../answer.ts';
 import type { Answer } from '../answer.ts';
 import type { DeadlineSink, Effects } from '../contract.ts';
 import { fitsName } from '../plain-data.ts';
+import type { Settings } from '../settings/settings.ts';
 import { Barrier } from './barrier.ts';
 import type { FullSpec, WaitingArrival } from './barrier.ts';
 import { answerArrivals, breakNow, breakUpTo, disarm, observeAnswer, trip } from './generation.ts';
@@ -26,14 +27,16 @@ type Op<F extends BarrierOperation['f']> = Extract<BarrierOperation, { readonly 
 
 export class Barriers {
   readonly #rules: BarrierRules;
+  readonly #settings: Settings;
   /** In the order of creation: a parent before its children. */
   readonly #barriers = new Map<string, Barrier>();
   /** Barriers that lost their last participant in this entry. */
   readonly #emptied = new Set<Barrier>();
   #leftInThisEntry = false;
 
-  constructor(rules: BarrierRules) {
+  constructor(rules: BarrierRules, settings: Settings) {
     this.#rules = rules;
+    this.#settings = settings;
   }
 
   get digest(): number {
@@ -82,9 +85,8 @@ export class Barriers {
     }
     const above = parent === '' ? undefined : this.#barriers.get(parent);
     if (parent !== '' && above === undefined) return { error: 'UNKNOWN_PARENT', barrier: name, parent };
-    if (!this.#rules.mayCreate(this.#barriers.size)) {
-      return { error: 'TOO_MANY_BARRIERS', limit: limits.barriers };
-    }
+    const limit = this.#settings.limits.barriers;
+    if (!this.#rules.mayCreate(this.#barriers.size, limit)) return { error: 'TOO_MANY_BARRIERS', limit };
     const barrier = new Barrier(name, index, spec, above === undefined ? 0 : above.depth + 1);
     this.#barriers.set(name, barrier);
     if (above !== undefined) barrier.followTo(above);

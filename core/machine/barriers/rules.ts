@@ -64,8 +64,8 @@ export const barrierRules = {
     return parent === 'tripped';
   },
 
-  mayCreate(barriers: number): boolean {
-    return barriers < limits.barriers;
+  mayCreate(barriers: number, limit: number = limits.barriers): boolean {
+    return barriers < limit;
   },
 
   mayRegister(participants: number): boolean {

@@ -16,9 +16,10 @@ import { answered } from '../answer.ts';
 import type { Answer } from '../answer.ts';
 import type { DeadlineSink, Effects } from '../contract.ts';
 import { fitsName } from '../plain-data.ts';
+import type { Settings } from '../settings/settings.ts';
 import { lockHash, newLock, readLock, writeLock } from './lock.ts';
 import type { Lock, LockRequest, OwnedLock, Owner } from './lock.ts';
-import type { LockOperation } from './operations.ts';
+import type { Inspected, LockOperation } from './operations.ts';
 import { decideAcquire, ownedBy } from './requests.ts';
 import type { Acquire, Asker, Release, Renew } from './requests.ts';
 import { SessionRoundTrips } from './round-trips.ts';
@@ -31,6 +32,7 @@ const cancelled = { cancelled: true } as const;
 
 export class Locks {
   readonly #rules: LockRules;
+  readonly #settings: Settings;
   readonly #sessionIsOpen: (session: number) => boolean;
   /** Locks with an owner or a queue, in the order in which they were acquired. */
   readonly #locks = new Map<string, Lock>();
@@ -43,8 +45,9 @@ export class Locks {
   #sum = 0;
 
   /** @param sessionIsOpen asked before each grant from a queue */
-  constructor(rules: LockRules, sessionIsOpen: (session: number) => boolean) {
+  constructor(rules: LockRules, settings: Settings, sessionIsOpen: (session: number) => boolean) {
     this.#rules = rules;
+    this.#settings = settings;
     this.#sessionIsOpen = sessionIsOpen;
   }
 
@@ -55,6 +58,11 @@ export class Locks {
   /** The current token; 0: the lock is free. */
   tokenOf(lock: string): number {
     return this.#locks.get(lock)?.owner?.token ?? 0;
+  }
+
+  inspect(lock: string): Inspected {
+    const { holder = null, token = 0 } = this.#locks.get(lock)?.owner ?? {};
+    return { holder, token };
   }
 
   fenceHolds(lock: string, token: number): boolean {
@@ -81,7 +89,7 @@ export class Locks {
 
   #acquire(index: number, session: Asker, number: number, op: Acquire, effects: Effects): Answer {
     const lock = this.#locks.get(op.lock) ?? newLock(op.lock);
-    const decision = decideAcquire(this.#rules, lock, this.#held, session, op);
+    const decision = decideAcquire(this.#rules, this.#settings.limits, lock, this.#held, session, op);
     if (typeof decision !== 'string') return answered(decision);
     if (decision === 'busy') return busy;
     if (decision === 'reenter') return this.#reenter(index, lock, lock.owner!, effects);
@@ -118,7 +126,7 @@ export class Locks {
   #grant(index: number, lock: Lock, request: LockRequest, fromQueue: boolean, effects: Effects): unknown {
     const { name } = lock;
     const { session, sessionTtlUs, holder, number } = request;
-    const token = this.#rules.tokenOf(index, request.queuedAt);
+    const token = this.#rules.tokenOf(index, request.queuedAt) + this.#settings.tokenOffset;
     const adaptive = request.ttlUs === 0;
     const ttlUs = adaptive ? Math.min(leaseTtl.defaultUs, sessionTtlUs) : request.ttlUs;
     const trips = this.#roundTrips.of(session);

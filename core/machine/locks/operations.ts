@@ -39,6 +39,12 @@ export type LockOperation =
     }
   | { readonly f: 'cancel'; readonly number: number };
 
+/** The answer to the query `inspect`. A free lock has no holder, and the token 0. */
+export interface Inspected {
+  readonly holder: string | null;
+  readonly token: number;
+}
+
 /** A guard on a mutation: it applies only while `token` is the lock's. */
 export interface Guard {
   readonly lock: string;

@@ -1,6 +1,7 @@
 /** Decides what a request does to a lock. These functions change nothing. */
 import { leaseTtl, limits, lockWait } from '../../errors.ts';
 import type { Refusal } from '../answer.ts';
+import type { GroupLimits } from '../settings/operations.ts';
 import type { Lock, OwnedLock } from './lock.ts';
 import type { LockOperation } from './operations.ts';
 import type { LockRules } from './rules.ts';
@@ -23,6 +24,7 @@ export type Renew = Op<'renew'>;
  */
 export function decideAcquire(
   rules: LockRules,
+  { locksHeld, lockQueue }: GroupLimits,
   { name: lock, owner, queue }: Lock,
   held: number,
   session: Asker,
@@ -36,7 +38,7 @@ export function decideAcquire(
     return { error: 'WAIT_OUT_OF_RANGE', waitUs, ...lockWait };
   }
   if (owner === null && queue.length === 0) {
-    return rules.mayHold(held) ? 'grant' : { error: 'TOO_MANY_LOCKS', limit: limits.locksHeld };
+    return rules.mayHold(held, locksHeld) ? 'grant' : { error: 'TOO_MANY_LOCKS', limit: locksHeld };
   }
   if (owner !== null && rules.isOwner(owner, session.id, holder)) {
     const { count } = owner;
@@ -48,8 +50,8 @@ export function decideAcquire(
     return { error: 'ALREADY_QUEUED', lock, holder };
   }
   const evicted = rules.evictedByNewcomer(queue.length) >= 0 ? 1 : 0;
-  if (rules.mayQueue(queue.length - evicted)) return 'wait';
-  return { error: 'QUEUE_FULL', lock, limit: limits.lockQueue };
+  if (rules.mayQueue(queue.length - evicted, lockQueue)) return 'wait';
+  return { error: 'QUEUE_FULL', lock, limit: lockQueue };
 }
 
 /** The lock that a release or renewal names, if its session and holder own it under that token. */

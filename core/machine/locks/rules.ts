@@ -93,12 +93,12 @@ export const lockRules = {
     return -1;
   },
 
-  mayQueue(waiting: number): boolean {
-    return waiting < limits.lockQueue;
+  mayQueue(waiting: number, limit: number = limits.lockQueue): boolean {
+    return waiting < limit;
   },
 
-  mayHold(held: number): boolean {
-    return held < limits.locksHeld;
+  mayHold(held: number, limit: number = limits.locksHeld): boolean {
+    return held < limit;
   },
 
   mayReenter(count: number): boolean {

@@ -8,14 +8,19 @@
  * | `delete` key | `{ existed }` |
  * | `cas` key version value | `{ done: true, version }`, or `{ done: false, value, version }` with the current value; version 0: only if the key is absent |
  *
- * A refusal is `{ error, limit }`, and changes nothing: `KEY_TOO_LONG` (256 bytes), `VALUE_TOO_LARGE` (128
- * KiB), `TOO_MANY_KEYS` (10,000). A deleted key takes no memory. A version never comes back, not even after a
- * delete. So an old compare-and-set fails after the key was deleted and written again.
+ * A refusal is `{ error, limit }`, and changes nothing: `KEY_TOO_LONG` (256 bytes), `VALUE_TOO_LARGE`,
+ * `TOO_MANY_KEYS`. A deleted key takes no memory. A version never comes back, not even after a delete. So an
+ * old compare-and-set fails after the key was deleted and written again.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits } from '../../errors.ts';
+import type { Effects } from '../contract.ts';
 import { mixInteger, mixText } from '../digest.ts';
-import { mixPlain, readPlain, readText, textBytes, writePlain, writeText } from '../plain-data.ts';
+import { byCodeUnit, mixPlain, readPlain, readText, textBytes, writePlain, writeText } from '../plain-data.ts';
+import { itemsPerAnswer, unitsOfValue } from '../queries.ts';
+import type { Page } from '../queries.ts';
+import type { Settings } from '../settings/settings.ts';
+import { EphemeralKeys } from './ephemeral-keys.ts';
 import type { RegisterRules } from './rules.ts';
 
 /** A safe integer or a text. */
@@ -62,59 +67,72 @@ const absent = { value: null, version: 0 } as const;
 const existed = { existed: true } as const;
 const missing = { existed: false } as const;
 const keyTooLong: RegisterRefusal = { error: 'KEY_TOO_LONG', limit: limits.keyBytes };
-const valueTooLarge: RegisterRefusal = { error: 'VALUE_TOO_LARGE', limit: limits.valueBytes };
-const tooManyKeys: RegisterRefusal = { error: 'TOO_MANY_KEYS', limit: limits.keys };
 
 export class Registers {
   readonly #rules: RegisterRules;
+  readonly #settings: Settings;
+  readonly ephemeral = new EphemeralKeys();
   readonly #keys = new Map<string, Register>();
   /** Each write updates it, so the cost of a write does not grow with the number of keys. */
   digest = 0;
 
-  constructor(rules: RegisterRules) {
+  constructor(rules: RegisterRules, settings: Settings) {
     this.#rules = rules;
+    this.#settings = settings;
   }
 
-  apply(index: number, operation: RegisterOperation): RegisterAnswer {
+  /** @param session the key ends with this session, if it is written; 0: with none */
+  apply(index: number, operation: RegisterOperation, effects: Effects, session = 0): RegisterAnswer {
     const { key } = operation;
     // A UTF-16 unit takes at most three bytes, so only long keys need counting.
     if (key.length * 3 > limits.keyBytes && !this.#rules.keyFits(textBytes(key))) return keyTooLong;
     const register = this.#keys.get(key);
-    switch (operation.f) {
-      case 'get':
-        return register === undefined ? absent : { value: register.value, version: register.version };
-      case 'put':
-        return this.#refusal(register, operation.value) ?? this.#write(index, key, register, operation.value);
-      case 'delete':
-        return this.#remove(key, register) ? existed : missing;
-      case 'cas': {
-        const refused = this.#refusal(register, operation.value);
-        if (refused !== null) return refused;
-        const version = register === undefined ? 0 : register.version;
-        if (!this.#rules.casHolds(version, operation.version)) {
-          return { done: false, value: register === undefined ? null : register.value, version };
-        }
-        return { done: true, version: this.#write(index, key, register, operation.value).version };
-      }
+    if (operation.f === 'get') {
+      return register === undefined ? absent : { value: register.value, version: register.version };
     }
+    if (operation.f === 'delete') return this.#remove(index, key, effects) ? existed : missing;
+    const { value } = operation;
+    const refused = this.#refusal(register, value);
+    if (refused !== null) return refused;
+    const current = register === undefined ? 0 : register.version;
+    if (operation.f === 'cas' && !this.#rules.casHolds(current, operation.version)) {
+      return { done: false, value: register === undefined ? null : register.value, version: current };
+    }
+    const version = this.#rules.versionOfWrite(index);
+    this.#set(key, register, value, version);
+    if (session > 0) this.ephemeral.attach(key, session);
+    else if (this.#rules.writeDetachesKey()) this.ephemeral.detach(key);
+    effects.changed?.({ type: 'put', index, key, value }, session);
+    return operation.f === 'cas' ? { done: true, version } : { version };
+  }
+
+  /** Removes the ephemeral keys of a session. @param closed the client closed the session */
+  endKeysOf(index: number, session: number, closed: boolean, effects: Effects): void {
+    if (!this.#rules.keysEndWithSession(closed)) return;
+    for (const key of this.ephemeral.keysOf(session)) this.#remove(index, key, effects);
+  }
+
+  /** It looks at every key, so its cost grows with the size of the group. */
+  list(prefix: string, after: string | undefined): Page {
+    const keys: string[] = [];
+    for (const key of this.#keys.keys()) if (this.#rules.isListed(key, prefix, after)) keys.push(key);
+    keys.sort(byCodeUnit);
+    const count = itemsPerAnswer(keys, (key) => key.length + unitsOfValue(this.#keys.get(key)!.value));
+    const entries = keys.slice(0, count).map((key) => {
+      const { value, version } = this.#keys.get(key)!;
+      return { key, value, version };
+    });
+    return { entries, more: count < keys.length };
   }
 
   #refusal(register: Register | undefined, value: RegisterValue): RegisterRefusal | null {
-    if (typeof value === 'string' && value.length > 1024 && !this.#rules.valueFits(textBytes(value))) {
-      return valueTooLarge;
+    const { valueBytes, keys } = this.#settings.limits;
+    const isLong = typeof value === 'string' && value.length > 256;
+    if (isLong && !this.#rules.valueFits(textBytes(value), valueBytes)) {
+      return { error: 'VALUE_TOO_LARGE', limit: valueBytes };
     }
-    return register !== undefined || this.#rules.mayAddKey(this.#keys.size) ? null : tooManyKeys;
-  }
-
-  #write(
-    index: number,
-    key: string,
-    register: Register | undefined,
-    value: RegisterValue,
-  ): { readonly version: number } {
-    const version = this.#rules.versionOfWrite(index);
-    this.#set(key, register, value, version);
-    return { version };
+    if (register !== undefined || this.#rules.mayAddKey(this.#keys.size, keys)) return null;
+    return { error: 'TOO_MANY_KEYS', limit: keys };
   }
 
   /** @param register the key's current state */
@@ -132,10 +150,13 @@ export class Registers {
     register.hash = hash;
   }
 
-  #remove(key: string, register: Register | undefined): boolean {
+  #remove(index: number, key: string, effects: Effects): boolean {
+    const register = this.#keys.get(key);
     if (register === undefined) return false;
     this.digest ^= register.hash;
     this.#keys.delete(key);
+    this.ephemeral.detach(key);
+    effects.changed?.({ type: 'delete', index, key }, 0);
     return true;
   }
 
@@ -159,8 +180,4 @@ export class Registers {
       this.#set(key, this.#keys.get(key), value, reader.u53());
     }
   }
-}
-
-function byCodeUnit(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -24,12 +24,27 @@ export const registerRules = {
   },
 
   /** @param bytes length in UTF-8 */
-  valueFits(bytes: number): boolean {
-    return bytes <= limits.valueBytes;
+  valueFits(bytes: number, limit: number = limits.valueBytes): boolean {
+    return bytes <= limit;
   },
 
-  mayAddKey(keys: number): boolean {
-    return keys < limits.keys;
+  mayAddKey(keys: number, limit: number = limits.keys): boolean {
+    return keys < limit;
+  },
+
+  /** Whether a key belongs to a listing. @param after the last key of the page before */
+  isListed(key: string, prefix: string, after: string | undefined): boolean {
+    return key.startsWith(prefix) && (after === undefined || key > after);
+  },
+
+  /** Whether a plain write makes an ephemeral key permanent. Otherwise its old session would remove it. */
+  writeDetachesKey(): boolean {
+    return true;
+  },
+
+  /** Whether the ephemeral keys of a session are removed when it ends. */
+  keysEndWithSession(_closed: boolean): boolean {
+    return true;
   },
 };
 

@@ -45,8 +45,8 @@ export const siblingRules = {
     return actors < limits.keyActors;
   },
 
-  mayAddKey(keys: number): boolean {
-    return keys < limits.keys;
+  mayAddKey(keys: number, limit: number = limits.keys): boolean {
+    return keys < limit;
   },
 };
 

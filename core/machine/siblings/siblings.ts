@@ -12,6 +12,7 @@ import type { Effects } from '../contract.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import { fitsName, mixPlain, readPlain, readText, writePlain, writeText } from '../plain-data.ts';
 import { isRegisterValue } from '../registers/registers.ts';
+import type { Settings } from '../settings/settings.ts';
 import type { RegisterValue } from '../registers/registers.ts';
 import { clockOf, counterOf, isWithin, withDot } from './dotted-clock.ts';
 import type { VersionClock } from './dotted-clock.ts';
@@ -38,11 +39,13 @@ type Write = Op<'putSiblings'> | Op<'deleteSiblings'> | Op<'casSiblings'>;
 
 export class Siblings {
   readonly #rules: SiblingRules;
+  readonly #settings: Settings;
   readonly #conflicts: ConflictConfiguration;
   readonly #keys = new Map<string, Key>();
   digest = 0;
 
-  constructor(rules: SiblingRules, conflicts: ConflictConfiguration) {
+  constructor(rules: SiblingRules, settings: Settings, conflicts: ConflictConfiguration) {
+    this.#settings = settings;
     this.#rules = rules;
     this.#conflicts = conflicts;
   }
@@ -111,8 +114,9 @@ export class Siblings {
     if (op.f !== 'deleteSiblings' && !valueFits(op.value)) {
       return { error: 'VALUE_TOO_LARGE', limit: limits.valueBytes };
     }
-    if (before === empty && !this.#rules.mayAddKey(this.#keys.size)) {
-      return { error: 'TOO_MANY_KEYS', limit: limits.keys };
+    const { keys } = this.#settings.limits;
+    if (before === empty && !this.#rules.mayAddKey(this.#keys.size, keys)) {
+      return { error: 'TOO_MANY_KEYS', limit: keys };
     }
     return counterOf(clock, actor) > 0 || this.#rules.mayAddActor(clock.length)
       ? null

@@ -1,0 +1,81 @@
+/**
+ * Reads that never enter the log. Replicas answer them from level 3 on (core/level.ts).
+ *
+ * | query | answer |
+ * |---|---|
+ * | `list` prefix [after] | a `Page` of the keys with this prefix that sort after `after` |
+ * | `inspect` lock | `{ holder, token }`; `{ holder: null, token: 0 }` if the lock is free |
+ * | `limits` | the limits of the group |
+ * | `changes` key, prefix or lock [after] [skip] | a `ChangeBatch`. The replica answers it, not the machine |
+ */
+import type { WatchSubject } from './change.ts';
+import { fitsShape, shapesOf } from './operation-table.ts';
+import type { RegisterValue } from './registers/registers.ts';
+
+/** Asks for the changes after a log index. Without `after`, it only asks for the present index. */
+export type ChangesQuery = WatchSubject & {
+  readonly f: 'changes';
+  readonly after?: number;
+  /** The client has so many of them already, because a batch ended within an entry. */
+  readonly skip?: number;
+};
+
+/** A read that never enters the log. */
+export type Query =
+  | { readonly f: 'list'; readonly prefix: string; readonly after?: string }
+  | { readonly f: 'inspect'; readonly lock: string }
+  | { readonly f: 'limits' }
+  | ChangesQuery;
+
+/** A key with its value, and the version of its last write. */
+export interface KeyEntry {
+  readonly key: string;
+  readonly value: RegisterValue;
+  readonly version: number;
+}
+
+/** The first keys of a listing, in the order of their UTF-16 code units. */
+export interface Page {
+  readonly entries: readonly KeyEntry[];
+  /** The others did not fit into one message. */
+  readonly more: boolean;
+}
+
+export const queryShapes = shapesOf({
+  list: { tag: 100, fields: { prefix: 'text', after: 'text?' } },
+  inspect: { tag: 101, fields: { lock: 'text' } },
+  limits: { tag: 102, fields: {} },
+  changes: {
+    tag: 103,
+    fields: { key: 'text?', prefix: 'text?', lock: 'text?', after: 'count?', skip: 'count?' },
+  },
+});
+
+export function isQuery(value: unknown): value is Query {
+  if (typeof value !== 'object' || value === null) return false;
+  const shape = queryShapes.get((value as Query).f);
+  return shape !== undefined && fitsShape(shape, value);
+}
+
+export function isPoll(value: unknown): value is ChangesQuery {
+  return (value as Query | null)?.f === 'changes' && isQuery(value);
+}
+
+/** A message has 4 MiB, and a UTF-16 unit takes at most three bytes. */
+const unitsPerAnswer = 512 * 1_024;
+/** The names of an item's fields, and its numbers, take less than this. */
+const unitsPerItem = 64;
+
+/** How many of these items go into one answer: at least one, if there is any. */
+export function itemsPerAnswer<T>(items: readonly T[], unitsOf: (item: T) => number): number {
+  let units = 0;
+  for (let count = 0; count < items.length; count += 1) {
+    if (units > unitsPerAnswer) return count;
+    units += unitsPerItem + unitsOf(items[count]!);
+  }
+  return items.length;
+}
+
+export function unitsOfValue(value: RegisterValue): number {
+  return typeof value === 'string' ? value.length : 0;
+}

@@ -1,0 +1,74 @@
+/**
+ * The keys that end with a session. The last write of a key decides: an ephemeral one gives the key to its
+ * session, and any other write makes it permanent.
+ */
+import type { ByteReader, ByteWriter } from '../../bytes.ts';
+import { mixInteger, mixText } from '../digest.ts';
+import type { OperationTable } from '../operation-table.ts';
+import { byCodeUnit, readText, writeText } from '../plain-data.ts';
+import type { RegisterOperation, RegisterValue } from './registers.ts';
+
+/** A `put`, or with `version` a `cas`, of a key that ends with the session. The answers are theirs. */
+export interface EphemeralWrite {
+  readonly f: 'putEphemeral';
+  readonly key: string;
+  readonly value: RegisterValue;
+  readonly version?: number;
+}
+
+export const ephemeralOperations = {
+  putEphemeral: { tag: 70, fields: { key: 'text', value: 'value', version: 'count?' } },
+} as const satisfies OperationTable;
+
+export function plainWriteOf({ key, value, version }: EphemeralWrite): RegisterOperation {
+  return version === undefined ? { f: 'put', key, value } : { f: 'cas', key, version, value };
+}
+
+export class EphemeralKeys {
+  /** The two maps hold the same pairs. */
+  readonly #sessionOf = new Map<string, number>();
+  readonly #keysOf = new Map<number, Set<string>>();
+  digest = 0;
+
+  get size(): number {
+    return this.#sessionOf.size;
+  }
+
+  attach(key: string, session: number): void {
+    this.detach(key);
+    this.#sessionOf.set(key, session);
+    this.#keysOf.set(session, (this.#keysOf.get(session) ?? new Set<string>()).add(key));
+    this.digest ^= hashOf(key, session);
+  }
+
+  detach(key: string): void {
+    const session = this.#sessionOf.get(key);
+    if (session === undefined) return;
+    this.#sessionOf.delete(key);
+    const keys = this.#keysOf.get(session)!;
+    keys.delete(key);
+    if (keys.size === 0) this.#keysOf.delete(session);
+    this.digest ^= hashOf(key, session);
+  }
+
+  /** They are sorted, because a replica that has restored a snapshot met them in another order. */
+  keysOf(session: number): readonly string[] {
+    return [...(this.#keysOf.get(session) ?? [])].sort(byCodeUnit);
+  }
+
+  save(writer: ByteWriter): void {
+    writer.u32(this.size);
+    for (const key of [...this.#sessionOf.keys()].sort(byCodeUnit)) {
+      writeText(writer, key);
+      writer.u53(this.#sessionOf.get(key)!);
+    }
+  }
+
+  restore(reader: ByteReader): void {
+    for (let left = reader.u32(); left > 0; left -= 1) this.attach(readText(reader), reader.u53());
+  }
+}
+
+function hashOf(key: string, session: number): number {
+  return mixInteger(mixText(0x65706865, key), session);
+}

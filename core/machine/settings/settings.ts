@@ -1,0 +1,71 @@
+/** The settings of a group: its limits, and the amount by which restores have raised its fencing tokens. */
+import type { ByteReader, ByteWriter } from '../../bytes.ts';
+import { limits as defaults } from '../../errors.ts';
+import type { Refusal } from '../answer.ts';
+import { mixInteger } from '../digest.ts';
+import type { GroupLimits } from './operations.ts';
+
+/**
+ * A value must fit into an entry. A replica serves 4,000 connections. An operator needs a session to raise a
+ * limit again, so a few must remain.
+ */
+export const limitRanges: { readonly [Name in keyof GroupLimits]: readonly [min: number, max: number] } = {
+  keys: [1, 1_000_000],
+  valueBytes: [1_024, 512 * 1_024],
+  sessions: [16, 4_000],
+  locksHeld: [1, 100_000],
+  lockQueue: [1, 4_000],
+  barriers: [1, 10_000],
+};
+
+/** Snapshots have them in this order. */
+const names = ['keys', 'valueBytes', 'sessions', 'locksHeld', 'lockQueue', 'barriers'] as const;
+
+/** Tokens stay safe integers, whatever the index of the log. */
+const tokenOffsetMax = 4_000_000_000_000_000;
+
+function limitsBy(valueOf: (name: keyof GroupLimits) => number): GroupLimits {
+  return Object.fromEntries(names.map((name) => [name, valueOf(name)])) as unknown as GroupLimits;
+}
+
+const defaultLimits = limitsBy((name) => defaults[name]);
+
+export class Settings {
+  limits = defaultLimits;
+  /** A fencing token is the index of its grant plus this. */
+  tokenOffset = 0;
+  /** Until a setting is changed, snapshots and digests are those that older releases make. */
+  areChanged = false;
+
+  get digest(): number {
+    return names.reduce((hash, name) => mixInteger(hash, this.limits[name]), mixInteger(1, this.tokenOffset));
+  }
+
+  /** A lower limit removes nothing: the group refuses more until it is below the limit. */
+  setLimits(wished: Partial<GroupLimits>): GroupLimits | Refusal {
+    for (const name of names) {
+      const [value, [min, max]] = [wished[name], limitRanges[name]];
+      if (value === undefined || (value >= min && value <= max)) continue;
+      return { error: 'LIMIT_OUT_OF_RANGE', name, value, min, max };
+    }
+    this.limits = limitsBy((name) => wished[name] ?? this.limits[name]);
+    this.areChanged = true;
+    return this.limits;
+  }
+
+  raiseTokens(by: number): void {
+    this.tokenOffset = Math.min(this.tokenOffset + by, tokenOffsetMax);
+    this.areChanged = true;
+  }
+
+  save(writer: ByteWriter): void {
+    writer.u53(this.tokenOffset);
+    for (const name of names) writer.u53(this.limits[name]);
+  }
+
+  restore(reader: ByteReader): void {
+    this.tokenOffset = reader.u53();
+    this.limits = limitsBy(() => reader.u53());
+    this.areChanged = true;
+  }
+}

@@ -1,0 +1,64 @@
+/**
+ * The latest changes of keys and locks, for watches. The history is no part of the replicated state. It
+ * begins at the snapshot from which this boot started, or at the last one that the leader sent.
+ */
+import type { Change } from '../machine/change.ts';
+import { unitsOfValue } from '../machine/queries.ts';
+
+/** A long value takes one more place for each 4,096 UTF-16 units, which bounds the memory. */
+function placesOf(change: Change): number {
+  return change.type === 'put' ? 1 + (unitsOfValue(change.value) >>> 12) : 1;
+}
+
+export class ChangeHistory {
+  readonly capacity: number;
+  /** The history has all changes after this log index. */
+  from = 0;
+  /** Places that were ever taken. It rises with every change, and with every restart of the history. */
+  added = 0;
+  /** Those before `#first` were dropped. */
+  #changes: (Change | null)[] = [];
+  #first = 0;
+  #taken = 0;
+
+  /** @param capacity in places; most changes take one */
+  constructor(capacity: number) {
+    this.capacity = capacity;
+  }
+
+  add(change: Change): void {
+    const places = placesOf(change);
+    this.#changes.push(change);
+    this.#taken += places;
+    this.added += places;
+    // The newest change stays, even if it is larger than the whole history.
+    while (this.#taken > this.capacity && this.#taken > places) this.#dropOldest();
+  }
+
+  #dropOldest(): void {
+    const oldest = this.#changes[this.#first]!;
+    this.#changes[this.#first] = null;
+    this.#first += 1;
+    this.#taken -= placesOf(oldest);
+    this.from = oldest.index;
+    if (this.#first < this.capacity) return;
+    this.#changes = this.#changes.slice(this.#first);
+    this.#first = 0;
+  }
+
+  /** A snapshot has replaced the state, so the changes up to `index` are unknown. */
+  restartAt(index: number): void {
+    this.#changes = [];
+    this.#first = 0;
+    this.#taken = 0;
+    this.from = index;
+    this.added += this.capacity;
+  }
+
+  /** The changes after a log index, as far as the history has them. */
+  after(index: number): readonly Change[] {
+    let start = this.#changes.length;
+    while (start > this.#first && this.#changes[start - 1]!.index > index) start -= 1;
+    return this.#changes.slice(start) as Change[];
+  }
+}
