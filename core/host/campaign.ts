@@ -63,7 +63,12 @@ export async function campaign(
 }
 
 /** Waits for the lock once. */
-function stand(locks: HeldLocks, election: string, name: string, options: WithLockOptions): Promise<Leadership> {
+function stand(
+  locks: HeldLocks,
+  election: string,
+  name: string,
+  options: WithLockOptions,
+): Promise<Leadership> {
   return new Promise((won, lost) => {
     const lead = ({ token, guard, signal: lease }: Held): Promise<unknown> => {
       const ending = new AbortController();

@@ -121,7 +121,7 @@ describe('a folder', () => {
   test('of a newer version is refused and stays unchanged', () => {
     const path = made();
     const identity = JSON.parse(readFileSync(join(path, 'identity.json'), 'utf8')) as object;
-    writeFileSync(join(path, 'identity.json'), JSON.stringify({ ...identity, format: 3 }));
+    writeFileSync(join(path, 'identity.json'), JSON.stringify({ ...identity, format: 4 }));
     const before = contents(path);
     expect(() => DataFolder.open(path, 'c', 1, founding(3))).toThrow('FOLDER_NEWER');
     expect(contents(path)).toEqual(before);

@@ -26,6 +26,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { levels, ownLevel } from '../level.ts';
 import type { Disk } from '../ports.ts';
 import { segmentsAmong } from '../wal/file-names.ts';
 import { oldCopy, requireFit } from './folder-fit.ts';
@@ -35,11 +36,11 @@ import { HostError, systemCode } from './host-error.ts';
 import { LockFile } from './lock-file.ts';
 
 /**
- * Version of the folder's format. Format 2 is the same, but the group's members have changed: older versions
- * would not know, and take the wrong replicas for a majority. So a folder has format 1 until that happens.
+ * The highest format that this release opens. The files are the same in all formats. A folder's format is the
+ * lowest level (core/level.ts) of a release that understands its log, so a group can go back to an older
+ * release until it has used something newer.
  */
-export const folderFormat = 2;
-const formatBeforeChanges = 1;
+export const folderFormat = ownLevel;
 /** How many starts a folder remembers. */
 const startsKept = 32;
 
@@ -159,14 +160,18 @@ export class DataFolder {
     this.#write('boots.json', { ...this.#boots, old: text });
   }
 
+  get format(): number {
+    return this.#identity.format;
+  }
+
   /**
-   * The members of the group have changed, so older versions must not use this folder. Called before any
-   * message that depends on it is sent.
+   * The log has an entry of this level, so older releases must not use this folder. Called before any message
+   * that depends on it is sent.
    * @throws HostError `FOLDER_UNUSABLE`
    */
-  rememberChange(): void {
-    if (this.#identity.format === folderFormat) return;
-    const identity: Identity = { ...this.#identity, format: folderFormat };
+  raiseFormat(level: number): void {
+    if (this.#identity.format >= level) return;
+    const identity: Identity = { ...this.#identity, format: level };
     this.#write('identity.json', identity);
     this.#identity = identity;
   }
@@ -244,7 +249,7 @@ function openLocked(path: string, cluster: string, replica: number, founding: Fo
   };
   writeDurably(path, 'boots.json', boots);
   if (found !== null) return { identity: found as Identity, boots, peers };
-  const identity = { format: formatBeforeChanges, cluster, replica, instance: randomUUID() };
+  const identity = { format: levels.first, cluster, replica, instance: randomUUID() };
   writeDurably(path, 'identity.json', identity);
   syncFolder(join(path, '..'));
   return { identity, boots, peers };

@@ -104,7 +104,12 @@ export class HeldLocks {
    * @param candidate the name that observers of an election see
    * @throws LockError, and what the work throws
    */
-  async run<T>(name: string, options: WithLockOptions, work: (held: Held) => Promise<T>, candidate?: string): Promise<T> {
+  async run<T>(
+    name: string,
+    options: WithLockOptions,
+    work: (held: Held) => Promise<T>,
+    candidate?: string,
+  ): Promise<T> {
     const { waitMs = 10_000, ttlMs, signal } = options;
     this.#holders += 1;
     const task = `h${this.#holders}`;
@@ -183,12 +188,12 @@ export class HeldLocks {
     let result: T;
     try {
       result = await work({
- token,
- guard: { lock: name, token },
- signal,
- mayStart: () => lock.mayStart(this.#host.nowUs()),
- again: (inner) => this.#again(name, lock, inner),
- });
+        token,
+        guard: { lock: name, token },
+        signal,
+        mayStart: () => lock.mayStart(this.#host.nowUs()),
+        again: (inner) => this.#again(name, lock, inner),
+      });
     } finally {
       lock.release(this.#host.nowUs());
       this.#host.changed();

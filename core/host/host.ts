@@ -8,7 +8,7 @@
 import type { Server } from 'node:net';
 import type { ClientMessage } from '../client-messages.ts';
 import { replicaCodec } from '../codec.ts';
-import { ownLevel } from '../level.ts';
+import { levels, ownLevel } from '../level.ts';
 import { maySend } from '../message-table.ts';
 import type { Envelope, Observation, ObservationOf } from '../observe.ts';
 import type { DiskError } from '../ports.ts';
@@ -27,6 +27,7 @@ import { HostError } from './host-error.ts';
 import type { Link } from './link.ts';
 import { Listener } from './listener.ts';
 import type { Caller } from './listener.ts';
+import { withCheckedMachine } from './machine-fit.ts';
 import { addressesOf, parseMemberList, showMemberList } from './member-list.ts';
 import type { MemberList } from './member-list.ts';
 import type { Network } from './network.ts';
@@ -34,7 +35,7 @@ import type { OutQueue } from './out-queue.ts';
 import { needsOperator } from './operator-rights.ts';
 import { PeerMemory } from './peer-memory.ts';
 import { Peers } from './peers.ts';
-import { refusalOfMembers } from './refusal-of-members.ts';
+import { refusalOfLevel, refusalOfMembers } from './refusal-of-members.ts';
 import type { RunningReplica, Stopped } from './running-replica.ts';
 import type { HostDisk, StartOptions } from './start.ts';
 import { systemRandom } from './system-random.ts';
@@ -138,8 +139,10 @@ export class Host implements RunningReplica {
           met: () => [id, ...folder.met],
           refusal: (wish) =>
             refusalOfMembers(wish, this.#replica.members, (id) => this.#peers.knowsChanges(id)),
+          refusalOfLevel: (level) =>
+            refusalOfLevel(level, folder.format, this.#replica.members, (id) => this.#peers.levelOf(id)),
         },
-        ...options.replica,
+        ...withCheckedMachine(options.replica),
       },
     );
     const report = { founders, starts: folder.starts, ...recovered, level: ownLevel };
@@ -208,6 +211,7 @@ export class Host implements RunningReplica {
     this.#envelope.at = systemClock.monotonicUs();
     try {
       react();
+      this.#folder.raiseFormat(this.#replica.level);
       if (this.#replica.members !== this.#members) this.#followMembers();
     } catch (error) {
       this.#onStopped(whyStopped(error));
@@ -228,7 +232,7 @@ export class Host implements RunningReplica {
     if (!knew && wasRemoved(members, this.id)) {
       this.#notice('the group has removed this replica: stop it, and do not start it again');
     }
-    this.#folder.rememberChange();
+    this.#folder.raiseFormat(levels.memberChanges);
     const { incoming, outgoing, learners, since, hosts } = members;
     const reported = { voters: [...incoming, ...outgoing], learners, since };
     const addresses = addressesOf(reported, parseMemberList(hosts));

@@ -29,5 +29,7 @@ function requireOwnEncoding(machine: Machine): Machine {
 /** The same options. Their machine throws CoreError `BAD_CONFIGURATION` if it cannot run on a real host. */
 export function withCheckedMachine(options: ReplicaOptions = {}): ReplicaOptions {
   const { machine } = options;
-  return machine === undefined ? options : { ...options, machine: (group) => requireOwnEncoding(machine(group)) };
+  return machine === undefined
+    ? options
+    : { ...options, machine: (group) => requireOwnEncoding(machine(group)) };
 }

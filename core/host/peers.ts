@@ -9,7 +9,7 @@ import { levels } from '../level.ts';
 import { showAddress } from './address.ts';
 import type { Address } from './address.ts';
 import type { DataFolder } from './data-folder.ts';
-import { encodeHandshake, greetingOf, reachedIn } from './handshake.ts';
+import { encodeHandshake, greetingOf, levelOf, reachedIn } from './handshake.ts';
 import type { FolderReport, Greeting, Refusal } from './handshake.ts';
 import { Link } from './link.ts';
 import { LinkSet } from './link-set.ts';
@@ -140,9 +140,12 @@ export class Peers {
       const text = `it was started with ${report!.founders} peers, this replica with ${founders}`;
       return { code: 'UNKNOWN_ID', text };
     }
-    if (report !== null) return null;
-    const text = "the group's members have changed, and its version does not know that";
-    return this.#haveChanged ? { code: 'OTHER_PROTOCOL', text } : null;
+    if (levelOf(report) >= this.#folder.format) return null;
+    const text =
+      report === null && this.#haveChanged
+        ? "the group's members have changed, and its version does not know that"
+        : "the group's log has entries that its version does not know";
+    return { code: 'OTHER_PROTOCOL', text };
   }
 
   opened({ id, boot, report }: Greeting, connection: OutQueue): void {
@@ -189,7 +192,7 @@ export class Peers {
   }
 
   #accepts(id: number, instance: string, boot: number, report: FolderReport | null): boolean {
-    if (report === null && this.#haveChanged) return false;
+    if (levelOf(report) < this.#folder.format) return false;
     if (!this.#folder.recognises(id, instance)) return false;
     if (this.#memory.objectionTo(id, boot, report) !== null) return false;
     this.#memory.met(id, boot, report);

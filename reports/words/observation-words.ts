@@ -79,7 +79,8 @@ const locks = {
   sessionOpened: (o) => `opened session ${o.session}, for ${us(o.ttlUs)}`,
   sessionRefused: (o) => `refused to open a session (${o.error})`,
   sessionRenewed: (o) => `renewed session ${o.session}`,
-  keyChanged: (o) => o.value === null ? `removed ${shortValue(o.key)}` : `set ${shortValue(o.key)} to ${shortValue(o.value)}`,
+  keyChanged: (o) =>
+    o.value === null ? `removed ${shortValue(o.key)}` : `set ${shortValue(o.key)} to ${shortValue(o.value)}`,
   sessionEnded: (o) => `ended session ${o.session} (${o.reason})`,
   lockQueued: (o) => `put session ${o.session} in line for ${shortValue(o.lock)}`,
   lockGranted: (o) =>

@@ -16,7 +16,15 @@ import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits } from '../../errors.ts';
 import type { Effects } from '../contract.ts';
 import { mixInteger, mixText } from '../digest.ts';
-import { byCodeUnit, mixPlain, readPlain, readText, textBytes, writePlain, writeText } from '../plain-data.ts';
+import {
+  byCodeUnit,
+  mixPlain,
+  readPlain,
+  readText,
+  textBytes,
+  writePlain,
+  writeText,
+} from '../plain-data.ts';
 import { itemsPerAnswer, unitsOfValue } from '../queries.ts';
 import type { Page } from '../queries.ts';
 import type { Settings } from '../settings/settings.ts';
