@@ -1,44 +1,75 @@
-/**
- * Addresses of replicas. Only loopback for now, because connections are neither encrypted nor authenticated.
- */
-import { BlockList, isIP } from 'node:net';
+/** Addresses of replicas. Each has one normal form, so that texts can be compared. */
+import { isIP, isIPv4, SocketAddress } from 'node:net';
 import { limits } from '../errors.ts';
 import { HostError } from './host-error.ts';
 
-/** A TCP address on loopback. */
+/** A TCP address. */
 export interface Address {
+  /** An IPv4 address, an IPv6 address in its short form, or a host name in lower case. */
   readonly host: string;
   /** 1 … 65,535. */
   readonly port: number;
 }
 
-const loopback = new BlockList();
-loopback.addSubnet('127.0.0.0', 8, 'ipv4');
-loopback.addAddress('::1', 'ipv6');
-
-const wanted = 'Write addresses as 127.0.0.1:7000.';
-
 /**
- * `127.0.0.1:7000`, `[::1]:7000` or `localhost:7000`.
- * @throws HostError `BAD_ADDRESS` if it is invalid or not on loopback
+ * The address under which others reach a replica: `db1.example.org:7000`, `10.0.0.1:7000`, `[fd00::1]:7000`.
+ * @throws HostError `BAD_ADDRESS`
  */
 export function parseAddress(text: string): Address {
+  const address = parseAny(text);
+  if (address.host !== '0.0.0.0' && address.host !== '::') return address;
+  throw new HostError(
+    'BAD_ADDRESS',
+    `"${text}" names no machine, so others cannot connect to it.`,
+    `Give the machine's name or address. To listen on all its addresses, add --bind ${showAddress(address)} (in a program: bind).`,
+  );
+}
+
+/**
+ * The address to listen on. It may be a wildcard, and it may leave out the port.
+ * @throws HostError `BAD_ADDRESS`
+ */
+export function parseBind(text: string, usualPort: number): Address {
+  const host = normalHost(text.trim().replace(/^\[(.*)\]$/, '$1'));
+  return host === null ? parseAny(text) : { host, port: usualPort };
+}
+
+function parseAny(text: string): Address {
   const match = /^(?:\[([^\]]+)\]|([^:[\]]+)):(\d{1,5})$/.exec(text.trim());
-  const port = Number(match?.[3] ?? 0);
-  if (match === null || port < 1 || port > 65_535) {
-    throw new HostError('BAD_ADDRESS', `"${text}" is not an address.`, wanted);
-  }
-  const named = match[1] ?? match[2] ?? '';
-  const host = named === 'localhost' ? '127.0.0.1' : named;
-  const family = isIP(host);
-  if (family === 0 || !loopback.check(host, family === 6 ? 'ipv6' : 'ipv4')) {
-    throw new HostError(
-      'BAD_ADDRESS',
-      `"${text}" is not on loopback; other addresses are not supported yet.`,
-      wanted,
-    );
-  }
-  return { host, port };
+  const host = normalHost(match?.[1] ?? match?.[2] ?? '');
+  const port = Number(match?.[3]);
+  if (host !== null && port >= 1 && port <= 65_535) return { host, port };
+  throw new HostError(
+    'BAD_ADDRESS',
+    `"${text}" is not an address.`,
+    'Write addresses as 127.0.0.1:7000, [::1]:7000 or db1.example.org:7000.',
+  );
+}
+
+function normalHost(host: string): string | null {
+  if (isIPv4(host)) return host;
+  // A zone (`%eth0`) means something on one machine only.
+  if (isIP(host) === 6) return host.includes('%') ? null : normalIPv6(host);
+  const name = host.toLowerCase();
+  if (name === 'localhost') return '127.0.0.1';
+  return isHostName(name) ? name : null;
+}
+
+function normalIPv6(host: string): string {
+  const { address } = new SocketAddress({ address: host, family: 'ipv6' });
+  return address.replace(/^::ffff:(?=[\d.]+\.\d+$)/, '');
+}
+
+/** Resolvers read `127.1` and `0x7f` as addresses, so a name must not end in a number. */
+function isHostName(name: string): boolean {
+  const labels = name.replace(/\.$/, '').split('.');
+  const areValid = labels.every((label) => /^(?!-)[\w-]{1,63}(?<!-)$/.test(label));
+  return areValid && name.length <= 254 && !/^(\d+|0x[\da-f]*)$/.test(labels.at(-1)!);
+}
+
+/** A name may lead anywhere tomorrow, so no name counts but `localhost`. */
+export function isLoopback({ host }: Address): boolean {
+  return host === '::1' || (isIPv4(host) && host.startsWith('127.'));
 }
 
 export function showAddress({ host, port }: Address): string {

@@ -34,7 +34,7 @@ import { systemClock, SystemTimers } from './clock.ts';
 import { ClientLinks } from './client-links.ts';
 import { shownMembers } from './group-members.ts';
 import type { GroupMembers } from './group-members.ts';
-import { isAsWished, mistakeIn, parseMemberList, wishOf } from './member-list.ts';
+import { addedBy, isAsWished, mistakeIn, parseMemberList, wishOf } from './member-list.ts';
 import type { MemberChange } from './member-list.ts';
 import { OperationError, refused, requireDone } from './operation-error.ts';
 import { Streams } from './streams.ts';
@@ -107,6 +107,7 @@ type Acquire = Extract<ClientOperation, { readonly f: 'acquire' }>;
 /** A client of a running group. */
 export class GroupClient {
   readonly #client: Client;
+  readonly #network: Network;
   readonly #links: ClientLinks;
   readonly #timers: SystemTimers;
   readonly #waiting = new Map<number, (completion: Completion) => void>();
@@ -124,11 +125,13 @@ export class GroupClient {
 
   /**
    * Connects to all replicas, and keeps trying those that cannot be reached.
-   * @throws HostError `BAD_ADDRESS` | `BAD_PEERS`
+   * @throws HostError `BAD_ADDRESS` | `BAD_PEERS` | `BAD_TLS`
    * @throws CoreError `BAD_CONFIGURATION`
    */
   constructor(options: ConnectOptions) {
     const addresses = parsePeers(options.peers);
+    this.#network = new Network(options);
+    this.#network.requireAllowed(addresses);
     const {
       peers: _peers,
       cluster = 'stormglass',
@@ -159,7 +162,7 @@ export class GroupClient {
       this.#held.wake(nowUs);
       this.#flush();
     });
-    this.#links = new ClientLinks(cluster, node, new Network(options), {
+    this.#links = new ClientLinks(cluster, node, this.#network, {
       frame: (from, frame) => this.#frame(from, frame),
       up: (...replica) => {
         this.#client.connected(systemClock.monotonicUs(), ...replica);
@@ -392,6 +395,7 @@ export class GroupClient {
    * @throws OperationError with the reason and what to do next; HostError `BAD_ADDRESS`
    */
   async changeMembers(change: MemberChange, { withinMs = 30_000 } = {}): Promise<GroupMembers> {
+    this.#network.requireAllowed(addedBy(change));
     const reported = await this.#askMembers();
     const mistake = mistakeIn(reported, change);
     if (mistake !== null) throw refused('changeMembers', { error: mistake });

@@ -1,4 +1,5 @@
 /** Decides whether a folder fits the replica that is being started. Nothing is changed here. */
+import { parseAddress, showAddress } from './address.ts';
 import { HostError } from './host-error.ts';
 
 /** The replica that a folder belongs to. */
@@ -59,11 +60,13 @@ export function requireFit(path: string, owner: Owner, starter: Starter, formatM
  */
 function requireAddresses(path: string, owner: Owner, { peers, movedFrom }: Founding): void {
   if (owner.peers === undefined) return;
-  const known = owner.peers.join(',');
+  // Older releases kept an IPv6 address as it was typed.
+  const before = owner.peers.map((address) => showAddress(parseAddress(address)));
+  const known = before.join(',');
   if (known === peers.join(',') || known === movedFrom?.join(',')) return;
-  const id = peers.findIndex((address, at) => address !== owner.peers![at]);
+  const id = peers.findIndex((address, at) => address !== before[at]);
   throw ofAnother(
-    `${path} belongs to the group at ${known}, and the list of peers is ${peers.join(',')}: replica ${id} was at ${owner.peers[id]}, not at ${peers[id]}.`,
+    `${path} belongs to the group at ${known}, and the list of peers is ${peers.join(',')}: replica ${id} was at ${before[id]}, not at ${peers[id]}.`,
     `Give the same list as before. If the addresses have changed on purpose, start each replica with --moved-from ${known} (in a program: movedFrom).`,
   );
 }

@@ -87,7 +87,11 @@ export type RefusalCode =
   | 'CLAIMED_ID'
   | 'OLD_BOOT'
   /** Its folder was put back from a copy. */
-  | 'OLD_COPY';
+  | 'OLD_COPY'
+  /** One side speaks TLS, and the other one does not. */
+  | 'TLS_MISMATCH'
+  | 'BAD_CERTIFICATE'
+  | 'TOO_MANY_CLIENTS';
 
 /** Why a replica refuses a connection. */
 export interface Refusal {
@@ -99,11 +103,29 @@ interface Refused extends Refusal {
   readonly kind: 'refused';
 }
 
-export type Handshake = Greeting | Accepted | Refused | Reached;
+/** Shows that a connection is alive (link.ts). Only releases of level 3 know it. */
+interface Ping {
+  readonly kind: 'ping';
+}
+
+export type Handshake = Greeting | Accepted | Refused | Reached | Ping;
 
 /** Kinds of frames. Messages have other kinds (core/codec.ts). */
-const tag = { greeting: 200, accepted: 201, refused: 202, reached: 203 } as const;
+const tag = { greeting: 200, accepted: 201, refused: 202, reached: 203, ping: 204 } as const;
 const headerBytes = 8;
+
+/** The limit of a greeting and of its answer. Nobody is known yet, so it is small. */
+export const handshakeBytesMax = 4_096;
+
+export const ping = encodeHandshake({ kind: 'ping' });
+
+export function isPing(frame: Uint8Array): boolean {
+  return frame[headerBytes] === tag.ping;
+}
+
+export function encodeRefusal(refusal: Refusal): Uint8Array {
+  return encodeHandshake({ kind: 'refused', ...refusal });
+}
 
 export function encodeHandshake(h: Handshake): Uint8Array {
   const w = new ByteWriter(128);
@@ -134,6 +156,8 @@ export function encodeHandshake(h: Handshake): Uint8Array {
     case 'refused':
       w.text(h.code);
       w.text(h.text);
+      break;
+    case 'ping':
       break;
   }
   w.patchU32(0, w.length - 4);
@@ -223,7 +247,9 @@ function writeReport(w: ByteWriter, report: FolderReport | null): void {
 function readReport(r: ByteReader): FolderReport | null {
   if (r.left === 0) return null;
   const founders = r.u32();
-  const starts = Array.from({ length: r.u32() }, () => ({ boot: r.u53(), mark: r.u32() }));
+  // The count comes from a stranger, so no memory is reserved for it.
+  const starts: Start[] = [];
+  for (let left = r.u32(); left > 0; left -= 1) starts.push({ boot: r.u53(), mark: r.u32() });
   const [lastIndex, repairing] = [r.u53(), r.flag()];
   return { founders, starts, lastIndex, repairing, level: r.left === 0 ? levels.memberChanges : r.u32() };
 }

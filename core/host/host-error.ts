@@ -1,7 +1,9 @@
 /** Errors in the folder, the addresses or the peers of a replica. */
 export type HostErrorCode =
-  /** An address is invalid, not on loopback, or given twice. */
+  /** An address is invalid, given twice, or beyond loopback without `tls` or `insecure`. */
   | 'BAD_ADDRESS'
+  /** A TLS file cannot be read, or the files do not fit each other or this replica. */
+  | 'BAD_TLS'
   /** There are too few or too many peers, or none with the given id. */
   | 'BAD_PEERS'
   /** Another process uses the address, or this machine does not have it. */
@@ -19,7 +21,13 @@ export type HostErrorCode =
   /** The identity in the folder cannot be read, or its log is missing. */
   | 'FOLDER_DAMAGED'
   /** The wait of a replica that joins a group was ended before it became a member. */
-  | 'NOT_JOINED';
+  | 'NOT_JOINED'
+  /** The group has removed this replica. */
+  | 'REMOVED'
+  /** The replica's state is not that of the majority. */
+  | 'STATE_DIFFERS'
+  /** No backup was written. */
+  | 'BACKUP_FAILED';
 
 /** Thrown before a replica runs. A folder of another replica is not changed. */
 export class HostError extends Error {

@@ -8,21 +8,25 @@ import { parseAddress, showAddress } from './address.ts';
 import type { Address } from './address.ts';
 import { GroupClient } from './client-promise.ts';
 import { requireUsable, writeDurably } from './data-folder.ts';
-import type { GroupMember, GroupMembers } from './group-members.ts';
 import { HostError, systemCode } from './host-error.ts';
-import { listenOn } from './listener.ts';
+import { joinAdvice, placeAt } from './join-advice.ts';
+import { listeningAddress, listenOn } from './listen.ts';
+import { logTo } from './log-to.ts';
 import { parseMemberList, showMemberList } from './member-list.ts';
 import type { MemberList } from './member-list.ts';
 import { OperationError } from './operation-error.ts';
+import { Network } from './network.ts';
+import type { TlsFiles } from './network.ts';
 import { clusterOf, startAs } from './start.ts';
 import type { RunningReplica } from './running-replica.ts';
 import type { StartOptions } from './start.ts';
+import { certifiedId } from './tls/credentials.ts';
 
 /** How to start a replica that joins a group. */
 export interface JoinOptions extends StartOptions {
   /** Addresses of one or more members of the group; none if this replica has joined before. */
   readonly join: readonly string[];
-  /** Where this replica listens. A change of the members must name this address. */
+  /** Where the others reach this replica. A change of the members must name this address. */
   readonly address: string;
   /** Ends the wait. */
   readonly signal?: AbortSignal;
@@ -39,7 +43,7 @@ const askAgainMs = 200;
 
 /**
  * Starts a replica that joins a group, or did so earlier. The promise waits until the replica is a member.
- * @throws HostError if an address or the folder cannot be used; `NOT_JOINED` after `signal`
+ * @throws HostError if an address, a TLS file or the folder cannot be used; `NOT_JOINED` after `signal`
  */
 export async function joinGroup({
   join: members,
@@ -55,7 +59,12 @@ export async function joinGroup({
   const known: MemberList = { next: list.next, addresses: new Map(list.addresses).set(joined.id, own) };
   const origin = { id: joined.id, cluster: clusterOf(options), known, founders: 0 };
   const host = await startAs(options, origin, { peers: [] });
-  if (before === null) writeJoined(options.folder, { ...joined, hosts: showMemberList(known) });
+  try {
+    if (before === null) writeJoined(options.folder, { ...joined, hosts: showMemberList(known) });
+  } catch (error) {
+    await host.stop();
+    throw error;
+  }
   return host;
 }
 
@@ -90,20 +99,30 @@ async function waitForId(
       'Give the address of a member of the group to join.',
     );
   }
-  // Report a bad folder or address now, before the group changes.
+  const { tls, insecure, bind } = options;
+  const cluster = clusterOf(options);
+  const onNotice = (line: string): void => logTo(options)('info', line);
+  const reach = { peers: members, cluster, ...(tls && { tls }), ...(insecure === true && { insecure }) };
+  // Report a bad folder, address or certificate now, before the group changes.
   requireUsable(options.folder);
-  (await listenOn(listen)).close();
-  const { onNotice = () => {} } = options;
-  const client = new GroupClient({ peers: members, cluster: clusterOf(options), onNotice });
+  const bound = listeningAddress(listen, bind);
+  new Network(reach).requireAllowed([listen, bound]);
+  let certified = tls === undefined ? null : certifiedId(tls, cluster);
+  (await listenOn(bound)).close();
+  const client = new GroupClient({ ...reach, onNotice: (line) => logTo(options)('warn', line) });
   const address = showAddress(listen);
   try {
     for (let text = ''; signal?.aborted !== true;) {
       const found = await client.members().catch((error: unknown) => error as OperationError);
-      if (!(found instanceof OperationError)) {
-        const own = found.members.find((one) => one.address === address && mayBecome(one));
-        if (own !== undefined && found.areFinal) return { id: own.id, hosts: found.hosts };
+      if (tls !== undefined) certified = renewedId(tls, cluster) ?? certified;
+      if (!(found instanceof OperationError) && found.areFinal) {
+        const own = placeAt(address, found);
+        if (own !== undefined && own.id === (certified ?? own.id)) return { id: own.id, hosts: found.hosts };
       }
-      const line = advice(found, address, members.join(','));
+      const line =
+        found instanceof OperationError
+          ? `waits for the group: ${found.message}`
+          : joinAdvice(found, { ...reach, address, certified });
       if (line !== text) onNotice(line);
       text = line;
       await new Promise((resolve) => setTimeout(resolve, askAgainMs));
@@ -118,17 +137,12 @@ async function waitForId(
   );
 }
 
-/**
- * Whether a new replica may take a member's place. New voters begin as learners. One that votes, or has
- * started before, is another replica that had this address.
- */
-function mayBecome({ role, hasStarted }: GroupMember): boolean {
-  return role === 'learner' && !hasStarted;
-}
-
-function advice(found: GroupMembers | OperationError, address: string, peers: string): string {
-  if (found instanceof OperationError) return `waits for the group: ${found.message}`;
-  const lost = found.members.find((one) => one.address === address && !mayBecome(one));
-  const remove = lost === undefined ? '' : `--remove ${lost.id} `;
-  return `waits until the group has a new member at ${address}: npx stormglass members --peers ${peers} ${remove}--add ${address}`;
+/** @returns `null` while the files are being replaced */
+function renewedId(tls: TlsFiles, cluster: string): number | null {
+  try {
+    return certifiedId(tls, cluster);
+  } catch (error) {
+    if (error instanceof HostError) return null;
+    throw error;
+  }
 }

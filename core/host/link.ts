@@ -5,14 +5,19 @@
  *
  * Each replica connects to all others, and sends on its own links. A client receives its answers on the same
  * link.
+ *
+ * A connection can die without a sign: in a partition, or when its peer moves. TCP would wait for minutes, so
+ * a quiet link sends pings, and one that stays silent is made anew.
  */
-import { connect } from 'node:net';
+import { levels } from '../level.ts';
 import type { Address } from './address.ts';
 import { showAddress } from './address.ts';
-import { FrameReader } from './frames.ts';
-import { decodeHandshake, encodeHandshake, levelOf } from './handshake.ts';
+import { Dial } from './dial.ts';
+import type { Ending } from './dial.ts';
+import { isPing, levelOf, ping } from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';
 import type { Network } from './network.ts';
+import { printable } from './notice-limit.ts';
 import { OutQueue } from './out-queue.ts';
 
 /**
@@ -20,8 +25,13 @@ import { OutQueue } from './out-queue.ts';
  * hardly change soon.
  */
 const backoffMs = { first: 20, last: 100, refused: 500 } as const;
-/** How long a greeting may wait for its answer. */
-const greetingMs = 2_000;
+/** The time for a handshake doubles when it ran out: a replica that all clients dial at once is slow. */
+const handshakeMs = { first: 1_500, last: 6_000 } as const;
+/** Silence is counted in ticks, so that a pause of this process is not taken for one of the peer. */
+const tickMs = 250;
+const silentTicks = { ping: 2, dead: 6 } as const;
+/** A link that only receives must show its life, too. */
+const pingEveryTicks = 20;
 
 export interface LinkEvents {
   /** Whether the replica that answered, with the right id, is the known one. */
@@ -29,8 +39,11 @@ export interface LinkEvents {
   /** The connection is ready. A client may learn here that another replica listens at the address. */
   up?(peer: Accepted): void;
   refused?(refusal: Refusal): void;
-  /** The connection broke, or the first attempt failed. Called once until it is up again. */
-  down?(): void;
+  /**
+   * The connection broke, or the first attempt failed. Called once until it is up again.
+   * @param reason a code such as `ECONNREFUSED`, `timeout`, or the text of the notice
+   */
+  down?(reason: string): void;
   /**
    * A frame from the peer, after the greeting.
    * @returns false to close the connection, if the frame is invalid
@@ -44,110 +57,137 @@ export interface LinkEvents {
 export class Link {
   readonly #address: Address;
   readonly #greeting: Greeting;
+  readonly #network: Network;
   readonly #events: LinkEvents;
-  isUp = false;
   /** The level of the replica that answered last (core/level.ts). */
   level = 0;
-  #closed = false;
+  #dial: Dial;
+  /** `null` while the link is down. */
+  #queue: OutQueue | null = null;
+  /** Ticks while the link is up, and waits for the next attempt while it is down. */
+  #timer: NodeJS.Timeout | undefined;
+  #ticks = 0;
+  #silentTicks = 0;
+  #failures = 0;
   #waitMs: number = backoffMs.first;
-  #timer: NodeJS.Timeout | null = null;
+  #handshakeMs: number = handshakeMs.first;
+  #closed = false;
   #reportedDown = false;
   #lastNotice = '';
-  /** Of the newest socket. */
-  #queue: OutQueue | null = null;
 
-  constructor(address: Address, greeting: Greeting, _network: Network, events: LinkEvents) {
+  constructor(address: Address, greeting: Greeting, network: Network, events: LinkEvents) {
     this.#address = address;
     this.#greeting = greeting;
+    this.#network = network;
     this.#events = events;
-    this.#dial();
+    network.tls?.watch();
+    this.#dial = this.#newDial();
+  }
+
+  get isUp(): boolean {
+    return this.#queue !== null;
   }
 
   /** Sends a frame with the next `flush`, or drops it. @returns whether it will be sent */
   send(frame: Uint8Array): boolean {
-    return this.isUp && this.#queue!.send(frame);
+    return this.#queue?.send(frame) ?? false;
   }
 
   /** Writes all queued frames at once. */
   flush(): void {
-    if (this.isUp) this.#queue!.flush();
+    this.#queue?.flush();
   }
 
   /** Closes the connection for good. */
   close(): void {
     this.#closed = true;
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#queue?.hangUp();
+    clearTimeout(this.#timer);
+    this.#dial.end();
   }
 
-  #dial(): void {
-    this.#timer = null;
-    const socket = connect({ host: this.#address.host, port: this.#address.port, noDelay: true });
-    this.#queue = new OutQueue(socket);
-    const reader = new FrameReader();
-    const tooLong = setTimeout(() => socket.destroy(), greetingMs);
-    socket.on('connect', () => socket.write(encodeHandshake(this.#greeting)));
-    socket.on('data', (chunk) => {
-      const problem = reader.push(chunk, (frame) => {
-        const goesOn = this.isUp ? this.#events.frame?.(frame) === true : this.#answered(frame);
-        if (this.isUp) clearTimeout(tooLong);
-        if (!goesOn) socket.destroy();
-        return goesOn && !this.#closed;
-      });
-      if (problem === null) return;
-      this.#notice(`${this.#name()} sent ${problem}`);
-      socket.destroy();
-    });
-    // `close` follows. Operators need no notice of each peer that is down.
-    socket.on('error', () => {});
-    socket.on('close', () => {
-      clearTimeout(tooLong);
-      this.#lost();
+  #newDial(): Dial {
+    const plan = {
+      address: this.#address,
+      greeting: this.#greeting,
+      network: this.#network,
+      turn: this.#failures,
+      handshakeMs: this.#handshakeMs,
+    };
+    return new Dial(plan, {
+      accepted: (peer, socket) => this.#accepted(peer, new OutQueue(socket)),
+      heard: () => (this.#silentTicks = 0),
+      frame: (frame) => {
+        if (!isPing(frame) && this.#events.frame?.(frame) !== true) this.#dial.end();
+      },
+      ended: (ending) => this.#ended(ending),
     });
   }
 
-  #answered(frame: Uint8Array): boolean {
-    const answer = decodeHandshake(frame);
-    const { role, target } = this.#greeting;
-    if (answer?.kind === 'accepted' && (role === 'client' || answer.id === target)) {
-      if (this.#events.accepts?.(answer) !== false) {
-        this.isUp = true;
-        this.level = levelOf(answer.report);
-        this.#reportedDown = false;
-        this.#waitMs = backoffMs.first;
-        this.#lastNotice = '';
-        this.#events.up?.(answer);
-        return true;
-      }
-      this.#notice(`${this.#name()} is not the known one: it has another folder, or an old copy`);
-    } else if (answer?.kind === 'refused') {
-      this.#notice(`${this.#name()} refused: ${answer.code}: ${answer.text}`);
-      this.#events.refused?.(answer);
-    } else this.#notice(`${this.#name()} does not speak this protocol`);
-    this.#waitMs = backoffMs.refused;
-    return false;
+  #accepted(peer: Accepted, queue: OutQueue): void {
+    if (this.#events.accepts?.(peer) === false) {
+      return this.#dial.fail('is not the known one: it has another folder, or an old copy');
+    }
+    this.#queue = queue;
+    this.level = levelOf(peer.report);
+    this.#reportedDown = false;
+    this.#waitMs = backoffMs.first;
+    this.#handshakeMs = handshakeMs.first;
+    this.#lastNotice = '';
+    if (this.level >= levels.fleets) {
+      // The first ping tells the listener that this side knows pings.
+      queue.sendNow(ping);
+      this.#timer = setInterval(() => this.#tick(queue), tickMs);
+    }
+    this.#events.up?.(peer);
   }
 
-  #lost(): void {
-    this.isUp = false;
+  #tick(queue: OutQueue): void {
+    this.#ticks += 1;
+    this.#silentTicks += 1;
+    if (this.#silentTicks >= silentTicks.dead) this.#dial.end({ kind: 'lost', cause: 'timeout' });
+    else if (this.#silentTicks === silentTicks.ping || this.#ticks % pingEveryTicks === 0)
+      queue.sendNow(ping);
+  }
+
+  #ended(ending: Ending): void {
+    if (!this.isUp) this.#failures += 1;
+    this.#queue = null;
+    clearTimeout(this.#timer);
     if (this.#closed) return;
-    this.#timer = setTimeout(() => this.#dial(), this.#waitMs);
+    const willLast = ending.kind === 'failed' || ending.kind === 'refused';
+    this.#timer = setTimeout(
+      () => (this.#dial = this.#newDial()),
+      willLast ? backoffMs.refused : this.#waitMs,
+    );
     this.#waitMs = Math.min(backoffMs.last, this.#waitMs * 2);
-    if (this.#reportedDown) return;
+    if (ending.kind === 'slow') this.#handshakeMs = Math.min(handshakeMs.last, this.#handshakeMs * 2);
+    if (willLast) this.#notice(reasonOf(ending));
+    if (ending.kind === 'refused') this.#events.refused?.(ending.refusal);
+    if (this.#reportedDown || this.#closed) return;
     this.#reportedDown = true;
-    this.#events.down?.();
+    this.#events.down?.(printable(reasonOf(ending)));
   }
 
-  #name(): string {
-    return `replica ${this.#greeting.target} at ${showAddress(this.#address)}`;
+  /** Reports a problem once, until something else happens: it comes again with every attempt to connect. */
+  #notice(problem: string): void {
+    if (problem === this.#lastNotice) return;
+    this.#lastNotice = problem;
+    const { role, target } = this.#greeting;
+    // A client only guesses the ids.
+    const name = role === 'client' ? 'the replica' : `replica ${target}`;
+    this.#events.notice(printable(`${name} at ${showAddress(this.#address)} ${problem}`));
   }
+}
 
-  /**
-   * Reports a line once, until something else happens: a refusal comes again with every attempt to connect.
-   */
-  #notice(line: string): void {
-    if (line === this.#lastNotice) return;
-    this.#lastNotice = line;
-    this.#events.notice(line);
+function reasonOf(ending: Ending): string {
+  switch (ending.kind) {
+    case 'lost':
+      return ending.cause;
+    case 'slow':
+      return 'timeout';
+    case 'failed':
+      return ending.problem;
+    case 'refused':
+      return `refused: ${ending.refusal.code}: ${ending.refusal.text}`;
   }
 }

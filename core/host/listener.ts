@@ -1,35 +1,31 @@
 /**
- * Accepts connections of other replicas and of clients. Each must send a greeting first. A connection that
- * sends something else, too much or nothing is closed, with a notice for the operator.
+ * Accepts connections of other replicas and of clients, and limits their number and their memory. Strangers
+ * and clients have limits of their own, so neither can lock out the peers.
  */
-import { once } from 'node:events';
-import { createServer } from 'node:net';
 import type { Server, Socket } from 'node:net';
-import type { Address } from './address.ts';
-import { showAddress } from './address.ts';
-import { FrameReader } from './frames.ts';
-import { decodeHandshake, encodeHandshake, protocolVersion } from './handshake.ts';
+import { refusalOf } from './admission.ts';
+import { encodeHandshake } from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';
-import { HostError, systemCode } from './host-error.ts';
+import { systemCode } from './host-error.ts';
+import { Incoming, tickMs } from './incoming.ts';
+import type { Caller, Receiver } from './incoming.ts';
 import type { Network } from './network.ts';
-import { OutQueue } from './out-queue.ts';
+import { NoticeLimit } from './notice-limit.ts';
+import type { OutQueue } from './out-queue.ts';
 
-/** How long to wait for the greeting. */
-const greetingMs = 5_000;
-/** Maximum of connections, from clients and peers together. */
-const connectionsMax = 4_000;
+export type { Caller };
 
-/** The process at the other end of a connection. */
-export interface Caller extends Greeting {
-  /** It may change the members and the limits, and take a backup. Without TLS, every client may. */
-  readonly isOperator: boolean;
-}
+const strangersMax = 512;
+const clientsMax = 4_000;
+const mebibyte = 1024 * 1024;
+/** For the incomplete frames and the unsent answers of all clients together. */
+const clientBytesMax = 64 * mebibyte;
 
 export interface ListenerEvents {
   readonly network: Network;
   /** The replica that listens. */
   readonly self: Accepted & { readonly cluster: string };
-  /** Why to refuse this replica, or null. Cluster and target are right. */
+  /** Why to refuse this replica, or null. Cluster, certificate and target are right. */
   refuses(greeting: Greeting): Refusal | null;
   /** A connection is ready. @returns the number for its messages */
   opened(greeting: Greeting, connection: OutQueue): number;
@@ -39,126 +35,106 @@ export interface ListenerEvents {
   notice(line: string): void;
 }
 
-/** @throws HostError `ADDRESS_NOT_BOUND` */
-export async function listenOn({ host, port }: Address): Promise<Server> {
-  const server = createServer({ noDelay: true, pauseOnConnect: false });
-  server.listen({ host, port });
-  try {
-    await once(server, 'listening');
-  } catch (error) {
-    const code = systemCode(error);
-    throw new HostError(
-      'ADDRESS_NOT_BOUND',
-      `cannot listen on ${showAddress({ host, port })}: ${code === 'EADDRINUSE' ? 'another process listens there' : code}.`,
-      'Stop that process, or give this replica another address.',
-    );
-  }
-  return server;
-}
-
 /** A listening socket and its connections. */
 export class Listener {
   readonly #server: Server;
   readonly #events: ListenerEvents;
-  readonly #sockets = new Set<Socket>();
+  readonly #notices: NoticeLimit;
+  readonly #timer: NodeJS.Timeout;
+  /** The oldest comes first. */
+  readonly #strangers = new Set<Incoming>();
+  readonly #clients = new Set<Incoming>();
+  readonly #replicas = new Set<Incoming>();
+  /** How much incomplete frames have grown since the memory was counted. */
+  #grownBytes = 0;
 
   /** Starts to accept connections. */
   constructor(server: Server, events: ListenerEvents) {
     this.#server = server;
     this.#events = events;
-    server.maxConnections = connectionsMax;
+    this.#notices = new NoticeLimit((line) => events.notice(line));
+    events.network.tls?.watch();
     server.on('connection', (socket) => this.#serve(socket));
     // For instance, the process has no descriptors left. Other connections continue.
     server.on('error', (error) => events.notice(`a connection was lost: ${systemCode(error)}`));
+    this.#timer = setInterval(() => {
+      for (const one of this.#all) one.tick();
+      this.#limitMemory();
+    }, tickMs);
   }
 
   /** Closes all connections and stops listening. */
   async close(): Promise<void> {
+    clearInterval(this.#timer);
+    this.#notices.close();
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
-    for (const socket of this.#sockets) socket.destroy();
+    for (const one of this.#all) one.close();
     await closed;
   }
 
+  get #all(): readonly Incoming[] {
+    return [...this.#strangers, ...this.#clients, ...this.#replicas];
+  }
+
   #serve(socket: Socket): void {
-    this.#sockets.add(socket);
+    if (this.#strangers.size >= strangersMax) {
+      oldestOfBusiestHost(this.#strangers).drop(
+        `was dropped: ${strangersMax} connections have not greeted yet`,
+      );
+    }
+    const one: Incoming = new Incoming(socket, this.#events.network.tls, {
+      refuses: (said, identities) => refusalOf(said, identities, this.#events.self) ?? this.#refuses(said),
+      admitted: (caller, queue) => this.#admit(one, caller, queue),
+      grew: (bytes) => {
+        this.#grownBytes += bytes;
+        if (this.#grownBytes > 4 * mebibyte) this.#limitMemory();
+      },
+      notice: (text) => this.#notices.tell(one.host, text, one.origin),
+      closed: () => {
+        for (const kind of [this.#strangers, this.#clients, this.#replicas]) kind.delete(one);
+      },
+    });
+    this.#strangers.add(one);
+  }
+
+  #refuses(said: Greeting): Refusal | null {
+    if (said.role === 'replica') return this.#events.refuses(said);
+    if (this.#clients.size < clientsMax) return null;
+    return { code: 'TOO_MANY_CLIENTS', text: `this replica has ${clientsMax} clients already` };
+  }
+
+  #admit(one: Incoming, caller: Caller, queue: OutQueue): Receiver {
     const events = this.#events;
-    const connection = new OutQueue(socket);
-    const reader = new FrameReader();
-    const tooLong = setTimeout(() => socket.destroy(), greetingMs);
-    let greeting: Caller | null = null;
-    let from = 0;
-    const take = (frame: Uint8Array): boolean => {
-      if (greeting !== null) {
-        if (events.frame(from, greeting, frame)) return true;
-        events.notice(`${nameOf(greeting)} sent what is no message of the protocol`);
-        socket.destroy();
-        return false;
-      }
-      greeting = this.#greeted(socket, frame);
-      if (greeting === null) return false;
-      clearTimeout(tooLong);
-      from = events.opened(greeting, connection);
-      return true;
+    this.#strangers.delete(one);
+    (caller.role === 'client' ? this.#clients : this.#replicas).add(one);
+    queue.sendNow(encodeHandshake(events.self));
+    const from = events.opened(caller, queue);
+    return {
+      frame: (frame) => events.frame(from, caller, frame),
+      closed: () => events.closed(from, caller, queue),
     };
-    socket.on('data', (chunk) => {
-      const problem = reader.push(chunk, take);
-      if (problem === null) return;
-      events.notice(`${greeting === null ? 'a stranger' : nameOf(greeting)} sent ${problem}`);
-      socket.destroy();
-    });
-    socket.on('error', () => {});
-    socket.on('close', () => {
-      clearTimeout(tooLong);
-      this.#sockets.delete(socket);
-      if (greeting !== null) events.closed(from, greeting, connection);
-    });
   }
 
-  /** Answers a greeting. @returns null if it was refused */
-  #greeted(socket: Socket, frame: Uint8Array): Caller | null {
-    const said = decodeHandshake(frame);
-    if (said === null || said.kind !== 'greeting') {
-      this.#events.notice('a stranger does not speak this protocol');
-      socket.destroy();
-      return null;
+  /** Drops the clients that take most, until the others fit. */
+  #limitMemory(): void {
+    this.#grownBytes = 0;
+    let total = 0;
+    for (const one of this.#clients) total += one.heldBytes;
+    if (total <= clientBytesMax) return;
+    for (const one of [...this.#clients].sort((a, b) => b.heldBytes - a.heldBytes)) {
+      if (total <= clientBytesMax) return;
+      total -= one.heldBytes;
+      one.drop(
+        `was dropped: unfinished frames and unread answers take over ${clientBytesMax / mebibyte} MiB`,
+      );
     }
-    const refusal = this.#refusalOf(said);
-    if (refusal !== null) {
-      this.#events.notice(`${nameOf(said)} was refused: ${refusal.code}: ${refusal.text}`);
-      socket.end(encodeHandshake({ kind: 'refused', ...refusal }));
-      return null;
-    }
-    const { id, instance, boot, report } = this.#events.self;
-    socket.write(encodeHandshake({ kind: 'accepted', id, instance, boot, report }));
-    return { ...said, isOperator: said.role === 'client' };
-  }
-
-  #refusalOf(said: Greeting): Refusal | null {
-    const { self } = this.#events;
-    if (said.protocol !== protocolVersion) {
-      return {
-        code: 'OTHER_PROTOCOL',
-        text: `it speaks version ${said.protocol}, this replica version ${protocolVersion}`,
-      };
-    }
-    if (said.cluster !== self.cluster) {
-      return {
-        code: 'OTHER_CLUSTER',
-        text: `it belongs to cluster "${said.cluster}", this replica to "${self.cluster}"`,
-      };
-    }
-    // A client learns the id from the answer. It may have another list of peers.
-    if (said.role === 'client') return null;
-    if (said.target !== self.id) {
-      return {
-        code: 'OTHER_REPLICA',
-        text: `it wants to reach replica ${said.target}, this is replica ${self.id}`,
-      };
-    }
-    return this.#events.refuses(said);
   }
 }
 
-function nameOf(greeting: Greeting): string {
-  return greeting.role === 'client' ? 'a client' : `replica ${greeting.id}`;
+/** A host that floods the port pushes out its own connections, and not those of others. */
+function oldestOfBusiestHost(strangers: ReadonlySet<Incoming>): Incoming {
+  const counts = new Map<string, number>();
+  for (const { host } of strangers) counts.set(host, (counts.get(host) ?? 0) + 1);
+  const most = Math.max(...counts.values());
+  return [...strangers].find(({ host }) => counts.get(host) === most)!;
 }

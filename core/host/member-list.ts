@@ -56,14 +56,19 @@ export interface MemberChange {
   readonly remove?: readonly number[];
 }
 
+/** @throws HostError `BAD_ADDRESS` */
+export function addedBy({ add = [], addLearners = [] }: MemberChange): readonly Address[] {
+  return [...add, ...addLearners].map(parseAddress);
+}
+
 /** Why a change cannot be meant, or `null`. To remove a replica that has left already does no harm. */
 export function mistakeIn(
   reported: ToldMembers,
-  { add = [], addLearners = [], remove = [] }: MemberChange,
+  change: MemberChange,
 ): 'UNKNOWN_MEMBER' | 'MEMBER_TWICE' | null {
   const { next } = parseMemberList(reported.hosts ?? '');
-  if (remove.some((id) => id >= next)) return 'UNKNOWN_MEMBER';
-  const added = [...add, ...addLearners].map((text) => showAddress(parseAddress(text)));
+  if (change.remove?.some((id) => id >= next)) return 'UNKNOWN_MEMBER';
+  const added = addedBy(change).map(showAddress);
   return new Set(added).size < added.length ? 'MEMBER_TWICE' : null;
 }
 

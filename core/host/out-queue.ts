@@ -11,16 +11,28 @@ const queuedBytesMax = 2 * limits.messageBytes;
 export class OutQueue {
   readonly #socket: Socket;
   #waiting: Uint8Array[] = [];
+  #waitingBytes = 0;
 
   constructor(socket: Socket) {
     this.#socket = socket;
   }
 
+  /** The bytes that the operating system has not taken yet. */
+  get queuedBytes(): number {
+    return this.#socket.writableLength + this.#waitingBytes;
+  }
+
   /** Sends a frame with the next `flush`. @returns false if it was dropped */
   send(frame: Uint8Array): boolean {
-    if (this.#socket.writableLength > queuedBytesMax) return false;
+    if (this.queuedBytes > queuedBytesMax) return false;
     this.#waiting.push(frame);
+    this.#waitingBytes += frame.length;
     return true;
+  }
+
+  /** Writes a frame ahead of those that wait for `flush`. Their time has not come yet. */
+  sendNow(frame: Uint8Array): void {
+    if (this.#socket.writable && this.queuedBytes <= queuedBytesMax) this.#socket.write(frame);
   }
 
   /** Writes all frames at once. They are dropped if the connection is closed. */
@@ -28,6 +40,7 @@ export class OutQueue {
     if (this.#waiting.length === 0) return;
     const frames = this.#waiting;
     this.#waiting = [];
+    this.#waitingBytes = 0;
     if (this.#socket.writable) this.#socket.write(frames.length === 1 ? frames[0]! : Buffer.concat(frames));
   }
 

@@ -9,9 +9,10 @@ import type { Founding } from './folder-fit.ts';
 import { Host } from './host.ts';
 import type { Origin } from './host.ts';
 import { HostError } from './host-error.ts';
-import { listenOn } from './listener.ts';
+import { listeningAddress, listenOn } from './listen.ts';
+import { logTo } from './log-to.ts';
 import { founderList } from './member-list.ts';
-import { Network } from './network.ts';
+import { Network, usualCluster } from './network.ts';
 import type { NetworkOptions } from './network.ts';
 import type { RunningReplica } from './running-replica.ts';
 
@@ -27,7 +28,7 @@ export interface HostOptions extends StartOptions {
   readonly id: number;
   /**
    * Addresses of all replicas that found the group, this one included, in the order of their ids:
-   * `127.0.0.1:7000`.
+   * `db1.example.org:7000`. Beyond loopback they need `tls` or `insecure`.
    */
   readonly peers: readonly string[];
   /**
@@ -55,13 +56,15 @@ export interface StartOptions extends NetworkOptions {
   readonly onEvent?: () => void;
   /** Receives a line for the operator: refused connections, invalid messages, damage and repairs. */
   readonly onNotice?: (line: string) => void;
+  /** Receives those lines with their level, in place of `onNotice`. */
+  readonly onLog?: (level: 'info' | 'warn' | 'error', line: string) => void;
   /** Replaces `FileDisk` in tests. */
   readonly disk?: (folder: string, ended: SyncEnded) => HostDisk;
 }
 
 /**
  * Starts a replica that founds a group, or did so earlier. `joinGroup` starts one that joins a group.
- * @throws HostError if an address, the peers or the folder cannot be used
+ * @throws HostError if an address, the peers, a TLS file or the folder cannot be used
  * @throws CoreError `BAD_CONFIGURATION`
  */
 export async function startReplica({
@@ -88,18 +91,22 @@ function normalised(peers: readonly string[]): readonly string[] {
   return parsePeers(peers).map(showAddress);
 }
 
-export function clusterOf({ cluster = 'stormglass' }: StartOptions): string {
+export function clusterOf({ cluster = usualCluster }: StartOptions): string {
   return cluster;
 }
 
 /** Starts a replica whose id and peers are known. */
 export async function startAs(options: StartOptions, origin: Origin, founding: Founding): Promise<Host> {
-  // Bind the address first: a start that fails here must not count as a boot.
-  const server = await listenOn(origin.known.addresses.get(origin.id)!);
+  // Check the network first: a start that fails here must not count as a boot.
+  const { addresses } = origin.known;
+  const address = listeningAddress(addresses.get(origin.id)!, options.bind);
+  const network = new Network(options, origin.id);
+  network.requireAllowed([...addresses.values(), address]);
+  const server = await listenOn(address, logTo(options));
   let folder: DataFolder | null = null;
   try {
     folder = DataFolder.open(options.folder, origin.cluster, origin.id, founding);
-    return new Host(options, origin, folder, server, new Network(options));
+    return new Host(options, origin, folder, server, network);
   } catch (error) {
     server.close();
     folder?.release();

@@ -66,6 +66,7 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
     ]);
   },
   serve: async (args) => (await import('./group/serve.ts')).serve(args, new Outlet(args.color, false)),
+  certs: async (args) => (await import('./group/certs.ts')).certs(args, new Outlet(args.color, false)),
   restore: async (args) => (await import('./group/restore.ts')).restore(args, new Outlet(args.color, false)),
   members: async (args) =>
     (await import('./group/members.ts')).members(args, new Outlet(args.color, args.json)),

@@ -1,7 +1,7 @@
 /** The commands for a group of real replicas. */
 import { flag, text } from '../option-kinds.ts';
 import type { Command } from '../option-kinds.ts';
-import { networkFlags } from './network-flags.ts';
+import { certsCommand, networkFlags } from './network-flags.ts';
 
 export const groupCommands = {
   serve: {
@@ -47,4 +47,5 @@ export const groupCommands = {
       listen: { ...text('address of the replica: 127.0.0.1:7000'), demandOption: true },
     },
   },
+  certs: certsCommand,
 } as const satisfies { readonly [name: string]: Command };

@@ -2,6 +2,7 @@
 import type { NetworkOptions } from '../../../core/host/index.ts';
 import { InputError } from '../../input/input-error.ts';
 import { flag, text } from '../option-kinds.ts';
+import type { Command } from '../option-kinds.ts';
 
 export const networkFlags = {
   ca: text("TLS: PEM file with the authority's certificate"),
@@ -10,6 +11,20 @@ export const networkFlags = {
   insecure: flag('allow addresses beyond loopback without TLS'),
 } as const;
 
+export const certsCommand = {
+  about: 'Raft core: make a test authority, and TLS certificates for a real group',
+  options: {
+    dir: text('folder for the files; an authority that is there is used again (certs)'),
+    cluster: text('name of the cluster (stormglass)'),
+    replica: text('ids of replicas: 0,1,2'),
+    client: text('names of clients: web,worker'),
+    operator: text('names of operators, who may also change members and take backups'),
+    days: text('how long the certificates are valid (365)'),
+    renew: flag('replace certificates that exist'),
+  },
+  example: ['stormglass certs', 'an authority, replicas 0 to 2, the client "app" and the operator "admin"'],
+} as const satisfies Command;
+
 export interface NetworkArguments {
   readonly ca?: string | undefined;
   readonly cert?: string | undefined;
@@ -17,10 +32,14 @@ export interface NetworkArguments {
   readonly insecure: boolean;
 }
 
-/** @throws InputError if only some of the files are given */
+/** @throws InputError if only some of the files are given, or both they and `--insecure` */
 export function networkOf({ ca, cert, key, insecure }: NetworkArguments): NetworkOptions {
-  if (ca !== undefined && cert !== undefined && key !== undefined)
-    return { tls: { ca, cert, key }, insecure };
   if ((ca ?? cert ?? key) === undefined) return { insecure };
+  if (insecure) {
+    throw new InputError('BAD_OPTION', '--insecure does not go with --ca, --cert and --key.', [
+      'Leave it out: with TLS, all addresses are allowed.',
+    ]);
+  }
+  if (ca !== undefined && cert !== undefined && key !== undefined) return { tls: { ca, cert, key } };
   throw new InputError('BAD_OPTION', '--ca, --cert and --key go together.', ['Give all three.']);
 }

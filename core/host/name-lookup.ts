@@ -1,0 +1,47 @@
+/**
+ * Looks up host names as other programs of the machine do, /etc/hosts included.
+ *
+ * A lookup blocks one of libuv's threads, for many seconds if the resolver is dead. libuv gives lookups at
+ * most half of its threads, so fsync keeps the others. To keep the queue for that half short, a process has
+ * one lookup of a name under way at a time. Meanwhile it uses the addresses that it found last.
+ */
+import { lookup } from 'node:dns/promises';
+import { isIP } from 'node:net';
+import { setTimeout } from 'node:timers/promises';
+
+/** A peer that is down is dialled ten times a second. The resolver is asked less often. */
+const freshMs = 250;
+/** How long a caller waits for new addresses, if old ones are known. */
+const patienceMs = 100;
+
+interface Name {
+  latest: Promise<readonly string[]>;
+  /** When the latest lookup ended; `Infinity` while it is under way. */
+  endedAt: number;
+  known: readonly string[] | null;
+}
+
+const names = new Map<string, Name>();
+
+/** The IP addresses of a host; at least one. @throws the resolver's error, if the name was never found */
+export async function addressesOfHost(host: string): Promise<readonly string[]> {
+  if (isIP(host) !== 0) return [host];
+  const { latest, known } = refreshed(host);
+  if (known === null) return latest;
+  return Promise.race([latest.catch(() => known), setTimeout(patienceMs, known)]);
+}
+
+function refreshed(host: string): Name {
+  const before = names.get(host);
+  if (before !== undefined && performance.now() - before.endedAt < freshMs) return before;
+  const name: Name = {
+    // Resolvers may shuffle their answers. In a fixed order, a caller can try each address in turn.
+    latest: lookup(host, { all: true })
+      .then((found) => (name.known = found.map(({ address }) => address).sort()))
+      .finally(() => (name.endedAt = performance.now())),
+    endedAt: Infinity,
+    known: before?.known ?? null,
+  };
+  names.set(host, name);
+  return name;
+}
