@@ -29,8 +29,11 @@ import { join } from 'node:path';
 import { levels, ownLevel } from '../level.ts';
 import type { Disk } from '../ports.ts';
 import { segmentsAmong } from '../wal/file-names.ts';
-import { oldCopy, requireFit } from './folder-fit.ts';
+import { errorOfBan } from './folder-bans.ts';
+import type { Ban } from './folder-bans.ts';
+import { requireFit } from './folder-fit.ts';
 import type { Founding } from './folder-fit.ts';
+import { adviceAfter } from './disk-advice.ts';
 import type { Start } from './handshake.ts';
 import { HostError, systemCode } from './host-error.ts';
 import { LockFile } from './lock-file.ts';
@@ -62,8 +65,10 @@ interface Boots {
   readonly peers?: readonly string[];
   /** The log was durable once, so it must exist. */
   readonly log?: boolean;
-  /** Why the folder must be an old copy, as another replica told. It is never used again. */
+  /** The evidence of a ban. The folder is never used again, also by older versions. */
   readonly old?: string;
+  /** The kind of that ban. Older versions know only old copies, and did not write it. */
+  readonly ban?: Ban['code'];
 }
 
 /** The content of the files, with this start counted. */
@@ -78,6 +83,8 @@ export class DataFolder {
   readonly path: string;
   /** Number of this start, from 1. */
   readonly boot: number;
+  /** Called when a write fails that has no caller who could stop the replica. */
+  onFailure: (error: HostError) => void = () => {};
   readonly #lock: LockFile;
   #identity: Identity;
   #boots: Boots;
@@ -151,13 +158,22 @@ export class DataFolder {
   rememberLog(): void {
     if (this.#boots.log === true) return;
     const boots: Boots = { ...this.#boots, log: true };
-    this.#write('boots.json', boots);
+    writeDurably(this.path, 'boots.json', boots);
     this.#boots = boots;
   }
 
-  /** Another replica knows that this folder is an old copy. @throws HostError `FOLDER_UNUSABLE` */
-  rememberOldCopy(text: string): void {
-    this.#write('boots.json', { ...this.#boots, old: text });
+  /**
+   * Refuses all later starts in this folder.
+   * @param warn hears if that cannot be written. The next start then finds the same evidence
+   * @returns the error that they get
+   */
+  ban(ban: Ban, warn: (line: string) => void): HostError {
+    try {
+      writeDurably(this.path, 'boots.json', { ...this.#boots, old: ban.text, ban: ban.code });
+    } catch (error) {
+      warn((error as HostError).message);
+    }
+    return errorOfBan(this.path, ban);
   }
 
   get format(): number {
@@ -172,27 +188,23 @@ export class DataFolder {
   raiseFormat(level: number): void {
     if (this.#identity.format >= level) return;
     const identity: Identity = { ...this.#identity, format: level };
-    this.#write('identity.json', identity);
+    writeDurably(this.path, 'identity.json', identity);
     this.#identity = identity;
   }
 
-  #write(name: string, value: unknown): void {
-    try {
-      writeDurably(this.path, name, value);
-    } catch (error) {
-      throw unusable(this.path, error);
-    }
-  }
-
   /**
-   * Whether a peer's instance is the known one. The first instance of an id is remembered, durably.
-   * @throws system errors of the disk
+   * Whether a peer's instance is the known one. The first instance of an id is remembered, durably. If that
+   * fails, `onFailure` stops the replica before it handles a message of the peer.
    */
   recognises(peer: number, instance: string): boolean {
     const known = this.#peers.get(peer);
     if (known !== undefined) return known === instance;
     this.#peers.set(peer, instance);
-    writeDurably(this.path, 'peers.json', Object.fromEntries(this.#peers));
+    try {
+      writeDurably(this.path, 'peers.json', Object.fromEntries(this.#peers));
+    } catch (error) {
+      this.onFailure(error as HostError);
+    }
     return true;
   }
 
@@ -237,7 +249,8 @@ function openLocked(path: string, cluster: string, replica: number, founding: Fo
     };
     requireFit(path, owner, { cluster, replica, ...founding }, folderFormat);
   }
-  if (before.old !== undefined) throw oldCopy(path, before.old);
+  if (before.old !== undefined)
+    throw errorOfBan(path, { code: before.ban ?? 'FOLDER_OLD', text: before.old });
   const start = { boot: before.boots + 1, mark: randomInt(2 ** 32) };
   const starts = [...(before.starts ?? []), start].slice(-startsKept);
   const boots: Boots = {
@@ -295,11 +308,11 @@ function bootsOf(path: string): Boots {
   return found as Boots;
 }
 
-function unusable(path: string, error: unknown): HostError {
+export function unusable(path: string, error: unknown): HostError {
   return new HostError(
     'FOLDER_UNUSABLE',
     `${path} cannot be created, read or written (${systemCode(error)}).`,
-    'Choose a folder that this user may write to.',
+    adviceAfter(error),
   );
 }
 
@@ -329,15 +342,23 @@ function readJson(path: string, name: string): unknown {
   throw damaged(path, name);
 }
 
+/** @throws HostError `FOLDER_UNUSABLE` */
 export function writeDurably(path: string, name: string, value: unknown): void {
   const aside = join(path, `${name}.aside`);
-  writeFileSync(aside, `${JSON.stringify(value)}\n`, { flush: true });
-  renameSync(aside, join(path, name));
-  syncFolder(path);
+  try {
+    writeFileSync(aside, `${JSON.stringify(value)}\n`, { flush: true });
+    renameSync(aside, join(path, name));
+    syncFolder(path);
+  } catch (error) {
+    throw unusable(path, error);
+  }
 }
 
-function syncFolder(path: string): void {
+export function syncFolder(path: string): void {
   const folder = openSync(path, 'r');
-  fsyncSync(folder);
-  closeSync(folder);
+  try {
+    fsyncSync(folder);
+  } finally {
+    closeSync(folder);
+  }
 }

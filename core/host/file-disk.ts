@@ -22,6 +22,7 @@ import {
 import { join } from 'node:path';
 import { DiskError } from '../ports.ts';
 import type { Disk, FileHandle } from '../ports.ts';
+import { isFull } from './disk-advice.ts';
 import { systemCode } from './host-error.ts';
 
 /** Called when an fsync has ended. */
@@ -29,7 +30,7 @@ export type SyncEnded = (token: number, error: DiskError | null) => void;
 
 function diskError(error: unknown, path: string): DiskError {
   const code = systemCode(error);
-  const known = code === 'ENOSPC' || code === 'ENOENT' || code === 'EEXIST' ? code : 'EIO';
+  const known = isFull(error) ? 'ENOSPC' : code === 'ENOENT' || code === 'EEXIST' ? code : 'EIO';
   return new DiskError(known, `${path} (${code})`);
 }
 
@@ -131,17 +132,28 @@ export class FileDisk implements Disk {
     open(this.#at(folder), 'r', (error, descriptor) => {
       if (error !== null) return this.#end(token, folder, error);
       fsync(descriptor, (failed) => {
-        closeSync(descriptor);
+        try {
+          closeSync(descriptor);
+        } catch (notClosed) {
+          failed ??= notClosed as NodeJS.ErrnoException;
+        }
         this.#end(token, folder, failed);
       });
     });
   }
 
-  /** Waits until no fsync is in flight, then closes all files. */
+  /** Waits until no fsync is in flight, then closes all files. @throws DiskError if one fails */
   async shut(): Promise<void> {
     if (this.#syncing > 0) await new Promise<void>((resolve) => (this.#idle = resolve));
-    for (const file of this.#files.keys()) closeSync(file);
-    this.#files.clear();
+    let failure: unknown = null;
+    for (const file of [...this.#files.keys()]) {
+      try {
+        this.close(file);
+      } catch (error) {
+        failure ??= error;
+      }
+    }
+    if (failure !== null) throw failure as DiskError;
   }
 
   #end(token: number, path: string, error: NodeJS.ErrnoException | null): void {

@@ -6,14 +6,16 @@
  * observation is known before any other process can act on it.
  */
 import type { Server } from 'node:net';
-import type { ClientMessage } from '../client-messages.ts';
+import type { ClientMessage, Refusal, ReplyMessage } from '../client-messages.ts';
 import { replicaCodec } from '../codec.ts';
+import { timings } from '../errors.ts';
 import { levels, ownLevel } from '../level.ts';
 import { maySend } from '../message-table.ts';
 import type { Envelope, Observation, ObservationOf } from '../observe.ts';
-import type { DiskError } from '../ports.ts';
-import { nobody, wasRemoved } from '../raft/members.ts';
+import { DiskError } from '../ports.ts';
+import { nobody } from '../raft/members.ts';
 import type { Members } from '../raft/members.ts';
+import type { RaftMessage } from '../raft/messages.ts';
 import { Replica } from '../replica/replica.ts';
 import { folderOfGroup } from '../wal/file-names.ts';
 import { showAddress } from './address.ts';
@@ -22,35 +24,38 @@ import type { DataFolder } from './data-folder.ts';
 import { FileDisk } from './file-disk.ts';
 import type { SyncEnded } from './file-disk.ts';
 import type { Greeting } from './handshake.ts';
-import { oldCopy } from './folder-fit.ts';
-import { HostError } from './host-error.ts';
-import type { Link } from './link.ts';
+import type { Ban } from './folder-bans.ts';
+import { HostError, systemCode } from './host-error.ts';
+import { Link } from './link.ts';
 import { Listener } from './listener.ts';
 import type { Caller } from './listener.ts';
+import { logTo } from './log-to.ts';
+import type { Log } from './log-to.ts';
 import { withCheckedMachine } from './machine-fit.ts';
 import { addressesOf, parseMemberList, showMemberList } from './member-list.ts';
 import type { MemberList } from './member-list.ts';
 import type { Network } from './network.ts';
 import type { OutQueue } from './out-queue.ts';
+import { Admin } from './operator/admin.ts';
+import { decodeAdmin, encodeAdmin, isAdminFrame } from './operator/messages.ts';
+import type { AdminMessage } from './operator/messages.ts';
+import { warningsTo } from './operator/warnings.ts';
 import { needsOperator } from './operator-rights.ts';
 import { PeerMemory } from './peer-memory.ts';
 import { Peers } from './peers.ts';
 import { refusalOfLevel, refusalOfMembers } from './refusal-of-members.ts';
-import type { RunningReplica, Stopped } from './running-replica.ts';
+import type { ReplicaStatus, RunningReplica, Stopped } from './running-replica.ts';
 import type { HostDisk, StartOptions } from './start.ts';
 import { systemRandom } from './system-random.ts';
 
 /** Clocks of real machines drift less than those of the worlds: 500 parts per million. */
 const rhoPpm = 500;
-/** Each connection of a client gets its own number in this boot, from here on. */
-const firstClient = 1_000_000;
+/** The host's own requests have this number. Each connection of a client gets a higher one. */
+const ownClient = 1_000_000;
 /** A host has one group. */
 const group = 0;
 /** How often the peers are told how far the log has come. */
 const progressIntervalMs = 1_000;
-
-const sameNoticeMs = 60_000;
-const noticesKept = 100;
 
 /** The identity of this replica, and the members that it knows before it reads its log. */
 export interface Origin {
@@ -74,6 +79,9 @@ export class Host implements RunningReplica {
   readonly #listener: Listener;
   readonly #peers: Peers;
   readonly #network: Network;
+  readonly #admin: Admin;
+  readonly #log: Log;
+  readonly #notice: (line: string) => void;
   /** Those that `#peers` follows. */
   #members: Members = nobody;
   /** Connections of clients, by the number that the replica uses for them. */
@@ -82,9 +90,7 @@ export class Host implements RunningReplica {
   readonly #touched = new Set<OutQueue | Link>();
   #leaving: NodeJS.Immediate | null = null;
   readonly #envelope: Envelope;
-  #lastClient = firstClient - 1;
-  /** When each line was told last. */
-  readonly #noticed = new Map<string, number>();
+  #lastClient = ownClient;
   #sentProgress = 0;
   readonly #progressTimer: NodeJS.Timeout;
   #onStopped: (stopped: Stopped) => void = () => {};
@@ -100,6 +106,9 @@ export class Host implements RunningReplica {
     this.#options = options;
     this.#folder = folder;
     this.#network = network;
+    this.#log = logTo(options);
+    this.#notice = warningsTo(this.#log);
+    folder.onFailure = (error) => this.#fail(whyStopped(error));
     this.#envelope = { at: systemClock.monotonicUs(), node: id, group, boot, seq: 0 };
     this.stopped = new Promise((resolve) => (this.#onStopped = resolve));
     const synced = (token: number, error: DiskError | null): void =>
@@ -111,6 +120,7 @@ export class Host implements RunningReplica {
     this.#disk = makeDisk(folder.path, synced);
     folder.requireLog(this.#disk, folderOfGroup(group));
     this.#timers = new SystemTimers(systemClock, (key) => this.#event(() => this.#replica.wake(key)));
+    this.#admin = this.#makeAdmin(cluster);
     let recovered = { lastIndex: 0, repairing: false };
     const founding = [...known.addresses.keys()];
     // Others may have joined since. If there are any, they can repair this replica's log.
@@ -127,7 +137,8 @@ export class Host implements RunningReplica {
         disk: this.#disk,
         random: systemRandom,
         emit: (observation, of = group) => {
-          if (observation.kind === 'recovered') recovered = logOf(observation as ObservationOf<'recovered'>);
+          if (observation.kind === 'recovered')
+            recovered = logEndOf(observation as ObservationOf<'recovered'>);
           this.#observe(observation, of);
         },
       },
@@ -146,7 +157,7 @@ export class Host implements RunningReplica {
       },
     );
     const report = { founders, starts: folder.starts, ...recovered, level: ownLevel };
-    const notice = (line: string): void => this.#notice(line);
+    const notice = this.#notice;
     this.#peers = new Peers(
       { id, address: this.address, cluster, report, network },
       folder,
@@ -154,7 +165,7 @@ export class Host implements RunningReplica {
       {
         frame: (from, frame) => this.#frameOfPeer(from, frame),
         reached: () => this.#replica.reached,
-        isOldCopy: (text) => this.#endOldCopy(text),
+        isOldCopy: (text) => this.#ban({ code: 'FOLDER_OLD', text }),
         notice,
       },
     );
@@ -169,9 +180,32 @@ export class Host implements RunningReplica {
       notice,
     });
     this.#peers.follow(known.addresses, false);
-    this.#followMembers();
     this.#progressTimer = setInterval(() => this.#sendProgress(), progressIntervalMs);
-    this.#leaveSoon();
+    this.#admin.start();
+    this.#event(() => this.#followMembers());
+  }
+
+  #makeAdmin(cluster: string): Admin {
+    return new Admin({
+      id: this.id,
+      boot: this.boot,
+      cluster,
+      timings: { ...timings, ...this.#options.replica?.timings },
+      log: this.#log,
+      warn: this.#notice,
+      replica: () => this.#replica,
+      event: (react) => this.#event(react),
+      send: (to, message) => this.#sendOn(this.#wayTo(to), encodeAdmin(message)),
+      request: (message) => this.#event(() => this.#replica.receive(ownClient, message)),
+      levelOf: (id) => this.#peers.levelOf(id),
+      isConnected: (id) => {
+        const way = this.#peers.wayTo(id);
+        return way instanceof Link ? way.isUp : way !== null;
+      },
+      met: () => this.#folder.met,
+      clients: () => this.#clients.size,
+      ban: (ban) => this.#ban(ban),
+    });
   }
 
   get term(): number {
@@ -186,22 +220,56 @@ export class Host implements RunningReplica {
     return this.#replica.describe();
   }
 
+  status(): ReplicaStatus {
+    return this.#admin.status();
+  }
+
+  async whyNotReady(): Promise<string | null> {
+    return this.#ended ? 'this replica has stopped' : this.#admin.whyNotReady();
+  }
+
+  handOver(): Promise<boolean> {
+    return this.#admin.handOver();
+  }
+
   stop(): Promise<void> {
-    this.#ending ??= this.#end();
+    this.#ended = true;
+    // The event under way ends first. That may be the constructor, if the log cannot be opened.
+    this.#ending ??= Promise.resolve().then(() => this.#end());
     return this.#ending;
   }
 
+  /** A step that fails, as on a broken disk, does not keep the others from releasing what they hold. */
   async #end(): Promise<void> {
-    this.#ended = true;
     this.#timers.stop();
+    this.#admin.stop();
     clearInterval(this.#progressTimer);
     if (this.#leaving !== null) clearImmediate(this.#leaving);
-    this.#options.onEvent?.();
-    await this.#peers.close();
-    await this.#listener.close();
-    this.#network.close();
-    await this.#disk.shut();
-    this.#folder.release();
+    const steps = [
+      () => this.#options.onEvent?.(),
+      () => Promise.all([this.#peers.close(), this.#listener.close()]),
+      () => this.#network.close(),
+      () => this.#disk.shut(),
+      () => this.#folder.release(),
+    ];
+    for (const step of steps) {
+      try {
+        await step();
+      } catch (error) {
+        this.#notice(`${this.#folder.path} was not closed in order (${systemCode(error)})`);
+      }
+    }
+  }
+
+  /** Stops the replica, and tells its owner the first reason. */
+  #fail(why: Stopped): void {
+    if (this.#ended) return;
+    this.#onStopped(why);
+    void this.stop();
+  }
+
+  #ban(ban: Ban): void {
+    if (!this.#ended) this.#fail(whyStopped(this.#folder.ban(ban, this.#notice)));
   }
 
   /** Handles one input. Messages of inputs that arrive together are sent together. */
@@ -213,12 +281,11 @@ export class Host implements RunningReplica {
       react();
       this.#folder.raiseFormat(this.#replica.level);
       if (this.#replica.members !== this.#members) this.#followMembers();
+      this.#admin.afterEvent(this.#replica.leader >= 0);
     } catch (error) {
-      this.#onStopped(whyStopped(error));
-      void this.stop();
-      return;
+      this.#fail(whyStopped(error));
     }
-    this.#leaveSoon();
+    if (!this.#ended) this.#leaveSoon();
   }
 
   /**
@@ -226,12 +293,8 @@ export class Host implements RunningReplica {
    */
   #followMembers(): void {
     const { members } = this.#replica;
-    const knew = wasRemoved(this.#members, this.id);
     this.#members = members;
     if (members.since === 0) return;
-    if (!knew && wasRemoved(members, this.id)) {
-      this.#notice('the group has removed this replica: stop it, and do not start it again');
-    }
     this.#folder.raiseFormat(levels.memberChanges);
     const { incoming, outgoing, learners, since, hosts } = members;
     const reported = { voters: [...incoming, ...outgoing], learners, since };
@@ -255,7 +318,11 @@ export class Host implements RunningReplica {
   #leaveSoon(): void {
     this.#leaving ??= setImmediate(() => {
       this.#leaving = null;
-      this.#options.onEvent?.();
+      try {
+        this.#options.onEvent?.();
+      } catch (error) {
+        return this.#fail(whyStopped(error));
+      }
       for (const way of this.#touched) way.flush();
       this.#touched.clear();
     });
@@ -265,40 +332,26 @@ export class Host implements RunningReplica {
     this.#envelope.group = of;
     this.#options.onObservation?.(observation, this.#envelope);
     switch (observation.kind) {
+      case 'applied':
+      case 'snapshotRestored': {
+        const { index, digest } = observation as ObservationOf<'applied' | 'snapshotRestored'>;
+        this.#admin.states.ring.add(index, digest);
+        break;
+      }
       case 'damageFound': {
         const { code, message } = observation as ObservationOf<'damageFound'>;
         this.#notice(message.startsWith(code) ? message : `${code}: ${message}`);
         break;
       }
       case 'rejoined':
-        this.#notice('repaired: this replica votes again');
+        this.#log('info', 'repaired: this replica votes again');
         break;
       case 'stopped': {
         const { code, message } = observation as ObservationOf<'stopped'>;
-        this.#onStopped({ code, message });
+        this.#fail({ code, message });
         break;
       }
     }
-  }
-
-  /** A refused replica comes back twice a second, so the same line is not told again for a while. */
-  #notice(line: string): void {
-    const now = performance.now();
-    if (now - (this.#noticed.get(line) ?? -Infinity) < sameNoticeMs) return;
-    if (this.#noticed.size >= noticesKept) this.#noticed.clear();
-    this.#noticed.set(line, now);
-    this.#options.onNotice?.(line);
-  }
-
-  /**
-   * A peer remembers what this folder has forgotten. So this replica must not take part, now or after another
-   * start.
-   */
-  #endOldCopy(text: string): void {
-    const error = oldCopy(this.#folder.path, text);
-    this.#onStopped({ code: error.code, message: error.message });
-    this.#folder.rememberOldCopy(text);
-    void this.stop();
   }
 
   #send(to: number, message: unknown): void {
@@ -306,9 +359,18 @@ export class Host implements RunningReplica {
       setImmediate(() => this.#event(() => this.#replica.receive(to, message)));
       return;
     }
-    const way = to >= firstClient ? this.#clients.get(to) : this.#peers.wayTo(to);
-    if (way === undefined || way === null) return;
-    way.send(replicaCodec.encode(message));
+    if (to === ownClient) return this.#admin.answered(message as ReplyMessage | Refusal);
+    const way = this.#wayTo(to);
+    if (way !== null) this.#sendOn(way, replicaCodec.encode(message));
+  }
+
+  #wayTo(to: number): OutQueue | Link | null {
+    return to > ownClient ? (this.#clients.get(to) ?? null) : this.#peers.wayTo(to);
+  }
+
+  #sendOn(way: OutQueue | Link | null, frame: Uint8Array): void {
+    if (way === null) return;
+    way.send(frame);
     this.#touched.add(way);
   }
 
@@ -323,13 +385,25 @@ export class Host implements RunningReplica {
   }
 
   #frameOfPeer(from: number, frame: Uint8Array): boolean {
-    const message = replicaCodec.decode(frame);
+    if (isAdminFrame(frame)) return this.#adminFrame(frame, (message) => this.#admin.ofPeer(from, message));
+    const message = replicaCodec.decode(frame) as RaftMessage;
     if (!maySend('replica', message)) return false;
-    this.#event(() => this.#replica.receive(from, message));
+    this.#event(() => {
+      this.#admin.contacts.heard(from, message, this.#envelope.at);
+      this.#replica.receive(from, message);
+    });
     return true;
   }
 
+  #adminFrame(frame: Uint8Array, handle: (message: AdminMessage) => void): boolean {
+    const message = decodeAdmin(frame);
+    if (message !== null) this.#event(() => handle(message));
+    return message !== null;
+  }
+
   #frameOfClient(from: number, caller: Caller, frame: Uint8Array): boolean {
+    if (isAdminFrame(frame))
+      return this.#adminFrame(frame, (asked) => this.#admin.ofClient(from, caller, asked));
     const message = replicaCodec.decode(frame) as ClientMessage;
     if (!maySend('client', message)) return false;
     if (caller.isOperator || !needsOperator(message)) this.#event(() => this.#replica.receive(from, message));
@@ -348,10 +422,11 @@ export class Host implements RunningReplica {
     if (greeting.role !== 'client') return this.#peers.closed(greeting, connection);
     this.#clients.delete(from);
     this.#replica.forgetClient(from);
+    this.#admin.clientLeft(from);
   }
 }
 
-function logOf({ base, terms, repairing }: ObservationOf<'recovered'>): {
+function logEndOf({ base, terms, repairing }: ObservationOf<'recovered'>): {
   readonly lastIndex: number;
   readonly repairing: boolean;
 } {
@@ -360,6 +435,7 @@ function logOf({ base, terms, repairing }: ObservationOf<'recovered'>): {
 
 function whyStopped(error: unknown): Stopped {
   if (error instanceof HostError) return { code: error.code, message: error.message };
+  if (error instanceof DiskError) return { code: 'DISK_FAILED', message: error.message };
   // An invariant of the core is broken, so the replica must not send anything more.
   return { code: 'THREW', message: error instanceof Error ? (error.stack ?? error.message) : String(error) };
 }

@@ -4,12 +4,17 @@
  */
 export { startReplica } from './start.ts';
 export type { HostDisk, HostOptions, StartOptions } from './start.ts';
-export type { RunningReplica, Stopped } from './running-replica.ts';
+export type { ReplicaStatus, RunningReplica, Stopped } from './running-replica.ts';
 export type { NetworkOptions, TlsFiles } from './network.ts';
 export { joinGroup } from './join.ts';
 export type { JoinOptions } from './join.ts';
 export { restoreGroup } from './restore.ts';
 export type { RestoreOptions } from './restore.ts';
+export { backUpGroup } from './operator/backup.ts';
+export type { BackupOptions, BackupResult } from './operator/backup.ts';
+export { groupStatus } from './operator/group-status.ts';
+export type { GroupStatus, MemberStatus } from './operator/summary.ts';
+export type { SurveyOptions } from './operator/survey.ts';
 export { GroupClient } from './client-promise.ts';
 export type { Completion, ConnectOptions, Listing, WriteOptions } from './client-promise.ts';
 export { OperationError } from './operation-error.ts';

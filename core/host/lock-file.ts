@@ -63,10 +63,23 @@ export class LockFile {
     }
   }
 
+  /**
+   * Errors of the disk are dropped. The operating system frees a descriptor even if `close` fails, and a file
+   * that is left behind locks nothing.
+   */
   release(): void {
-    if (isAt(this.#path, this.#file)) rmSync(this.#path, { force: true });
-    closeSync(this.#file);
-    closeSync(this.#folder);
+    const steps = [
+      () => isAt(this.#path, this.#file) && rmSync(this.#path, { force: true }),
+      () => closeSync(this.#file),
+      () => closeSync(this.#folder),
+    ];
+    for (const step of steps) {
+      try {
+        step();
+      } catch {
+        continue;
+      }
+    }
   }
 }
 

@@ -2,9 +2,37 @@
 
 /** Why a replica has stopped. */
 export interface Stopped {
-  /** `DISK_FAILED`, `LOG_CORRUPT`, `FOLDER_UNUSABLE`, …; `THREW` for a bug of the core. */
+  /** `DISK_FAILED`, `LOG_CORRUPT`, `FOLDER_UNUSABLE`, `REMOVED`, …; `THREW` for a bug of the core. */
   readonly code: string;
   readonly message: string;
+}
+
+/** One replica's view of itself and of its group. */
+export interface ReplicaStatus {
+  readonly role: 'leader' | 'follower' | 'candidate' | 'learner';
+  readonly term: number;
+  /** −1 for none. */
+  readonly leader: number;
+  /** The last entry that it knows to be committed. */
+  readonly commitIndex: number;
+  /** The last entry that its state contains. */
+  readonly applied: number;
+  /** The last entry in its log. */
+  readonly lastIndex: number;
+  /** The digest of its state after `applied`: eight hexadecimal digits. */
+  readonly digest: string;
+  /** Each begins with its code, and says what to do. */
+  readonly alarms: readonly string[];
+  /** The number of connected clients. */
+  readonly clients: number;
+  /** The other members. */
+  readonly peers: readonly {
+    readonly id: number;
+    readonly votes: boolean;
+    readonly isConnected: boolean;
+    /** How many committed entries it has not acknowledged. Only a leader knows; others have `null`. */
+    readonly lag: number | null;
+  }[];
 }
 
 /** A replica that runs in this process. */
@@ -13,12 +41,25 @@ export interface RunningReplica {
   readonly address: string;
   /** How often a replica has started in this folder. */
   readonly boot: number;
-  /** Resolves when the replica has stopped because of an error; never because of `stop`. */
+  /**
+   * Resolves when the replica stops by itself, after an error or its removal; never because of `stop`. It
+   * then releases its address and folder; `stop` waits for that.
+   */
   readonly stopped: Promise<Stopped>;
   /** Current term. */
   readonly term: number;
   /** The leader of that term as far as this replica knows; −1 for none. */
   readonly leader: number;
+  /** Its role, progress and alarms. It asks no other replica. */
+  status(): ReplicaStatus;
+  /** `null` if it has no alarm and serves a linearizable read within a second, which takes a quorum. */
+  whyNotReady(): Promise<string | null>;
+  /**
+   * If this replica leads, it lets the voter with most of the log take over. Call it before `stop`, so that
+   * writes need not wait for an election. It takes at most eight election timeouts, and 5 s.
+   * @returns false if it led, and no other replica has taken over
+   */
+  handOver(): Promise<boolean>;
   /** The state as plain data, for debugging. */
   describe(): unknown;
   /**
