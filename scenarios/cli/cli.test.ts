@@ -281,7 +281,7 @@ describe('serve', () => {
     const [port] = (await freePorts(1)) as [number];
     const first = await served('SIGTERM', port);
     expect(first.out).toMatch(
-      /^replica 0 listens on 127\.0\.0\.1:\d+; start 1 in served; .*\nterm 1: replica 0 leads\n$/,
+      /^\S+Z info {2}replica 0 listens on 127\.0\.0\.1:\d+; start 1 in served; .*\n[^]*Z info {2}term 1: replica 0 leads\n$/,
     );
     expect(first.code).toBe(0);
     const second = await served('SIGINT', port);

@@ -68,6 +68,25 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
   serve: async (args) => (await import('./group/serve.ts')).serve(args, new Outlet(args.color, false)),
   certs: async (args) => (await import('./group/certs.ts')).certs(args, new Outlet(args.color, false)),
   restore: async (args) => (await import('./group/restore.ts')).restore(args, new Outlet(args.color, false)),
+  backup: async (args) => (await import('./group/backup.ts')).backup(args, new Outlet(args.color, false)),
+  status: async (args) => (await import('./group/status.ts')).status(args, new Outlet(args.color, args.json)),
+  get: async (args) => (await import('./group/keys.ts')).get(args, new Outlet(args.color, args.json)),
+  async put(args) {
+    const [name, value] = [
+      args.name === dash ? '-' : args.name,
+      args.value === dash ? undefined : args.value,
+    ];
+    const outlet = new Outlet(args.color, args.json);
+    return (await import('./group/keys.ts')).put(
+      { ...args, name },
+      [value ?? [], afterDashes].flat(),
+      outlet,
+    );
+  },
+  delete: async (args) => (await import('./group/keys.ts')).remove(args, new Outlet(args.color, args.json)),
+  watch: async (args) => (await import('./group/keys.ts')).watch(args),
+  lock: async (args) => (await import('./group/lock.ts')).lock(args, afterDashes, environment),
+  limits: async (args) => (await import('./group/limits.ts')).limits(args, new Outlet(args.color, args.json)),
   members: async (args) =>
     (await import('./group/members.ts')).members(args, new Outlet(args.color, args.json)),
 };
@@ -87,7 +106,7 @@ async function main(words: readonly string[]): Promise<number> {
       },
     );
   for (const [name, command] of Object.entries<Command>(commands)) {
-    const { words: positional = '', aliases = [], about, options, example } = command;
+    const { words: positional = '', aliases = [], about, options, example, exits } = command;
     const own: readonly string[] = positional.match(/[\w-]+/g) ?? [];
     parser.command(
       [`${name} ${positional}`.trim(), ...aliases],
@@ -98,6 +117,7 @@ async function main(words: readonly string[]): Promise<number> {
           else y.option(option, settings);
         }
         if (example !== undefined) y.example(...example);
+        if (exits !== undefined) y.epilogue(exits);
       },
       async (args) => {
         exitCode = await actions[name as CommandName](args as never);
@@ -176,13 +196,19 @@ function problemOf(error: unknown): InputProblem {
   };
 }
 
+/** The command under `lock` gets the environment as it was. */
+const environment = { ...process.env };
 // Workers load the scenario files, and have the zone of the process when they start.
 process.env['TZ'] = 'UTC';
 endWithReader();
 endWithNpm();
+const given = hideBin(process.argv);
+// yargs would turn words after `--` into numbers, and would not take them as a value.
+const dashesAt = ['lock', 'put'].includes(given[0] ?? '') ? given.indexOf('--') : -1;
+const afterDashes = dashesAt < 0 ? [] : given.splice(dashesAt).slice(1);
 // yargs drops an argument that is only a dash.
-const words = hideBin(process.argv).map((word, _, all) =>
-  word === standardInput && all[0] === 'check' ? dash : word,
+const words = given.map((word) =>
+  word === standardInput && ['check', 'put'].includes(given[0]!) ? dash : word,
 );
 try {
   checkMachine();

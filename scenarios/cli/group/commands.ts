@@ -1,7 +1,16 @@
 /** The commands for a group of real replicas. */
-import { flag, text } from '../option-kinds.ts';
+import { flag, needed, text } from '../option-kinds.ts';
 import type { Command } from '../option-kinds.ts';
 import { certsCommand, networkFlags } from './network-flags.ts';
+
+const groupFlags = {
+  peers: { ...text('addresses of the group: 127.0.0.1:7000,127.0.0.1:7001'), demandOption: true },
+  cluster: text('name of the cluster (stormglass)'),
+  ...networkFlags,
+} as const;
+const json = flag('print one JSON document');
+const guard = text('write only while this lock has this token: forge:17');
+const clientExits = 'Exit codes: 0 done · 1 refused · 2 bad usage · 4 the group did not answer.';
 
 export const groupCommands = {
   serve: {
@@ -18,33 +27,132 @@ export const groupCommands = {
       dir: text('folder for its data; created if missing'),
       cluster: text('name of the cluster; replicas of other clusters are refused (stormglass)'),
       ...networkFlags,
+      http: text('serve /livez, /readyz and /metrics on this address, in plain HTTP: 127.0.0.1:9100'),
+      heartbeat: text('time between two heartbeats of the leader (50ms)'),
+      'election-timeout': text('a follower campaigns after one to two times this without a leader (150ms)'),
       observe: text('append what the replica observes to this file, as JSON Lines'),
     },
+    exits:
+      'Exit codes: 0 after SIGTERM, or the group has removed this replica · 1 it stopped after an error · 2 it could not start · 3 an internal error · 130 Ctrl-C.',
+  },
+  status: {
+    about: 'Raft core: show the leader, quorum, lag and digests of a real group',
+    options: { ...groupFlags, timeout: text('how long to wait for each answer of a replica (2s)'), json },
+    example: ['stormglass status --peers 127.0.0.1:7000', 'one address is enough to find all members'],
+    exits:
+      'Exit codes: 0 healthy · 1 no quorum, or an alarm · 2 bad usage · 4 the group works, and a member does not.',
+  },
+  get: {
+    words: '<name>',
+    about: 'Raft core: print the value of a key',
+    options: {
+      name: needed('the key'),
+      prefix: flag('list all keys that begin with the name, and their values'),
+      ...groupFlags,
+      json,
+    },
+    exits: 'Exit codes: 0 found · 1 no such key · 2 bad usage · 4 the group did not answer.',
+  },
+  put: {
+    words: '<name> [value]',
+    about: 'Raft core: write a key',
+    options: {
+      name: needed('the key'),
+      value: { type: 'string', describe: 'a text; if it is missing or -, standard input is read' },
+      integer: flag('store the value as an integer'),
+      'if-version': text('write only if the key has this version; 0: only if it does not exist'),
+      guard,
+      ...groupFlags,
+      json,
+    },
+    exits: clientExits,
+  },
+  delete: {
+    words: '<name>',
+    about: 'Raft core: delete a key',
+    options: { name: needed('the key'), guard, ...groupFlags, json },
+    exits: clientExits,
+  },
+  watch: {
+    words: '<name>',
+    about: 'Raft core: print each change of a key, a prefix or a lock',
+    options: {
+      name: needed('the key'),
+      prefix: flag('watch all keys that begin with the name'),
+      lock: flag('watch the lock of this name'),
+      after: text('begin after this index, as an earlier watch or get --prefix --json printed it'),
+      ...groupFlags,
+      json: flag('print one JSON document on each line'),
+    },
+    exits:
+      'Exit codes: 0 after SIGTERM · 1 refused, or too far behind · 2 bad usage · 4 the group did not answer · 130 Ctrl-C.',
+  },
+  lock: {
+    words: '<name>',
+    about: 'Raft core: run the command after -- under a lock',
+    options: {
+      name: needed('the lock'),
+      wait: text('how long to wait for the lock; 0: not at all (until it is free)'),
+      ttl: text('length of the lease, 1s to 60s; it is renewed while the command runs (10s, then it adapts)'),
+      'kill-after': text('if the lease is lost, SIGKILL follows SIGTERM after this time (2s)'),
+      ...groupFlags,
+    },
+    example: [
+      'stormglass lock deploy --peers 127.0.0.1:7000 -- ./deploy.sh',
+      'the command gets the fencing token in STORMGLASS_TOKEN',
+    ],
+    exits:
+      "Exit codes: the command's own · 2 bad usage · 124 the lock was not acquired · 125 the lease was lost · 126 or 127 the command cannot be run.",
+  },
+  limits: {
+    about: 'Raft core: show or set the limits of a real group',
+    options: {
+      keys: text('number of keys'),
+      'value-bytes': text('size of one value'),
+      sessions: text('number of sessions'),
+      'locks-held': text('number of locks that are held at once'),
+      'lock-queue': text('number of requests that wait for one lock'),
+      barriers: text('number of barriers'),
+      ...groupFlags,
+      json,
+    },
+    exits: clientExits,
   },
   members: {
     about: 'Raft core: show or change the members of a real group',
     options: {
-      peers: { ...text('addresses of the group: 127.0.0.1:7000,127.0.0.1:7001'), demandOption: true },
+      ...groupFlags,
       add: text('addresses of new replicas, which vote; start them with serve --join'),
       'add-learner': text('addresses of new replicas that serve reads and do not vote'),
       remove: text('ids of replicas that leave for good: 0,2'),
       within: text('how long new replicas may take to get the log (30s)'),
-      cluster: text('name of the cluster (stormglass)'),
-      ...networkFlags,
-      json: flag('print one JSON document'),
+      json,
     },
     example: [
       'stormglass members --peers 127.0.0.1:7000 --remove 2 --add 127.0.0.1:7003',
       'replace a lost replica by a new one',
     ],
   },
-  restore: {
-    about: "Raft core: make a new group from a copy of a real replica's folder",
+  backup: {
+    about: 'Raft core: write the state of a working group into a file',
     options: {
-      from: { ...text('the copy; it is not changed'), demandOption: true },
+      to: { ...text('the new file'), demandOption: true },
+      replica: text('id of the replica to take it from (any)'),
+      ...groupFlags,
+    },
+    exits: 'Exit codes: 0 the file is complete · 1 no backup was written · 2 bad usage · 130 interrupted.',
+  },
+  restore: {
+    about: 'Raft core: make a new group from a backup',
+    options: {
+      from: {
+        ...text("a file of backup, or a copy of a replica's folder; it is not changed"),
+        demandOption: true,
+      },
       dir: { ...text('new folder'), demandOption: true },
       cluster: { ...text('name of the new group, which the old one must not have'), demandOption: true },
       listen: { ...text('address of the replica: 127.0.0.1:7000'), demandOption: true },
+      'token-margin': text('raise fencing tokens by so much, above those of the old group (1000000000)'),
     },
   },
   certs: certsCommand,

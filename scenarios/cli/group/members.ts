@@ -1,46 +1,30 @@
 /** `stormglass members`: shows the members of a real group, or changes them. */
-import { GroupClient, HostError, OperationError } from '../../../core/host/index.ts';
+import { GroupClient, OperationError } from '../../../core/host/index.ts';
 import type { GroupMembers, MemberChange } from '../../../core/host/index.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { Outlet } from '../../output/outlet.ts';
 import { wallTime } from '../arguments.ts';
 import type { ArgumentsOf } from '../commands.ts';
-import { networkOf } from './network-flags.ts';
+import { asInputError, complain, groupOf } from './connect.ts';
 
 /** @returns 0, or 1 if the group could not be reached or refused the change */
 export async function members(args: ArgumentsOf<'members'>, outlet: Outlet): Promise<number> {
   const change = changeOf(args);
   const withinMs = wallTime(args.within ?? '30s', '--within', 'BAD_TIME');
-  const client = clientOf(args);
+  let client: GroupClient | null = null;
   try {
+    client = new GroupClient({ ...groupOf(args), onNotice: complain });
     const isChange = Object.values(change).some((list) => list.length > 0);
     const now = await (isChange ? client.changeMembers(change, { withinMs }) : client.members());
     if (args.json) outlet.document({ schema: 1, members: now.members });
     else outlet.say(format(now));
     return 0;
   } catch (error) {
-    if (error instanceof HostError) throw new InputError(error.code, error.what, [error.next]);
-    if (!(error instanceof OperationError)) throw error;
-    process.stderr.write(`${error.message}\n`);
+    if (!(error instanceof OperationError)) throw asInputError(error);
+    complain(error.message);
     return 1;
   } finally {
-    client.close();
-  }
-}
-
-function clientOf(args: ArgumentsOf<'members'>): GroupClient {
-  const { peers, cluster } = args;
-  const onNotice = (line: string): void => void process.stderr.write(`${line}\n`);
-  try {
-    return new GroupClient({
-      peers: peers.split(','),
-      onNotice,
-      ...networkOf(args),
-      ...(cluster !== undefined && { cluster }),
-    });
-  } catch (error) {
-    if (error instanceof HostError) throw new InputError(error.code, error.what, [error.next]);
-    throw error;
+    client?.close();
   }
 }
 

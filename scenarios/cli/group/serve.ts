@@ -2,57 +2,116 @@
 import { joinGroup, startReplica } from '../../../core/host/index.ts';
 import type { RunningReplica, StartOptions, Stopped } from '../../../core/host/index.ts';
 import { HostError } from '../../../core/host/host-error.ts';
-import type { Envelope, Observation } from '../../../core/observe.ts';
+import type { Log } from '../../../core/host/log-to.ts';
 import { exitCodes } from '../../../reports/result/verdict.ts';
+import { printed } from '../../../reports/words/style.ts';
 import { InputError } from '../../input/input-error.ts';
 import { ObservationFile } from '../../recording/observation-file.ts';
 import type { Outlet } from '../../output/outlet.ts';
 import { stopOnSignal } from '../../input/stop-on-signal.ts';
 import type { ArgumentsOf } from '../commands.ts';
+import { asInputError } from './connect.ts';
+import type { HttpRoutes } from './http-routes.ts';
 import { networkOf } from './network-flags.ts';
+import { timingsOf } from './timings.ts';
 
 /**
  * Runs until a signal arrives or the replica stops by itself.
- * @returns 0 after SIGTERM or SIGHUP, 130 after SIGINT, 1 if the replica stopped, 3 if it threw an error
+ * @returns 0 after SIGTERM, SIGHUP or its removal, 130 after SIGINT, 1 if it failed, 3 if it threw an error
  */
 export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promise<number> {
   const place = placeOf(given);
-  const record = given.observe === undefined ? null : new ObservationFile(given.observe);
-  const stop = stopOnSignal();
-  let running: RunningReplica | null = null;
-  let leading = '';
-  const printLeader = (): void => {
-    if (running === null) return;
-    const { leader, term } = running;
-    const now = leader < 0 ? '' : `term ${term}: replica ${leader} leads`;
-    if (now !== leading && now !== '') outlet.say([now]);
-    leading = now;
-  };
-  const hooks: Omit<StartOptions, 'folder'> = {
+  const log: Log = (level, line) => outlet.say([lineOf(level, line)]);
+  const options = {
     ...networkOf(given),
-    onNotice: (line) => outlet.say([line]),
-    onEvent: () => {
-      record?.flush();
-      printLeader();
-    },
-    ...(record !== null && { onObservation: (o: Observation, e: Envelope) => record.add(o, e) }),
+    replica: { timings: timingsOf(given.heartbeat, given['election-timeout']) },
+    onLog: log,
+    onNotice: (line: string) => log('warn', line),
     ...(given.cluster !== undefined && { cluster: given.cluster }),
     ...(given.bind !== undefined && { bind: given.bind }),
   };
-  running = await startAt(place, hooks, stop);
-  if (running === null) return endedBy(stop);
-  outlet.say([
-    `replica ${running.id} listens on ${running.address}; start ${running.boot} in ${place.folder}; SIGTERM or Ctrl-C stops it`,
-  ]);
-  const end = await Promise.race([aborted(stop), running.stopped]);
-  await running.stop();
-  record?.close();
-  if (end === 'signal') return endedBy(stop);
-  return printStopped(end);
+  const record = given.observe === undefined ? null : new ObservationFile(given.observe);
+  const stop = stopOnSignal();
+  const routes = await routesAt(given.http, log);
+  let running: RunningReplica | null = null;
+  const logLeader = leaderLog(log, routes);
+  const onEvent = (): void => {
+    record?.flush();
+    if (running !== null) logLeader(running);
+  };
+  try {
+    running = await startAt(place, { ...options, ...hooksOf(record, routes), onEvent }, stop);
+    if (routes !== null) routes.replica = running;
+    const { id, address, boot } = running;
+    log(
+      'info',
+      `replica ${id} listens on ${address}; start ${boot} in ${place.folder}; SIGTERM or Ctrl-C stops it`,
+    );
+    const end = await Promise.race([aborted(stop), running.stopped]);
+    if (routes !== null) routes.isStopping = true;
+    if (end === 'signal') await handOver(running, log);
+    await running.stop();
+    record?.close();
+    return end === 'signal' ? endedBy(stop) : printStopped(end);
+  } catch (error) {
+    if (error instanceof HostError && error.code === 'NOT_JOINED') return endedBy(stop);
+    if (error instanceof HostError && error.code === 'REMOVED') return printStopped(error);
+    throw asInputError(error);
+  } finally {
+    routes?.close();
+  }
 }
 
+function lineOf(level: Parameters<Log>[0], line: string): string {
+  return `${new Date().toISOString()} ${level.padEnd(5)} ${line}`;
+}
+
+async function routesAt(address: string | undefined, log: Log): Promise<HttpRoutes | null> {
+  if (address === undefined) return null;
+  const { HttpRoutes } = await import('./http-routes.ts');
+  const routes = await HttpRoutes.listen(address, (line) => log('warn', line));
+  log('info', `${routes.url} serves /livez, /readyz and /metrics`);
+  return routes;
+}
+
+function hooksOf(record: ObservationFile | null, routes: HttpRoutes | null): Partial<StartOptions> {
+  return {
+    onObservation: (observation, envelope) => {
+      record?.add(observation, envelope);
+      routes?.metrics.observe(observation);
+    },
+    ...(routes !== null && { disk: (folder, ended) => routes.metrics.disk(folder, ended) }),
+  };
+}
+
+/** @returns a function that logs the leader whenever the replica finds one */
+function leaderLog(log: Log, routes: HttpRoutes | null): (replica: RunningReplica) => void {
+  let [lastTerm, lastLeader] = [0, -1];
+  return ({ term, leader }) => {
+    if (leader >= 0 && (leader !== lastLeader || term !== lastTerm)) {
+      log('info', `term ${term}: replica ${leader} leads`);
+      if (term !== lastTerm) routes?.metrics.leaderChanged();
+      lastTerm = term;
+    }
+    lastLeader = leader;
+  };
+}
+
+async function handOver(replica: RunningReplica, log: Log): Promise<void> {
+  const { role, peers } = replica.status();
+  if (role !== 'leader' || !peers.some(({ votes }) => votes)) return;
+  const startMs = performance.now();
+  const isDone = await replica.handOver();
+  const took = `${Math.round(performance.now() - startMs)} ms`;
+  if (isDone) log('info', `handed the leadership over to replica ${replica.leader} in ${took}`);
+  else log('warn', `no other replica took over the leadership in ${took}; this one stops anyway`);
+}
+
+/** A removal is no failure, so a supervisor that restarts after failures leaves the replica alone. */
 function printStopped({ code, message }: Stopped): number {
-  process.stderr.write(`stopped: ${message.startsWith(code) ? message : `${code}: ${message}`}\n`);
+  const why = message.startsWith(code) ? message : `${code}: ${message}`;
+  process.stderr.write(`${printed([lineOf(code === 'REMOVED' ? 'warn' : 'error', `stopped: ${why}`)])}\n`);
+  if (code === 'REMOVED') return exitCodes.held;
   return code === 'THREW' ? exitCodes['internal-error'] : exitCodes.violated;
 }
 
@@ -98,21 +157,14 @@ function placeOf({ id, peers, join, listen, dir, 'moved-from': movedFrom }: Argu
 
 const help = ['try: npx stormglass serve --help'];
 
-/** @returns null if a signal came before the replica was a member */
-async function startAt(
+function startAt(
   place: Place,
-  hooks: Omit<StartOptions, 'folder'>,
+  options: Omit<StartOptions, 'folder'>,
   signal: AbortSignal,
-): Promise<RunningReplica | null> {
-  try {
-    return await ('join' in place
-      ? joinGroup({ ...place, ...hooks, signal })
-      : startReplica({ ...place, ...hooks }));
-  } catch (error) {
-    if (!(error instanceof HostError)) throw error;
-    if (error.code === 'NOT_JOINED') return null;
-    throw new InputError(error.code, error.what, [error.next]);
-  }
+): Promise<RunningReplica> {
+  return 'join' in place
+    ? joinGroup({ ...options, ...place, signal })
+    : startReplica({ ...options, ...place });
 }
 
 function endedBy({ reason }: AbortSignal): number {

@@ -56,6 +56,7 @@ export class ReplicaProcess {
   readonly folder: string;
   readonly #folder: string;
   readonly #disk: DiskMode;
+  #built = built;
   #child: ChildProcess | null = null;
   #ended: Promise<void> = Promise.resolve();
   /** Observation files, one for each start. */
@@ -81,7 +82,9 @@ export class ReplicaProcess {
     this.#disk = disk;
   }
 
-  start(): void {
+  /** @param release the folder of an installed package, to run instead of this build */
+  start(release?: string): void {
+    this.#built = release === undefined ? built : join(release, 'dist');
     const record = join(this.#folder, `observed-${this.id}-${this.observed.length + 1}.jsonl`);
     // Created here, because the process may be killed before it creates the file.
     writeFileSync(record, '');
@@ -109,7 +112,8 @@ export class ReplicaProcess {
    * old copy has lost entries by design.
    * @returns its error output
    */
-  async startWrongly(peers = this.peers): Promise<string> {
+  async startWrongly(peers = this.peers, release?: string): Promise<string> {
+    if (release !== undefined) this.#built = join(release, 'dist');
     const words = this.#words(join(this.#folder, 'refused.jsonl'), peers);
     const child = spawn(process.execPath, words, {
       stdio: ['ignore', 'ignore', 'pipe'],
@@ -131,11 +135,11 @@ export class ReplicaProcess {
     return this.#startedMs === null;
   }
 
-  /** Sends SIGKILL and waits for the end of the process. */
-  async kill(): Promise<void> {
+  /** Sends a signal and waits for the end of the process. */
+  async kill(signal: 'SIGKILL' | 'SIGTERM' = 'SIGKILL'): Promise<void> {
     const child = this.#child;
     this.#child = null;
-    child?.kill('SIGKILL');
+    child?.kill(signal);
     await this.#ended;
   }
 
@@ -157,12 +161,12 @@ export class ReplicaProcess {
       ? ['--id', id, '--peers', peers]
       : ['--join', peers, '--listen', this.address];
     return this.#disk === 'real'
-      ? [join(built, 'scenarios/cli/main.js'), 'serve', ...place, '--dir', folder, '--observe', record]
+      ? [join(this.#built, 'scenarios/cli/main.js'), 'serve', ...place, '--dir', folder, '--observe', record]
       : [join(built, 'scenarios/raft/kill/replica-process.js'), this.#disk, id, peers, folder, record];
   }
 
   #hear(text: string): void {
-    for (const match of text.matchAll(/^term (\d+): replica (\d+) leads$/gm)) {
+    for (const match of text.matchAll(/\bterm (\d+): replica (\d+) leads$/gm)) {
       this.leading = { term: Number(match[1]), leader: Number(match[2]) };
       if (this.#startedMs !== null) this.backMs.push(performance.now() - this.#startedMs);
       this.#startedMs = null;

@@ -1,0 +1,58 @@
+/** The steps that all commands share that talk to a group. */
+import { GroupClient, HostError, OperationError } from '../../../core/host/index.ts';
+import type { ConnectOptions } from '../../../core/host/index.ts';
+import { InputError } from '../../input/input-error.ts';
+import { networkOf } from './network-flags.ts';
+import type { NetworkArguments } from './network-flags.ts';
+
+export interface GroupArguments extends NetworkArguments {
+  readonly peers: string;
+  readonly cluster?: string | undefined;
+}
+
+export const groupExitCodes = { done: 0, refused: 1, noAnswer: 4 } as const;
+
+export function groupOf(
+  args: GroupArguments,
+): Pick<ConnectOptions, 'peers' | 'cluster' | 'tls' | 'insecure'> {
+  const { peers, cluster } = args;
+  return { peers: peers.split(','), ...networkOf(args), ...(cluster !== undefined && { cluster }) };
+}
+
+export function complain(line: string): void {
+  process.stderr.write(`${line}\n`);
+}
+
+/** An address, a certificate or a folder that cannot be used is bad input. */
+export function asInputError(error: unknown): unknown {
+  return error instanceof HostError ? new InputError(error.code, error.what, [error.next]) : error;
+}
+
+/**
+ * Runs `work` with a client, and prints why an operation has failed.
+ * @returns the exit code
+ */
+export async function withClient(
+  args: GroupArguments,
+  work: (client: GroupClient) => Promise<number>,
+): Promise<number> {
+  let client: GroupClient | null = null;
+  try {
+    client = new GroupClient({ ...groupOf(args), onNotice: complain });
+    return await work(client);
+  } catch (error) {
+    if (!(error instanceof OperationError)) throw asInputError(error);
+    complain(error.message);
+    return ['FAILED', 'UNKNOWN'].includes(error.code) ? groupExitCodes.noAnswer : groupExitCodes.refused;
+  } finally {
+    client?.close();
+  }
+}
+
+/** @throws InputError */
+export function wholeNumber(text: string, option: string): number {
+  if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
+  throw new InputError('BAD_OPTION', `${option} takes a whole number; got "${text}".`, [
+    'Write digits only, such as 1000.',
+  ]);
+}

@@ -1,0 +1,75 @@
+/** `stormglass status`: the leader, the quorum, and the progress of each replica. */
+import { groupStatus } from '../../../core/host/operator/group-status.ts';
+import type { GroupStatus, MemberStatus } from '../../../core/host/operator/summary.ts';
+import type { Outlet } from '../../output/outlet.ts';
+import { wallTime } from '../arguments.ts';
+import type { ArgumentsOf } from '../commands.ts';
+import { asInputError, groupOf } from './connect.ts';
+
+const exitCodeOf = { healthy: 0, unavailable: 1, alarm: 1, degraded: 4 } as const;
+
+export async function status(args: ArgumentsOf<'status'>, outlet: Outlet): Promise<number> {
+  const timeoutMs = wallTime(args.timeout ?? '2s', '--timeout', 'BAD_TIME')!;
+  const found = await groupStatus({ ...groupOf(args), timeoutMs }).catch((error: unknown) => {
+    throw asInputError(error);
+  });
+  if (args.json) outlet.document({ schema: 1, ...found });
+  else outlet.say(formatStatus(found));
+  return exitCodeOf[found.health];
+}
+
+function formatStatus(found: GroupStatus): string[] {
+  const { replicas, alarms } = found;
+  const head = ['replica', 'address', 'role', 'level', 'term', 'applied', 'lag', 'digest'];
+  const notes = [...replicas.flatMap(noteOf), ...alarms.map((alarm) => `alarm ${alarm}`)];
+  return [
+    headline(found),
+    '',
+    ...table([head, ...replicas.map(rowOf)]),
+    ...(notes.length > 0 ? ['', ...notes] : []),
+  ];
+}
+
+function headline({ health, quorum, leader, term, voters }: GroupStatus): string {
+  if (voters.reachable === 0) return `${health}: no voter answers`;
+  const counted = `${voters.reachable} of ${voters.all} voters ${voters.reachable === 1 ? 'answers' : 'answer'}, and a quorum takes ${voters.needed}`;
+  if (!quorum) return `${health}: no quorum; ${counted}`;
+  const leads = leader === null ? 'the leader is changing' : `replica ${leader} leads`;
+  return `${health}: ${leads}${term === null ? '' : ` in term ${term}`}; ${counted}`;
+}
+
+function rowOf({
+  id,
+  address,
+  role,
+  level,
+  term,
+  applied,
+  lag,
+  digest,
+  digestIndex,
+}: MemberStatus): string[] {
+  const state = digest === null ? null : `${digest} at ${digestIndex}`;
+  return [id, address, role, level, term, applied, lag, state].map((cell) => String(cell ?? '-'));
+}
+
+function noteOf({ id, address, problem, role, term }: MemberStatus): string[] {
+  const name = id === null ? address : `replica ${id}`;
+  const isOlder = role !== 'unreachable' && term === null;
+  return [
+    ...(problem === null
+      ? []
+      : [`${name} ${role === 'unreachable' ? 'is unreachable' : 'serves no reads'}: ${problem}`]),
+    ...(isOlder ? [`${name} runs an older release, which tells no term and no digest`] : []),
+  ];
+}
+
+function table(rows: readonly (readonly string[])[]): string[] {
+  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
+  return rows.map((row) =>
+    row
+      .map((cell, column) => cell.padEnd(widths[column]!))
+      .join('  ')
+      .trimEnd(),
+  );
+}
