@@ -19,6 +19,8 @@ export interface LoadOptions {
   readonly thinkMs: number;
   /** Number of servers. Clients are numbered after them. */
   readonly servers: number;
+  /** The clients take turns with these classes, which may be of older releases. Default: this one's. */
+  readonly classes?: readonly (typeof GroupClient)[];
 }
 
 /** Runs until `end` is called. */
@@ -35,7 +37,7 @@ export class Load {
 
   constructor(options: LoadOptions) {
     this.#options = options;
-    this.#clients = Array.from({ length: options.clients }, (_, i) => connect(options.peers, i));
+    this.#clients = Array.from({ length: options.clients }, (_, i) => this.#connect(options.peers, i));
     this.#running = this.#clients.map((_, i) => this.#run(i));
   }
 
@@ -43,7 +45,7 @@ export class Load {
   hangUp(peers: readonly string[]): void {
     const process = randomInt(this.#clients.length);
     this.#clients[process]!.close();
-    this.#clients[process] = connect(peers, process);
+    this.#clients[process] = this.#connect(peers, process);
   }
 
   /** Waits for open operations, then reads every key once more: acknowledged writes must still be there. */
@@ -101,8 +103,10 @@ export class Load {
     const envelope: Envelope = { at, node: this.#options.servers + process, group: 0, boot: 1, seq: 0 };
     this.history.push({ observation, envelope });
   }
-}
 
-function connect(peers: readonly string[], process: number): GroupClient {
-  return new GroupClient({ peers, readsAt: process % 2 === 0 ? 'leader' : 'any' });
+  #connect(peers: readonly string[], process: number): GroupClient {
+    const { classes = [GroupClient] } = this.#options;
+    const Client = classes[Math.floor(process / 2) % classes.length]!;
+    return new Client({ peers, readsAt: process % 2 === 0 ? 'leader' : 'any' });
+  }
 }
