@@ -2,6 +2,10 @@
  * Properties of Raft, coordination, sessions, processes and histories; `property`, which defines your own;
  * and `Watchers`, which checks properties against observations.
  */
+import { ephemeralKeys } from './raft/agents/ephemeral-keys.ts';
+import { leaderKnown } from './raft/agents/leader-known.ts';
+import { listingExact } from './raft/agents/listing-exact.ts';
+import { watchGapless } from './raft/agents/watch-gapless.ts';
 import { barrierNotEarly } from './raft/coordination/barrier-not-early.ts';
 import { barrierNotLate } from './raft/coordination/barrier-not-late.ts';
 import { barrierOneOutcome } from './raft/coordination/barrier-one-outcome.ts';
@@ -219,3 +223,6 @@ export const barrierProperties: readonly Property[] = [
   barrierOneOutcome,
   cascadeOrder,
 ];
+
+/** Further properties of runs with agents. Their replicas need the option `emitsKeyChanges`. @internal */
+export const agentProperties: readonly Property[] = [watchGapless, listingExact, ephemeralKeys, leaderKnown];

@@ -2,6 +2,7 @@
  * All planted bugs. They prove that the properties and scenarios catch mistakes that real implementations
  * made.
  */
+export * from './agents.ts';
 export * from './barriers.ts';
 export * from './clients.ts';
 export * from './disks.ts';

@@ -1,5 +1,6 @@
 /** The scenarios that come with the package, in the order in which they are listed and run. */
 import type { Scenario } from '../../author/scenario.ts';
+import { agentScenarios } from './agents.ts';
 import { barriers } from './barriers.ts';
 import { coordination } from './coordination.ts';
 import conflictingWrites from './conflicting-writes.ts';
@@ -42,6 +43,7 @@ export const catalogue: readonly CatalogueEntry[] = [
     ...locks,
     ...barriers,
     ...coordination,
+    ...agentScenarios,
   ],
   ...[...members, conflictingWrites, coordinationChaos, standardChaos, ...many],
 ].map((scenario) => ({

@@ -10,6 +10,7 @@ import type { WorldStats } from '../../../sim/world.ts';
 import { registerReaches } from '../../author/reach-named.ts';
 import { barrierReaches } from './barriers.ts';
 import { cancelReaches } from './cancels.ts';
+import { watchReaches } from './watches.ts';
 import { leaderLeaseReaches } from './leader-leases.ts';
 import { leaseReaches } from './leases.ts';
 import { limitReaches } from './limits.ts';
@@ -264,6 +265,7 @@ export const builtInReaches: readonly Reach[] = [
   }),
   seen('waiter-timed-out', 'A request stopped waiting for a lock.', 'lockWaitEnded', { reason: 'timeout' }),
   ...cancelReaches,
+  ...watchReaches,
   seen('waiter-died', 'A session ended that waited for a lock.', 'lockWaitEnded', {
     reason: 'session-ended',
   }),

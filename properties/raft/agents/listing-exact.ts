@@ -1,0 +1,75 @@
+/** A listing is a linearizable read of many keys: it shows them all as they were at one index of the log. */
+import { evidence, side } from '../../finding.ts';
+import type { Property } from '../../property.ts';
+import { namesOf } from '../../words.ts';
+import { ChangeBook, entryEvidence, type KeyEntry } from './change-book.ts';
+
+type Listed = { readonly key: string; readonly value: unknown; readonly version: number };
+
+/** The last change of each key with the prefix, up to a log index. */
+function lastChanges(book: ChangeBook, prefix: string, index: number): ReadonlyMap<string, KeyEntry> {
+  const last = new Map<string, KeyEntry>();
+  for (const entry of book.entries.slice(0, book.firstAfter(index))) {
+    if (entry.o.kind === 'keyChanged' && entry.o.key.startsWith(prefix))
+      last.set(entry.o.key, entry as KeyEntry);
+  }
+  return last;
+}
+
+const textOf = (listed: Listed | undefined): string =>
+  listed === undefined ? 'no more keys' : `${listed.key} = ${String(listed.value)} @${listed.version}`;
+
+/** Judges the answers to `list`. */
+export const listingExact: Property = {
+  id: 'listing-exact',
+  sentence: 'A listing shows all keys with its prefix, in order, as they were at one moment during the call.',
+  family: 'locks',
+  assumes: ['damage<=f'],
+  needs: 'global-order',
+  watch(context) {
+    const book = ChangeBook.of(context);
+    const nameOf = namesOf(context);
+    const asked = new Map<number, { readonly prefix: string; readonly notBefore: number }>();
+    return {
+      on: {
+        invoked({ id, op }) {
+          const { f, prefix } = op as { f?: unknown; prefix: string };
+          if (f === 'list') asked.set(id, { prefix, notBefore: book.applied });
+        },
+        completed(o, e) {
+          const listing = asked.get(o.id);
+          asked.delete(o.id);
+          if (listing === undefined || o.outcome !== 'ok') return;
+          const { prefix, notBefore } = listing;
+          // A stale listing is judged against the state that it had to include.
+          const index = Math.max(o.place, notBefore);
+          const last = lastChanges(book, prefix, index);
+          const present = [...last.values()]
+            .filter((one) => one.o.value !== null)
+            .map(({ o: { key, value, index: version } }) => ({ key, value, version }))
+            .sort((a, b) => (a.key < b.key ? -1 : 1));
+          const { entries, more } = o.value as { entries: readonly Listed[]; more: boolean };
+          const length = more ? entries.length : Math.max(entries.length, present.length);
+          const at = Array.from({ length }, (_, i) => i).find(
+            (i) => textOf(entries[i]) !== textOf(present[i]),
+          );
+          if (at === undefined) return;
+          const [expected, observed] = [textOf(present[at]), textOf(entries[at])];
+          const { key } = present[at] ?? entries[at]!;
+          const change = last.get(key);
+          context.fail({
+            rule: o.place < notBefore ? 'stale' : 'wrong-keys',
+            message: `${nameOf(e.node)} listed "${prefix}" and got ${observed} in place ${at + 1}, but at entry ${index} the group had ${expected} there.`,
+            about: { key, entry: index },
+            expected: side(expected, `The keys were so at entry ${index}.`, change?.o.index),
+            observed: side(observed, `The listing says so in place ${at + 1}.`, o.place),
+            evidence: [
+              ...(change === undefined ? [] : [entryEvidence(change)]),
+              evidence(o, e, `got a listing of "${prefix}"`),
+            ],
+          });
+        },
+      },
+    };
+  },
+};

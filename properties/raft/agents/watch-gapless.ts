@@ -1,0 +1,123 @@
+/**
+ * A watch reports the changes of its subject as the log has them. It may end with an error, but it may not go
+ * on after a gap (the guarantees of etcd's watch: ordered, unique, reliable).
+ */
+import type { Envelope } from '../../../core/observe.ts';
+import { evidence, side } from '../../finding.ts';
+import type { Property } from '../../property.ts';
+import { namesOf, seconds } from '../../words.ts';
+import { ChangeBook, entryEvidence, textOf, type Entry } from './change-book.ts';
+
+type Subject = { readonly key?: string; readonly prefix?: string; readonly lock?: string };
+
+/** A client emits these. `id` is that of its operation `watch`, which ends when the watch does. */
+type WatchStarted = { kind: string; id: number; after: number };
+type WatchHeard = { kind: string; id: number; change: { readonly [field: string]: unknown } };
+
+interface Watched {
+  readonly subject: Subject;
+  /** A watch of the present must begin here or later; 0: its caller chose the index. */
+  readonly notBefore: number;
+  readonly sinceUs: number;
+  /** The place in the book from which on nothing was reported; −1: the watch has not started. */
+  next: number;
+}
+
+function concerns({ key, prefix, lock }: Subject, { o }: Entry): boolean {
+  if (o.kind !== 'keyChanged') return o.lock === lock;
+  return o.key === key || (prefix !== undefined && o.key.startsWith(prefix));
+}
+
+function heardText({ type, key, lock, value, token, index }: WatchHeard['change']): string {
+  const what =
+    lock === undefined ? [key, ...(type === 'put' ? ['=', value] : [])] : [lock, 'with token', token];
+  return [type, ...what, 'at', index].join(' ');
+}
+
+/** Judges that watches report each change once, in order. */
+export const watchGapless: Property = {
+  id: 'watch-gapless',
+  sentence: 'A watch reports each change of its subject once and in order, or ends with an error.',
+  family: 'locks',
+  assumes: ['damage<=f'],
+  needs: 'virtual-time',
+  watch(context) {
+    const book = ChangeBook.of(context);
+    const nameOf = namesOf(context);
+    const watches = new Map<number, Watched>();
+    const dueOf = ({ subject, next }: Watched): number =>
+      book.entries.findIndex((entry, at) => at >= next && concerns(subject, entry));
+
+    function judgeHeard(watch: Watched, o: WatchHeard, e: Envelope): void {
+      const at = dueOf(watch);
+      const due = book.entries[at];
+      const [expected, heard] = [due === undefined ? 'nothing' : textOf(due), heardText(o.change)];
+      watch.next = at + 1;
+      if (heard === expected) return;
+      watches.delete(o.id);
+      const index = Number(o.change['index']);
+      context.fail({
+        rule: due !== undefined && index > due.o.index ? 'gap' : 'not-the-next-change',
+        message: `A watch of ${nameOf(e.node)} reported "${heard}", but the next change of its subject was ${due === undefined ? 'none' : `"${expected}"`}.`,
+        about: { entry: due?.o.index ?? index },
+        expected: side(expected, 'This came next in the log.', due?.o.index),
+        observed: side(heard, `${nameOf(e.node)} heard this next.`, index),
+        evidence: [...(due === undefined ? [] : [entryEvidence(due)]), evidence(o, e, `heard: ${heard}`)],
+      });
+    }
+
+    return {
+      on: {
+        invoked({ id, op }, { at }) {
+          const { f, subject, after } = op as { f?: unknown; subject: Subject; after?: unknown };
+          if (f !== 'watch') return;
+          watches.set(id, {
+            subject,
+            notBefore: after === undefined ? book.applied : 0,
+            sinceUs: at,
+            next: -1,
+          });
+        },
+        watchStarted(o: WatchStarted, e) {
+          const watch = watches.get(o.id);
+          if (watch === undefined) return;
+          // A watch that begins too early reports changes that its caller has seen before.
+          if (o.after >= watch.notBefore) return void (watch.next = book.firstAfter(o.after));
+          watches.delete(o.id);
+          context.fail({
+            rule: 'stale-start',
+            message: `A watch of ${nameOf(e.node)} began after entry ${o.after}, although entry ${watch.notBefore} was applied before it was asked for.`,
+            about: { entry: watch.notBefore },
+            expected: side(
+              `${watch.notBefore} or later`,
+              'A watch of the present is a read.',
+              watch.notBefore,
+            ),
+            observed: side(String(o.after), 'The watch began there.', o.after),
+            evidence: [evidence(o, e, `began to watch after entry ${o.after}`)],
+          });
+        },
+        watchHeard(o: WatchHeard, e) {
+          const watch = watches.get(o.id);
+          if (watch !== undefined) judgeHeard(watch, o, e);
+        },
+        completed(o, e) {
+          const watch = watches.get(o.id);
+          watches.delete(o.id);
+          const hasFailed = (o.value as { readonly error?: unknown } | null)?.error !== undefined;
+          if (watch === undefined || watch.next < 0 || o.outcome !== 'ok' || hasFailed) return;
+          const due = book.entries[dueOf(watch)];
+          if (due === undefined || !book.isOverdue(due, watch.sinceUs, e.at)) return;
+          context.fail({
+            rule: 'stalled',
+            message: `A watch of ${nameOf(e.node)} had not reported "${textOf(due)}" after ${seconds(e.at - due.at)}, although all faults were over.`,
+            about: { entry: due.o.index },
+            expected: side(textOf(due), 'This came next in the log.', due.o.index),
+            observed: side('nothing', 'The watch stayed silent.'),
+            evidence: [entryEvidence(due), evidence(o, e, 'ended its watch')],
+          });
+        },
+      },
+    };
+  },
+};

@@ -1,0 +1,69 @@
+/** Mistakes in watches, listings, ephemeral keys and elections among clients. */
+import { Client } from '../../../core/client/client.ts';
+import type { RegisterRules } from '../../../core/machine/registers/rules.ts';
+import { machineRules } from '../../../core/machine/rules.ts';
+import type { ReplicaParts } from '../replica/replica-system.ts';
+import { machineRule, type PlantedBug } from './bug.ts';
+
+function registerRule(rules: Partial<RegisterRules>): ReplicaParts {
+  return machineRule({ registers: { ...machineRules.registers, ...rules } });
+}
+
+/** The watch goes on with the oldest change that is left, and its client never learns of the gap. */
+export const watchSkipsLostHistory: PlantedBug = {
+  id: 'watch-skips-lost-history',
+  mistake: 'A replica serves a watch although it no longer has the changes that the watch asks for.',
+  source: 'our own: a history that begins at a snapshot',
+  breaks: ['watch-gapless', 'leader-known'],
+  scenarios: ['watches-fall-behind', 'watches-over-failovers'],
+  parts: { options: { watchRules: { reachesBack: () => true } } },
+};
+
+/** It reads the leader, and then watches from the present instead of the index of that read. */
+class LateObserver extends Client {
+  readonly #justRead = new Set<string>();
+
+  override submit(...[nowUs, id, op, giveUpAtUs]: Parameters<Client['submit']>): void {
+    if (op.f === 'inspect') this.#justRead.add(op.lock);
+    const isFirstPoll = op.f === 'changes' && 'lock' in op && this.#justRead.delete(op.lock);
+    super.submit(nowUs, id, isFirstPoll ? { f: 'changes', lock: op.lock } : op, giveUpAtUs);
+  }
+}
+
+export const observerWatchesFromNow: PlantedBug = {
+  id: 'observer-watches-from-now',
+  mistake:
+    'An observer reads the leader, and misses the changes between that read and the start of its watch.',
+  source: 'our own: read, then watch',
+  breaks: ['leader-known', 'watch-gapless'],
+  scenarios: ['agents-elect'],
+  parts: { client: (config, random) => new LateObserver(config, random) },
+};
+
+export const listingEndsAtAscii: PlantedBug = {
+  id: 'listing-ends-at-ascii',
+  mistake:
+    'A listing takes the range from the prefix to the prefix with "~" added, so it misses other letters.',
+  source: 'our own: a prefix as a range',
+  breaks: ['listing-exact'],
+  scenarios: ['watches-over-failovers'],
+  parts: registerRule({ isListed: (key, prefix) => key >= prefix && key < `${prefix}~` }),
+};
+
+export const ephemeralKeptAtClose: PlantedBug = {
+  id: 'ephemeral-kept-at-close',
+  mistake: 'Ephemeral keys are removed when their session expires, but not when it is closed.',
+  source: 'our own: two ways for a session to end',
+  breaks: ['ephemeral-keys'],
+  scenarios: ['watches-over-failovers'],
+  parts: registerRule({ keysEndWithSession: (closed) => !closed }),
+};
+
+export const keyKeepsOldSession: PlantedBug = {
+  id: 'key-keeps-old-session',
+  mistake: 'A plain write leaves a key attached to the session that wrote it before, whose end removes it.',
+  source: 'our own: a key that changes its owner',
+  breaks: ['ephemeral-keys'],
+  scenarios: ['watches-over-failovers'],
+  parts: registerRule({ writeDetachesKey: () => false }),
+};

@@ -1,0 +1,74 @@
+/** Watches, listings, ephemeral keys and elections among clients. */
+import { agentProperties, deadlineNotLate, lockProperties, raftSafety } from '../../../properties/index.ts';
+import { clientFaults } from '../../../sim/nemesis/clients.ts';
+import { crashes, majorityRestarts } from '../../../sim/nemesis/crashes.ts';
+import { lossyLinks } from '../../../sim/nemesis/links.ts';
+import { partitions } from '../../../sim/nemesis/partitions.ts';
+import type { Scenario } from '../../author/scenario.ts';
+import { agents } from '../replica/agent-system.ts';
+import { campaigns, presence } from '../replica/agent-workloads.ts';
+import { replicated } from './standards.ts';
+
+/**
+ * Progress of single operations is not judged: who ends a session does not learn how its other requests
+ * ended. The properties of watches and observers judge that these catch up after the healing.
+ */
+const properties = [...raftSafety, ...lockProperties, ...agentProperties, deadlineNotLate];
+
+export const agentScenarios: readonly Scenario[] = [
+  replicated({
+    name: 'watches-over-failovers',
+    summary: 'Clients watch and list keys that end with their sessions, while leaders and clients crash.',
+    clients: [3, 5],
+    durationMs: 25_000,
+    process: agents({ sessionTtlMs: 10_000 }, 10_000),
+    workload: presence([80, 400]),
+    faults: [
+      crashes({ everyMs: [1_500, 5_000], downMs: [100, 1_500], leader: 0.7, power: 0.3 }),
+      partitions({ everyMs: [3_000, 9_000], lastMs: [500, 3_000] }),
+      lossyLinks({ everyMs: [3_000, 9_000], lastMs: [500, 2_500], lossPpm: [50_000, 300_000] }),
+      clientFaults({ everyMs: [4_000, 12_000], lastMs: [500, 4_000], crash: 1, pause: 1 }),
+    ],
+    properties,
+    reach: ['re-elected', 'watch-outlived-leader', 'session-closed', 'session-expired', 'keys-full'],
+  }),
+  /** A replica's history of changes begins at its snapshot, and holds few. */
+  replicated({
+    name: 'watches-fall-behind',
+    summary: 'Clients sleep while they watch, and servers restart from snapshots that hide the changes.',
+    nodes: 3,
+    clients: [3, 5],
+    durationMs: 25_000,
+    process: agents({ sessionTtlMs: 10_000, snapshotEvery: [5, 40], keptBehind: 0 }, 24),
+    workload: presence([80, 300]),
+    faults: [
+      majorityRestarts({ everyMs: [4_000, 12_000], downMs: [50, 500] }),
+      crashes({ everyMs: [2_000, 6_000], downMs: [500, 2_500], leader: 0.5 }),
+      clientFaults({ everyMs: [2_000, 6_000], lastMs: [1_000, 12_000], pause: 1 }),
+    ],
+    properties,
+    reach: ['restarted-from-snapshot', 'watch-fell-behind', 'watch-outlived-leader'],
+  }),
+  replicated({
+    name: 'agents-elect',
+    summary: 'Clients campaign, lead and observe, while they and the servers crash, sleep and are cut off.',
+    clients: [3, 5],
+    durationMs: 25_000,
+    process: agents({ sessionTtlMs: 10_000 }, 40),
+    workload: campaigns([200, 800]),
+    faults: [
+      crashes({ everyMs: [2_000, 6_000], downMs: [100, 1_500], leader: 0.7 }),
+      partitions({ everyMs: [3_000, 9_000], lastMs: [500, 3_000] }),
+      lossyLinks({ everyMs: [3_000, 9_000], lastMs: [500, 2_500], lossPpm: [50_000, 300_000] }),
+      clientFaults({
+        everyMs: [2_000, 6_000],
+        lastMs: [500, 8_000],
+        holderCrash: 1,
+        holderPause: 1,
+        pause: 1,
+      }),
+    ],
+    properties,
+    reach: ['re-elected', 'granted-from-queue', 'lease-expired', 'watch-outlived-leader'],
+  }),
+];

@@ -1,0 +1,123 @@
+/**
+ * The replica with clients that also watch and observe, by the same logic as the client library. They emit
+ * what they hear, and properties judge that. Their polls are no part of the history.
+ */
+import { Observer } from '../../../core/client/election.ts';
+import { Watch } from '../../../core/client/watch.ts';
+import type { WatchClient } from '../../../core/client/watch.ts';
+import type { WatchSubject } from '../../../core/machine/change.ts';
+import type { Ports } from '../../../core/ports.ts';
+import type { ClientProcess, Done } from '../../author/scenario.ts';
+import { replica } from './replica-system.ts';
+import type { ReplicaDraws, ReplicaParts, ReplicaSystem } from './replica-system.ts';
+
+/** Both end *ok* after `waitUs`, or earlier with `{ error }`. */
+export type ListenOperation =
+  | {
+      readonly f: 'watch';
+      readonly subject: WatchSubject;
+      /** The watch begins at the newest index in an answer to this client. Default: the present one. */
+      readonly after?: 'last-answer';
+      readonly waitUs: number;
+    }
+  | { readonly f: 'observe'; readonly lock: string; readonly waitUs: number };
+
+/** The ids of polls begin here, above those of the history. */
+const firstPollId = 1_000_000_000_000;
+/** The inner client has timer 0. */
+const endTimer = 1;
+
+class AgentClient implements ClientProcess {
+  readonly #ports: Ports;
+  readonly #done: Done;
+  readonly #inner: ClientProcess;
+  readonly #listeners = new Map<number, { readonly listener: Watch | Observer; readonly endUs: number }>();
+  #lastPollId = firstPollId;
+  #lastPlace = 0;
+
+  constructor(ports: Ports, done: Done, makeInner: (done: Done) => ClientProcess) {
+    this.#ports = ports;
+    this.#done = done;
+    this.#inner = makeInner((id, outcome, value, place = 0, ...request) => {
+      this.#lastPlace = Math.max(this.#lastPlace, place);
+      if (id < firstPollId) return done(id, outcome, value, place, ...request);
+      const nowUs = ports.clock.monotonicUs();
+      for (const { listener } of [...this.#listeners.values()])
+        listener.completed(nowUs, id, outcome, value, place);
+    });
+  }
+
+  invoke(id: number, operation: unknown, group: number): void {
+    const op = operation as ListenOperation;
+    if (op.f !== 'watch' && op.f !== 'observe') return this.#inner.invoke(id, operation, group);
+    const client: WatchClient = {
+      submit: (_, query) => {
+        if (query.f === 'inspect') this.#ports.emit({ kind: 'observerRead', id });
+        const pollId = (this.#lastPollId += 1);
+        this.#inner.invoke(pollId, query, group);
+        return pollId;
+      },
+    };
+    const listener = this.#listenerOf(id, op, client);
+    const nowUs = this.#ports.clock.monotonicUs();
+    this.#listeners.set(id, { listener, endUs: nowUs + op.waitUs });
+    this.#armEnd();
+    listener.resume(nowUs);
+  }
+
+  #listenerOf(id: number, op: ListenOperation, client: WatchClient): Watch | Observer {
+    const ports = this.#ports;
+    const failed = (refusal: unknown): void => this.#end(id, refusal);
+    if (op.f === 'observe') {
+      return new Observer(client, op.lock, {
+        leader: (leader) => ports.emit({ kind: 'leaderHeard', id, ...(leader ?? { name: '', token: 0 }) }),
+        failed,
+      });
+    }
+    return new Watch(client, op.subject, op.after === undefined ? null : this.#lastPlace, {
+      started: (after) => ports.emit({ kind: 'watchStarted', id, after }),
+      changed: (changes) => changes.forEach((change) => ports.emit({ kind: 'watchHeard', id, change })),
+      failed,
+    });
+  }
+
+  #end(id: number, value: unknown): void {
+    this.#listeners.get(id)!.listener.stop();
+    this.#listeners.delete(id);
+    this.#done(id, 'ok', value);
+  }
+
+  receive(from: number, message: unknown): void {
+    this.#inner.receive(from, message);
+  }
+
+  wake(key: number): void {
+    if (key !== endTimer) return this.#inner.wake(key);
+    const nowUs = this.#ports.clock.monotonicUs();
+    for (const [id, { endUs }] of [...this.#listeners]) if (endUs <= nowUs) this.#end(id, { stopped: true });
+    this.#armEnd();
+  }
+
+  #armEnd(): void {
+    const ends = [...this.#listeners.values()].map(({ endUs }) => endUs);
+    if (ends.length > 0) this.#ports.timers.set(endTimer, Math.min(...ends));
+  }
+
+  describe(): unknown {
+    return this.#inner.describe?.();
+  }
+}
+
+/** @param watchHistory changes that a replica keeps. With few, watches fall behind within a run */
+export function agents(draws: ReplicaDraws, watchHistory: number, parts: ReplicaParts = {}): ReplicaSystem {
+  const system = replica(draws, {
+    ...parts,
+    options: { ...parts.options, watchHistory, emitsKeyChanges: true },
+  });
+  return {
+    ...system,
+    client: (ports, configuration, done, ...rest) =>
+      new AgentClient(ports, done, (inner) => system.client!(ports, configuration, inner, ...rest)),
+    planted: (replaced) => agents(draws, watchHistory, replaced),
+  };
+}
