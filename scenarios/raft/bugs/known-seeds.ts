@@ -22,6 +22,10 @@ export const proofs = [
   ['limits-exact', 'queue-full-too-early', 'lock-storm', 1],
   ['wait-not-early', 'wait-cut-in-half', 'lock-storm', 1],
   ['fifo-grants', 'fair-queue-evicts-live', 'lock-storm', 1],
+  ['watch-gapless', 'watch-skips-lost-history', 'watches-fall-behind', 1],
+  ['listing-exact', 'listing-ends-at-ascii', 'watches-over-failovers', 1],
+  ['ephemeral-keys', 'ephemeral-kept-at-close', 'watches-over-failovers', 1],
+  ['leader-known', 'observer-watches-from-now', 'agents-elect', 10_001],
   ['no-late-grant', 'cancel-ignored', 'waits-cancelled', 1],
   ['no-lock-after-abort', 'aborted-lock-kept', 'waits-cancelled', 1],
   ['lease-not-early', 'expire-without-version', 'zombie-holder', 20_002],
@@ -78,6 +82,7 @@ export const wrongAnswers = [
 
 /** All others. */
 export const others = [
+  ['ephemeral-keys', 'key-keeps-old-session', 'watches-over-failovers', 1],
   ['process-alive', 'chunk-retry-new-session', 'snapshot-chunks', 20],
   ['state-machine-safety', 'conflict-kept-at-snapshot', 'snapshot-chunks', 15],
   ['committed-durable', 'corrupt-cut-as-torn', 'corrupt-minority', 1],

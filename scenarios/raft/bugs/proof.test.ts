@@ -1,6 +1,6 @@
 /** A sample of the planted bugs. proof.long.test.ts runs the others. */
 import { describe, expect, test } from 'vitest';
-import { configurationOrder } from '../../../properties/index.ts';
+import { agentProperties, configurationOrder } from '../../../properties/index.ts';
 import { barrierSafety, lockSafety, siblingSafety } from '../catalogue/standards.ts';
 import { bugs } from './all.ts';
 import { catalogued, catchBug, withoutBug } from './catch.ts';
@@ -8,7 +8,7 @@ import { decidingEvents } from './deciding-events.test-support.ts';
 import { others, proofs, wrongAnswers } from './known-seeds.ts';
 import { sampledProofs, testPlantedRuns } from './proof.test-support.ts';
 
-const judged = [...lockSafety, ...barrierSafety, ...siblingSafety, configurationOrder];
+const judged = [...agentProperties, ...lockSafety, ...barrierSafety, ...siblingSafety, configurationOrder];
 const ids = [...new Set(judged.map((property) => property.id))];
 
 /** Some runs are in two lists. */
