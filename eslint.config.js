@@ -124,7 +124,7 @@ const layers = {
     ['testing', 'bench', 'golden', 'self-test', 'real-bugs'],
     ['cli'],
   ],
-  'scenarios/raft': [['reaches'], ['replica'], ['catalogue', 'kill'], ['bugs']],
+  'scenarios/raft': [['reaches'], ['replica'], ['catalogue', 'kill'], ['bugs', 'machines']],
 };
 for (const name of foldersIn('sim/guest'))
   if (!layers['sim/guest'].flat().includes(name))

@@ -31,6 +31,7 @@ const programs = [
     'real-bugs/main',
     'raft/kill/main',
     'raft/kill/replica-process',
+    'raft/machines/main',
   ],
   ...['bench/main', 'bench/own-process-main', 'bench/host/replica'],
   'raft/catalogue/thousand-groups',

@@ -7,7 +7,7 @@ import { FrameReader } from './frames.ts';
 import { decodeHandshake, encodeHandshake, encodeRefusal, handshakeBytesMax } from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';
 import { systemCode } from './host-error.ts';
-import { addressesOfHost } from './name-lookup.ts';
+import { hostNames } from './name-lookup.ts';
 import type { Network } from './network.ts';
 import { mismatchOf, replicaIdentity } from './tls/identity.ts';
 import type { Identity } from './tls/identity.ts';
@@ -57,7 +57,7 @@ export class Dial {
   constructor(plan: Plan, events: DialEvents) {
     this.#plan = plan;
     this.#events = events;
-    addressesOfHost(plan.address.host).then(
+    hostNames.addressesOf(plan.address.host).then(
       (hosts) => this.#connect(hosts[plan.turn % hosts.length]!),
       (error: unknown) => this.fail(`cannot be reached: its name was not found (${systemCode(error)})`),
     );

@@ -29,7 +29,7 @@ const backoffMs = { first: 20, last: 100, refused: 500 } as const;
 const handshakeMs = { first: 1_500, last: 6_000 } as const;
 /** Silence is counted in ticks, so that a pause of this process is not taken for one of the peer. */
 const tickMs = 250;
-const silentTicks = { ping: 2, dead: 6 } as const;
+const silentTicks = { ping: 2, dead: 5 } as const;
 /** A link that only receives must show its life, too. */
 const pingEveryTicks = 20;
 

@@ -21,27 +21,38 @@ interface Name {
   known: readonly string[] | null;
 }
 
-const names = new Map<string, Name>();
+export class HostNames {
+  readonly #lookUp: (host: string) => Promise<readonly string[]>;
+  readonly #names = new Map<string, Name>();
 
-/** The IP addresses of a host; at least one. @throws the resolver's error, if the name was never found */
-export async function addressesOfHost(host: string): Promise<readonly string[]> {
-  if (isIP(host) !== 0) return [host];
-  const { latest, known } = refreshed(host);
-  if (known === null) return latest;
-  return Promise.race([latest.catch(() => known), setTimeout(patienceMs, known)]);
+  constructor(lookUp: (host: string) => Promise<readonly string[]>) {
+    this.#lookUp = lookUp;
+  }
+
+  /** The IP addresses of a host; at least one. @throws the resolver's error, if the name was never found */
+  async addressesOf(host: string): Promise<readonly string[]> {
+    if (isIP(host) !== 0) return [host];
+    const { latest, known } = this.#refreshed(host);
+    if (known === null) return latest;
+    return Promise.race([latest.catch(() => known), setTimeout(patienceMs, known, { ref: false })]);
+  }
+
+  #refreshed(host: string): Name {
+    const before = this.#names.get(host);
+    if (before !== undefined && performance.now() - before.endedAt < freshMs) return before;
+    const name: Name = {
+      // Resolvers may shuffle their answers. In a fixed order, a caller can try each address in turn.
+      latest: this.#lookUp(host)
+        .then((found) => (name.known = [...found].sort()))
+        .finally(() => (name.endedAt = performance.now())),
+      endedAt: Infinity,
+      known: before?.known ?? null,
+    };
+    this.#names.set(host, name);
+    return name;
+  }
 }
 
-function refreshed(host: string): Name {
-  const before = names.get(host);
-  if (before !== undefined && performance.now() - before.endedAt < freshMs) return before;
-  const name: Name = {
-    // Resolvers may shuffle their answers. In a fixed order, a caller can try each address in turn.
-    latest: lookup(host, { all: true })
-      .then((found) => (name.known = found.map(({ address }) => address).sort()))
-      .finally(() => (name.endedAt = performance.now())),
-    endedAt: Infinity,
-    known: before?.known ?? null,
-  };
-  names.set(host, name);
-  return name;
-}
+export const hostNames = new HostNames(async (host) =>
+  (await lookup(host, { all: true })).map(({ address }) => address),
+);

@@ -24,6 +24,7 @@ export const units = {
   pairsPerSecond: 'pairs/s',
   arrivalsPerSecond: 'arrivals/s',
   conflictsPerSecond: 'conflicts/s',
+  cpuUs: 'CPU µs',
   cpuMs: 'CPU ms',
   cpuSeconds: 'CPU s',
   leftAfterShrinking: 'left after shrinking',

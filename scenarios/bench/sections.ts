@@ -7,6 +7,7 @@ import * as checkers from './sections/checkers.ts';
 import * as conflicts from './sections/conflicts.ts';
 import * as coordinationChaos from './sections/coordination-chaos.ts';
 import * as elections from './sections/elections.ts';
+import * as etcd from './sections/etcd.ts';
 import * as groups from './sections/groups.ts';
 import * as host from './sections/host.ts';
 import * as locks from './sections/locks.ts';
@@ -29,5 +30,5 @@ export const coreSections: readonly Section[] = [
 export const allSections: readonly Section[] = [
   ...[standardChaos, coordinationChaos, simulator, manyWorlds, services, application],
   ...coreSections,
-  ...[checker, groups, host, shrink, profile],
+  ...[checker, groups, host, etcd, shrink, profile],
 ];

@@ -1,16 +1,13 @@
-/**
- * Three members of etcd on loopback under the same load, for comparison, if `etcd` is installed. The clients
- * send their writes to the JSON gateway of the leader, each over one persistent connection. The gateway and
- * Node's HTTP client are slower than etcd's own gRPC clients, so the figure is a lower bound for etcd.
- */
+/** Three members of etcd with TLS and the usual settings. Clients talk to the leader, which costs least. */
 import { spawn, spawnSync } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
-import { Agent, request } from 'node:http';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { TlsFiles } from '../../../core/host/index.ts';
 import { freePorts } from '../../raft/kill/processes.ts';
-import { drive } from './load.ts';
-import type { Throughput } from './load.ts';
-import type { LoadedSystem } from './under-load.ts';
+import { tlsFilesOf } from '../../raft/machines/served.ts';
+import { connectToEtcd } from './etcd-calls.ts';
+import type { EtcdConnection } from './etcd-calls.ts';
+import type { Rival, RivalClient } from './rival.ts';
 
 /** Version of etcd, or null if it is not installed. */
 export function etcdVersion(): string | null {
@@ -18,97 +15,70 @@ export function etcdVersion(): string | null {
   return asked.status === 0 ? (/etcd Version: (\S+)/.exec(asked.stdout)?.[1] ?? 'unknown') : null;
 }
 
-export class Etcd implements LoadedSystem {
-  readonly #children: readonly ChildProcess[];
-  readonly #addresses: readonly string[];
-
-  private constructor(children: readonly ChildProcess[], addresses: readonly string[]) {
-    this.#children = children;
-    this.#addresses = addresses;
-  }
-
-  /** @param folder an empty folder; the caller removes it */
-  static async start(folder: string): Promise<Etcd> {
-    const ports = await freePorts(6);
-    const members = [0, 1, 2].map((i) => ({
-      name: `m${i}`,
-      peer: `http://127.0.0.1:${ports[i]}`,
-      client: `http://127.0.0.1:${ports[i + 3]}`,
-    }));
-    const cluster = members.map(({ name, peer }) => `${name}=${peer}`).join(',');
-    const children = members.map(({ name, peer, client }) =>
-      spawn(
-        'etcd',
-        [
-          ...['--name', name, '--data-dir', join(folder, name), '--log-level', 'error'],
-          ...['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer],
-          ...['--listen-client-urls', client, '--advertise-client-urls', client],
-          ...['--initial-cluster', cluster, '--initial-cluster-state', 'new'],
-        ],
-        { stdio: 'ignore' },
-      ),
-    );
-    return new Etcd(
-      children,
-      members.map(({ client }) => client),
-    );
-  }
-
-  async measure(clients: number, bytes: number, forMs: number, stop: AbortSignal): Promise<Throughput> {
-    const agent = new Agent({ keepAlive: true, maxSockets: clients });
-    const encoded = (text: string): string => Buffer.from(text).toString('base64');
-    const value = encoded('v'.repeat(bytes));
-    try {
-      const leader = await leaderOf(this.#addresses, agent);
-      const put = (client: number): Promise<unknown> =>
-        post(agent, `${leader}/v3/kv/put`, { key: encoded(`k${client}`), value });
-      return await drive(clients, forMs, put, { stop });
-    } finally {
-      agent.destroy();
-    }
-  }
-
-  async stop(): Promise<void> {
-    await Promise.all(
-      this.#children.map((child) => {
-        const ended = new Promise((resolve) => child.on('close', resolve));
-        child.kill('SIGTERM');
-        return ended;
-      }),
-    );
-  }
+/** @param folder has the files of `stormglass certs` */
+export async function startEtcd(folder: string): Promise<Rival> {
+  const addresses = (await freePorts(6)).map((port) => `127.0.0.1:${port}`);
+  const [ofPeers, ofClients] = [addresses.slice(0, 3), addresses.slice(3)];
+  const cluster = ofPeers.map((address, id) => `m${id}=https://${address}`).join(',');
+  const servers = ofPeers.map((address, id) => {
+    const { ca, cert, key } = tlsFilesOf(folder, `replica-${id}`);
+    const [peer, client] = [`https://${address}`, `https://${ofClients[id]}`];
+    const words = [
+      ...['--name', `m${id}`, '--data-dir', join(folder, `etcd-${id}`), '--initial-cluster', cluster],
+      ...['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer, '--peer-auto-tls'],
+      ...['--listen-client-urls', client, '--advertise-client-urls', client, '--client-cert-auth'],
+      ...['--trusted-ca-file', ca, '--cert-file', cert, '--key-file', key],
+      ...['--enable-grpc-gateway=false', '--logger', 'zap', '--log-level', 'error'],
+    ];
+    return spawn('etcd', words, { stdio: 'ignore' });
+  });
+  const files = tlsFilesOf(folder, 'client-app');
+  return { servers, connect: async () => clientOf(await connectToLeader(ofClients, files)) };
 }
 
-async function leaderOf(addresses: readonly string[], agent: Agent): Promise<string> {
+async function connectToLeader(addresses: readonly string[], files: TlsFiles): Promise<EtcdConnection> {
+  type Status = { readonly leader?: string; readonly header: { readonly member: string } };
   for (let tries = 0; tries < 100; tries += 1) {
     for (const address of addresses) {
-      try {
-        const status = (await post(agent, `${address}/v3/maintenance/status`, {})) as {
-          readonly leader?: string;
-          readonly header?: { readonly member_id?: string };
-        };
-        if (status.leader !== undefined && status.leader === status.header?.member_id) return address;
-      } catch {
-        // It does not listen yet.
-      }
+      const connection = await connectToEtcd(address, files);
+      // It fails while the member does not listen yet.
+      const status = await connection.call<Status>('status', {}).catch(() => null);
+      if (status !== null && status.leader === status.header.member) return connection;
+      connection.close();
     }
-    await new Promise((resolve) => setTimeout(resolve, 100));
+    await sleep(300);
   }
-  throw new Error('etcd elected no leader within 10 s.');
+  throw new Error('etcd elected no leader within 30 s.');
 }
 
-function post(agent: Agent, url: string, body: unknown): Promise<unknown> {
-  return new Promise((resolve, reject) => {
-    const asked = request(url, { method: 'POST', agent }, (answer) => {
-      let text = '';
-      answer.setEncoding('utf8');
-      answer.on('data', (chunk: string) => (text += chunk));
-      answer.on('end', () => {
-        if (answer.statusCode === 200) resolve(JSON.parse(text));
-        else reject(new Error(`etcd answered ${answer.statusCode}: ${text}`));
+/** Values of etcd's enums. */
+const [compareCreation, ascending, byCreation] = [1, 1, 2];
+
+async function clientOf({ call, close }: EtcdConnection): Promise<RivalClient> {
+  const { id: lease } = await call<{ id: string }>('grant', { ttl: 3_600 });
+  return {
+    put: (key, value) => call('put', { key: Buffer.from(key), value: Buffer.from(value) }),
+    get: (key) => call('range', { key: Buffer.from(key) }),
+    // The mutex of etcd's Go client makes these two calls. They cost less than the lock service.
+    async turnAlone(lock) {
+      const key = Buffer.from(`${lock}/${lease}`);
+      const owner = {
+        key: Buffer.from(`${lock}/`),
+        end: Buffer.from(`${lock}0`),
+        limit: 1,
+        order: ascending,
+        by: byCreation,
+      };
+      const { succeeded } = await call<{ succeeded?: boolean }>('txn', {
+        compare: { target: compareCreation, key, createRevision: 0 },
+        success: [{ put: { key, lease } }, { range: owner }],
       });
-    });
-    asked.on('error', reject);
-    asked.end(JSON.stringify(body));
-  });
+      if (succeeded !== true) throw new Error(`etcd did not give the lock ${lock}.`);
+      await call('delete', { key });
+    },
+    async turnInQueue(lock) {
+      await call('unlock', await call<{ key: Buffer }>('lock', { name: Buffer.from(lock), lease }));
+    },
+    close,
+  };
 }

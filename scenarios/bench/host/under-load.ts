@@ -3,7 +3,7 @@ import { figure, repeated, sized } from '../section.ts';
 import type { Figure, Measuring, Settings } from '../section.ts';
 import type { Throughput } from './load.ts';
 
-/** A system with real disks: Stormglass, or another one to compare with. */
+/** A system with real disks. */
 export interface LoadedSystem {
   /** @param stop ends the measurement early; its figures are then invalid */
   measure(

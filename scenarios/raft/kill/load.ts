@@ -6,13 +6,14 @@ import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { systemClock } from '../../../core/host/clock.ts';
 import { GroupClient } from '../../../core/host/index.ts';
-import type { Completion } from '../../../core/host/index.ts';
+import type { Completion, NetworkOptions } from '../../../core/host/index.ts';
 import type { RegisterOperation } from '../../../core/machine/registers/registers.ts';
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { RecordedObservation } from '../../recording/observation-file.ts';
 
 export interface LoadOptions {
   readonly peers: readonly string[];
+  readonly network?: NetworkOptions;
   readonly clients: number;
   readonly keys: number;
   /** Mean wait between two operations of a client; 0: none. */
@@ -105,8 +106,8 @@ export class Load {
   }
 
   #connect(peers: readonly string[], process: number): GroupClient {
-    const { classes = [GroupClient] } = this.#options;
+    const { classes = [GroupClient], network } = this.#options;
     const Client = classes[Math.floor(process / 2) % classes.length]!;
-    return new Client({ peers, readsAt: process % 2 === 0 ? 'leader' : 'any' });
+    return new Client({ peers, ...network, readsAt: process % 2 === 0 ? 'leader' : 'any' });
   }
 }
