@@ -32,6 +32,7 @@ const programs = [
     'raft/kill/main',
     'raft/kill/replica-process',
     'raft/machines/main',
+    'raft/kill/upgrade-main',
   ],
   ...['bench/main', 'bench/own-process-main', 'bench/host/replica'],
   'raft/catalogue/thousand-groups',
