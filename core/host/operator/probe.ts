@@ -9,7 +9,7 @@ import { levels } from '../../level.ts';
 import type { Address } from '../address.ts';
 import { greetingOf } from '../handshake.ts';
 import { Link } from '../link.ts';
-import { addressesOfHost } from '../name-lookup.ts';
+import { hostNames } from '../name-lookup.ts';
 import type { Network } from '../network.ts';
 import { decodeAdmin, encodeAdmin, isAdminFrame } from './messages.ts';
 import type { AdminMessage } from './messages.ts';
@@ -102,7 +102,7 @@ export class Probe {
 
   /** A link tries the addresses of a name in turn, so a first failure is final only if there is one. */
   async #down(reason: string): Promise<void> {
-    const hosts = this.id < 0 ? await addressesOfHost(this.address.host).catch(() => []) : [];
+    const hosts = this.id < 0 ? await hostNames.addressesOf(this.address.host).catch(() => []) : [];
     if (hosts.length < 2) this.#lose(reason);
   }
 
