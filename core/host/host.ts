@@ -9,6 +9,7 @@ import type { Server } from 'node:net';
 import type { ClientMessage, Refusal, ReplyMessage } from '../client-messages.ts';
 import { replicaCodec } from '../codec.ts';
 import { timings } from '../errors.ts';
+import type { CoreErrorCode } from '../errors.ts';
 import { levels, ownLevel } from '../level.ts';
 import { maySend } from '../message-table.ts';
 import type { Envelope, Observation, ObservationOf } from '../observe.ts';
@@ -43,7 +44,7 @@ import { warningsTo } from './operator/warnings.ts';
 import { needsOperator } from './operator-rights.ts';
 import { PeerMemory } from './peer-memory.ts';
 import { Peers } from './peers.ts';
-import { refusalOfLevel, refusalOfMembers } from './refusal-of-members.ts';
+import { levelOfAddresses, refusalOfLevel, refusalOfMembers } from './refusal-of-members.ts';
 import type { ReplicaStatus, RunningReplica, Stopped } from './running-replica.ts';
 import type { HostDisk, StartOptions } from './start.ts';
 import { systemRandom } from './system-random.ts';
@@ -149,9 +150,9 @@ export class Host implements RunningReplica {
           founders: showMemberList(known),
           met: () => [id, ...folder.met],
           refusal: (wish) =>
-            refusalOfMembers(wish, this.#replica.members, (id) => this.#peers.knowsChanges(id)),
-          refusalOfLevel: (level) =>
-            refusalOfLevel(level, folder.format, this.#replica.members, (id) => this.#peers.levelOf(id)),
+            refusalOfMembers(wish, this.#replica.members, (id) => this.#peers.knowsChanges(id)) ??
+            this.#refusalOfLevel(levelOfAddresses(wish)),
+          refusalOfLevel: (level) => this.#refusalOfLevel(level),
         },
         ...withCheckedMachine(options.replica),
       },
@@ -306,6 +307,10 @@ export class Host implements RunningReplica {
       );
     }
     this.#peers.follow(addresses, true);
+  }
+
+  #refusalOfLevel(level: number): CoreErrorCode | null {
+    return refusalOfLevel(level, this.#folder.format, this.#replica.members, (id) => this.#peers.levelOf(id));
   }
 
   #sendProgress(): void {

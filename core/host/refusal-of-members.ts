@@ -1,7 +1,9 @@
 /** Decides whether the releases of a group's members allow a change of the members, or a newer entry. */
 import type { CoreErrorCode } from '../errors.ts';
+import { levels } from '../level.ts';
 import { isMember } from '../raft/members.ts';
 import type { Members, Wish } from '../raft/members.ts';
+import { isLoopback } from './address.ts';
 import { HostError } from './host-error.ts';
 import { parseMemberList } from './member-list.ts';
 
@@ -43,6 +45,11 @@ export function refusalOfLevel(
   const known = [...incoming, ...outgoing, ...learners].map(levelOf);
   if (known.some((one) => one !== null && one < level)) return 'MEMBER_TOO_OLD';
   return known.includes(null) ? 'MEMBER_NOT_MET' : null;
+}
+
+/** Older releases stop if the list of members has an address beyond loopback. */
+export function levelOfAddresses({ hosts }: Pick<Wish, 'hosts'>): number {
+  return [...parseMemberList(hosts).addresses.values()].every(isLoopback) ? levels.first : levels.fleets;
 }
 
 function knownIn(hosts: string): readonly number[] {
