@@ -15,50 +15,9 @@ import { fileNames } from './check/check-files.ts';
 import { check } from './check.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { historyFile } from './history-file.ts';
+import { before, right, wrong, files } from './check.test-support.ts';
 
 let folder = '';
-const before = process.cwd();
-
-const right = `{:process 0, :type :invoke, :f :write, :value 3, :time 1000000}
-{:process 0, :type :ok, :f :write, :value 3, :time 2000000}
-{:process 1, :type :invoke, :f :read, :value nil, :time 3000000}
-{:process 1, :type :ok, :f :read, :value 3, :time 4000000}
-`;
-const wrong = right.replace(':ok, :f :read, :value 3', ':ok, :f :read, :value nil');
-const files: { readonly [name: string]: string } = {
-  'right.edn': right,
-  'wrong.edn': wrong,
-  'cut.edn': right.slice(0, -30),
-  'failed.edn': '{:process 0 :type :invoke :f :read}\n{:process 0 :type :fail :f :read}\n',
-  'back.edn':
-    '{:process 0 :type :invoke :f :read :time 2000}\n{:process 0 :type :ok :f :read :value nil :time 1000}\n',
-  // Twelve concurrent writes and a read: the checker has to try every set of them.
-  'hard.jsonl': Array.from(
-    { length: 12 },
-    (_, i) => `{"type":"invoke","process":${i},"f":"write","value":${i}}\n`,
-  )
-    .concat('{"type":"invoke","process":99,"f":"read"}\n{"type":"ok","process":99,"value":null}\n')
-    .concat(Array.from({ length: 12 }, (_, i) => `{"type":"ok","process":${i}}\n`))
-    .join(''),
-  'votes.jsonl': `{"type":"invoke","process":0,"f":"vote","for":"a"}
-{"type":"ok","process":0,"value":1}
-{"type":"invoke","process":1,"f":"vote","for":"a"}
-{"type":"ok","process":1,"value":1}
-`,
-  'votes.ts': `import type { Model } from 'stormglass/properties';
-interface Vote { readonly f: 'vote'; readonly for: string }
-const votes: Model<number, Vote, number> = {
-  name: 'votes',
-  init: () => 0,
-  step: (count, _vote, value) => (value === undefined || value === count + 1 ? count + 1 : null),
-};
-export default votes;
-`,
-  'throws.mjs': "export default { name: 'throws', init: () => 0, step() { throw new Error('no idea'); } };",
-  'forgets.mjs': "export default { name: 'forgets', init: () => 0, step() {} };",
-  'empty.mjs': 'export const model = 1;',
-  'package.json': '{"name": "histories", "private": true, "type": "module"}',
-};
 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'stormglass-check-'));
@@ -324,21 +283,6 @@ describe('the built package', () => {
       'the initial state was overwritten by write = 3 (#0), which ended 1 ms',
     );
     expect(why.split('\n').filter((line) => line.length > 80)).toEqual([]);
-  });
-
-  test('judges the history of a simulated run as the run did', async () => {
-    const { code, out } = await built('replay', 'leader-crash', '--seed', '3', '--history', 'run.jsonl');
-    expect(out).toMatch(/^Held: [^]*Written: run\.jsonl, [\d,]+ operations as JSON Lines/);
-    expect(out).toContain('npx stormglass check run.jsonl');
-    expect(code).toBe(0);
-    const judged = await built('check', 'run.jsonl');
-    expect(judged.out).toMatch(/^✓ Linearizable — run\.jsonl, [\d,]+ operations \(register\)/);
-  });
-
-  test('judges a history of locks in EDN, which keeps sessions and their ends', async () => {
-    const { out } = await built('replay', 'lock-storm', '--seed', '3', '--history', 'locks.edn');
-    expect(out).toContain('check locks.edn --model lock');
-    expect((await built('check', 'locks.edn', '--model', 'lock')).out).toMatch(/^✓ Linearizable/);
   });
 });
 

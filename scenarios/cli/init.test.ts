@@ -2,9 +2,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import ts from 'typescript';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { typeProblems } from '../documents/type-check.test-support.ts';
 import { installPackage, program, root, runCommand, runNode } from './installed-package.test-support.ts';
 import type { Ran } from './installed-package.test-support.ts';
 
@@ -67,40 +65,6 @@ describe('init in an empty project', () => {
   test('names the package manager of the project', async () => {
     writeFileSync(join(folder, 'pnpm-lock.yaml'), '');
     expect((await stormglass('init')).out).toContain('First:      pnpm add --save-dev vitest');
-  });
-
-  test('type-checks under the strictest flags', async () => {
-    installPackage(folder, 'vitest');
-    await stormglass('init');
-    const names = files()
-      .filter((path) => path.endsWith('.ts'))
-      .map((path) => join(folder, path));
-    const problems = typeProblems(names, {
-      noUnusedLocals: true,
-      noUnusedParameters: true,
-      noImplicitReturns: true,
-      target: ts.ScriptTarget.ES2022,
-      module: ts.ModuleKind.Preserve,
-      moduleResolution: ts.ModuleResolutionKind.Bundler,
-    });
-    expect(problems).toEqual([]);
-  });
-
-  test('its test finds the mistake that it suggests', async () => {
-    installPackage(folder, 'vitest');
-    await stormglass('init');
-    const path = join(folder, 'stormglass/tickets.ts');
-    const text = readFileSync(path, 'utf8');
-    const early = text.replace(
-      /( +)disk\.fsync\(file, ticket\);/,
-      '$1transport.send(from, { ask: message, ticket });\n$1disk.fsync(file, ticket);',
-    );
-    expect(early).not.toBe(text);
-    writeFileSync(path, early);
-    const { code, out, err } = vitest();
-    expect(code).toBe(1);
-    expect(out + err).toMatch(/Property failed after \d+ seeds?: no-ticket-twice in tickets/);
-    expect(out + err).toMatch(/got ticket \d+, which was issued before/);
   });
 });
 

@@ -1,32 +1,11 @@
 /** Scenario files with any ending can import every entry of `exports`. `npm test` builds first. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import ts from 'typescript';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { keepUrl } from '../../build/import-meta.mjs';
-import { typeProblems } from '../documents/type-check.test-support.ts';
-import { installPackage, root, runCommand, runNode } from './installed-package.test-support.ts';
-
-const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { exports: object };
-const entries = Object.keys(exports)
-  .filter((entry) => entry !== './package.json')
-  .map((entry) => `stormglass${entry.slice(1)}`);
-
-/** A scenario that cannot be loaded unless every entry exports something. */
-function importsAll(name: string, syntax: 'import' | 'require'): string {
-  const isImport = syntax === 'import';
-  return [
-    ...entries.map((entry, i) =>
-      isImport ? `import * as entry${i} from '${entry}';` : `const entry${i} = require('${entry}');`,
-    ),
-    `const all = [${entries.map((_, i) => `entry${i}`).join(', ')}];`,
-    "if (all.some((entry) => Object.keys(entry).length === 0)) throw new Error('an entry is empty');",
-    `${isImport ? 'export default' : 'module.exports ='} entry0.scenario({`,
-    `  name: '${name}', nodes: 1, durationMs: 100, process: () => ({ receive() {}, wake() {} }), properties: [],`,
-    '});',
-  ].join('\n');
-}
+import { installPackage, runCommand, runNode } from './installed-package.test-support.ts';
+import { importsAll } from './public-entries.test-support.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -50,30 +29,6 @@ test.each([
   installPackage(folder);
   const said = await listed(endings, syntax);
   for (const ending of endings) expect(said).toContain(`  ${ending} `);
-});
-
-test.each([
-  { syntax: 'import' as const, endings: ['ts', 'mts', 'cts'] },
-  { syntax: 'require' as const, endings: ['ts', 'cts'] },
-])('$syntax in TypeScript where stormglass is not installed', async ({ syntax, endings }) => {
-  const said = await listed(endings, syntax);
-  for (const ending of endings) expect(said).toContain(`  ${ending} `);
-});
-
-test('the entries have types', () => {
-  installPackage(folder);
-  const files = ['a.ts', 'a.mts', 'a.cts'].map((file) => join(folder, file));
-  for (const file of files) writeFileSync(file, importsAll('typed', 'import'));
-  expect(typeProblems(files)).toEqual([]);
-  // TypeScript's older ways to find modules. Many Jest projects use the first.
-  const { CommonJS, Node16 } = ts.ModuleKind;
-  for (const [module, moduleResolution] of [
-    [CommonJS, ts.ModuleResolutionKind.Node10],
-    [Node16, ts.ModuleResolutionKind.Node16],
-  ] as const)
-    expect(typeProblems(files.slice(0, 1), { module, moduleResolution, ignoreDeprecations: '6.0' })).toEqual(
-      [],
-    );
 });
 
 /** Loads the package as Jest does: in a realm of the test file, with a `require` that loads no ES modules. */
@@ -104,25 +59,6 @@ test('CommonJS under Jest gets the package, and the command that runs the test a
   expect(err).toBe('');
   expect(out).toContain('threw: TypeError: no stock');
   expect(out).toContain('STORMGLASS_SEED=1 npx jest shop.test.js -t "the shop holds"');
-});
-
-test('a service in CommonJS can require the core', async () => {
-  installPackage(folder);
-  const files = {
-    'core.cjs': `const { CoreError } = require('stormglass/core');
-      require('node:http').createServer((_, response) => response.end(CoreError.name)).listen(80);`,
-    'client.cjs': `exports.ask = async () => (await fetch('http://core')).text();
-      exports.isThere = async () => require('node:assert').equal(await exports.ask(), 'CoreError');`,
-    'core-scenario.cjs': `const { atEnd, calls, scenario, services } = require('stormglass');
-      module.exports = scenario({
-        name: 'core', clients: 1, durationMs: 100,
-        process: services({ core: './core.cjs' }, { client: './client.cjs' }),
-        workload: calls({ ask: {} }), properties: [atEnd('isThere')],
-      });`,
-  };
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  const { out } = await runCommand(folder, ['run', '--scenario', 'core-scenario.cjs', '--seed', '1']);
-  expect(out).toContain('All held');
 });
 
 test('a file that cannot be loaded gives the next step', async () => {

@@ -173,3 +173,15 @@ describe('progress', () => {
     expect(await found(shop('pool-of-three', { ...withProgress, faults: [] }))).toBe('progress no-success');
   });
 });
+
+describe('programs that end', () => {
+  test('nor does the primary of a cluster', async () => {
+    const file = './cluster.mjs';
+    expect((await run(shop('throws', { file }))).findings).toMatchObject([
+      { message: expect.stringContaining('A worker of shop died of an uncaught error: TypeError') },
+    ]);
+    expect(await found(shop('exits', { file, options: { errors: false } }))).toBe('');
+    const { counters } = await run(shop('throws', { file, properties: [] }));
+    expect(Object.keys(counters!['crashes']!)).toEqual([expect.stringMatching(/^shop died of TypeError/)]);
+  });
+});

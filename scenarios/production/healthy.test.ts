@@ -27,16 +27,6 @@ describe('programs that end', () => {
     expect(await found(shop('throws', { options: { crashes: { except: ['TypeError: *'] } } }))).toBe('');
   });
 
-  test('nor does the primary of a cluster', async () => {
-    const file = './cluster.mjs';
-    expect((await run(shop('throws', { file }))).findings).toMatchObject([
-      { message: expect.stringContaining('A worker of shop died of an uncaught error: TypeError') },
-    ]);
-    expect(await found(shop('exits', { file, options: { errors: false } }))).toBe('');
-    const { counters } = await run(shop('throws', { file, properties: [] }));
-    expect(Object.keys(counters!['crashes']!)).toEqual([expect.stringMatching(/^shop died of TypeError/)]);
-  });
-
   test('a program must end within its grace time', async () => {
     const faults = [deployments({ only: 'shop', everyMs: 2_000 })];
     expect(await found(shop('plain', { faults }))).toBe('stops-in-time outlasts-grace');

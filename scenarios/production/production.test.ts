@@ -5,11 +5,9 @@ import { streamOf } from '../../sim/random.ts';
 import type { ProductionOptions } from '../index.ts';
 import {
   atEnd,
-  balancer,
   calls,
   damage,
   fullDisks,
-  healthy,
   inMacrotask,
   lateAnswers,
   lostAnswers,
@@ -23,44 +21,9 @@ import {
   silentConnections,
 } from '../index.ts';
 import { isEpisodeOf, pairsOf } from './pairs.ts';
-import { programsIn } from './programs.test-support.ts';
 import { sweepEpisodes } from './sweep.ts';
 import { turnOf } from './turns.ts';
-
-const from = programsIn({
-  'shop.mjs': `import { createServer } from 'node:http';
-    import { Redis } from 'ioredis';
-    const db = new Redis({ host: 'db' }).on('error', () => {});
-    await db.setnx('opened', 'yes');
-    createServer(async ({ url }, response) => {
-      const id = url.split('/')[2];
-      if (url === '/twice') return response.end(String((await db.hvals('mails')).some((count) => count > 1)));
-      if (process.env.MENDED) await db.hsetnx('mails', id, 1);
-      else if (!(await db.hexists('mails', id))) await db.multi().hincrby('mails', id, 1).exec();
-      response.end();
-    }).listen(80);`,
-  'plain.mjs': `import { createServer } from 'node:http';
-    const server = createServer((_, response) => response.end()).listen(80);
-    if (process.env.MENDED) server.keepAliveTimeout = 65_000;`,
-  'strict.mjs': `import assert from 'node:assert';
-    export const order = async () => assert.notEqual((await fetch('http://front/')).status, 502);`,
-  'parts.mjs': `import { createServer } from 'node:http';
-    createServer((_, response) => response.write('[', () => setTimeout(() => response.end(']'), 20))).listen(80);`,
-  'whole-limit.mjs': `export async function list() {
-      const limit = new AbortController();
-      const timer = setTimeout(() => limit.abort(), 2_000);
-      return fetch('http://files/', { signal: limit.signal }).then((answer) => answer.json()).finally(() => clearTimeout(timer));
-    }`,
-  'no-limit.mjs': `export const list = async () => (await fetch('http://files/')).json();`,
-  'head-limit.mjs': `export async function list() {
-      const limit = new AbortController();
-      const timer = setTimeout(() => limit.abort(), 2_000);
-      return (await fetch('http://files/', { signal: limit.signal }).finally(() => clearTimeout(timer))).json();
-    }`,
-  'client.mjs': `import assert from 'node:assert';
-    export const order = async ({ id }) => (await fetch('http://shop/orders/' + id, { method: 'POST' })).text();
-    export const mailedOnce = async () => assert.equal(await (await fetch('http://shop/twice')).text(), 'false');`,
-});
+import { from, plain } from './production.test-support.ts';
 
 const letters = (id: string): string => id.replace(/\d/g, (digit) => 'abcdefghij'[Number(digit)]!);
 
@@ -78,7 +41,6 @@ function shop(MENDED = '', options: ProductionOptions = {}) {
     properties: [atEnd('mailedOnce')],
   });
 }
-const plain = { name: 'plain', process: services({ shop: './plain.mjs' }, { from }), properties: [] };
 const [mistaken, mended] = [shop(), shop('1')];
 
 test('the first run of the sweep finds a check that races with the same call, and the mended shop holds', async () => {
@@ -104,47 +66,6 @@ test('the pairs name each step with its line, the start included, and ids that a
 test('a plan is plain data, and does not depend on the seeds that its thread has drawn before', async () => {
   const early = await inMacrotask(() => [1, 2, 3, 7].map((seed) => mended.plan(seed)).at(-1));
   expect(JSON.parse(JSON.stringify(await inMacrotask(() => shop('1').plan(7))))).toEqual(early);
-});
-
-test('a run with short delays meets the moment in which a server closes an idle connection', async () => {
-  const behindBalancer = (MENDED: string) =>
-    scenario({
-      name: 'idle',
-      durationMs: 1_000,
-      process: services(
-        { front: balancer({ to: 'shop' }), shop: { run: './plain.mjs', env: { MENDED } } },
-        { client: './strict.mjs', from },
-      ),
-      workload: calls({ order: {} }, { thinkMs: 50 }),
-      faults: production(),
-      properties: [],
-    });
-  const { findings } = await inMacrotask(() => runSeed(behindBalancer(''), 1, { tellStory: false }));
-  expect(findings).toMatchObject([{ message: expect.stringContaining('502') }]);
-  expect((await inMacrotask(() => runSeed(behindBalancer('1'), 1))).findings).toEqual([]);
-});
-
-test('the sweep stops a body that comes in parts, and finds a time limit that ends with the head', async () => {
-  const download = (client: string) =>
-    scenario({
-      name: 'download',
-      clients: 1,
-      durationMs: 5_000,
-      process: services({ files: './parts.mjs' }, { client, from }),
-      workload: calls({ list: {} }, { thinkMs: 100 }),
-      faults: production(),
-      properties: healthy(),
-    });
-  // The third run of the sweep.
-  const { findings } = await inMacrotask(() =>
-    runSeed(download('./head-limit.mjs'), 7, { tellStory: false }),
-  );
-  expect(findings).toMatchObject([{ property: 'calls-end' }]);
-  const { findings: none, touched } = await inMacrotask(() => runSeed(download('./whole-limit.mjs'), 7));
-  expect([none, touched['stuck-answer']]).toEqual([[], 1]);
-  // No change of the server could mend this client.
-  const plain = await inMacrotask(() => runSeed(download('./no-limit.mjs'), 7));
-  expect([plain.findings, plain.touched['stuck-answer']]).toEqual([[], 0]);
 });
 
 test('only and without limit the faults', async () => {

@@ -1,71 +1,12 @@
 /** Scenarios with services, as users write them, and the errors for mistakes. */
-import fc from 'fast-check';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ScenarioSpec } from '../index.ts';
-import { atEnd, calls, inMacrotask, linearizable, pauses, scenario, services, stub } from '../index.ts';
-import { orSayWhere } from '../run/endless.ts';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { atEnd, calls, inMacrotask, linearizable, pauses, services, stub } from '../index.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { verifySeed } from '../run/verify-run.ts';
 import { holds, planArbitrary } from '../testing/fast-check.ts';
-
-let from = '';
-beforeAll(() => {
-  from = mkdtempSync(join(tmpdir(), 'authoring-'));
-  writeFileSync(
-    join(from, 'shop.ts'),
-    `import { createServer } from 'node:http';
-     const paid = new Map<string, number>();
-     let number = 0;
-     createServer((request, response) => {
-       const order = request.url!.slice(1);
-       if (order === 'all') return void response.end(JSON.stringify([...paid]));
-       setTimeout(() => {
-         paid.set(order, (paid.get(order) ?? 0) + 1);
-         response.end(String(++number));
-       }, 5);
-     }).listen(8080);`,
-  );
-  writeFileSync(
-    join(from, 'customer.ts'),
-    `import assert from 'node:assert';
-     const ask = (path) => fetch('http://shop:8080/' + path, { signal: AbortSignal.timeout(300) });
-     const known = await new Promise((resolve) => setTimeout(() => resolve(1), 100));
-     export async function pay({ order }) {
-       try { return await (await ask(order)).json(); }
-       catch { return await (await ask(order)).json(); }
-     }
-     export async function payTwice(order) { await pay(order); await pay(order); }
-     export async function count() { return Number(await (await ask('count')).text()) * known; }
-     export async function everyOrderIsPaidOnce() {
-       for (const [order, times] of await (await ask('all')).json())
-         assert(times === 1, \`order \${order} was paid \${times} times\`);
-     }
-     export async function doesNotWait() { void ask('all').then(() => assert(false, 'too late')); }
-     export async function misspells() { await fetch('http://shpo/'); }
-     export async function hangs() { await new Promise(() => {}); }
-     export async function loops() { for (;;) await null; }
-     export const refuses = async () => { await fetch('http://shop:1/'); };
-     export const marks = async () => { throw Object.assign(new Error('sold out'), { outcome: 'fail' }); };
-     export const fails = async () => { await ask('x'); throw new Error('409'); };
-     export const asserts = async () => { assert.equal(1, 2); };`,
-  );
-});
-afterAll(() => rmSync(from, { recursive: true }));
-
-const shop = (spec: Partial<ScenarioSpec> = {}) =>
-  scenario({
-    name: 'shop',
-    durationMs: 10_000,
-    properties: [],
-    process: services({ shop: './shop.ts' }, { client: './customer.ts', from }),
-    workload: calls({ pay: ({ client, calls }) => ({ order: `${client}-${calls}` }) }),
-    ...spec,
-  });
-const run = (world: ReturnType<typeof shop>, seed = 1) =>
-  inMacrotask(() => runSeed(world, seed, { tellStory: false }));
+import { from, shop, run } from './authoring.test-support.ts';
 
 test('an atEnd function checks the outcome of a run after all faults are healed', async () => {
   const judged = { properties: [atEnd('everyOrderIsPaidOnce')] };
@@ -142,21 +83,6 @@ test('a run inside a promise is refused with the correction, with which fast-che
   expect(() => runSeed(world, 1)).toThrow('Write await inMacrotask(() => …) around the call');
   const property = fc.property(planArbitrary(world), (plan) => holds(world, plan));
   await inMacrotask(() => fc.assert(property, { numRuns: 2 }));
-});
-
-test('an endless chain of promises is stopped, also in the thread of a test', async () => {
-  const world = shop({ workload: calls({ loops: {} }) });
-  const loop = () => orSayWhere((eachSecond) => runSeed(world, 1, { eachSecond }), 500);
-  await expect(inMacrotask(loop)).rejects.toThrow(
-    /^client-\d did not give the thread back for 0.5 s: it loops for ever, or its promises have no end/,
-  );
-  expect((await run(shop({ durationMs: 500 }))).findings).toEqual([]);
-});
-
-test('perSecond is the rate of all clients together', async () => {
-  const { counts } = await run(shop({ workload: calls({ pay: { order: 1 } }, { perSecond: 35 }) }));
-  expect(counts.operationsOk / 10).toBeGreaterThan(30);
-  expect(counts.operationsOk / 10).toBeLessThan(40);
 });
 
 test.each<[string, () => unknown, string]>([

@@ -7,5 +7,5 @@ test('a killed program loses no written data', async () => {
 
 test.each(safeWays)('a state that is %s survives all of these faults', async (way) => {
   for (const faults of [kills, powerCuts, noRoom, failingSyncs])
-    expect(await violating(way, faults, [2, 3])).toBeNull();
+    expect(await violating(way, faults, [1, 2, 3])).toBeNull();
 });

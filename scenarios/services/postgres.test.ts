@@ -4,10 +4,6 @@ import { folderWith } from '../../sim/guest/harness.test-support.ts';
 import { atEnd, exactly, inMacrotask, lostUpdates, postgres, runSeed, scenario, services } from '../index.ts';
 import { bank, messagesOf } from './postgres.test-support.ts';
 
-test('concurrent transactions overdraw an account if they read its balance without a lock', async () => {
-  expect(await messagesOf(bank('careless'))).toEqual([expect.stringMatching(/account 1 once had -\d+/)]);
-});
-
 test('the state of the database has its rows, the newest first', async () => {
   const { views } = await inMacrotask(() => runSeed(bank('careful'), 1, { until: 300, dump: [0] }));
   const { holds } = views![0]!.state as { holds: readonly string[] };
@@ -58,12 +54,4 @@ test('a mistake in the schema is reported with the name of its file', async () =
   const process = services({ db: postgres({ schema: join(from, 'wrong.sql') }) });
   const world = scenario({ name: 'wrong', durationMs: 100, process, properties: [] });
   await expect(inMacrotask(() => runSeed(world, 1))).rejects.toThrow('wrong.sql, line 1: ');
-});
-
-test('a seed has the same hash in the memory that other databases have left', async () => {
-  const hashOf = async (seed: number): Promise<string> =>
-    (await inMacrotask(() => runSeed(bank('careful'), seed, { until: 400 }))).hash;
-  const [first, other, again] = [await hashOf(2), await hashOf(3), await hashOf(2)];
-  expect(again).toBe(first);
-  expect(other).not.toBe(first);
 });

@@ -1,10 +1,11 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { projectWith } from '../../sim/guest/harness.test-support.ts';
+import { projectWith, folderWith } from '../../sim/guest/harness.test-support.ts';
 import { cacheFolder } from '../../sim/guest/index.ts';
 import { calls, postgres, scenario, services } from '../index.ts';
 import { calm, ranOf } from './application.test-support.ts';
+import { cafe } from './set-up.test-support.ts';
 
 const files = {
   'schema.sql': 'CREATE TABLE shelves (id int)',
@@ -61,4 +62,24 @@ test('each seed begins with the migrated database, and has the same hash without
 
   writeFileSync(join(from, 'tsconfig.json'), files['tsconfig.json'].replace('red', 'blue'));
   expect((await ranOf(store(from))).calls[0]!.value[0].colour).toBe('blue');
+});
+
+test('a job that fails, or that never ends, is named, and is no violation', async () => {
+  const from = folderWith({
+    ...files,
+    'bad.mjs': `throw new Error('no such column');`,
+    'waits.mjs': `import { connect } from 'node:net'; setInterval(() => connect(80, 'vault').on('error', () => {}), 60_000);`,
+    'idle.mjs': 'setInterval(() => {}, 60_000);',
+  });
+  await expect(ranOf(cafe(from, { setup: [{ run: 'bad.mjs', args: ['up'] }] }))).rejects.toMatchObject({
+    code: 'BAD_SETUP',
+    message: expect.stringMatching(/^The set-up failed in .*bad\.mjs up: .*no such column/),
+  });
+  await expect(ranOf(cafe(from, { setup: ['idle.mjs'] }))).rejects.toThrow(
+    /idle\.mjs has not ended after 10 simulated minutes/,
+  );
+  await expect(ranOf(cafe(from, { setup: ['waits.mjs'] }))).rejects.toMatchObject({
+    message: expect.stringContaining('"vault" is not a host here'),
+    next: expect.stringMatching(/^Only the built-in servers run during the set-up/),
+  });
 });

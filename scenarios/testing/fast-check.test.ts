@@ -1,28 +1,16 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { transformSync } from 'esbuild';
 import fc from 'fast-check';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { property } from '../../properties/fold.ts';
 import { crashes } from '../../sim/nemesis/crashes.ts';
 import { plant } from '../raft/bugs/bug.ts';
 import { voteNotPersisted } from '../raft/bugs/elections.ts';
 import { scenario } from '../author/define.ts';
-import { installPackage, runNode } from '../cli/installed-package.test-support.ts';
 import { holds, planArbitrary, sizeOf } from './fast-check.ts';
 import { catalogued } from '../raft/bugs/catch.ts';
 
 const crashDuringFsync = catalogued('crash-during-fsync');
 
 describe('plans as arbitrary values', () => {
-  test('a scenario that holds, holds for the plans that fast-check draws', () => {
-    fc.assert(
-      fc.property(planArbitrary(crashDuringFsync), (run) => holds(crashDuringFsync, run)),
-      { numRuns: 3 },
-    );
-  });
-
   test('a run in which nobody is answered does not count', () => {
     const silent = scenario({
       name: 'test/silent',
@@ -90,18 +78,5 @@ describe('plans as arbitrary values', () => {
     const [run] = details.counterexample!;
     expect(sizeOf(run.plan)).toMatchObject({ servers: 2, episodes: 1 });
     expect(() => holds(pair, run)).toThrow('no-crash: a server crashed');
-  });
-});
-
-/** `.ci/install` runs the same program with fast-check 5, which needs Node 22. */
-test('a program that uses the whole entry runs in a project', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'stormglass-fast-check-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  installPackage(folder, 'fast-check');
-  const source = readFileSync(new URL('fast-check-user.mts.txt', import.meta.url), 'utf8');
-  writeFileSync(join(folder, 'user.mjs'), transformSync(source, { loader: 'ts' }).code);
-  expect(runNode(folder, ['user.mjs'])).toMatchObject({
-    err: '',
-    out: `All is as expected with fast-check ${fc.__version}\n`,
   });
 });

@@ -1,18 +1,7 @@
 import { expect, test } from 'vitest';
-import { projectWith, runHosts } from '../../guest/harness.test-support.ts';
-import { answers, casesText } from './testing/cases.test-support.ts';
-import { database } from './testing/database.test-support.ts';
+import { linesOf, testCases } from './cases.test-support.ts';
 
-const env = { PGHOST: 'db', PGUSER: 'postgres' };
-
-async function linesOf(text: string, argv: readonly string[] = []): Promise<readonly string[]> {
-  const hosts = { program: { file: 'program.mjs', argv, env }, db: database() };
-  return (await runHosts(projectWith({ 'program.mjs': text }), hosts)).linesByHost['program']!;
-}
-
-test.each(Object.entries(answers))('%s is as on a real server', async (name, answer) => {
-  expect(await linesOf(casesText, [name])).toEqual([answer]);
-});
+testCases('sample');
 
 test('a user and a database that do not exist stand for postgres', async () => {
   const program = `import pg from 'pg';

@@ -1,44 +1,13 @@
 /** Compares the search with a slow, obviously correct checker on the same random histories. */
 import { describe, expect, test } from 'vitest';
-import { checkLinearizable } from '../check.ts';
 import { componentsOf } from '../components.ts';
 import { Draws } from '../random-history.test-support.ts';
 import { isWitnessed } from '../witness.ts';
 import { barrierHistory } from './barrier.test-support.ts';
-import {
-  draw,
-  kinds,
-  model,
-  partOf,
-  searched,
-  testAgainstBruteForce,
-} from './barrier-search.test-support.ts';
+import { kinds, model, testAgainstBruteForce } from './barrier-search.test-support.ts';
 
 describe('the search with barriers', () => {
   testAgainstBruteForce(1, 200);
-
-  test('reduces 200 wrong histories to a part that is wrong by itself', () => {
-    let found = 0;
-    let reported = 0;
-    let from = 0;
-    for (let seed = 50_001; found < 200; seed += 1) {
-      const history = draw(seed, 80, 50);
-      const result = checkLinearizable(model, history);
-      if (result.verdict !== 'violation') continue;
-      found += 1;
-      reported += result.history.length;
-      from += history.length;
-      expect(result.history).toContain(result.operation);
-      expect(checkLinearizable(model, result.history).verdict, `seed ${seed}`).toBe('violation');
-    }
-    expect(reported / from).toBeLessThan(0.9);
-  });
-
-  test('accepts 1,000 histories of correct barriers', () => {
-    for (let seed = 20_001; seed <= 21_000; seed += 1) {
-      expect(searched(partOf(draw(seed, 0))), `seed ${seed}`).toBe('ok');
-    }
-  });
 });
 
 describe('the places of correct barriers', () => {

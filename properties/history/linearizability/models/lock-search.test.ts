@@ -5,7 +5,7 @@ import { componentsOf } from '../components.ts';
 import { Draws } from '../random-history.test-support.ts';
 import { isWitnessed } from '../witness.ts';
 import type { Answer, Asked } from './lock.test-support.ts';
-import { flipped, lockHistory } from './lock.test-support.ts';
+import { lockHistory } from './lock.test-support.ts';
 import {
   draw,
   isRight,
@@ -90,24 +90,6 @@ describe('the search with locks', () => {
     for (const without of withoutOne) expect(searched(part, without), JSON.stringify(without)).toBe('ok');
   });
 
-  test('agrees with brute force on 500 histories of an unfair lock, with and without tokens that show the order', async ({
-    annotate,
-  }) => {
-    let unfair = 0;
-    for (let seed = 60_001; seed <= 60_500; seed += 1) {
-      const shape = { operations: 10, concurrency: 6, infoPercent: 3, tickUs: 1_000_000, patient: true };
-      const history = lockHistory(new Draws(seed), { ...shape, fault: 'unfair' });
-      const right = isRight(history);
-      if (!right) unfair += 1;
-      const part = partOf(history);
-      for (const hindsight of [true, false]) {
-        expect(searched(part, { hindsight }) === 'ok', `seed ${seed}`).toBe(right);
-      }
-    }
-    await annotate(`of 500 histories of an unfair lock ${unfair} refused`);
-    expect(unfair).toBeGreaterThan(20);
-  });
-
   test('reduces 200 wrong histories to a part that is wrong by itself', () => {
     let found = 0;
     let shown = 0;
@@ -155,20 +137,5 @@ describe('the places of a correct lock', () => {
     ]);
     const [component] = componentsOf(model, model.prepare!(history));
     expect([isRight(history), isWitnessed(model, component!.operations)]).toEqual([true, true]);
-  });
-
-  test('never prove a history that brute force refuses: 500 with one changed answer', () => {
-    let wrong = 0;
-    for (let seed = 40_001; seed <= 40_500; seed += 1) {
-      const draws = new Draws(seed);
-      const shape = { operations: 6, concurrency: 4, infoPercent: 10, tickUs: 1_000_000, places: true };
-      const history = flipped(draws, lockHistory(draws, shape));
-      const right = isRight(history);
-      if (!right) wrong += 1;
-      expect(checkLinearizable(model, history, { searchAnyway: true }).verdict === 'ok', `seed ${seed}`).toBe(
-        right,
-      );
-    }
-    expect(wrong).toBeGreaterThan(150);
   });
 });

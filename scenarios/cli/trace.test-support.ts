@@ -1,0 +1,46 @@
+/** Importing this sets up a folder and its hooks. So only one test file of each process may import it. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll } from 'vitest';
+import { installPackage, program, runNode } from './installed-package.test-support.ts';
+
+const files = {
+  'node_modules/later/index.js': 'exports.later = (work) =>\n  setTimeout(work, 300);',
+  'shop.mjs': `import net from 'node:net';
+    import { later } from 'later';
+    const redis = net.connect(6379, 'redis').resume();
+    setTimeout(() => redis.write('MSET jobs:1 a jobs:2 b other c\\r\\n'), 100);
+    later(() => console.log('Order 7'));`,
+  'client.mjs': 'export const ask = () => 7; export const check = () => {};',
+  'shop.scenario.mjs': `import { atEnd, calls, exactly, redis, scenario, services } from 'stormglass';
+    const process = services({ redis: redis(), shop: './shop.mjs' }, { client: './client.mjs' });
+    const workload = calls({ ask: {} });
+    export default exactly(scenario({ name: 'shop', durationMs: 1000, process, workload, properties: [atEnd('check')] }), {
+      servers: 2,
+      untilMs: 1000,
+      operations: [{ atMs: 10, client: 'client-1', op: { f: 'ask' } }],
+      faults: [{ fault: 'crash', hosts: ['shop'], atMs: 500 }],
+    });`,
+};
+
+export const folder = mkdtempSync(join(tmpdir(), 'stormglass-trace-'));
+beforeAll(() => {
+  installPackage(folder);
+  mkdirSync(join(folder, 'node_modules/later'));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+export function stormglass(...args: string[]) {
+  const { code, out, err } = runNode(folder, [
+    program,
+    ...args,
+    '--scenario',
+    'shop.scenario.mjs',
+    '--seed',
+    '1',
+  ]);
+  return { code, text: (out + err).replaceAll(/ +/g, ' ') };
+}
+export const replay = (...args: string[]) => stormglass('replay', 'shop', ...args);

@@ -1,0 +1,26 @@
+/** These tests take too long for `services.test.ts`. */
+import { expect, test } from 'vitest';
+import { project } from './guides.test-support.ts';
+
+test('the faults of the guide hit the wallet', async () => {
+  // The page shows the wallet before its fix.
+  project.write('wallet.ts', project.files.get('wallet.ts')!);
+  const { code, out } = await project.run('run --scenario wallet-faults.ts --seeds 2');
+  project.expectPrinted('npx stormglass run --scenario wallet-faults.ts --seeds 2', out);
+  expect(out).toMatch(/weather +[1-9]\d* crashes.* [1-9]\d* partitions/);
+  expect(code).toBe(0);
+});
+
+test('the shutdown of the guide is healthy under deployments', async () => {
+  const { code, out } = await project.run('run --scenario shop-deployed.ts --seeds 2');
+  expect(code, out).toBe(0);
+});
+
+test('the guide crashes both replicas of the wallet, and never the database', async () => {
+  const { code, out } = await project.run(
+    'replay wallet-crashes --scenario wallet-crashes.ts --seed 1 --trace',
+  );
+  const hit = [...out.matchAll(/ fault +\S+ \d+ on (.*) starts/g)].map(([, host]) => host);
+  expect(new Set(hit)).toEqual(new Set(['wallet-1', 'wallet-2']));
+  expect(code).toBe(0);
+});

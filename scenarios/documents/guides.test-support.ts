@@ -1,0 +1,14 @@
+/** Importing this sets up a folder and its hooks. So only one test file of each process may import it. */
+import { examples } from './fixes.test-support.ts';
+import { projectOf } from './manual.test-support.ts';
+
+export const project = projectOf(
+  [
+    ...examples.map(({ page }) => page),
+    'guides/faults',
+    'guides/read-a-failure',
+    'guides/crash-one-service',
+    'guides/deployments',
+  ],
+  ['express', 'ioredis'],
+);

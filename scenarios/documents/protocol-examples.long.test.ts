@@ -1,0 +1,28 @@
+/** These tests take too long for `protocols.test.ts`. */
+import { expect, test } from 'vitest';
+import { project } from './protocol-examples.test-support.ts';
+
+test('the register is not linearizable, and holds without the line of the mistake', async () => {
+  await project.expectAsShown('run --scenario register.ts --seed 3 --no-shrink', 1);
+  const fixed = project.files.get('register.ts')!.replace(/^.*\/\/ The mistake\.\n/m, '');
+  // Coverage is judged, too.
+  project.write('fixed.ts', fixed.replace('export default scenario({', '$& minSeeds: 10,'));
+  await project.expectToHold('fixed.ts', 10);
+});
+
+test('the log arrives without a gap, unless the primary forgets what it has not sent', async () => {
+  await project.expectToHold('log.ts', 10);
+  project.change('log.ts', 'log.slice(length as number)', 'log.slice(-1)', 'forgetful.ts');
+  const { out } = await project.run('run --scenario forgetful.ts --seeds 5 --fail-fast --no-shrink');
+  expect(out).toContain('no-gap violated');
+});
+
+test('the scenario of the built-in Raft holds, and reaches what it names', async () => {
+  project.change('kv.ts', 'minSeeds: 50', 'minSeeds: 20', 'kv-soon.ts');
+  await project.expectToHold('kv-soon.ts', 20);
+});
+
+test('early acknowledgements are caught, and their repro replays', async () => {
+  await project.expectAsShown('run --scenario early-acks.ts --seed 1 --no-shrink', 1);
+  await project.expectToReplay('early-acks-1.json');
+});

@@ -1,0 +1,3 @@
+import { testCases } from './cases.test-support.ts';
+
+testCases('others');
