@@ -249,7 +249,7 @@ export default tseslint.config(
       ],
     },
   },
-  // knip looks for cycles in the whole project. Here an editor shows them at once.
+  // An editor shows cycles at once. `npm run check` turns this slow rule off, because knip finds them there.
   {
     files: ['sim/{guest,servers}/**/*.ts'],
     rules: { 'import-x/no-cycle': ['error', { ignoreExternal: true }] },
