@@ -8,8 +8,6 @@ import { installPackage, program, runCommand } from './installed-package.test-su
 import type { Ran } from './installed-package.test-support.ts';
 import { layOut } from './own-scenarios.test-support.ts';
 
-
-
 let folder = '';
 
 beforeAll(() => {
@@ -21,7 +19,6 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const stormglass = (...words: readonly string[]): Promise<Ran> => runCommand(folder, words);
 
 describe('run', () => {
-
   test('a scenario does not see what another scenario file does to a module that both import', async () => {
     for (const workers of ['1', '2']) {
       const words = ['run', 'sharing/first', '--seeds', '2', '--workers', workers];

@@ -9,8 +9,6 @@ import type { Ran } from './installed-package.test-support.ts';
 import { freePorts } from '../raft/kill/processes.ts';
 import { layOut } from './own-scenarios.test-support.ts';
 
-
-
 let folder = '';
 
 beforeAll(() => {
