@@ -7,6 +7,7 @@
  * pure function each: spread them and replace one to see what breaks.
  */
 export { Replica } from './replica/replica.ts';
+export type { ReplicaProgress } from './replica/replica.ts';
 export type { MemberHosts, ReplicaOptions } from './replica/options.ts';
 export { GroupHost } from './groups/host.ts';
 export type { Group, GroupHostOptions, GroupMessage, MakeMember } from './groups/host.ts';
@@ -58,6 +59,7 @@ export type {
   ExpireCommand,
   KeepAliveCommand,
   OpenCommand,
+  RaiseTokensCommand,
   RequestCommand,
 } from './machine/commands.ts';
 export type { Operation } from './machine/operations.ts';
@@ -67,6 +69,10 @@ export type {
   RegisterRefusal,
   RegisterValue,
 } from './machine/registers/registers.ts';
+export type { EphemeralWrite } from './machine/registers/ephemeral-keys.ts';
+export type { Change, ChangeBatch, KeyChange, LockChange, WatchSubject } from './machine/change.ts';
+export type { ChangesQuery, KeyEntry, Page, Query } from './machine/queries.ts';
+export type { GroupLimits, SettingsOperation } from './machine/settings/operations.ts';
 export { registerRules } from './machine/registers/rules.ts';
 export type { RegisterRules } from './machine/registers/rules.ts';
 export { sessionRules } from './machine/session-rules.ts';

@@ -1,0 +1,288 @@
+/** The observations of Node programs. Checkers and reports import them from observe.ts. */
+
+/** Why a program did something, and where. */
+export type Origin = {
+  /** What it worked on, as in `requestTaken`. */
+  cause: string;
+  /** The line in its own files: `shop.ts:14`; empty: unknown. */
+  place: string;
+  /** The line in a package: `ioredis/built/Redis.js:332`; empty: none. */
+  within: string;
+  /** The lines of the same package that led to `within`, the innermost first. */
+  callers?: readonly string[];
+  /** The line of a package that called the program's function, as a queue, a cache or a retry does. */
+  wrapper?: string;
+};
+
+/** One end of a connection. `connection` names it within the run. */
+export type OfConnection = { connection: string; isClient: boolean };
+
+/** Notes about connections and errors of programs. Only runs that are recorded for people have them. */
+export type DetailObservation =
+  /**
+   * The program `connects`, `ends` its sending, `closes` or `resets` the connection, or it `exits` while the
+   * connection is open. The other changes are what it learns. `error`: the one with which it destroyed the
+   * socket. `timerMs`: it acted in a timer of this length, which a package had set at `timerLine`.
+   */
+  | (OfConnection &
+      Origin & {
+        kind: 'connectionChanged';
+        change:
+          | ('connects' | 'ends' | 'closes' | 'resets' | 'exits')
+          | ('connected' | 'peer-ended' | 'refused' | 'reset' | 'timed-out' | 'unreachable');
+        peer: number;
+        port: number;
+        error?: string;
+        timerMs?: number;
+        timerLine?: string;
+      })
+  /**
+   * The program wrote a part of its stream, which ends at byte `to`: the `head` of an HTTP message or a piece
+   * of its `body` (`isLast`: it completes the message), a `message` or a `ping` of a WebSocket, a `push` of a
+   * database, or other `bytes`.
+   */
+  | (OfConnection &
+      Origin & {
+        kind: 'dataSent';
+        form: 'head' | 'body' | 'message' | 'ping' | 'push' | 'bytes';
+        to: number;
+        text: string;
+        headers?: string;
+        isLast?: boolean;
+      })
+  /** The program has read its stream up to byte `to`. `text`: of the chunk, if the protocol is unknown. */
+  | (OfConnection & { kind: 'dataRead'; to: number; text?: string })
+  /** Who really asked for a request to a database. A later note knows better than an earlier one. */
+  | (Origin & { kind: 'requestTraced'; request: string })
+  /** The first read of the wall clock by this line since that clock jumped. */
+  | (Origin & { kind: 'clockRead'; jumpUs: number })
+  /** A hiccup: `us` passed before this line's look at the clock, which was not the first of its callback. */
+  | (Origin & { kind: 'stoodStill'; us: number })
+  /** A client's program or one of its packages set a timer for the call `cause`. */
+  | { kind: 'timerSet'; cause: string }
+  /** A file was opened with `O_TRUNC`. `wasThere`: it existed. */
+  | (Origin & { kind: 'fileEmptied'; path: string; wasThere: boolean })
+  /** An fsync of a file or a folder has ended. */
+  | (Origin & { kind: 'fileSynced'; path: string })
+  /**
+   * The program cancelled a timer that it had set for other work. `isReplaced` is complete when the run has
+   * ended: a later timer has taken its place.
+   */
+  | (Origin & {
+      kind: 'timerCancelled';
+      timer: {
+        place: string;
+        within: string;
+        ms: number;
+        leftMs: number;
+        repeats: boolean;
+        isReplaced: boolean;
+      };
+    })
+  /** An SQL statement waits for locks of these connections. */
+  | { kind: 'statementWaited'; request: string; holders: readonly string[] }
+  /**
+   * An SQL statement has its snapshot, and gives way to others. `row`: a trigger has stopped it before it
+   * writes or locks this one of its rows.
+   */
+  | { kind: 'statementPaused'; request: string; row?: number }
+  /**
+   * An error passed a `throw` or an `await`, or it reached a `catch` or a handler of a promise, a listener
+   * of 'error', or `nobody`. `error` counts the errors of the run. `thrown` is complete when the run has
+   * ended.
+   */
+  | (Origin & {
+      kind: 'errorSeen';
+      error: number;
+      by: 'throw' | 'catch' | 'await' | 'listener' | 'nobody';
+      thrown: { text: string; place: string; within: string; isLoading: boolean };
+    });
+
+/**
+ * Things of one kind that a host keeps open. `what`: the peer of connections, the event of listeners.
+ * `cause`: of the newest one.
+ */
+export type OpenResources = Pick<Origin, 'cause' | 'place' | 'within'> & {
+  host: number;
+  resource: 'transactions' | 'connections' | 'accepted' | 'timers' | 'listeners';
+  what: string;
+  count: number;
+};
+
+/** Observations of programs that run as they would on Node. */
+export type ProgramObservation =
+  /** A line of its log. */
+  | { kind: 'printed'; level: 'log' | 'warn' | 'error'; text: string }
+  /**
+   * The program of a service ended. `how`: it had nothing left to do (`done`), ended on purpose (`exit`), by
+   * a `signal`, or by an `error` that nothing caught. `afterSigterm`: of a deployment. `restarts`: it will be
+   * started again. Old recordings have only `code` and `message`.
+   */
+  | {
+      kind: 'exited';
+      code: number;
+      message: string;
+      how?: 'done' | 'exit' | 'signal' | 'threw' | 'unhandled-rejection' | 'failed-assertion';
+      signal?: string;
+      error?: { name: string; message: string; place: string; details: readonly string[] };
+      /** Of an exit that a restart follows: its place, the program's last lines, and what it lacked. */
+      details?: readonly string[];
+      afterSigterm?: boolean;
+      restarts?: boolean;
+    }
+  /** A deployment sent SIGTERM. */
+  | { kind: 'sigterm'; graceUs: number }
+  /**
+   * The program still ran after its grace time, and is killed. `peers`: the hosts of its open connections.
+   */
+  | { kind: 'graceOutlasted'; graceUs: number; listening: readonly number[]; peers: readonly number[] }
+  /** A deployment starts this file in place of the program that has ended. */
+  | { kind: 'deployed'; file: string }
+  /**
+   * A program called `record()`. `number` counts the notes of the host's boot. `program` names the process or
+   * thread within that boot. `origin`: only in runs that are recorded for people.
+   */
+  | {
+      kind: 'recorded';
+      name: string;
+      fields: { readonly [name: string]: unknown };
+      number: number;
+      program: number;
+      origin?: Origin;
+    }
+  /** A process or thread that had called `record()` has ended. After `exited` or `crashed`, all have. */
+  | { kind: 'recorderEnded'; program: number }
+  /** A program has reached a `sometimes()`, or only has one. */
+  | { kind: 'sometimes'; text: string; isReached: boolean; origin?: Origin }
+  /** A worker of `cluster` died of an error. Its primary decides what follows. */
+  | {
+      kind: 'workerDied';
+      how: 'threw' | 'unhandled-rejection' | 'failed-assertion';
+      error: { name: string; message: string; place: string; details: readonly string[] };
+    }
+  /** A fault killed one child process. `command`: such as `node worker.js`. */
+  | { kind: 'childKilled'; pid: number; command: string }
+  /**
+   * A timer ran that the program had set at `place` in its files, or a package `within` its own. Then `place`
+   * is the line that called the package, or empty. `cause`: what the program worked on when it set the timer.
+   * `work`: `timer 3.1.4`, if the callback is work of its own. Only in recorded runs.
+   */
+  | {
+      kind: 'timerRan';
+      place: string;
+      repeats: boolean;
+      within?: string;
+      wrapper?: string;
+      ms?: number;
+      cause?: string;
+      work?: string;
+    }
+  /**
+   * A server took a request of the host `from`. `cause`: what that host was working on: another request,
+   * `call 12` (a client's operation), `check NAME`, `timer 3.1.4` (a timer of its own), or `boot 3.1` (its
+   * own program). `values`: of the parameters of an SQL statement. This and the next six only in recorded
+   * runs.
+   */
+  | {
+      kind: 'requestTaken';
+      request: string;
+      cause: string;
+      from: number;
+      /** The line of the program that sent it: `shop.ts:14`; empty: unknown. */
+      place: string;
+      protocol: 'http' | 'redis' | 'postgres' | 'mongodb';
+      text: string;
+      values: readonly string[];
+      /** The name of its connection, in every traced run. */
+      via?: string;
+      /** Of HTTP/1: the value of a header such as `Idempotency-Key`. */
+      idempotencyKey?: string;
+      /** Names its stream of HTTP/2 within the run. */
+      stream?: string;
+      /** As in `dataSent`. `at`: of a request to a database, its first byte in the asker's stream. */
+      connection?: string;
+      at?: number;
+      /** It only prepares an SQL statement, which another request will run. */
+      isPreparation?: boolean;
+    }
+  /** The host has cancelled a request of HTTP/2, as gRPC does at a deadline. The server may take it later. */
+  | { kind: 'requestCancelled'; stream: string }
+  /**
+   * `text` is missing if the message says it. `to`: the byte of the server's stream at which it ends.
+   * `status`: of HTTP.
+   */
+  | { kind: 'requestAnswered'; request: string; text?: string; to?: number; status?: number }
+  /**
+   * A client's call rejected. `sign`: what its error says; `server-error` is a status of gRPC that stands for
+   * a 5xx. Without such a sign, it came from a `package`, or is the client's `own`.
+   */
+  | {
+      kind: 'callRejected';
+      id: number;
+      error: string;
+      sign: 'refused' | 'reset' | 'time-out' | 'server-error' | 'package' | 'own';
+    }
+  /**
+   * What programs held after a round of calls and a rest. `calls`: of each function, in all rounds so far.
+   */
+  | { kind: 'rested'; calls: number; restUs: number; held: readonly OpenResources[]; isLast: boolean }
+  /**
+   * The request read a key or a file, and changed it if `after` is another value. Null: it does not exist.
+   * `how`: the program only got the value (`read`), or replaced it whatever it was (`replaced`). Missing:
+   * reading and changing were one atomic step. `fields`: of a hash, if it used only these.
+   */
+  | {
+      kind: 'dataUsed';
+      request: string;
+      key: string;
+      before: string | null;
+      after: string | null;
+      how?: 'read' | 'replaced' | undefined;
+      fields?: readonly string[] | undefined;
+      /** The key ends by itself. */
+      isTemporary?: true;
+      /** Of a file in a run that is recorded for people. `from`: its name before a rename. */
+      origin?: Origin;
+      from?: string;
+    }
+  /**
+   * A PostgreSQL server ran the statement of a request, on the connection `session`. `done`: `UPDATE 1`;
+   * empty if it failed. `rows`: of its result, as text. `inTransaction`: whether its transaction goes on.
+   * `touched`: how often it wrote or locked a row, also in functions; missing if that was not counted.
+   * Of MongoDB, `session` is the transaction, `done` is `FOUND`, `CHANGED 1`, `COMMIT` or `ROLLBACK`, and
+   * `touched` counts the places at which the command could give way.
+   */
+  | {
+      kind: 'statementRan';
+      request: string;
+      session: string;
+      done: string;
+      rows: readonly { readonly [column: string]: string }[];
+      inTransaction: boolean;
+      touched?: number;
+    }
+  /** A key was removed, `agoUs` after its time had ended. */
+  | { kind: 'dataExpired'; key: string; value: string; agoUs: number }
+  /** A stub treated a request badly, for the nth time (from 1) on this host. Only in recorded runs. */
+  | { kind: 'stubFailed'; request: string; nth: number; how: 'error' | 'lost-answer' | 'late-answer' }
+  /** What the program prints next belongs to this request. */
+  | { kind: 'workedOn'; request: string }
+  /**
+   * A function that checks the outcome of the run was called, and ended: with the problem that it found, or
+   * null.
+   */
+  | { kind: 'judging'; name: string }
+  | {
+      kind: 'judged';
+      name: string;
+      problem: {
+        readonly message: string;
+        readonly details: readonly string[];
+        /** The values that the error names: `{ order: 7 }`. */
+        readonly about?: { readonly [name: string]: string | number };
+        /** The values that an assertion compared, if they are strings or numbers. */
+        readonly compared?: { readonly expected: string | number; readonly actual: string | number };
+        /** It could not run in so many tries. `obstacle`, of the last one: `db refused the connection`. */
+        readonly couldNotRun?: { readonly tries: number; readonly obstacle: string };
+      } | null;
+    };
