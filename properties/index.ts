@@ -26,6 +26,7 @@ import { waitNotEarly } from './raft/coordination/wait-not-early.ts';
 import { workUnderLease } from './raft/coordination/work-under-lease.ts';
 import { processAlive } from './process-alive.ts';
 import type { Property } from './property.ts';
+import { changeAnswers } from './raft/change-answers.ts';
 import { committedDurable } from './raft/committed-durable.ts';
 import { electionSafety } from './raft/election-safety.ts';
 import { leaderAppendOnly } from './raft/leader-append-only.ts';
@@ -70,6 +71,7 @@ export {
   barrierOneOutcome,
   cascadeOrder,
   causality,
+  changeAnswers,
   committedDurable,
   deadlineNotLate,
   electionSafety,

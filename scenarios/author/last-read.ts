@@ -23,11 +23,14 @@ export const LAST_CONTEXT = 'last-context';
 /** Placeholder for the entry since which the group has the members that this client last heard of. */
 export const LAST_MEMBERS = 'last-members';
 
+/** Placeholder for the voters that this client last heard of. */
+export const LAST_VOTERS = 'last-voters';
+
 /** The fields of operations and answers that a client learns from. */
 type Fields = Partial<
   Record<Of | 'version' | 'existed' | 'creation' | 'generation' | 'current' | 'since' | 'replaces', unknown>
 >;
-type Of = 'f' | 'key' | 'lock' | 'barrier' | 'guard' | 'token' | 'context' | 'outcome';
+type Of = 'again' | 'voters' | 'f' | 'key' | 'lock' | 'barrier' | 'guard' | 'token' | 'context' | 'outcome';
 
 function hasFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null;
@@ -42,11 +45,15 @@ export class LastRead {
   readonly #barriers = new Map<string, { creation: number; generation: number }>();
 
   #membersSince = 0;
+  #voters: unknown = [];
+  /** The changes of the members that this client asked for, oldest first. */
+  readonly #changes: Fields[] = [];
 
   /** Learns from an answer. */
   note(op: unknown, value: unknown): void {
     if (!hasFields(value) || !hasFields(op)) return;
     if (typeof value.since === 'number') this.#membersSince = value.since;
+    if (Array.isArray(value.voters)) this.#voters = value.voters;
     const { f, key, lock, barrier } = op;
     if (typeof lock === 'string' && f === 'acquire') this.#noteLock(lock, value.token);
     if (typeof barrier === 'string') this.#noteBarrier(barrier, f, value);
@@ -85,8 +92,8 @@ export class LastRead {
   /** Replaces the placeholders of an operation. */
   fill(op: unknown): unknown {
     if (!hasFields(op)) return op;
-    const { key, barrier, guard, context, version, replaces } = op;
-    if (replaces === LAST_MEMBERS) return { ...op, replaces: this.#membersSince };
+    const { key, barrier, guard, context, version } = op;
+    if (op.f === 'changeMembers') return this.#filledChange(op);
     const held = hasFields(guard) ? this.#withToken(guard) : guard;
     const filled = this.#withToken(held === guard ? op : { ...op, guard: held });
     if (typeof barrier === 'string') return this.#filledBarrier(filled, barrier);
@@ -94,6 +101,16 @@ export class LastRead {
     if (context === LAST_CONTEXT)
       return { ...filled, context: this.#contexts.get(key) ?? { key, clock: [] } };
     return version === LAST_READ ? { ...filled, version: this.#versions.get(key) ?? 0 } : filled;
+  }
+
+  /** `again: 2` stands for the last change but one that this client asked for, with all its fields. */
+  #filledChange({ again, ...own }: Fields): Fields {
+    const changes = this.#changes;
+    const op = typeof again === 'number' ? { ...changes[Math.max(0, changes.length - again)], ...own } : own;
+    if (op.replaces === LAST_MEMBERS) op.replaces = this.#membersSince;
+    if (op.voters === LAST_VOTERS) op.voters = this.#voters;
+    if (again === undefined) changes.push(op);
+    return op;
   }
 
   #filledBarrier(op: Fields, barrier: string): Fields {

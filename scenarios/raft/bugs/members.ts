@@ -1,4 +1,6 @@
 /** Mistakes in changing the members of a group. */
+import { errorOf } from '../../../core/client/answers.ts';
+import type { ClientMessage } from '../../../core/client-messages.ts';
 import type { KnownObservation } from '../../../core/observe.ts';
 import type { Ports } from '../../../core/ports.ts';
 import { majorityOf, quorumIndexOf, voteResult, votersOf } from '../../../core/raft/quorum.ts';
@@ -189,4 +191,53 @@ export const reusedIdEmptyLog: PlantedBug = {
       return new Replica(ports, options);
     },
   },
+};
+
+const answered = { breaks: ['change-answers'], scenarios: ['changes-asked-again'] };
+
+/** The operator may now switch off the servers that should have left, and with them the majority. */
+export const givenUpChangeDone: PlantedBug = {
+  ...answered,
+  id: 'given-up-change-done',
+  mistake: 'A change that the leader has given up is answered as done.',
+  source: 'a review of Stormglass, which planted it by hand and saw no campaign fail',
+  parts: {
+    make(ports, options) {
+      const send: Ports['transport']['send'] = (to, message) => {
+        const m = message as ClientMessage;
+        if (m.type !== 'reply' || !['LEARNER_BEHIND', 'NO_QUORUM'].includes(errorOf(m.value) ?? ''))
+          return ports.transport.send(to, m);
+        const { error: _error, ...value } = m.value as { readonly error: string };
+        ports.transport.send(to, { ...m, value });
+      };
+      return new Replica({ ...ports, transport: { send } }, options);
+    },
+  },
+};
+
+/** A late copy, or a caller that never got its answer, brings back members that the group has left behind. */
+export const oldRequestUndoesChange: PlantedBug = {
+  ...answered,
+  id: 'old-request-undoes-change',
+  mistake: 'A leader carries out a change whatever members its caller meant to replace.',
+  source: 'hashicorp/raft guards against it with prevIndex of AddVoter and RemoveServer',
+  parts: {
+    make(ports, options) {
+      const replica = new Replica(ports, options);
+      replace(replica, 'receive', (receive) => (from, message) => {
+        const m = message as ClientMessage;
+        receive(from, m.type === 'change' ? { ...m, replaces: replica.members.since } : m);
+      });
+      return replica;
+    },
+  },
+};
+
+/** A leader that has started from such a snapshot takes a removed server back. */
+export const removedIdForgotten: PlantedBug = {
+  ...answered,
+  id: 'removed-id-forgotten',
+  mistake: 'A snapshot forgets which servers were removed.',
+  source: 'etcd guards against it with the bucket members_removed',
+  parts: raftRule({ membersInSnapshot: (members) => ({ ...members, voted: votersOf(members) }) }),
 };

@@ -2,11 +2,11 @@
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
-import { configurationOrder } from '../../../properties/index.ts';
+import { changeAnswers, configurationOrder } from '../../../properties/index.ts';
 import { scenario } from '../../author/define.ts';
 import type { Scenario } from '../../author/scenario.ts';
 import { inTurn, mix } from '../../author/workload.ts';
-import { memberChanges } from '../replica/member-changes.ts';
+import { memberChanges, rivalChanges } from '../replica/member-changes.ts';
 import { replica } from '../replica/replica-system.ts';
 import { replicated, safety, safetyAndProgress } from './standards.ts';
 
@@ -37,7 +37,7 @@ export const members: readonly Scenario[] = [
       crashes({ everyMs: [1_500, 4_000], downMs: [100, 1_000], leader: 0.5, power: 0.5 }),
       partitions({ everyMs: [1_500, 4_000], lastMs: [300, 1_500] }),
     ],
-    properties: [...safetyAndProgress, configurationOrder],
+    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
     reach: ['members-changed', 'leader-removed', 'removed-unaware', 'promoted-in-failure', 're-elected'],
   }),
   replicated({
@@ -56,7 +56,7 @@ export const members: readonly Scenario[] = [
       crashes({ everyMs: [2_000, 5_000], downMs: [100, 1_000], leader: 0.5 }),
       lossyLinks({ everyMs: [1_500, 4_000], lastMs: [500, 2_000] }),
     ],
-    properties: [...safetyAndProgress, configurationOrder],
+    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
     reach: ['members-changed', 're-elected'],
   }),
   /** A new voter may have to vote before it knows that it is one. */
@@ -72,7 +72,7 @@ export const members: readonly Scenario[] = [
       crashes({ everyMs: [200, 1_200], downMs: [50, 400], leader: 0.9, power: 0.3 }),
       lossyLinks({ everyMs: [1_000, 3_000], lastMs: [500, 2_000] }),
     ],
-    properties: [...safetyAndProgress, configurationOrder],
+    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
     reach: ['members-changed', 'leader-removed', 're-elected'],
   }),
   replicated({
@@ -91,7 +91,7 @@ export const members: readonly Scenario[] = [
       crashes({ everyMs: [800, 3_000], downMs: [100, 1_000], leader: 0.6, power: 0.3 }),
       partitions({ everyMs: [1_500, 4_000], lastMs: [300, 1_500] }),
     ],
-    properties: [...safetyAndProgress, configurationOrder],
+    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
     reach: ['members-disjoint', 'leader-removed', 're-elected'],
   }),
   replicated({
@@ -106,7 +106,7 @@ export const members: readonly Scenario[] = [
       mix({ put: 4, get: 4, cas: 1 }, { thinkMs: [20, 200] }),
     ),
     faults: [crashes({ everyMs: [300, 1_000], downMs: [50, 600], aimedAtChange: 1 })],
-    properties: [...safetyAndProgress, configurationOrder],
+    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
     reach: ['crashed-in-learners-step', 'crashed-in-joint-step', 'crashed-in-final-step'],
   }),
   /**
@@ -135,8 +135,28 @@ export const members: readonly Scenario[] = [
       partitions({ everyMs: [500, 1_500], lastMs: [500, 1_200], kinds: { isolatedAtChange: 1 } }),
       crashes({ everyMs: [100, 500], downMs: [20, 200], power: 0.3 }),
     ],
-    properties: [...safety, configurationOrder],
+    properties: [...safety, configurationOrder, changeAnswers],
     reach: ['members-changed', 'log-truncated', 're-elected'],
+  }),
+  /** Some messages take so long that a copy of a request arrives when later changes are done. */
+  scenario({
+    name: 'changes-asked-again',
+    summary: 'Two operators change the members, give up, and ask again for old changes, while leaders are lost.',
+    nodes: 9,
+    clients: 3,
+    durationMs: 15_000,
+    network: { delay: { minUs: 200, maxUs: 3_000, tailPpm: 20_000, tailMaxUs: 2_000_000 } },
+    process: replica({ founders: 3, snapshotEvery: [4, 30], keptBehind: [0, 5] }),
+    workload: rivalChanges(
+      { founders: 3, voters: [2, 4], everyMs: [50, 500] },
+      mix({ put: 1 }, { thinkMs: [50, 300] }),
+    ),
+    faults: [
+      crashes({ everyMs: [500, 2_000], downMs: [100, 2_000], leader: 0.3, aimedAtChange: 0.3 }),
+      partitions({ everyMs: [1_000, 3_000], lastMs: [300, 7_000] }),
+    ],
+    properties: [...safety, configurationOrder, changeAnswers],
+    reach: ['members-changed', 'leader-removed', 're-elected'],
   }),
   replicated({
     name: 'removed-stay-up',
@@ -152,7 +172,7 @@ export const members: readonly Scenario[] = [
       partitions({ everyMs: [1_000, 3_000], lastMs: [300, 3_000] }),
       lossyLinks({ everyMs: [1_500, 4_000], lastMs: [500, 2_000] }),
     ],
-    properties: [...safetyAndProgress, configurationOrder],
+    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
     reach: ['members-changed', 'leader-removed', 'removed-unaware'],
   }),
   /** No links fail: a client that is cut off while all its servers leave has no way to find the group. */
@@ -169,7 +189,7 @@ export const members: readonly Scenario[] = [
       readerSleeperWriter,
     ),
     faults: [crashes({ everyMs: [1_500, 3_000], downMs: [100, 1_000], leader: 0.6, power: 0.3 })],
-    properties: [...safetyAndProgress, configurationOrder],
+    properties: [...safetyAndProgress, configurationOrder, changeAnswers],
     reach: ['members-disjoint', 'leader-removed', 'removed-unaware'],
   }),
 ];

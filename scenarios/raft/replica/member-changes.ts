@@ -1,7 +1,7 @@
 /** An operator who changes the members of the group, while other clients work. */
 import type { ClientPlan, PlannedOperation, Range, Workload } from '../../author/scenario.ts';
 import { drawRange } from '../../author/workload.ts';
-import { LAST_MEMBERS } from '../../author/last-read.ts';
+import { LAST_MEMBERS, LAST_VOTERS } from '../../author/last-read.ts';
 import type { Words } from '../../../sim/distributions.ts';
 
 /** How often and how far the members of a group change. */
@@ -34,6 +34,43 @@ export function memberChanges(options: MemberChangesOptions, others: Workload): 
         const wish = group.next(drawRange(options.voters ?? [1, 5], random), random);
         const op = { f: 'changeMembers', ...wish, replaces: LAST_MEMBERS, withinUs: WITHIN_US };
         operations.push({ waitUs: 0, op });
+      }
+      return { mode: 'closed', operations };
+    },
+  };
+}
+
+/**
+ * The first two clients are operators who get in each other's way. One replaces voters. The other one adds
+ * and removes the last two servers as learners, so that the group often returns to members that it had. Both
+ * are impatient, and often ask again for an earlier change: as it was, or in place of the present members.
+ * @param others what the other clients do
+ */
+export function rivalChanges(options: MemberChangesOptions, others: Workload): Workload {
+  return {
+    draw(context): ClientPlan {
+      if (context.client > 1) return others.draw(context);
+      const { client, servers, totalUs, random } = context;
+      const spare = [servers - 2, servers - 1];
+      const group = new Wishes(options, servers - spare.length);
+      const wish = (): object =>
+        client === 0
+          ? group.next(drawRange(options.voters ?? [1, 5], random), random)
+          : { voters: LAST_VOTERS, learners: spare.filter(() => random.below(2) === 0) };
+      const operations: PlannedOperation[] = [];
+      for (let spentUs = 0; spentUs < totalUs;) {
+        const waitUs = drawRange(options.everyMs ?? [500, 3_000], random) * 1_000;
+        spentUs += waitUs;
+        const withinUs = drawRange([50, 1_000], random) * 1_000;
+        const again = { f: 'changeMembers', again: 1 + random.below(4) };
+        const choices = [
+          { f: 'changeMembers', replaces: LAST_MEMBERS, withinUs },
+          again,
+          { ...again, replaces: LAST_MEMBERS },
+        ] as const;
+        const op = choices[operations.length === 0 ? 0 : random.below(choices.length)]!;
+        operations.push({ waitUs, op: { f: 'members' } });
+        operations.push({ waitUs: 0, op: 'again' in op ? op : { ...op, ...wish() } });
       }
       return { mode: 'closed', operations };
     },
