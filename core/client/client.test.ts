@@ -709,3 +709,13 @@ describe('a leadership transfer that does not complete', () => {
     expect(bench.ended).toMatchObject([{ id: 1, outcome: 'info' }]);
   });
 });
+
+test('a change of the members whose leader was deposed may still happen', () => {
+  const bench = new Bench();
+  bench.ask(1, { f: 'changeMembers', voters: [0, 1], learners: [], replaces: 0, withinUs: 0 });
+  bench.welcome(0);
+  const { attempt } = bench.take()[0]!.message as Request;
+  bench.receive(0, { type: 'refusal', boot: 1, attempt, code: 'NOT_LEADER', leader: -1 });
+  bench.wait(6_000 * ms);
+  expect(bench.ended).toMatchObject([{ id: 1, outcome: 'info' }]);
+});

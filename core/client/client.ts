@@ -348,6 +348,8 @@ export class Client {
     const call = this.#calls.answered(peer, message.attempt)?.call;
     if (call === undefined) return;
     call.lastRefusal = { error: message.code };
+    // A leader that is deposed in the middle of a change refuses it, and the next one may finish it.
+    if (message.code === 'NOT_LEADER' && call.op?.f === 'changeMembers') call.maybe = true;
     if (message.code === 'NOT_MEMBER') this.#dispatcher.someAreStrangers = true;
     if (call.kind === 'read' && isBeyondReplica(message.code)) return this.#askAnother(nowUs, call, peer);
     if (isFinal(message.code)) {

@@ -87,6 +87,12 @@ describe('a change of the members', () => {
     );
   });
 
+  test('is not called done by a leader that knows less than the caller', () => {
+    // The caller has heard of a learner since entry 50, from a newer leader, and wants to remove it.
+    const wish = { voters: [0, 1, 2], learners: [], hosts: '' };
+    expect(groupOfThree().node(0).changeRefusal(wish, 50)).toBe('MEMBERS_CHANGED');
+  });
+
   test('keeps learners, which count for nothing', () => {
     const table = groupOfThree();
     expect(table.change(0, [0, 1, 2], [3, 4])).toBe('done');

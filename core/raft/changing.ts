@@ -56,7 +56,8 @@ export function changeRefusal(s: RaftState, wish: Wish, replaces: number): CoreE
   if (wished.some((replica) => wasRemoved(members, replica))) return 'MEMBER_WAS_REMOVED';
   // The same wish again waits with the first one, or is done.
   if (s.change !== null) return isSameWish(s.change.wish, wish) ? null : 'CHANGING';
-  if (leadsTo(members, wish)) return null;
+  // A leader that was deposed without knowing it may have older members than the client, and just those wished.
+  if (leadsTo(members, wish) && members.since >= replaces) return null;
   if (members.since !== replaces) return 'MEMBERS_CHANGED';
   if (members.outgoing.length > 0) return 'CHANGING';
   return s.transfer === null ? null : 'TRANSFERRING';
