@@ -33,7 +33,7 @@ import { mayRejoin, onRejoined, onRepair, onRepaired } from './repair.ts';
 import type { ProposedCommand } from './replication.ts';
 import { bytesRefusal, onAppendReply, onHeartbeatReply, propose, refusalOf } from './replication.ts';
 import { rearmElection } from './roles.ts';
-import { heedHosts, heedMessage, heedQuestion, heedTask, onSleep, sleepIfAgreed } from './sleep.ts';
+import { heedDeadline, heedMessage, heedQuestion, heedTask, onSleep, sleepIfAgreed } from './sleep.ts';
 import type { Hosts } from './sleeper.ts';
 import { onSnapshotChunk, onSnapshotInstalled } from './snapshot-receiving.ts';
 import { onSnapshotChunkReply } from './snapshot-sending.ts';
@@ -110,7 +110,7 @@ export class RaftNode {
       case 'rejoined':
         return onRejoined(s);
       case 'wake':
-        heedHosts(s, now);
+        heedDeadline(s, now);
         if (s.role !== 'leader' && now >= s.electionDeadline) onElectionDeadline(s, now);
         else if (s.role === 'leader' && now >= this.nextDeadline()) onLeaderDeadline(s, now);
         this.#continueChange(now);
@@ -204,7 +204,8 @@ export class RaftNode {
   /** The local monotonic time of the next `wake`. */
   nextDeadline(): number {
     const s = this.#s;
-    if (s.role !== 'leader') return s.electionDeadline;
+    if (s.role !== 'leader')
+      return s.sleeper === null ? s.electionDeadline : Math.min(s.electionDeadline, s.sleeper.rouseAt);
     const next = s.heartbeatDeadline < s.quorumDeadline ? s.heartbeatDeadline : s.quorumDeadline;
     return s.transfer !== null && s.transfer.deadline < next ? s.transfer.deadline : next;
   }

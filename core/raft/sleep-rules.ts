@@ -77,4 +77,12 @@ export const sleepRules = {
   quietWhileAsleep(quietUntil: number, hostHeardAt: number, electionMinUs: number): number {
     return Math.max(quietUntil, hostHeardAt + electionMinUs);
   },
+
+  /**
+   * A follower that wakes needs heartbeats again. Without them its election timeout would pass, and a member
+   * that has lost the leader's host would elect it.
+   */
+  followerRousesLeader(): boolean {
+    return true;
+  },
 };

@@ -171,6 +171,18 @@ describe('a sleeping follower', () => {
     expect(asleep(group)).not.toContain(1);
   });
 
+  test('rouses its leader when a candidate has woken it, also if the first try is lost', () => {
+    const group = sleeping();
+    group.send(2, 1, { type: 'preVote', term: 2, lastIndex: 1, lastTerm: 1 });
+    group.timeout(1);
+    group.settle([0]);
+    expect(asleep(group)).toContain(0);
+    group.timeout(1);
+    group.settle();
+    expect(asleep(group)).not.toContain(0);
+    expect([group.node(0).role, group.node(1).role]).toEqual(['leader', 'follower']);
+  });
+
   test('wakes when a client asks it for anything, because its leader may have stopped', () => {
     const group = sleeping();
     expect(group.node(1).receive(group.now, 9, { type: 'hello', nonce: 1 })).toBe(false);

@@ -9,8 +9,8 @@
  *
  * A member wakes when a client asks, a message of the group arrives, or a host that it watches changes. A
  * follower watches its leader's host; the leader watches those of its followers. A leader that wakes sends
- * heartbeats at once, and so wakes the others. A follower that wakes and hears no leader asks for pre-votes,
- * which wakes the leader, or leads to a new one.
+ * heartbeats at once, and so wakes the others. A follower that wakes rouses its leader. If it still hears
+ * none, it campaigns.
  *
  * Reads need no rule: a leader serves them after a round of heartbeats or within its lease, asleep or not.
  * The decisions are in sleep-rules.ts.
@@ -148,13 +148,16 @@ export function heedMessage(
 ): boolean {
   const { sleeper } = s;
   if (sleeper === null) return false;
-  if (m.type === 'readIndex') heedTask(s, now);
-  if (!sleeper.isAsleep) return false;
-  const isOfLeader = s.leader === from;
-  if (m.type === 'heartbeat' && isOfLeader && m.term === s.term) {
-    if (m.round <= sleeper.round) return true;
-    wake(s, now, sleeper, from);
-  } else if (wakes(s, isOfLeader, m)) wake(s, now, sleeper, from);
+  // The sender may have agreed to sleep before, and is awake again.
+  if (m.type === 'readIndex' || (m.type === 'preVote' && s.role === 'leader')) heedTask(s, now);
+  if (sleeper.isAsleep) {
+    const isOfLeader = s.leader === from;
+    if (m.type === 'heartbeat' && isOfLeader && m.term === s.term) {
+      if (m.round <= sleeper.round) return true;
+      wake(s, now, sleeper, from);
+    } else if (wakes(s, isOfLeader, m)) wake(s, now, sleeper, from);
+  }
+  if ((m.type === 'heartbeat' || m.type === 'sleep') && m.term >= s.term) sleeper.rouseAt = never;
   return false;
 }
 
@@ -173,10 +176,15 @@ export function heedQuestion(s: RaftState, now: number): void {
   if (sleeper?.isAsleep === true && s.role !== 'leader' && s.rules.questionWakes()) wake(s, now, sleeper, -1);
 }
 
-/** A deadline came: perhaps a host has changed while this member slept. */
-export function heedHosts(s: RaftState, now: number): void {
+/** A deadline came: perhaps a host has changed while this member slept, or its leader still sleeps. */
+export function heedDeadline(s: RaftState, now: number): void {
   const { sleeper } = s;
-  if (sleeper?.isAsleep !== true) return;
+  if (sleeper === null) return;
+  if (sleeper.isAsleep) heedHosts(s, now, sleeper);
+  if (now >= sleeper.rouseAt) rouseLeader(s, now, sleeper);
+}
+
+function heedHosts(s: RaftState, now: number, sleeper: Sleeper): void {
   const { leadersHostWakes, followersHostWakes, silenceWakesLeader } = s.rules;
   const isNeeded =
     s.role === 'leader'
@@ -194,15 +202,17 @@ function hostsHeard(s: RaftState): VoteResult {
 
 /** @param by the member whose message woke this one; −1: none */
 function wake(s: RaftState, now: number, sleeper: Sleeper, by: number): void {
-  const leaderMayLive = s.leader !== by && !sleeper.hostsChanged((then, since) => then !== since);
+  const isSameBoot = !sleeper.hostsChanged((then, since) => then !== since);
   sleeper.wake(now);
   if (s.role === 'leader') {
     s.heartbeatDeadline = now;
     s.quorumDeadline = now + s.timings.checkQuorumUs;
     return;
   }
-  const { electionMinUs } = s.timings;
-  if (leaderMayLive) {
+  const { electionMinUs, heartbeatUs } = s.timings;
+  // A leader that woke this follower is usually awake. But its message may be late.
+  if (isSameBoot && s.rules.followerRousesLeader()) sleeper.rouseAt = s.leader === by ? now + heartbeatUs : now;
+  if (isSameBoot && s.leader !== by) {
     s.quietUntil = s.rules.quietWhileAsleep(s.quietUntil, sleeper.hosts.heardAt(s.leader), electionMinUs);
     rearmElection(s, now);
   } else {
@@ -210,4 +220,15 @@ function wake(s: RaftState, now: number, sleeper: Sleeper, by: number): void {
     // (lease.ts).
     rearmElection(s, Math.max(now, s.quietUntil) - electionMinUs);
   }
+}
+
+/**
+ * Repeated like a heartbeat, until the leader is heard or this follower campaigns. A request for a pre-vote
+ * wakes the leader, which refuses it. It changes no term, and binds nobody.
+ */
+function rouseLeader(s: RaftState, now: number, sleeper: Sleeper): void {
+  const hasLeader = s.role === 'follower' && s.leader >= 0;
+  sleeper.rouseAt = hasLeader ? now + s.timings.heartbeatUs : never;
+  const { lastIndex, lastTerm } = s.log;
+  if (hasLeader) send(s, s.leader, { type: 'preVote', term: s.term + 1, lastIndex, lastTerm });
 }

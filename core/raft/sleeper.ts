@@ -1,4 +1,5 @@
 /** The sleep of one member, as state (sleep.ts has the protocol). */
+import { never } from '../never.ts';
 
 /** A member's view of the hosts of its group. Without it, members never sleep. */
 export interface Hosts {
@@ -28,6 +29,8 @@ export class Sleeper {
   askedSince = 0;
   /** The round that put this follower to sleep. */
   round = 0;
+  /** When this follower, which has woken and heard no heartbeat since, rouses its leader next. */
+  rouseAt = never;
   /** The watched hosts with the boots that they ran. */
   #watched: readonly (readonly [host: number, boot: number])[] = [];
 

@@ -179,7 +179,10 @@ class ChangeWatch implements Watch {
         isSameRoles(answer, request) &&
         this.#committed.some((one) => isTold(one, answer) && one.outgoing.length === 0);
       if (!isDone) return ['not-done', `the answer names no committed entry with ${wished} alone`];
-      if (since < request.replaces) return ['outdated', `the caller knew entry ${request.replaces} already`];
+      // The caller may have heard of members that were undone later.
+      const known = this.#steps.find(({ to }) => to.since === request.replaces);
+      if (known !== undefined && known.committed.at < request.invoked.at && since < request.replaces)
+        return ['outdated', `entry ${request.replaces} had replaced these members before it asked`];
     }
     if (error === 'MEMBERS_CHANGED' && since === request.replaces)
       return ['false-refusal', 'the request names these very members'];

@@ -2,12 +2,17 @@
 import { crashes, majorityRestarts, minorityRestarts, outages } from '../../../sim/nemesis/crashes.ts';
 import { damage, fsyncErrors, fullDisks } from '../../../sim/nemesis/disk-trouble.ts';
 import { fsyncStalls } from '../../../sim/nemesis/disks.ts';
+import { duplicatingLinks, lossyLinks, reorderingLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
+import { pauses } from '../../../sim/nemesis/pauses.ts';
+import { idleGroupsRest } from '../../../properties/raft/idle-groups-rest.ts';
+import { leaderStays } from '../../../properties/raft/leader-stays.ts';
+import { scenario } from '../../author/define.ts';
 import type { Scenario } from '../../author/scenario.ts';
 import { acrossGroups, mix } from '../../author/workload.ts';
 import { busyGroups } from '../replica/busy-groups.ts';
 import { replicaGroups } from '../replica/replica-groups-system.ts';
-import { replicated } from './standards.ts';
+import { replicated, safety, safetyAndProgress } from './standards.ts';
 
 /**
  * Most groups sleep when their leader's host crashes, starts again, or is cut off, and must serve the next
@@ -86,5 +91,42 @@ export const many: readonly Scenario[] = [
       'repaired',
       'crashed-in-fsync',
     ],
+  }),
+  /** Requests are rare, so the groups are often about to fall asleep, and must mend themselves unasked. */
+  replicated({
+    name: 'groups-left-alone',
+    summary: 'Groups that are hardly ever asked fall asleep and wake, while hosts, links and disks fail.',
+    nodes: [3, 5],
+    clients: 2,
+    durationMs: 12_000,
+    process: replicaGroups(
+      { count: 6, voters: 5, sleeps: true, showsTraffic: true },
+      { snapshotEvery: [2, 8], keptBehind: [0, 2], leaseReads: 'drawn' },
+    ),
+    workload: acrossGroups(mix({ put: 3, get: 3 }, { keys: 1, thinkMs: [300, 2_500], mode: 'closed', transferEveryMs: [2_000, 6_000] })),
+    faults: [
+      crashes({ everyMs: [1_500, 4_000], downMs: [20, 2_500], power: 0.5 }),
+      partitions({ everyMs: [2_000, 5_000], lastMs: [100, 3_000], kinds: { split: 1, isolated: 1, oneWay: 2 } }),
+      pauses({ everyMs: [3_000, 8_000], lastMs: [100, 2_000] }),
+      damage({ everyMs: [4_000, 10_000], downMs: [5, 200] }),
+      lossyLinks({ everyMs: [2_000, 5_000] }),
+      duplicatingLinks({ everyMs: [2_000, 5_000] }),
+      reorderingLinks({ everyMs: [2_000, 5_000] }),
+    ],
+    properties: [...safetyAndProgress, idleGroupsRest],
+    reach: ['groups-led-apart', 're-elected', 'healed'],
+  }),
+  /** Each fault has ended long before the next one, so every leader always reaches one of its followers. */
+  scenario({
+    name: 'one-link-down-asleep',
+    summary: 'Two of three hosts lose their link while their groups sleep. No leader may lose its place.',
+    nodes: 3,
+    clients: 1,
+    durationMs: 12_000,
+    process: replicaGroups({ count: 4, voters: 3, sleeps: true }),
+    workload: acrossGroups(mix({ put: 1, get: 1 }, { keys: 1, thinkMs: [500, 2_000], mode: 'closed' })),
+    faults: [partitions({ everyMs: [3_000, 4_000], lastMs: [400, 1_500], kinds: { bridge: 1 } })],
+    properties: [...safety, leaderStays],
+    reach: ['groups-led-apart'],
   }),
 ];

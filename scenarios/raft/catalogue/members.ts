@@ -2,6 +2,7 @@
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
+import { pauses } from '../../../sim/nemesis/pauses.ts';
 import { changeAnswers, configurationOrder } from '../../../properties/index.ts';
 import { scenario } from '../../author/define.ts';
 import type { Scenario } from '../../author/scenario.ts';
@@ -153,7 +154,8 @@ export const members: readonly Scenario[] = [
     ),
     faults: [
       crashes({ everyMs: [500, 2_000], downMs: [100, 2_000], leader: 0.3, aimedAtChange: 0.3 }),
-      partitions({ everyMs: [1_000, 3_000], lastMs: [300, 7_000] }),
+      partitions({ everyMs: [1_500, 4_000], lastMs: [300, 7_000], kinds: { split: 1, isolatedAtChange: 2, oneWay: 1 } }),
+      pauses({ everyMs: [1_000, 3_000], lastMs: [400, 1_500], leader: 1 }),
     ],
     properties: [...safety, configurationOrder, changeAnswers],
     reach: ['members-changed', 'leader-removed', 're-elected'],

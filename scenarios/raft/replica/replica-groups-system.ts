@@ -32,6 +32,8 @@ export interface GroupDraws {
    * many bytes (default 4 MiB).
    */
   readonly journalBytes?: number;
+  /** Members emit `heard` while they get messages, for `idleGroupsRest`. @internal */
+  readonly showsTraffic?: boolean;
 }
 
 /** Contains one client for each group. */
@@ -50,6 +52,23 @@ function drawVoters(count: number, servers: number, random: Random): readonly nu
     voters.push(...left.splice(random.below(left.length), 1));
   }
   return voters.sort((a, b) => a - b);
+}
+
+/** One observation stands for the messages of so long. */
+const HEARD_EVERY_US = 250_000;
+
+function withTrafficShown(ports: Ports, process: Process): Process {
+  const nextUs: number[] = [];
+  const receive = process.receive.bind(process);
+  process.receive = (from, message) => {
+    const nowUs = ports.clock.monotonicUs();
+    if (nowUs >= (nextUs[from] ?? 0)) {
+      nextUs[from] = nowUs + HEARD_EVERY_US;
+      ports.emit({ kind: 'heard', from });
+    }
+    receive(from, message);
+  };
+  return process;
 }
 
 /**
@@ -71,17 +90,21 @@ export function replicaGroups(
       voters: true,
       sleeps: true,
       journalBytes: true,
+      showsTraffic: true,
     });
   checkDraws('the second argument of replicaGroups()', draws);
   const sleeps = 'count' in groups && groups.sleeps === true;
   const journalBytes = 'count' in groups ? groups.journalBytes : undefined;
+  const showsTraffic = 'count' in groups && groups.showsTraffic === true;
   const make = parts.make ?? ((ports: Ports, options: ReplicaOptions) => new Replica(ports, options));
   const members = (ports: Ports, configuration: ReplicaConfiguration, all: readonly Group[]): Process =>
     new GroupHost(
       parts.hostPorts?.(ports) ?? ports,
       all.filter(({ voters }) => voters.includes(ports.node)),
-      (own, _group, hosts) =>
-        make(own, { ...optionsOf(configuration, parts.options ?? {}, own.servers), hosts }),
+      (own, _group, hosts) => {
+        const process = make(own, { ...optionsOf(configuration, parts.options ?? {}, own.servers), hosts });
+        return showsTraffic ? withTrafficShown(own, process) : process;
+      },
       { sleeps, journalBytes },
     );
   return {
