@@ -6,6 +6,7 @@
  */
 import { randomInt } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
+import { errorOf } from '../client/answers.ts';
 import { Client } from '../client/client.ts';
 import type { ClientConfig, ClientOperation } from '../client/client.ts';
 import { leaderOf } from '../client/election.ts';
@@ -373,16 +374,28 @@ export class GroupClient {
 
   /** The members of the group. @throws OperationError */
   async members(): Promise<GroupMembers> {
-    return shownMembers(await this.#askMembers());
+    await this.#requireMemberChanges();
+    return shownMembers((await this.#answer({ f: 'members' })) as ToldMembers);
   }
 
-  async #askMembers(): Promise<ToldMembers> {
+  /**
+   * Any replica answers `members`, also one that is behind or was removed. Only a leader judges a change. It
+   * refuses one without voters, and tells its members with that.
+   */
+  async #askLeaderForMembers(): Promise<ToldMembers> {
+    await this.#requireMemberChanges();
+    const nobody = { f: 'changeMembers', voters: [], learners: [], replaces: 0, withinUs: 0 } as const;
+    const { outcome, value } = await this.execute(nobody);
+    if (errorOf(value) !== 'NO_VOTERS') requireDone('changeMembers', outcome === 'ok' ? 'ok' : 'fail', value);
+    return value as ToldMembers;
+  }
+
+  async #requireMemberChanges(): Promise<void> {
     const late = setTimeout(this.#giveUpUs / 1_000, 'late', { ref: false });
     if ((await Promise.race([this.#links.connected, late])) === 'late') {
       throw new OperationError('FAILED', 'fail', 'members did not happen. No replica could be reached.');
     }
     if (this.#links.someAreOlder) throw refused('members', { error: 'MEMBER_TOO_OLD' });
-    return (await this.#answer({ f: 'members' })) as ToldMembers;
   }
 
   /**
@@ -396,7 +409,7 @@ export class GroupClient {
    */
   async changeMembers(change: MemberChange, { withinMs = 30_000 } = {}): Promise<GroupMembers> {
     this.#network.requireAllowed(addedBy(change));
-    const reported = await this.#askMembers();
+    const reported = await this.#askLeaderForMembers();
     const mistake = mistakeIn(reported, change);
     if (mistake !== null) throw refused('changeMembers', { error: mistake });
     const wish = wishOf(reported, change);

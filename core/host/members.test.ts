@@ -102,6 +102,7 @@ describe('the members of a real group', () => {
       [next[0]!, group.peers[0]!],
     ]) {
       expect((await group.client({ peers }).get('a')).value).toBe(1);
+      expect(idsOf(await group.client({ peers }).changeMembers({ remove: [0] }))).toEqual([3, 4, 5]);
     }
   });
 
