@@ -126,6 +126,17 @@ describe('a sleeping leader', () => {
     expect(group.node(0).takeEndedReads()?.ready).toEqual([{ index: 1, ids: [1] }]);
   });
 
+  test('does not sleep on the word of a member whose host has gone since', () => {
+    const group = table();
+    group.elect(0);
+    // n1 agrees to sleep, and the leader waits for n2.
+    idle(group, 0, [2]);
+    expect(asleep(group)).toEqual([1]);
+    boots = [1, 0, 0];
+    idle(group, 0, [1, 2]);
+    expect(group.node(0).role).not.toBe('leader');
+  });
+
   test('steps down when it hears no quorum of hosts', () => {
     const group = sleeping();
     boots[1] = 0;

@@ -82,8 +82,10 @@ export function sleepIfAgreed(s: RaftState): void {
   const agreed: boolean[] = [];
   agreed[s.id] = true;
   for (const peer of s.peers) {
-    agreed[peer] = s.reads.answered[peer]! >= sleeper.askedSince;
-    if (!agreed[peer] && !isGone(s, peer)) return;
+    // A host that went after its member had agreed will not change again, and so could not wake this leader.
+    if (isGone(s, peer)) continue;
+    if (s.reads.answered[peer]! < sleeper.askedSince) return;
+    agreed[peer] = true;
   }
   if (s.rules.voteResult(s.members, agreed) !== 'won') return;
   sleeper.fallAsleep(s.peers);
