@@ -31,7 +31,10 @@ import type { RaftState } from './state.ts';
 export function askForSleep(s: RaftState, now: number): boolean {
   const { sleeper } = s;
   if (sleeper === null || sleeper.hosts.stayAwake === true) return false;
-  if (!isIdle(s)) sleeper.busyAt = now;
+  if (!isIdle(s)) {
+    sleeper.busyAt = now;
+    askAboutRepairs(s, now);
+  }
   if (!s.rules.isIdleForLong(now - sleeper.busyAt, sleepAfterUs)) {
     sleeper.askedSince = 0;
     return false;
@@ -55,6 +58,14 @@ export function askForSleep(s: RaftState, now: number): boolean {
   for (const peer of s.peers) send(s, peer, message);
   sleepIfAgreed(s);
   return true;
+}
+
+/** A member says only once that its repair is over. In an idle group no append would ask it again. */
+function askAboutRepairs(s: RaftState, now: number): void {
+  for (const peer of s.peers) {
+    const { match, repairing } = s.progress[peer]!;
+    if (repairing && match === s.log.lastIndex) probe(s, now, peer);
+  }
 }
 
 function isIdle(s: RaftState): boolean {
