@@ -23,3 +23,25 @@ export const sleepsBehind: PlantedBug = {
   scenarios: ['many-groups'],
   parts: raftRule({ followerMaySleep: () => true }),
 };
+
+const ownRule = 'a rule of core/raft/sleep-rules.ts, removed';
+
+/** Its election timeout passes, and the member that has lost the leader's host elects it. */
+export const leaderLeftAsleep: PlantedBug = {
+  id: 'leader-left-asleep',
+  mistake: 'A follower that wakes lets its leader sleep on, and waits for heartbeats.',
+  source: 'Stormglass f16cced, core/raft/sleep.ts',
+  breaks: ['leader-stays'],
+  scenarios: ['one-link-down-asleep'],
+  parts: raftRule({ followerRousesLeader: () => false }),
+};
+
+/** The group has no leader until a client asks, and that client waits for the election. */
+export const sleepsWithoutLeader: PlantedBug = {
+  id: 'sleeps-without-leader',
+  mistake: 'A sleeping follower wakes for clients, but not when the host of its leader is gone.',
+  source: ownRule,
+  breaks: ['idle-groups-rest'],
+  scenarios: ['groups-left-alone'],
+  parts: raftRule({ leadersHostWakes: () => false }),
+};
