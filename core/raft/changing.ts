@@ -56,7 +56,7 @@ export function changeRefusal(s: RaftState, wish: Wish, replaces: number): CoreE
   if (wished.some((replica) => wasRemoved(members, replica))) return 'MEMBER_WAS_REMOVED';
   // The same wish again waits with the first one, or is done.
   if (s.change !== null) return isSameWish(s.change.wish, wish) ? null : 'CHANGING';
-  // A leader that was deposed without knowing it may have older members than the client, and just those wished.
+  // A deposed leader that does not know it yet may have the wished members, but older ones than the client.
   if (leadsTo(members, wish) && members.since >= replaces) return null;
   if (members.since !== replaces) return 'MEMBERS_CHANGED';
   if (members.outgoing.length > 0) return 'CHANGING';

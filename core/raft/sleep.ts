@@ -224,7 +224,8 @@ function wake(s: RaftState, now: number, sleeper: Sleeper, by: number): void {
   }
   const { electionMinUs, heartbeatUs } = s.timings;
   // A leader that woke this follower is usually awake. But its message may be late.
-  if (isSameBoot && s.rules.followerRousesLeader()) sleeper.rouseAt = s.leader === by ? now + heartbeatUs : now;
+  if (isSameBoot && s.rules.followerRousesLeader())
+    sleeper.rouseAt = s.leader === by ? now + heartbeatUs : now;
   if (isSameBoot && s.leader !== by) {
     s.quietUntil = s.rules.quietWhileAsleep(s.quietUntil, sleeper.hosts.heardAt(s.leader), electionMinUs);
     rearmElection(s, now);

@@ -18,11 +18,27 @@ class Changing extends ObservedRun {
   }
 
   hear(id: number, value: unknown, outcome: Outcome = 'ok'): this {
-    return this.see(client, { kind: 'completed', process: 0, id, outcome, value, place: 0, session: 0, number: 0 });
+    return this.see(client, {
+      kind: 'completed',
+      process: 0,
+      id,
+      outcome,
+      value,
+      place: 0,
+      session: 0,
+      number: 0,
+    });
   }
 
   propose(since: number, voters: number[], learners: number[] = [], outgoing: number[] = []): this {
-    this.see(0, { kind: 'entryAppended', index: since, term: 1, sum: 0, entry: 'configuration', leading: true });
+    this.see(0, {
+      kind: 'entryAppended',
+      index: since,
+      term: 1,
+      sum: 0,
+      entry: 'configuration',
+      leading: true,
+    });
     return this.see(0, { kind: 'membersChanged', since, voters, outgoing, learners });
   }
 
@@ -41,8 +57,13 @@ const finish = (run: Changing) => run.step(3, [0, 1, 3], [], [0, 1, 2]).step(4, 
 const replaced = () => finish(begun()).hear(1, told(4, [0, 1, 3]));
 
 test('a change, its repetition, a newer change, and the refusal of the old one hold', () => {
-  const run = replaced().ask(2, 0, [0, 1, 3]).hear(2, told(4, [0, 1, 3]));
-  run.ask(3, 4, [0, 1, 3], [4]).step(5, [0, 1, 3], [4]).hear(3, told(5, [0, 1, 3], [4]));
+  const run = replaced()
+    .ask(2, 0, [0, 1, 3])
+    .hear(2, told(4, [0, 1, 3]));
+  run
+    .ask(3, 4, [0, 1, 3], [4])
+    .step(5, [0, 1, 3], [4])
+    .hear(3, told(5, [0, 1, 3], [4]));
   run.ask(4, 0, [0, 1, 3]).hear(4, { error: 'MEMBERS_CHANGED', ...told(5, [0, 1, 3], [4]) });
   run.ask(5, 5, [0, 1, 2]).hear(5, { error: 'MEMBER_WAS_REMOVED', ...told(5, [0, 1, 3], [4]) });
   expect(run.findings).toEqual([]);
@@ -57,23 +78,52 @@ const withLearner = () => replaced().ask(2, 4, [0, 1, 3], [4]).step(5, [0, 1, 3]
 
 test.each<[string, string, () => Changing]>([
   ['not-done', 'half a change is answered as done', () => begun().hear(1, told(2, [0, 1, 2], [3]))],
-  ['not-done', 'the answer comes before the commit', () => begun().propose(3, [0, 1, 3]).hear(1, told(3, [0, 1, 3]))],
-  ['old-request', 'an old request undoes a newer change', () => withLearner().ask(3, 0, [0, 1, 3]).step(6, [0, 1, 3])],
+  [
+    'not-done',
+    'the answer comes before the commit',
+    () =>
+      begun()
+        .propose(3, [0, 1, 3])
+        .hear(1, told(3, [0, 1, 3])),
+  ],
+  [
+    'old-request',
+    'an old request undoes a newer change',
+    () => withLearner().ask(3, 0, [0, 1, 3]).step(6, [0, 1, 3]),
+  ],
   ['not-asked', 'the members change by themselves', () => replaced().step(5, [0, 1, 3], [4])],
-  ['removed-returns', 'a removed server is back', () => replaced().ask(2, 4, [0, 1, 3], [2]).step(5, [0, 1, 3], [2])],
+  [
+    'removed-returns',
+    'a removed server is back',
+    () => replaced().ask(2, 4, [0, 1, 3], [2]).step(5, [0, 1, 3], [2]),
+  ],
   ['denied-but-done', 'a change that failed has happened', () => begun().hear(1, null, 'fail')],
   [
     'denied-but-done',
     'a change that was given up goes on',
     () => finish(begun().hear(1, { error: 'NO_QUORUM', ...told(2, [0, 1, 2], [3]) })),
   ],
-  ['outdated', 'a deposed leader says done', () => withLearner().ask(3, 5, [0, 1, 3]).hear(3, told(4, [0, 1, 3]))],
+  [
+    'outdated',
+    'a deposed leader says done',
+    () =>
+      withLearner()
+        .ask(3, 5, [0, 1, 3])
+        .hear(3, told(4, [0, 1, 3])),
+  ],
   [
     'false-refusal',
     'the named members are said to have changed',
-    () => replaced().ask(2, 4, [0, 1]).hear(2, { error: 'MEMBERS_CHANGED', ...told(4, [0, 1, 3]) }),
+    () =>
+      replaced()
+        .ask(2, 4, [0, 1])
+        .hear(2, { error: 'MEMBERS_CHANGED', ...told(4, [0, 1, 3]) }),
   ],
-  ['unknown-members', 'a refusal tells members that never were', () => begun().hear(1, { error: 'CHANGING', ...told(7, [0]) })],
+  [
+    'unknown-members',
+    'a refusal tells members that never were',
+    () => begun().hear(1, { error: 'CHANGING', ...told(7, [0]) }),
+  ],
 ])('%s: %s', (rule, _, run) => {
   const found = run().only();
   expect(found.rule).toBe(rule);

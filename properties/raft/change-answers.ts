@@ -119,7 +119,8 @@ class ChangeWatch implements Watch {
   }
 
   #returnIn({ from, to, committed }: Step): Violation | null {
-    const hasVoted = (server: number): boolean => this.#committed.some(({ voters }) => voters.includes(server));
+    const hasVoted = (server: number): boolean =>
+      this.#committed.some(({ voters }) => voters.includes(server));
     const back = membersIn(to).find((server) => !membersIn(from).includes(server) && hasVoted(server));
     if (back === undefined) return null;
     const name = this.#nameOf(back);
@@ -128,7 +129,11 @@ class ChangeWatch implements Watch {
       rule: 'removed-returns',
       message: `${name} was removed by entry ${removal.to.since}, and entry ${to.since} makes it a member again.`,
       about: { entry: to.since },
-      expected: side(`members without ${name}`, 'A removed server may have ended for good.', removal.to.since),
+      expected: side(
+        `members without ${name}`,
+        'A removed server may have ended for good.',
+        removal.to.since,
+      ),
       observed: side(this.#format(to), 'The group committed these members.', to.since),
       evidence: [removal.committed, committed],
     };
@@ -197,7 +202,8 @@ class ChangeWatch implements Watch {
   #invention(answer: Answer): Untruth | null {
     // A group whose members are fixed reports none.
     if (this.#committed.length === 0) return null;
-    const [known, what] = answer.committed === true ? [this.#committed, 'committed'] : [this.#all(), 'appended'];
+    const [known, what] =
+      answer.committed === true ? [this.#committed, 'committed'] : [this.#all(), 'appended'];
     return known.some((one) => isTold(one, answer)) ? null : ['unknown-members', `no such entry was ${what}`];
   }
 

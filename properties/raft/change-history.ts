@@ -10,7 +10,10 @@ export interface Roles {
   readonly learners: readonly number[];
 }
 
-export type Configuration = Pick<ObservationOf<'membersChanged'>, 'since' | 'voters' | 'outgoing' | 'learners'>;
+export type Configuration = Pick<
+  ObservationOf<'membersChanged'>,
+  'since' | 'voters' | 'outgoing' | 'learners'
+>;
 
 /** A caller asked to replace the members of the entry `replaces` by these. */
 export interface Request extends Roles {

@@ -1,12 +1,14 @@
 /**
- * A group that sleeps has no heartbeats and no election timeouts, so nothing but its rules for waking keeps it
- * in order. A client's request would wake it and hide a mistake. So this property judges a group that nobody
- * has asked for a while, at the end of each phase of healing:
+ * A group that sleeps has no heartbeats and no election timeouts, so only its rules for waking keep it in
+ * order. A client's request would wake it and hide a mistake. So this property judges a group that nobody has
+ * asked for a while, at the end of each phase of healing:
  *
  * - One of the healed servers leads.
  * - A leader that is still cut off has stepped down.
  * - The healed servers have fallen silent, if all others are down and no client keeps waking them. A server
- *   that is cut off in one direction only may keep them awake. Servers emit `{ kind: 'heard', from }` now and then while they get messages of the group.
+ *   that is cut off in one direction only may keep them awake.
+ *
+ * Servers emit `{ kind: 'heard', from }` now and then while they get messages of the group.
  */
 import type { Envelope } from '../../core/observe.ts';
 import { evidence, side } from '../finding.ts';
@@ -92,16 +94,17 @@ function watchRest(context: WatchContext): Watch {
         void leaders.set(node, { at, node, text: `became leader of term ${term}` }),
       steppedDown: deposed,
       crashed(o, e) {
- deposed(o, e);
- down.add(e.node);
- },
+        deposed(o, e);
+        down.add(e.node);
+      },
       started: (_, { node }) => void down.delete(node),
       stopped: deposed,
       paused: (_, { node }) => void paused.add(node),
       heard(o, e) {
         const from = o['from'] as number;
         if (!healed.includes(e.node)) return;
-        if (healed.includes(from) && servers.includes(from)) heard = evidence(o, e, `got a message of ${nameOf(from)}`);
+        if (healed.includes(from) && servers.includes(from))
+          heard = evidence(o, e, `got a message of ${nameOf(from)}`);
         else disturbedAt = e.at;
       },
     },

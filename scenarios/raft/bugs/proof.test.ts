@@ -1,6 +1,8 @@
 /** A sample of the planted bugs. proof.long.test.ts runs the others. */
 import { describe, expect, test } from 'vitest';
-import { agentProperties, configurationOrder } from '../../../properties/index.ts';
+import { agentProperties, changeAnswers, configurationOrder } from '../../../properties/index.ts';
+import { idleGroupsRest } from '../../../properties/raft/idle-groups-rest.ts';
+import { leaderStays } from '../../../properties/raft/leader-stays.ts';
 import { barrierSafety, lockSafety, siblingSafety } from '../catalogue/standards.ts';
 import { bugs } from './all.ts';
 import { catalogued, catchBug, withoutBug } from './catch.ts';
@@ -8,7 +10,16 @@ import { decidingEvents } from './deciding-events.test-support.ts';
 import { others, proofs, wrongAnswers } from './known-seeds.ts';
 import { sampledProofs, testPlantedRuns } from './proof.test-support.ts';
 
-const judged = [...agentProperties, ...lockSafety, ...barrierSafety, ...siblingSafety, configurationOrder];
+const judged = [
+  ...agentProperties,
+  ...lockSafety,
+  ...barrierSafety,
+  ...siblingSafety,
+  configurationOrder,
+  changeAnswers,
+  idleGroupsRest,
+  leaderStays,
+];
 const ids = [...new Set(judged.map((property) => property.id))];
 
 /** Some runs are in two lists. */

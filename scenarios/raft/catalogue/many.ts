@@ -103,10 +103,19 @@ export const many: readonly Scenario[] = [
       { count: 6, voters: 5, sleeps: true, showsTraffic: true },
       { snapshotEvery: [2, 8], keptBehind: [0, 2], leaseReads: 'drawn' },
     ),
-    workload: acrossGroups(mix({ put: 3, get: 3 }, { keys: 1, thinkMs: [300, 2_500], mode: 'closed', transferEveryMs: [2_000, 6_000] })),
+    workload: acrossGroups(
+      mix(
+        { put: 3, get: 3 },
+        { keys: 1, thinkMs: [300, 2_500], mode: 'closed', transferEveryMs: [2_000, 6_000] },
+      ),
+    ),
     faults: [
       crashes({ everyMs: [1_500, 4_000], downMs: [20, 2_500], power: 0.5 }),
-      partitions({ everyMs: [2_000, 5_000], lastMs: [100, 3_000], kinds: { split: 1, isolated: 1, oneWay: 2 } }),
+      partitions({
+        everyMs: [2_000, 5_000],
+        lastMs: [100, 3_000],
+        kinds: { split: 1, isolated: 1, oneWay: 2 },
+      }),
       pauses({ everyMs: [3_000, 8_000], lastMs: [100, 2_000] }),
       damage({ everyMs: [4_000, 10_000], downMs: [5, 200] }),
       lossyLinks({ everyMs: [2_000, 5_000] }),

@@ -142,7 +142,8 @@ export const members: readonly Scenario[] = [
   /** Some messages take so long that a copy of a request arrives when later changes are done. */
   scenario({
     name: 'changes-asked-again',
-    summary: 'Two operators change the members, give up, and ask again for old changes, while leaders are lost.',
+    summary:
+      'Two operators change the members, give up, and ask again for old changes, while leaders are lost.',
     nodes: 9,
     clients: 3,
     durationMs: 15_000,
@@ -154,7 +155,11 @@ export const members: readonly Scenario[] = [
     ),
     faults: [
       crashes({ everyMs: [500, 2_000], downMs: [100, 2_000], leader: 0.3, aimedAtChange: 0.3 }),
-      partitions({ everyMs: [1_500, 4_000], lastMs: [300, 7_000], kinds: { split: 1, isolatedAtChange: 2, oneWay: 1 } }),
+      partitions({
+        everyMs: [1_500, 4_000],
+        lastMs: [300, 7_000],
+        kinds: { split: 1, isolatedAtChange: 2, oneWay: 1 },
+      }),
       pauses({ everyMs: [1_000, 3_000], lastMs: [400, 1_500], leader: 1 }),
     ],
     properties: [...safety, configurationOrder, changeAnswers],
