@@ -65,6 +65,11 @@ interface Source extends Pick<Backup, 'cluster' | 'replica' | 'met'> {
  * @throws RangeError if `tokenMargin` is out of its bounds
  */
 export async function restoreGroup(options: RestoreOptions): Promise<void> {
+  await restoreAs(options);
+}
+
+/** @returns the id of the new group's replica */
+export async function restoreAs(options: RestoreOptions): Promise<number> {
   const { from, folder, cluster, tokenMargin = usualTokenMargin } = options;
   const own = parseAddress(options.address);
   if (!Number.isInteger(tokenMargin) || tokenMargin < 0 || tokenMargin > tokenMarginMax) {
@@ -92,6 +97,7 @@ export async function restoreGroup(options: RestoreOptions): Promise<void> {
     });
     writeJoined(folder, { id: replica, hosts });
     makeFolder(folder, cluster, replica);
+    return replica;
   } catch (error) {
     clear(folder, isNew);
     if (error instanceof CoreError)

@@ -28,7 +28,7 @@ export async function groupStatus(options: SurveyOptions): Promise<GroupStatus> 
     );
     const index = indexes.length === 0 ? 0 : Math.min(...indexes);
     const digests = await Promise.all(members.map(({ probe }) => digestOf(probe, index)));
-    return summaryOf(seen, index, digests);
+    return { ...summaryOf(seen, index, digests), knowsMembers: survey.knowsMembers };
   } finally {
     survey.close();
   }

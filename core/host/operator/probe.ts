@@ -24,7 +24,7 @@ export class Probe {
   id = -1;
   /** Why the replica does not answer. */
   problem: string | null = null;
-  readonly #link: Link;
+  #link: Link;
   readonly #timeoutMs: number;
   readonly #questions = new Questions<Key, ClientMessage | AdminMessage | true>();
   #boot = 0;
@@ -34,11 +34,22 @@ export class Probe {
   constructor(address: Address, cluster: string, network: Network, timeoutMs: number) {
     this.address = address;
     this.#timeoutMs = timeoutMs;
+    this.#link = this.#dial(cluster, network, 0);
+  }
+
+  #dial(cluster: string, network: Network, target: number): Link {
     const from = { cluster, role: 'client', id: randomInt(2 ** 47), instance: '', boot: 1 } as const;
-    this.#link = new Link(address, greetingOf({ ...from, target: 0, report: null }), network, {
+    return new Link(this.address, greetingOf({ ...from, target, report: null }), network, {
       up: ({ id, boot }) => {
         [this.id, this.#boot] = [id, boot];
         this.#questions.answer('up', true);
+      },
+      // Releases of level 1 accept only a client that knows their id, and name it when they refuse.
+      refused: ({ code, text }) => {
+        const id = Number(/this is replica (\d+)$/.exec(text)?.[1] ?? 0);
+        if (code !== 'OTHER_REPLICA' || target !== 0 || id === 0) return;
+        this.#link.close();
+        this.#link = this.#dial(cluster, network, id);
       },
       down: (reason) => void this.#down(reason),
       frame: (frame) => this.#frame(frame),

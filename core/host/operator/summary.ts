@@ -38,6 +38,8 @@ export interface GroupStatus {
   /** Each begins with its code, and says what to do. */
   readonly alarms: readonly string[];
   readonly replicas: readonly MemberStatus[];
+  /** If false, no replica could name the members, and the given addresses stand for the voters. */
+  readonly knowsMembers: boolean;
 }
 
 /** The answers of one member. */
@@ -55,7 +57,7 @@ export function summaryOf(
   seen: readonly Sighting[],
   index: number,
   digests: readonly (number | null)[],
-): GroupStatus {
+): Omit<GroupStatus, 'knowsMembers'> {
   const serving = seen.filter(({ read }) => read !== null);
   const quorum = serving.length > 0;
   const [newest] = serving

@@ -61,6 +61,10 @@ export class Survey {
       });
   }
 
+  get knowsMembers(): boolean {
+    return this.#told !== null;
+  }
+
   close(): void {
     for (const probe of this.#probes.values()) probe.close();
     this.#network.close();

@@ -1,5 +1,6 @@
 /** `stormglass restore`: a backup becomes a new group. */
-import { restoreGroup, usualTokenMargin } from '../../../core/host/restore.ts';
+import { isLoopback, parseAddress } from '../../../core/host/address.ts';
+import { restoreAs, usualTokenMargin } from '../../../core/host/restore.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { Outlet } from '../../output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
@@ -10,15 +11,22 @@ export async function restore(
   outlet: Outlet,
 ): Promise<number> {
   const tokenMargin = margin === undefined ? usualTokenMargin : wholeNumber(margin, '--token-margin');
+  let id: number;
   try {
-    await restoreGroup({ from, folder: dir, cluster, address: listen, tokenMargin });
+    id = await restoreAs({ from, folder: dir, cluster, address: listen, tokenMargin });
   } catch (error) {
     if (!(error instanceof RangeError)) throw asInputError(error);
     throw new InputError('BAD_OPTION', error.message, ['Give a smaller --token-margin.']);
   }
+  const serve = `  npx stormglass serve --listen ${listen} --dir ${dir} --cluster ${cluster}`;
+  const certs = `certs-${cluster}`;
+  const withTls = [
+    `  npx stormglass certs --dir ${certs} --cluster ${cluster} --replica ${id} --client app --operator admin`,
+    `${serve} --ca ${certs}/ca.pem --cert ${certs}/replica-${id}.pem --key ${certs}/replica-${id}.key`,
+  ];
   outlet.say([
-    `${dir} holds a new group of one replica. Its fencing tokens are raised by ${tokenMargin}. Start it:`,
-    `  npx stormglass serve --listen ${listen} --dir ${dir} --cluster ${cluster}`,
+    `${dir} holds a new group of one replica, with id ${id}. Its fencing tokens are raised by ${tokenMargin}. Start it:`,
+    ...(isLoopback(parseAddress(listen)) ? [serve] : withTls),
   ]);
   return 0;
 }

@@ -19,9 +19,13 @@ export async function status(args: ArgumentsOf<'status'>, outlet: Outlet): Promi
 }
 
 function formatStatus(found: GroupStatus): string[] {
-  const { replicas, alarms } = found;
+  const { replicas, alarms, knowsMembers } = found;
   const head = ['replica', 'address', 'role', 'level', 'term', 'applied', 'lag', 'digest'];
-  const notes = [...replicas.flatMap(noteOf), ...alarms.map((alarm) => `alarm ${alarm}`)];
+  const notes = [
+    ...replicas.flatMap(noteOf),
+    ...(knowsMembers ? [] : ['no replica could name the members, so only the given addresses count']),
+    ...alarms.map((alarm) => `alarm ${alarm}`),
+  ];
   return [
     headline(found),
     '',
