@@ -54,6 +54,13 @@ export class ClientLinks {
     return this.#links.all.some(({ isUp, level }) => isUp && level < levels.memberChanges);
   }
 
+  /** Why no replica is connected; `null` if one is. A refusal says more than a replica that is down. */
+  get problem(): string | null {
+    if (this.#links.all.some(({ isUp }) => isUp)) return null;
+    const problems = this.#links.all.flatMap(({ problem }) => problem ?? []);
+    return (problems.find(({ willLast }) => willLast) ?? problems[0])?.text ?? null;
+  }
+
   flush(): void {
     for (const link of this.#links.all) link.flush();
   }

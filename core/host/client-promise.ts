@@ -256,7 +256,7 @@ export class GroupClient {
    */
   async list(prefix: string): Promise<Listing> {
     const { outcome, value, place: index } = await this.execute({ f: 'list', prefix });
-    requireDone('list', outcome, value);
+    requireDone('list', outcome, value, this.#links.problem);
     const pages = [value as Page];
     for (let page = pages[0]!; page.more; pages.push(page)) {
       page = (await this.#answer({ f: 'list', prefix, after: page.entries.at(-1)!.key })) as Page;
@@ -386,7 +386,7 @@ export class GroupClient {
     await this.#requireMemberChanges();
     const nobody = { f: 'changeMembers', voters: [], learners: [], replaces: 0, withinUs: 0 } as const;
     const { outcome, value } = await this.execute(nobody);
-    if (errorOf(value) !== 'NO_VOTERS') requireDone('changeMembers', outcome === 'ok' ? 'ok' : 'fail', value);
+    if (errorOf(value) !== 'NO_VOTERS') requireDone('changeMembers', outcome === 'ok' ? 'ok' : 'fail', value, this.#links.problem);
     return value as ToldMembers;
   }
 
@@ -465,7 +465,7 @@ export class GroupClient {
   async #answer(operation: ClientOperation, name: string = operation.f): Promise<unknown> {
     const { outcome, value, session } = await this.execute(operation);
     if (operation.f === 'putEphemeral' && session > 0) this.#sessionWithKeys = session;
-    requireDone(name, outcome, value);
+    requireDone(name, outcome, value, this.#links.problem);
     return value;
   }
 

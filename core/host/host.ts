@@ -413,9 +413,7 @@ export class Host implements RunningReplica {
     if (!maySend('client', message)) return false;
     if (caller.isOperator || !needsOperator(message)) this.#event(() => this.#replica.receive(from, message));
     else {
-      this.#notice(
-        `a client was refused: NOT_OPERATOR: it sent ${replicaCodec.describe(message)} (from ${caller.origin})`,
-      );
+      caller.complain(`a client was refused: NOT_OPERATOR: it sent ${replicaCodec.describe(message)}`);
       const { boot, attempt } = message;
       const refusal = { type: 'refusal', boot, attempt, code: 'NOT_OPERATOR', leader: -1 };
       this.#event(() => this.#send(from, refusal));

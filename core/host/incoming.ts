@@ -21,7 +21,6 @@ const ticksMax = {
   firstBytes: 2_000 / tickMs,
   greeting: 5_000 / tickMs,
   frame: 30_000 / tickMs,
-  /** It counts only for callers that send pings. */
   silence: 30_000 / tickMs,
 } as const;
 
@@ -29,8 +28,8 @@ const ticksMax = {
 export interface Caller extends Greeting {
   /** It may change the members and the limits, and take a backup. Without TLS, every client may. */
   readonly isOperator: boolean;
-  /** Its address, and the name in its certificate: `10.0.0.7:41234, client web`. */
-  readonly origin: string;
+  /** Logs a line about it, with its address and the name in its certificate, but not too often. */
+  complain(text: string): void;
 }
 
 /** Receives the frames of a caller that was let in. */
@@ -45,12 +44,13 @@ export interface IncomingEvents {
   admitted(caller: Caller, queue: OutQueue): Receiver;
   /** Its incomplete frame takes so many bytes more. */
   grew(bytes: number): void;
-  notice(text: string): void;
+  readonly notice: (text: string) => void;
   closed(): void;
 }
 
 export class Incoming {
   readonly host: string;
+  /** Its address, and the name in its certificate: `10.0.0.7:41234, client web`. */
   origin: string;
   /** The TLS socket, once there is one. */
   #socket: Socket;
@@ -106,10 +106,10 @@ export class Incoming {
       if (since.start > allowed) this.drop(`sent no greeting within ${secondsOf(allowed)}`);
     } else if (since.frame > ticksMax.frame) {
       this.drop(`did not finish a frame within ${secondsOf(ticksMax.frame)}`);
-    } else if (this.#knowsPings) {
-      if (since.bytes > ticksMax.silence) this.close();
-      else this.#showLife(this.#admitted.queue);
-    }
+    } else if (since.bytes > ticksMax.silence) {
+      // Older releases are silent while they are idle. None of them speaks TLS.
+      if (this.#knowsPings || this.#identities !== null) this.close();
+    } else if (this.#knowsPings) this.#showLife(this.#admitted.queue);
   }
 
   /** On a slow network the caller's ping waits behind its other frames. So any bytes get an answer. */
@@ -147,7 +147,7 @@ export class Incoming {
       secured: (socket) => {
         this.#socket = socket;
         // An error of TLS leaves the socket open.
-        socket.on('error', () => this.close());
+        socket.on('error', () => this.close()).once('close', () => this.close());
         const verdict = tls.judge(socket);
         if ('problem' in verdict) {
           return this.#refuse('a stranger', { code: 'BAD_CERTIFICATE', text: verdict.problem });
@@ -192,7 +192,7 @@ export class Incoming {
     const refusal = this.#events.refuses(said, this.#identities);
     if (refusal !== null) return this.#refuse(name, refusal);
     this.#reader.limit = limits.messageBytes;
-    const caller = { ...said, isOperator: isOperator(said, this.#identities), origin: this.origin };
+    const caller = { ...said, isOperator: isOperator(said, this.#identities), complain: this.#events.notice };
     const queue = new OutQueue(this.#socket);
     this.#admitted = { name, queue, receiver: this.#events.admitted(caller, queue) };
   }

@@ -61,6 +61,8 @@ export class Link {
   readonly #events: LinkEvents;
   /** The level of the replica that answered last (core/level.ts). */
   level = 0;
+  /** Why the link is down, with the replica's address; `null` while it is up, or has not failed yet. */
+  problem: { readonly text: string; readonly willLast: boolean } | null = null;
   #dial: Dial;
   /** `null` while the link is down. */
   #queue: OutQueue | null = null;
@@ -133,6 +135,7 @@ export class Link {
     this.#waitMs = backoffMs.first;
     this.#handshakeMs = handshakeMs.first;
     this.#lastNotice = '';
+    this.problem = null;
     if (this.level >= levels.fleets) {
       // The first ping tells the listener that this side knows pings.
       queue.sendNow(ping);
@@ -161,21 +164,26 @@ export class Link {
     );
     this.#waitMs = Math.min(backoffMs.last, this.#waitMs * 2);
     if (ending.kind === 'slow') this.#handshakeMs = Math.min(handshakeMs.last, this.#handshakeMs * 2);
-    if (willLast) this.#notice(reasonOf(ending));
+    const reason = printable(reasonOf(ending));
+    const text = `${this.#name} ${willLast ? reason : `cannot be reached (${reason})`}`;
+    this.problem = { text, willLast };
+    if (willLast) this.#notice(text);
     if (ending.kind === 'refused') this.#events.refused?.(ending.refusal);
     if (this.#reportedDown || this.#closed) return;
     this.#reportedDown = true;
-    this.#events.down?.(printable(reasonOf(ending)));
+    this.#events.down?.(reason);
   }
 
   /** Reports a problem once, until something else happens: it comes again with every attempt to connect. */
-  #notice(problem: string): void {
-    if (problem === this.#lastNotice) return;
-    this.#lastNotice = problem;
+  #notice(line: string): void {
+    if (line !== this.#lastNotice) this.#events.notice(line);
+    this.#lastNotice = line;
+  }
+
+  /** A client only guesses the ids. */
+  get #name(): string {
     const { role, target } = this.#greeting;
-    // A client only guesses the ids.
-    const name = role === 'client' ? 'the replica' : `replica ${target}`;
-    this.#events.notice(printable(`${name} at ${showAddress(this.#address)} ${problem}`));
+    return `${role === 'client' ? 'the replica' : `replica ${target}`} at ${showAddress(this.#address)}`;
   }
 }
 

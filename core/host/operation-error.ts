@@ -34,14 +34,23 @@ function valuesOf(refusal: unknown): string {
   return values.length === 0 ? '' : ` (${values.join(', ')})`;
 }
 
-/** @throws OperationError unless the operation has happened */
-export function requireDone(operation: string, outcome: Outcome, value: unknown): void {
+/**
+ * @param cutOff why the client has no connection; `null` if it has one
+ * @throws OperationError unless the operation has happened
+ */
+export function requireDone(
+  operation: string,
+  outcome: Outcome,
+  value: unknown,
+  cutOff: string | null,
+): void {
   const code = errorOf(value);
   if (outcome === 'ok' && code === null) return;
   if (outcome === 'ok' || (outcome === 'fail' && namedFailures.has(code))) {
     throw refused(operation, value, outcome);
   }
-  const last = code === null ? '' : ` The last refusal was ${code}.${nextAfter(code)}`;
+  const refusal = code === null ? '' : ` The last refusal was ${code}.${nextAfter(code)}`;
+  const last = cutOff === null ? refusal : `${refusal} No replica is connected: ${cutOff}.`;
   throw outcome === 'fail'
     ? new OperationError('FAILED', outcome, `${operation} did not happen.${last}`)
     : new OperationError('UNKNOWN', outcome, `${operation} may have happened, or may still happen.${last}`);

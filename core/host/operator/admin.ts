@@ -150,7 +150,7 @@ export class Admin {
 
   #backUp(client: number, caller: Caller): void {
     if (!caller.isOperator) {
-      this.#host.warn(`a client was refused: NOT_OPERATOR: it asked for a backup (from ${caller.origin})`);
+      caller.complain('a client was refused: NOT_OPERATOR: it asked for a backup');
       this.#host.send(client, { type: 'noBackup', code: 'NOT_OPERATOR' });
     } else if (this.#backups.has(client)) this.#sendChunk(client);
     else {

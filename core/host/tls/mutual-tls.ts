@@ -44,7 +44,9 @@ export class MutualTls {
 
   /** Begins to follow the files. */
   watch(): void {
-    if (this.#timer === null) this.#lookSoon();
+    if (this.#timer !== null) return;
+    this.#lookSoon();
+    this.#renewal.warn();
   }
 
   close(): void {

@@ -41,7 +41,7 @@ export class Renewal {
     this.#seen = texts;
     if (isDeepStrictEqual(texts, this.#inUse)) this.#lastComplaint = '';
     else if (isSteady) this.#renew(texts);
-    this.#warn(Date.now());
+    this.warn();
   }
 
   async #read(): Promise<TlsTexts | null> {
@@ -75,7 +75,9 @@ export class Renewal {
     );
   }
 
-  #warn(now: number): void {
+  /** Logs the certificates that expire soon. */
+  warn(): void {
+    const now = Date.now();
     const { own, intermediates, authorities } = this.current;
     if (![own, ...intermediates, ...authorities].some((one) => endsSoon(one, now))) return;
     const longest = issuersOf(this.current).sort((a, b) => endOf(b) - endOf(a));

@@ -106,6 +106,16 @@ describe('a replica with TLS', () => {
     await group.noticed(/n0: a stranger failed in the TLS handshake \(ERR_SSL_UNSUPPORTED_PROTOCOL\)/);
   });
 
+  test('hangs up when the certificate of a connection expires, and the errors of the client say why', async () => {
+    const tls = ours.files('client', 'a', { period: hours(-1, 2 / 3_600) });
+    const expiring = group.client({ tls, giveUpUs: 300_000 });
+    await group.noticed(/n0: .* its certificate expired at/);
+    const failure = (): Promise<unknown> => expiring.get('a').catch(String);
+    await expect
+      .poll(failure)
+      .toMatch(/No replica is connected: the replica at .* its certificate expired at/);
+  });
+
   test('hears why a client does not trust it', async () => {
     client({ tls: { ...ours.files('client', 'a'), ca: theirs.files('client', 'a').ca } });
     await group.noticed(

@@ -25,14 +25,14 @@ const value = 'v'.repeat(100);
 const many = 16;
 const works: readonly Work[] = [
   ...[many, 1].flatMap((clients): Work[] => {
-    const count = clients === 1 ? 500 : 3_000;
+    const count = clients === 1 ? 300 : 2_000;
     return [
       { id: 'put', clients, count, run: (client, own) => client.put(own, value) },
       { id: 'get', clients, count, run: (client, own) => client.get(own) },
       { id: 'lock', clients, count: count / 2, run: (client, own) => client.turnAlone(`lock-${own}`) },
     ];
   }),
-  { id: 'shared-lock', clients: many, count: 300, run: (client) => client.turnInQueue('shared') },
+  { id: 'shared-lock', clients: many, count: 200, run: (client) => client.turnInQueue('shared') },
 ];
 
 interface Side {
