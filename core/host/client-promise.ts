@@ -386,7 +386,8 @@ export class GroupClient {
     await this.#requireMemberChanges();
     const nobody = { f: 'changeMembers', voters: [], learners: [], replaces: 0, withinUs: 0 } as const;
     const { outcome, value } = await this.execute(nobody);
-    if (errorOf(value) !== 'NO_VOTERS') requireDone('changeMembers', outcome === 'ok' ? 'ok' : 'fail', value, this.#links.problem);
+    if (errorOf(value) !== 'NO_VOTERS')
+      requireDone('changeMembers', outcome === 'ok' ? 'ok' : 'fail', value, this.#links.problem);
     return value as ToldMembers;
   }
 
