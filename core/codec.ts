@@ -163,7 +163,9 @@ function readMessage(r: ByteReader): unknown {
   if (tag === groupTag) return readGroup(r);
   if (tag !== groupsTag) return readMember(r, tag);
   const boot = r.u53();
-  return { type: 'groups', boot, messages: Array.from({ length: r.u32() }, () => readGroup(r)) };
+  const messages: unknown[] = [];
+  for (let left = r.u32(); left > 0; left -= 1) messages.push(readGroup(r));
+  return { type: 'groups', boot, messages };
 }
 
 function readGroup(r: ByteReader): unknown {

@@ -51,7 +51,12 @@ function listOf<T>(item: Field<T>): Field<readonly T[]> {
       w.u32(items.length);
       for (const value of items) item.write(w, value);
     },
-    read: (r) => Array.from({ length: r.u32() }, () => item.read(r)),
+    read(r) {
+      // The count comes from another process, so no memory is reserved for it.
+      const items: T[] = [];
+      for (let left = r.u32(); left > 0; left -= 1) items.push(item.read(r));
+      return items;
+    },
   };
 }
 const voter: Field<number> = { mix: mixInteger, write: (w, value) => w.u32(value), read: (r) => r.u32() };
