@@ -131,9 +131,9 @@ function answer(s: RaftState, to: number, { round }: Sleep): void {
 function wakes(s: RaftState, isOfLeader: boolean, m: RaftMessage | ClientMessage): boolean {
   if ('term' in m && m.term > s.term) return true;
   switch (m.type) {
-    case 'heartbeat':
     case 'sleep':
       return !isOfLeader;
+    case 'heartbeat':
     case 'append':
     case 'snapshotChunk':
     case 'preVote':
@@ -150,8 +150,17 @@ function wakes(s: RaftState, isOfLeader: boolean, m: RaftMessage | ClientMessage
 }
 
 /**
+ * Whether the leader sent this before it knew that the follower sleeps: a heartbeat of an earlier round, or
+ * the empty append for a follower that is slow to agree. A leader that is awake again sends new heartbeats.
+ */
+function isLate(s: RaftState, sleeper: Sleeper, m: RaftMessage | ClientMessage): boolean {
+  if (m.type === 'heartbeat') return m.term === s.term && m.round <= sleeper.round;
+  return m.type === 'append' && m.term === s.term && m.entries.length === 0;
+}
+
+/**
  * Called with each message before it is handled.
- * @returns whether it is a late copy of a heartbeat, which must not wake this member
+ * @returns whether it is late, and must not wake this member
  */
 export function heedMessage(
   s: RaftState,
@@ -164,11 +173,8 @@ export function heedMessage(
   // The sender may have agreed to sleep before, and is awake again.
   if (m.type === 'readIndex' || (m.type === 'preVote' && s.role === 'leader')) heedTask(s, now);
   if (sleeper.isAsleep) {
-    const isOfLeader = s.leader === from;
-    if (m.type === 'heartbeat' && isOfLeader && m.term === s.term) {
-      if (m.round <= sleeper.round) return true;
-      wake(s, now, sleeper, from);
-    } else if (wakes(s, isOfLeader, m)) wake(s, now, sleeper, from);
+    if (s.leader === from && isLate(s, sleeper, m)) return true;
+    if (wakes(s, s.leader === from, m)) wake(s, now, sleeper, from);
   }
   if ((m.type === 'heartbeat' || m.type === 'sleep') && m.term >= s.term) sleeper.rouseAt = never;
   return false;

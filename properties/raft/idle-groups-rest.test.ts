@@ -18,6 +18,16 @@ test('a group must find a leader unasked, but has time for it', () => {
   expect(leaderless(5_000_000).only().rule).toBe('no-leader');
 });
 
+test('a follower must learn unasked what is committed', () => {
+  const run = (knowing: number[]) => {
+    const observed = heal(led(), [0, 1, 2]);
+    for (const node of knowing) observed.see(node, { kind: 'committed', index: 1, term: 1, leading: node === 0 });
+    return observed.wait(5_000_000).end();
+  };
+  expect(run([0, 1, 2]).findings).toEqual([]);
+  expect(run([0, 1]).only().rule).toBe('left-behind');
+});
+
 test('a leader that is cut off must step down, unless it is paused', () => {
   const rivalled = (run: ObservedRun) => heal(run, [1, 2]).elect(1, 2, 0, 0, [1, 2]).wait(5_000_000).end();
   expect(rivalled(led()).only().rule).toBe('leads-alone');

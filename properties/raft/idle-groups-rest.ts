@@ -4,6 +4,7 @@
  * asked for a while, at the end of each phase of healing:
  *
  * - One of the healed servers leads.
+ * - Each healed server knows all that is committed, and has repaired its log.
  * - A leader that is still cut off has stepped down.
  * - The healed servers have fallen silent, if all others are down and no client keeps waking them. A server
  *   that is cut off in one direction only may keep them awake.
@@ -31,6 +32,11 @@ export const idleGroupsRest: Property = {
   watch: watchRest,
 };
 
+/** The state of a host just before a phase ends. The end itself is an event of the world, not of that host. */
+function stillAt(at: number, node: number, text: string): Evidence {
+  return { at: at - 1, node, text: `is healed, and ${text}` };
+}
+
 function watchRest(context: WatchContext): Watch {
   const { servers } = context;
   const nameOf = namesOf(context);
@@ -42,6 +48,10 @@ function watchRest(context: WatchContext): Watch {
   const leaders = new Map<number, Evidence>();
   /** Servers that were paused since their last healing, and so may not have had time to step down. */
   const paused = new Set<number>();
+  const commits = new Map<number, number>();
+  const repairing = new Set<number>();
+  /** Servers that have lost their term and vote, and stay away. */
+  const stopped = new Set<number>();
   const down = new Set<number>();
   /** The last message between healed servers, and the time of the last one from another host. */
   let heard: Evidence | null = null;
@@ -58,9 +68,15 @@ function watchRest(context: WatchContext): Watch {
         observed: side(observed, `This was so at ${seconds(at)}.`),
         evidence: [proof],
       });
-    if (!whole.some((server) => leaders.has(server))) {
-      const proof = { at, node: whole[0]!, text: 'was healed, and had no leader' };
-      return fail('no-leader', 'a healed server leads', 'it has no leader', proof);
+    if (!whole.some((server) => leaders.has(server)))
+      return fail('no-leader', 'a healed server leads', 'it has no leader', stillAt(at, whole[0]!, 'has no leader'));
+    const committed = Math.max(...commits.values());
+    const behind = whole.find(
+      (server) => !stopped.has(server) && (repairing.has(server) || (commits.get(server) ?? 0) < committed),
+    );
+    if (behind !== undefined) {
+      const lack = repairing.has(behind) ? 'has not repaired its log' : `does not know that entry ${committed} is committed`;
+      return fail('left-behind', 'it has caught up', `${nameOf(behind)} ${lack}`, stillAt(at, behind, lack));
     }
     for (const [leader, elected] of leaders) {
       if (whole.includes(leader) || paused.has(leader)) continue;
@@ -98,7 +114,18 @@ function watchRest(context: WatchContext): Watch {
         down.add(e.node);
       },
       started: (_, { node }) => void down.delete(node),
-      stopped: deposed,
+      stopped(o, e) {
+        deposed(o, e);
+        stopped.add(e.node);
+      },
+      recovered(o, { node }) {
+        commits.set(node, 0);
+        if (o.repairing) repairing.add(node);
+        else repairing.delete(node);
+      },
+      rejoined: (_, { node }) => void repairing.delete(node),
+      committed: ({ index }, { node }) => void commits.set(node, index),
+      snapshotRestored: ({ index }, { node }) => void commits.set(node, index),
       paused: (_, { node }) => void paused.add(node),
       heard(o, e) {
         const from = o['from'] as number;
