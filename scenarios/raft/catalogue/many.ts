@@ -103,13 +103,12 @@ export const many: readonly Scenario[] = [
       { count: 6, voters: 5, sleeps: true, showsTraffic: true },
       { snapshotEvery: [2, 8], keptBehind: [0, 2], leaseReads: 'drawn' },
     ),
-    workload: acrossGroups(
-      mix(
-        { put: 3, get: 3 },
-        { keys: 1, thinkMs: [300, 2_500], mode: 'closed', transferEveryMs: [2_000, 6_000] },
-      ),
+    workload: busyGroups(
+      mix({ put: 3, get: 3 }, { keys: 1, thinkMs: [500, 2_000], mode: 'closed', transferEveryMs: [2_000, 6_000] }),
+      2,
     ),
     faults: [
+      outages({ perMs: 12_000, lastMs: [1_000, 6_000], atMs: [6_000, 11_000] }),
       crashes({ everyMs: [1_500, 4_000], downMs: [20, 2_500], power: 0.5 }),
       partitions({
         everyMs: [2_000, 5_000],
