@@ -18,6 +18,7 @@ export type {
   Sent,
   ClientOperation,
   ClientOutputs,
+  Connections,
   Following,
   OwnEnded,
   ReadsAt,

@@ -60,7 +60,7 @@ import type { Random } from '../ports.ts';
 
 export type { ClientOperation } from './calls.ts';
 export type { ClientConfig, Following, ReadsAt } from './options.ts';
-export type { ClientOutputs, OwnEnded, Sent } from './outputs.ts';
+export type { ClientOutputs, Connections, OwnEnded, Sent } from './outputs.ts';
 
 /**
  * Maximum of requests in flight: the session's window without the reserve for requests that free resources.

@@ -3,6 +3,12 @@ import type { ClientMessage } from '../client-messages.ts';
 import type { Operation } from '../machine/operations.ts';
 import type { Outcome } from '../observe.ts';
 
+/**
+ * By the numbers of `send` and `receive`: an address, and the replica that the client expects there. A number
+ * always means the same address.
+ */
+export type Connections = ReadonlyMap<number, { readonly address: string; readonly id: number }>;
+
 /** Receives a client's output (`drain`). */
 export interface ClientOutputs {
   send(to: number, message: ClientMessage): void;
@@ -31,11 +37,8 @@ export interface ClientOutputs {
    * @returns a function that is told how the operation ended
    */
   began?(op: Operation): OwnEnded;
-  /**
-   * A client that follows the members wants connections to these addresses, and to no others. The numbers
-   * are those of `send` and `receive`. A number always means the same address.
-   */
-  connect?(addresses: ReadonlyMap<number, string>): void;
+  /** A client that follows the members wants these connections, and no others. */
+  connect?(wanted: Connections): void;
 }
 
 /** Receives the end of an operation that the client began itself. The parameters are those of `done`. */
@@ -68,10 +71,10 @@ export class OutputQueue {
   /** Completions, and reports of the client's own operations, in their order. */
   readonly #completions: (Parameters<ClientOutputs['done']> | ((outputs: ClientOutputs) => void))[] = [];
   /** Each is delivered: a connection that was dropped and is wanted again must be made anew. */
-  readonly #connections: ReadonlyMap<number, string>[] = [];
+  readonly #connections: Connections[] = [];
 
-  connect(addresses: ReadonlyMap<number, string>): void {
-    this.#connections.push(addresses);
+  connect(wanted: Connections): void {
+    this.#connections.push(wanted);
   }
 
   send(to: number, message: ClientMessage): void {
@@ -101,8 +104,8 @@ export class OutputQueue {
     const waits = this.#waits;
     for (;;) {
       while (this.#connections.length > 0) {
-        const addresses = this.#connections.shift()!;
-        outputs.connect?.(addresses);
+        const wanted = this.#connections.shift()!;
+        outputs.connect?.(wanted);
       }
       for (let i = 0; i < messages.length; i += 1) outputs.send(messages[i]!.to, messages[i]!.message);
       while (messages.length > 0) messages.pop();

@@ -6,6 +6,8 @@ import { Client } from './client.ts';
 class Bench {
   nowUs = 0;
   wanted: string[] = [];
+  /** The ids that the client expects at these addresses. */
+  expected: number[] = [];
   readonly client: Client;
   readonly #nodes = new Map<string, number>();
   #sent: { readonly to: number; readonly message: ClientMessage }[] = [];
@@ -22,9 +24,10 @@ class Bench {
     this.client.drain({
       send: (to, message) => this.#sent.push({ to, message }),
       done: () => {},
-      connect: (addresses) => {
-        this.wanted = [...addresses.values()];
-        for (const [node, address] of addresses) this.#nodes.set(address, node);
+      connect: (wanted) => {
+        this.wanted = [...wanted.values()].map(({ address }) => address);
+        this.expected = [...wanted.values()].map(({ id }) => id);
+        for (const [node, { address }] of wanted) this.#nodes.set(address, node);
       },
     });
   }
@@ -104,6 +107,13 @@ test('a replica of the first release is never asked for the members', () => {
   bench.wait(10_000_000);
   expect(bench.take('at0')).toEqual([]);
   expect(bench.wanted).toEqual(['at0', 'at1']);
+});
+
+test('the client corrects the ids that it expects, because the first release insists on them', () => {
+  const bench = new Bench('at2', 'at0');
+  bench.meet('at2', 2, told(0, [0, 1, 2]));
+  expect(bench.wanted).toEqual(['at2', 'at0', 'at1']);
+  expect(bench.expected).toEqual([2, 0, 1]);
 });
 
 test('while a member is silent, the given addresses are tried too, and members of long ago are not', () => {

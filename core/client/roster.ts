@@ -55,6 +55,8 @@ export class Roster {
   /** Those that get calls. */
   #serving: readonly Contact[];
   #trusted: ToldMembers | null = null;
+  /** The connections that the driver was told last, to compare with. */
+  #wantedKey = '';
   /** When `wake` has work. */
   dueUs = never;
 
@@ -236,18 +238,14 @@ export class Roster {
   }
 
   #want(wanted: readonly Contact[]): void {
-    if (
-      isSame(
-        wanted,
-        this.#contacts.filter(({ isWanted }) => isWanted),
-      )
-    )
-      return;
+    const key = wanted.map(({ peer, id }) => `${peer.node}=${id}`).join();
+    if (key === this.#wantedKey) return;
+    this.#wantedKey = key;
     for (const contact of this.#contacts) {
       contact.isWanted = wanted.includes(contact);
       if (!contact.isWanted) disconnect(contact);
     }
-    this.#outputs.connect(new Map(wanted.map(({ peer, address }) => [peer.node, address])));
+    this.#outputs.connect(new Map(wanted.map(({ peer, address, id }) => [peer.node, { address, id }])));
   }
 }
 

@@ -1,4 +1,5 @@
 /** The connections of a client. The client decides which addresses it wants (client/roster.ts). */
+import type { Connections } from '../client/client.ts';
 import { levels } from '../level.ts';
 import { parseAddress } from './address.ts';
 import { greetingOf } from './handshake.ts';
@@ -19,6 +20,8 @@ export interface ClientLinksEvents {
 export class ClientLinks {
   readonly #links: LinkSet;
   readonly #network: Network;
+  /** The replica that the client expects at each connection. */
+  readonly #ids = new Map<number, number>();
   #connected!: () => void;
   /** Resolves when a replica has accepted this client. */
   readonly connected: Promise<void> = new Promise((resolve) => (this.#connected = resolve));
@@ -26,8 +29,16 @@ export class ClientLinks {
   constructor(cluster: string, client: number, network: Network, events: ClientLinksEvents) {
     this.#network = network;
     const from = { cluster, role: 'client', id: client, instance: '', boot: 1, report: null } as const;
+    const ids = this.#ids;
     this.#links = new LinkSet((node, address) => {
-      const link: Link = new Link(address, greetingOf({ ...from, target: node }), network, {
+      const greeting = {
+        ...greetingOf({ ...from, target: node }),
+        // The first release refuses a client that expects another id, so each try names the newest guess.
+        get target(): number {
+          return ids.get(node)!;
+        },
+      };
+      const link: Link = new Link(address, greeting, network, {
         up: ({ id }) => {
           this.#connected();
           events.up(node, id, link.level);
@@ -44,9 +55,10 @@ export class ClientLinks {
     return this.#links.get(node);
   }
 
-  /** Keeps connections to these addresses, and to no others. */
-  connect(addresses: ReadonlyMap<number, string>): void {
-    this.#links.follow(new Map([...addresses].map(([node, address]) => [node, parseAddress(address)])));
+  /** Keeps these connections, and no others. */
+  connect(wanted: Connections): void {
+    for (const [node, { id }] of wanted) this.#ids.set(node, id);
+    this.#links.follow(new Map([...wanted].map(([node, { address }]) => [node, parseAddress(address)])));
   }
 
   /** Whether a replica has accepted this client that would take a question for the members for garbage. */

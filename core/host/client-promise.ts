@@ -486,7 +486,7 @@ export class GroupClient {
   #flush(): void {
     if (!this.#connected) return;
     this.#client.drain({
-      connect: (addresses) => this.#links.connect(addresses),
+      connect: (wanted) => this.#links.connect(wanted),
       send: (to, message) => this.#send(to, message),
       done: (id, outcome, value, place, session, number, sent) => {
         this.#lockRequests.delete(id);

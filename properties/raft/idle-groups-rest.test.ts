@@ -21,7 +21,8 @@ test('a group must find a leader unasked, but has time for it', () => {
 test('a follower must learn unasked what is committed', () => {
   const run = (knowing: number[]) => {
     const observed = heal(led(), [0, 1, 2]);
-    for (const node of knowing) observed.see(node, { kind: 'committed', index: 1, term: 1, leading: node === 0 });
+    for (const node of knowing)
+      observed.see(node, { kind: 'committed', index: 1, term: 1, leading: node === 0 });
     return observed.wait(5_000_000).end();
   };
   expect(run([0, 1, 2]).findings).toEqual([]);

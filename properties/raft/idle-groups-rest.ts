@@ -32,7 +32,7 @@ export const idleGroupsRest: Property = {
   watch: watchRest,
 };
 
-/** The state of a host just before a phase ends. The end itself is an event of the world, not of that host. */
+/** The state of a host just before a phase ends. The end itself is no event of that host. */
 function stillAt(at: number, node: number, text: string): Evidence {
   return { at: at - 1, node, text: `is healed, and ${text}` };
 }
@@ -69,13 +69,20 @@ function watchRest(context: WatchContext): Watch {
         evidence: [proof],
       });
     if (!whole.some((server) => leaders.has(server)))
-      return fail('no-leader', 'a healed server leads', 'it has no leader', stillAt(at, whole[0]!, 'has no leader'));
+      return fail(
+        'no-leader',
+        'a healed server leads',
+        'it has no leader',
+        stillAt(at, whole[0]!, 'has no leader'),
+      );
     const committed = Math.max(...commits.values());
     const behind = whole.find(
       (server) => !stopped.has(server) && (repairing.has(server) || (commits.get(server) ?? 0) < committed),
     );
     if (behind !== undefined) {
-      const lack = repairing.has(behind) ? 'has not repaired its log' : `does not know that entry ${committed} is committed`;
+      const lack = repairing.has(behind)
+        ? 'has not repaired its log'
+        : `does not know that entry ${committed} is committed`;
       return fail('left-behind', 'it has caught up', `${nameOf(behind)} ${lack}`, stillAt(at, behind, lack));
     }
     for (const [leader, elected] of leaders) {

@@ -104,7 +104,10 @@ export const many: readonly Scenario[] = [
       { snapshotEvery: [2, 8], keptBehind: [0, 2], leaseReads: 'drawn' },
     ),
     workload: busyGroups(
-      mix({ put: 3, get: 3 }, { keys: 1, thinkMs: [500, 2_000], mode: 'closed', transferEveryMs: [2_000, 6_000] }),
+      mix(
+        { put: 3, get: 3 },
+        { keys: 1, thinkMs: [500, 2_000], mode: 'closed', transferEveryMs: [2_000, 6_000] },
+      ),
       2,
     ),
     faults: [

@@ -1,5 +1,5 @@
 /** For worlds whose clients follow the members: what core/host does with sockets and processes. */
-import type { ClientConfig } from '../../../core/client/client.ts';
+import type { ClientConfig, Connections } from '../../../core/client/client.ts';
 import type { ToldMembers } from '../../../core/client-messages.ts';
 import type { KnownObservation } from '../../../core/observe.ts';
 import type { Ports, Process, Random } from '../../../core/ports.ts';
@@ -9,7 +9,7 @@ export class FollowingLinks {
   readonly config: Pick<ClientConfig, 'servers' | 'following'>;
   /** By the client's number for a connection. */
   readonly #hosts: number[] = [];
-  #open: ReadonlyMap<number, string> = new Map();
+  #open: Connections = new Map();
 
   /** The client gets the founders in any order, as from a caller who does not know their ids. */
   constructor(founders: readonly number[], random: Random) {
@@ -19,10 +19,10 @@ export class FollowingLinks {
   }
 
   /** @returns the connections that are new. A simulated network needs no handshake, so they are ready. */
-  connect(addresses: ReadonlyMap<number, string>): readonly (readonly [node: number, host: number])[] {
-    const added = [...addresses].filter(([node]) => !this.#open.has(node));
-    this.#open = addresses;
-    for (const [node, address] of added) this.#hosts[node] = Number(address);
+  connect(wanted: Connections): readonly (readonly [node: number, host: number])[] {
+    const added = [...wanted].filter(([node]) => !this.#open.has(node));
+    this.#open = wanted;
+    for (const [node, { address }] of added) this.#hosts[node] = Number(address);
     return added.map(([node]) => [node, this.hostOf(node)]);
   }
 

@@ -10,6 +10,7 @@ import {
   Client,
   type ClientConfig,
   type ClientOutputs,
+  type Connections,
   type OwnEnded,
   type ReadsAt,
   type Sent,
@@ -387,8 +388,8 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
     this.#ports.transport.send(this.#links?.hostOf(to) ?? to, message);
   }
 
-  connect(addresses: ReadonlyMap<number, string>): void {
-    for (const [node, host] of this.#links!.connect(addresses))
+  connect(wanted: Connections): void {
+    for (const [node, host] of this.#links!.connect(wanted))
       this.#client.connected(this.#ports.clock.monotonicUs(), node, host, ownLevel);
   }
 
