@@ -11,12 +11,12 @@ import { decodeHandshake, encodeRefusal, handshakeBytesMax, isPing, ping } from 
 import type { Greeting, Refusal } from './handshake.ts';
 import { printable } from './notice-limit.ts';
 import { OutQueue } from './out-queue.ts';
+import { tickMs } from './silence.ts';
 import { showIdentity } from './tls/identity.ts';
 import type { Identity } from './tls/identity.ts';
 import type { MutualTls } from './tls/mutual-tls.ts';
 
 /** Time is counted in ticks, so that a pause of this process is not taken for one of the caller. */
-export const tickMs = 250;
 const ticksMax = {
   firstBytes: 2_000 / tickMs,
   greeting: 5_000 / tickMs,

@@ -19,6 +19,7 @@ import type { Accepted, Greeting, Refusal } from './handshake.ts';
 import type { Network } from './network.ts';
 import { printable } from './notice-limit.ts';
 import { OutQueue } from './out-queue.ts';
+import { Silence, tickMs } from './silence.ts';
 
 /**
  * The wait before the next attempt to connect doubles up to `last`, which adds to each outage. A refusal will
@@ -27,11 +28,6 @@ import { OutQueue } from './out-queue.ts';
 const backoffMs = { first: 20, last: 100, refused: 500 } as const;
 /** The time for a handshake doubles when it ran out: a replica that all clients dial at once is slow. */
 const handshakeMs = { first: 1_500, last: 6_000 } as const;
-/** Silence is counted in ticks, so that a pause of this process is not taken for one of the peer. */
-const tickMs = 250;
-const silentTicks = { ping: 2, dead: 5 } as const;
-/** A link that only receives must show its life, too. */
-const pingEveryTicks = 20;
 
 export interface LinkEvents {
   /** Whether the replica that answered, with the right id, is the known one. */
@@ -68,8 +64,7 @@ export class Link {
   #queue: OutQueue | null = null;
   /** Ticks while the link is up, and waits for the next attempt while it is down. */
   #timer: NodeJS.Timeout | undefined;
-  #ticks = 0;
-  #silentTicks = 0;
+  readonly #silence = new Silence();
   #failures = 0;
   #waitMs: number = backoffMs.first;
   #handshakeMs: number = handshakeMs.first;
@@ -117,7 +112,7 @@ export class Link {
     };
     return new Dial(plan, {
       accepted: (peer, socket) => this.#accepted(peer, new OutQueue(socket)),
-      heard: () => (this.#silentTicks = 0),
+      heard: () => this.#silence.heard(),
       frame: (frame) => {
         if (!isPing(frame) && this.#events.frame?.(frame) !== true) this.#dial.end();
       },
@@ -139,17 +134,16 @@ export class Link {
     if (this.level >= levels.fleets) {
       // The first ping tells the listener that this side knows pings.
       queue.sendNow(ping);
+      this.#silence.connected();
       this.#timer = setInterval(() => this.#tick(queue), tickMs);
     }
     this.#events.up?.(peer);
   }
 
   #tick(queue: OutQueue): void {
-    this.#ticks += 1;
-    this.#silentTicks += 1;
-    if (this.#silentTicks >= silentTicks.dead) this.#dial.end({ kind: 'lost', cause: 'timeout' });
-    else if (this.#silentTicks === silentTicks.ping || this.#ticks % pingEveryTicks === 0)
-      queue.sendNow(ping);
+    const next = this.#silence.tick();
+    if (next === 'ping') queue.sendNow(ping);
+    if (next === 'dead') this.#dial.end({ kind: 'lost', cause: 'timeout' });
   }
 
   #ended(ending: Ending): void {

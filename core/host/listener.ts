@@ -7,16 +7,19 @@ import { refusalOf } from './admission.ts';
 import { encodeHandshake } from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';
 import { systemCode } from './host-error.ts';
-import { Incoming, tickMs } from './incoming.ts';
+import { Incoming } from './incoming.ts';
 import type { Caller, Receiver } from './incoming.ts';
 import type { Network } from './network.ts';
 import { NoticeLimit } from './notice-limit.ts';
 import type { OutQueue } from './out-queue.ts';
+import { tickMs } from './silence.ts';
 
 export type { Caller };
 
 const strangersMax = 512;
 const clientsMax = 4_000;
+/** Removed replicas and new ones may connect beside the members. */
+const replicasMax = 256;
 const mebibyte = 1024 * 1024;
 /** For the incomplete frames and the unsent answers of all clients together. */
 const clientBytesMax = 64 * mebibyte;
@@ -54,6 +57,7 @@ export class Listener {
     this.#events = events;
     this.#notices = new NoticeLimit((line) => events.notice(line));
     events.network.tls?.watch();
+    server.maxConnections = strangersMax + clientsMax + replicasMax;
     server.on('connection', (socket) => this.#serve(socket));
     // For instance, the process has no descriptors left. Other connections continue.
     server.on('error', (error) => events.notice(`a connection was lost: ${systemCode(error)}`));

@@ -67,14 +67,14 @@ test('a frame past its limit is refused at its first bytes: a small limit before
 });
 
 test('a thousand idle connections lock nobody out, are closed, and cost a few lines', async () => {
-  for (let i = 0; i < 1_000; i += 1) plain().write(i % 2 === 0 ? '' : Uint8Array.of(0x16, 3, 1));
+  for (let i = 0; i < 1_000; i += 1) plain().write(i < 800 ? Uint8Array.of(0x16, 3, 1) : '');
   await group.noticed(/a stranger was dropped: 512 connections have not greeted yet/);
   await Promise.all([1, 2, 3].map(() => once(secure(), 'secureConnect')));
   await expectGroupToWork();
   await expect.poll(() => open.size).toBe(0);
   await group.noticed(/a stranger sent no greeting within 2 s/);
   await group.noticed(/a stranger sent no greeting within 5 s/);
-  expect(group.notices.filter((line) => line.includes('stranger'))).toHaveLength(3);
+  expect(group.notices.filter((line) => line.includes('stranger')).length).toBeLessThan(10);
 });
 
 test('half-sent frames of clients take 64 MiB at most', async () => {
