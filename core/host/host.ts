@@ -193,7 +193,6 @@ export class Host implements RunningReplica {
       cluster,
       timings: { ...timings, ...this.#options.replica?.timings },
       log: this.#log,
-      warn: this.#notice,
       replica: () => this.#replica,
       event: (react) => this.#event(react),
       send: (to, message) => this.#sendOn(this.#wayTo(to), encodeAdmin(message)),
@@ -411,8 +410,11 @@ export class Host implements RunningReplica {
       return this.#adminFrame(frame, (asked) => this.#admin.ofClient(from, caller, asked));
     const message = replicaCodec.decode(frame) as ClientMessage;
     if (!maySend('client', message)) return false;
-    if (caller.isOperator || !needsOperator(message)) this.#event(() => this.#replica.receive(from, message));
-    else {
+    if (caller.isOperator || !needsOperator(message)) {
+      this.#admin.held.pass(frame.length, () => {
+        if (this.#clients.has(from)) this.#event(() => this.#replica.receive(from, message));
+      });
+    } else {
       caller.complain(`a client was refused: NOT_OPERATOR: it sent ${replicaCodec.describe(message)}`);
       const { boot, attempt } = message;
       const refusal = { type: 'refusal', boot, attempt, code: 'NOT_OPERATOR', leader: -1 };

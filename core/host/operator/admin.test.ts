@@ -161,6 +161,17 @@ test('a leader hands over to a voter that runs, and gives up if there is none', 
   expect(await up.handOver()).toBe(!led);
 });
 
+test('a write during a hand-over is sent on to the new leader, and not told to wait', async () => {
+  const codes: unknown[] = [];
+  const onObservation: HostOptions['onObservation'] = (seen) => 'code' in seen && codes.push(seen.code);
+  await group.startAll({ onObservation });
+  const client = group.client();
+  await client.put('a', 1);
+  const leader = await group.leader();
+  await Promise.all([leader.handOver(), client.put('a', 2)]);
+  expect(codes).not.toContain('TRANSFERRING');
+});
+
 test('damaged and malformed messages of operators decode to nothing', () => {
   const frame = encodeAdmin({ type: 'compare', index: 7 });
   expect(decodeAdmin(frame)).toEqual({ type: 'compare', index: 7 });

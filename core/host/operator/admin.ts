@@ -19,6 +19,7 @@ import { chunksOf } from './backup-file.ts';
 import { Contacts } from './contacts.ts';
 import { showDigest } from './digests.ts';
 import type { Log } from '../log-to.ts';
+import { HeldRequests } from './held-requests.ts';
 import type { AdminMessage } from './messages.ts';
 import { anyRead, Questions } from './questions.ts';
 import { QuorumWatch } from './quorum-watch.ts';
@@ -43,7 +44,6 @@ export interface AdminHost {
   readonly cluster: string;
   readonly timings: RaftTimings;
   readonly log: Log;
-  warn(line: string): void;
   replica(): Replica;
   /** Runs a function as one event of the host. */
   event(react: () => void): void;
@@ -61,6 +61,7 @@ export interface AdminHost {
 
 export class Admin {
   readonly contacts = new Contacts();
+  readonly held = new HeldRequests();
   readonly states: StateCheck;
   readonly #host: AdminHost;
   readonly #quorum: QuorumWatch;
@@ -221,7 +222,9 @@ export class Admin {
     const alive = this.#otherVoters().filter((voter) => this.#host.isConnected(voter));
     for (const target of this.contacts.successors(alive, replica.term, recentUs)) {
       if (replica.leader !== id || leftMs() === 0) break;
+      this.held.begin();
       await this.#request({ type: 'transfer', target }, leftMs());
+      this.held.release();
     }
     if (replica.leader === id) return false;
     // Writes that this replica took as the leader get their answers when it learns that they are committed.
