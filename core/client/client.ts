@@ -101,7 +101,7 @@ export class Client {
    * @param giveUpAtUs when to give up; default: the usual time plus what the operation asks to wait
    */
   submit(nowUs: number, id: number, op: ClientOperation, giveUpAtUs?: number): void {
-    if (op.f === 'cancelOf') return this.#submitCancel(nowUs, id, op.id);
+    if (op.f === 'cancelOf') return this.#submitCancel(nowUs, id, op.id, giveUpAtUs);
     if (op.f === 'changeMembers' && !isWish(op))
       return this.#outputs.done(id, 'ok', { error: 'BAD_COMMAND' }, 0, 0, 0, neverSent);
     const refusal = refusalOfSize(op);
@@ -117,12 +117,12 @@ export class Client {
     return this.#config.readsAt !== 'log' && isReadOperation(op) ? 'read' : 'operation';
   }
 
-  #submitCancel(nowUs: number, id: number, of: number): void {
+  #submitCancel(nowUs: number, id: number, of: number, giveUpAtUs?: number): void {
     const call = this.#calls.all.find(
       (one) => one.kind === 'operation' && one.id === of && one.withdraws === null,
     );
     if (call !== undefined && call.number > 0) {
-      this.submit(nowUs, id, { f: 'cancel', number: call.number });
+      this.submit(nowUs, id, { f: 'cancel', number: call.number }, giveUpAtUs);
       return;
     }
     // The operation has ended or was never sent, so nothing is left to cancel.
@@ -255,6 +255,11 @@ export class Client {
    */
   sessionUntilUs(id: number, rhoPpm: number): number {
     return this.#session?.id === id ? this.#session.untilUs(rhoPpm) : -1;
+  }
+
+  /** Whether the client has a session, or is about to open one. */
+  get usesSession(): boolean {
+    return this.#session !== null || this.#opening !== null;
   }
 
   /** Operations that have not ended. */

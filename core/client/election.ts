@@ -79,7 +79,8 @@ export class Observer {
     if (id !== this.#readId) return this.#watch?.completed(nowUs, id, outcome, value, place);
     this.#readId = 0;
     const error = errorOf(value);
-    if (error === 'MEMBER_TOO_OLD' || (outcome === 'ok' && error !== null)) return this.#fail(value);
+    const isUnserved = error === 'MEMBER_TOO_OLD' && this.#token < 0;
+    if (isUnserved || (outcome === 'ok' && error !== null)) return this.#fail(value);
     if (outcome === 'ok') {
       this.#watchAfter(place);
       this.#report(value as Inspected);
@@ -93,7 +94,8 @@ export class Observer {
       changed: (changes) => this.#changed(changes),
       failed: (refusal) => {
         this.#watch = null;
-        if (errorOf(refusal) === 'WATCH_BEHIND') this.resume(this.#nowUs);
+        const error = errorOf(refusal);
+        if (error === 'WATCH_BEHIND' || error === 'MEMBER_TOO_OLD') this.resume(this.#nowUs);
         else this.#fail(refusal);
       },
     });

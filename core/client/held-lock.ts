@@ -191,7 +191,8 @@ export class HeldLock {
     if (this.#state === 'acquiring') {
       if (this.#aborted) return;
       this.#aborted = true;
-      this.#client.submit(nowUs, { f: 'cancelOf', id: this.#acquireId });
+      // Without the cancel, the request would keep its place in the queue for the whole wait.
+      this.#client.submit(nowUs, { f: 'cancelOf', id: this.#acquireId }, never);
     } else if (this.#state === 'confirming') {
       this.#giveBack(nowUs);
       this.#end('not-granted', { cancelled: true });

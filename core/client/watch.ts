@@ -40,7 +40,6 @@ export function positionAfter(before: Position, { changes, more }: ChangeBatch, 
 const finalErrors: ReadonlySet<string | null> = new Set([
   'WATCH_BEHIND',
   'WATCH_AHEAD',
-  'MEMBER_TOO_OLD',
   'BAD_COMMAND',
   'KEY_TOO_LONG',
   'ENTRY_TOO_LARGE',
@@ -86,7 +85,9 @@ export class Watch {
   completed(nowUs: number, id: number, outcome: Outcome, value: unknown, place: number): void {
     if (id !== this.#pollId || this.isOver) return;
     this.#pollId = 0;
-    if (finalErrors.has(errorOf(value))) {
+    const error = errorOf(value);
+    // During an upgrade, the replica that has served this watch may only be down.
+    if (finalErrors.has(error) || (error === 'MEMBER_TOO_OLD' && !this.#hasStarted)) {
       this.isOver = true;
       return this.#events.failed(value);
     }

@@ -12,6 +12,8 @@ const next: { readonly [code: string]: string } = {
   TOO_MANY_LOCKS: `Release locks, ${raise('locksHeld')}`,
   TOO_MANY_BARRIERS: `Remove barriers, ${raise('barriers')}`,
   QUEUE_FULL: `Try again later, ${raise('lockQueue')}`,
+  LEASE_TTL_OUT_OF_RANGE:
+    'Give a lease in that range. For up to 60 s, give the client a longer sessionTtlUs.',
   LIMIT_OUT_OF_RANGE: 'Give a value in that range.',
   NOT_OPERATOR: "It needs an operator's certificate.",
   WATCH_BEHIND:

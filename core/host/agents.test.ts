@@ -192,6 +192,17 @@ describe('an election', () => {
     ]);
   });
 
+  test('is left by a signal while the group is down, and the group hears that later', async () => {
+    await (await started(1)).campaign('e', 'first', { ttlMs: 30_000 });
+    const stop = new AbortController();
+    const waiting = group.client({ giveUpUs: 300_000 }).campaign('e', 'second', { signal: stop.signal });
+    await group.observes(group.running[0]!, 'lockQueued');
+    await group.stop(group.running[0]!);
+    stop.abort();
+    await expect(waiting).rejects.toMatchObject({ code: 'CANCELLED' });
+    await group.observes(await group.start(0), 'lockWaitEnded');
+  });
+
   test('is left by a signal or by close, which a leader hears by its own signal', async () => {
     const leading = await started(1);
     const [won, lost] = [new AbortController(), new AbortController()];
@@ -213,6 +224,13 @@ describe('an election', () => {
 });
 
 describe('the limits of a group', () => {
+  test('do not count the session of a client that was closed', async () => {
+    const once = await started(1);
+    await once.put('k', 1);
+    once.close();
+    await group.observes(group.running[0]!, 'sessionEnded');
+  });
+
   test('can be set, decide answers, and survive a restart from a snapshot', async () => {
     const options = { replica: { snapshotEveryEntries: 2 } };
     const operator = await started(1, options);

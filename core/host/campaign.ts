@@ -7,7 +7,7 @@ import type { Held, HeldLocks, WithLockOptions } from './held.ts';
 
 /** How a candidate holds its lease, and when it gives up. */
 export interface CampaignOptions {
-  /** Length of the lease (1 s … 60 s). A leader that dies is replaced after this time. See `withLock`. */
+  /** Length of the lease, as for `withLock`. A leader that dies is replaced after this time. */
   readonly ttlMs?: number;
   /** Ends the wait with `CANCELLED`. Once the election is won, it has no effect. */
   readonly signal?: AbortSignal;

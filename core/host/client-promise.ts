@@ -1,81 +1,33 @@
 /**
- * A client with promises: the same `Client` as in worlds, with a connection to each replica.
- *
- * `execute` returns how an operation ended, also if that is unknown. The other methods return the answer, or
- * throw an `OperationError`.
+ * A client with promises. `execute` returns how an operation ended, also if that is unknown. The other
+ * methods return the answer, or throw an `OperationError`.
  */
-import { randomInt } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 import { errorOf } from '../client/answers.ts';
-import { Client } from '../client/client.ts';
-import type { ClientConfig, ClientOperation } from '../client/client.ts';
+import type { ClientOperation } from '../client/client.ts';
 import { leaderOf } from '../client/election.ts';
 import type { Leader } from '../client/election.ts';
-import { usualGiveUpUs } from '../client/options.ts';
-import { releaseAfter } from '../client/withdrawal.ts';
-import type { ClientMessage, ToldMembers } from '../client-messages.ts';
-import { replicaCodec } from '../codec.ts';
+import type { ToldMembers } from '../client-messages.ts';
 import type { Change, WatchSubject } from '../machine/change.ts';
 import type { Guard, Inspected } from '../machine/locks/operations.ts';
 import type { KeyEntry, Page } from '../machine/queries.ts';
-import type { GroupLimits } from '../machine/settings/operations.ts';
 import type { RegisterValue } from '../machine/registers/registers.ts';
+import type { GroupLimits } from '../machine/settings/operations.ts';
 import { limitRanges } from '../machine/settings/settings.ts';
 import type { Context } from '../machine/siblings/operations.ts';
-import { never } from '../never.ts';
-import type { Outcome } from '../observe.ts';
-import { parsePeers, showAddress } from './address.ts';
 import { campaign } from './campaign.ts';
 import type { CampaignOptions, Leadership } from './campaign.ts';
-import { HeldLocks } from './held.ts';
-import type { Held, HeldHost, WithLockOptions } from './held.ts';
+import { ClientDriver } from './client-driver.ts';
+import type { Completion, ConnectOptions } from './client-driver.ts';
 import { GroupBarrier } from './group-barrier.ts';
 import type { BarrierOptions } from './group-barrier.ts';
-import { systemClock, SystemTimers } from './clock.ts';
-import { ClientLinks } from './client-links.ts';
 import { shownMembers } from './group-members.ts';
 import type { GroupMembers } from './group-members.ts';
-import { addedBy, isAsWished, mistakeIn, parseMemberList, wishOf } from './member-list.ts';
+import type { Held, WithLockOptions } from './held.ts';
+import { addedBy, isAsWished, mistakeIn, wishOf } from './member-list.ts';
 import type { MemberChange } from './member-list.ts';
 import { OperationError, refused, requireDone } from './operation-error.ts';
-import { Streams } from './streams.ts';
 import type { GroupStream, WatchOptions } from './streams.ts';
-import { refusalToSend } from './unsendable.ts';
-import { Network } from './network.ts';
-import type { NetworkOptions } from './network.ts';
-import { systemRandom } from './system-random.ts';
-
-/** How to reach a group. */
-export interface ConnectOptions
-  extends
-    NetworkOptions,
-    Pick<
-      ClientConfig,
-      'attemptTimeoutUs' | 'giveUpUs' | 'sessionTtlUs' | 'readsAt' | 'retryMinUs' | 'retryMaxUs'
-    > {
-  /**
-   * Addresses of replicas: of all, in the order of their ids, so that none is missed while others are down.
-   * If the members have changed since, the client finds the present ones as long as one of these answers.
-   */
-  readonly peers: readonly string[];
-  /** Name of the cluster (default `stormglass`). */
-  readonly cluster?: string;
-  /** Receives a line for the operator, if a replica refuses this client. */
-  readonly onNotice?: (line: string) => void;
-}
-
-/** How an operation ended. */
-export interface Completion {
-  /** `ok`; `fail`: it certainly did not happen; `info`: it may have happened, or may still happen. */
-  readonly outcome: Outcome;
-  /** The answer; of `fail` and `info` the last refusal as `{ error }`, or null. */
-  readonly value: unknown;
-  /** Log index at which it took effect, 0 if unknown. */
-  readonly place: number;
-  /** Session and number of the request, 0 if it has none. */
-  readonly session: number;
-  readonly number: number;
-}
 
 /** Conditions of a write. */
 export interface WriteOptions {
@@ -93,36 +45,9 @@ export interface Listing {
   readonly index: number;
 }
 
-function addressesIn({ hosts = '' }: ToldMembers): ReadonlyMap<number, string> {
-  return new Map([...parseMemberList(hosts).addresses].map(([id, address]) => [id, showAddress(address)]));
-}
-
-/** Keys of timers: the next wake-up of the client, and the latest end of a closed one. */
-const wakeKey = 0;
-const leaveKey = 1;
-/** Bound of the clocks' drift, in parts per million: the replicas' default. */
-const rhoPpm = 10_000;
-
-type Acquire = Extract<ClientOperation, { readonly f: 'acquire' }>;
-
 /** A client of a running group. */
 export class GroupClient {
-  readonly #client: Client;
-  readonly #network: Network;
-  readonly #links: ClientLinks;
-  readonly #timers: SystemTimers;
-  readonly #waiting = new Map<number, (completion: Completion) => void>();
-  /** Requests in flight that acquire a lock, give it back, cancel the wait for it, or end the session. */
-  readonly #lockRequests = new Map<number, ClientOperation>();
-  readonly #held: HeldLocks;
-  readonly #streams: Streams;
-  /** The last session in which this client wrote an ephemeral key; 0 for none. */
-  #sessionWithKeys = 0;
-  readonly #giveUpUs: number;
-  #lastId = 0;
-  /** The caller has closed the client. It stays connected until its requests for locks have ended. */
-  #closed = false;
-  #connected = true;
+  readonly #driver: ClientDriver;
 
   /**
    * Connects to all replicas, and keeps trying those that cannot be reached.
@@ -130,49 +55,7 @@ export class GroupClient {
    * @throws CoreError `BAD_CONFIGURATION`
    */
   constructor(options: ConnectOptions) {
-    const addresses = parsePeers(options.peers);
-    this.#network = new Network(options);
-    this.#network.requireAllowed(addresses);
-    const {
-      peers: _peers,
-      cluster = 'stormglass',
-      onNotice = () => {},
-      tls: _tls,
-      insecure: _insecure,
-      ...config
-    } = options;
-    // It tells the sessions of clients apart.
-    const node = randomInt(2 ** 47);
-    this.#giveUpUs = config.giveUpUs ?? usualGiveUpUs;
-    const servers = [...addresses.keys()];
-    const following = { addresses: addresses.map(showAddress), addressesOf: addressesIn };
-    this.#client = new Client({ ...config, servers, following, node, boot: 1 }, systemRandom);
-    const host: HeldHost = {
-      nowUs: () => systemClock.monotonicUs(),
-      submit: (nowUs, operation, giveUpAtUs) => this.#submit(nowUs, operation, giveUpAtUs),
-      sessionUntilUs: (session) => this.#client.sessionUntilUs(session, rhoPpm),
-      changed: () => this.#flush(),
-    };
-    this.#held = new HeldLocks(host, rhoPpm);
-    this.#streams = new Streams(host);
-    this.#timers = new SystemTimers(systemClock, (key) => {
-      if (key === leaveKey) return this.#disconnect();
-      const nowUs = systemClock.monotonicUs();
-      this.#client.wake(nowUs);
-      this.#flush();
-      this.#held.wake(nowUs);
-      this.#flush();
-    });
-    this.#links = new ClientLinks(cluster, node, this.#network, {
-      frame: (from, frame) => this.#frame(from, frame),
-      up: (...replica) => {
-        this.#client.connected(systemClock.monotonicUs(), ...replica);
-        this.#flush();
-      },
-      lost: (from) => this.#lost(from),
-      notice: onNotice,
-    });
-    this.#flush();
+    this.#driver = new ClientDriver(options);
   }
 
   /**
@@ -180,26 +63,7 @@ export class GroupClient {
    * @throws Error after `close`
    */
   execute(operation: ClientOperation): Promise<Completion> {
-    this.#requireOpen();
-    return new Promise((resolve) => {
-      this.#waiting.set(this.#submit(systemClock.monotonicUs(), operation), resolve);
-      this.#flush();
-    });
-  }
-
-  #requireOpen(): void {
-    if (this.#closed) throw new Error('this client is closed: create another one.');
-  }
-
-  /** @returns the id that the completion will name */
-  #submit(nowUs: number, operation: ClientOperation, giveUpAtUs?: number): number {
-    this.#lastId += 1;
-    const id = this.#lastId;
-    const { f } = operation;
-    if (f === 'acquire' || f === 'release' || f === 'cancelOf' || f === 'close')
-      this.#lockRequests.set(id, operation);
-    this.#client.submit(nowUs, id, operation, giveUpAtUs);
-    return id;
+    return this.#driver.execute(operation);
   }
 
   /**
@@ -256,7 +120,7 @@ export class GroupClient {
    */
   async list(prefix: string): Promise<Listing> {
     const { outcome, value, place: index } = await this.execute({ f: 'list', prefix });
-    requireDone('list', outcome, value, this.#links.problem);
+    requireDone('list', outcome, value, this.#driver.links.problem);
     const pages = [value as Page];
     for (let page = pages[0]!; page.more; pages.push(page)) {
       page = (await this.#answer({ f: 'list', prefix, after: page.entries.at(-1)!.key })) as Page;
@@ -270,8 +134,8 @@ export class GroupClient {
    * @returns a stream that throws OperationError `WATCH_BEHIND` if the group no longer has the next change
    */
   watch(subject: WatchSubject, options: WatchOptions = {}): GroupStream<Change> {
-    this.#requireOpen();
-    return this.#streams.watch(subject, options);
+    this.#driver.requireOpen();
+    return this.#driver.streams.watch(subject, options);
   }
 
   /**
@@ -281,8 +145,8 @@ export class GroupClient {
    * @throws LockError
    */
   campaign(election: string, name: string, options: CampaignOptions = {}): Promise<Leadership> {
-    this.#requireOpen();
-    return campaign(this.#held, election, name, options);
+    this.#driver.requireOpen();
+    return campaign(this.#driver.held, election, name, options);
   }
 
   /** The leader of an election; `null` if it has none. @throws OperationError */
@@ -292,8 +156,8 @@ export class GroupClient {
 
   /** The leader of an election, and then each new one; `null` while it has none. */
   observe(election: string, { signal }: Pick<WatchOptions, 'signal'> = {}): GroupStream<Leader | null> {
-    this.#requireOpen();
-    return this.#streams.observe(election, signal);
+    this.#driver.requireOpen();
+    return this.#driver.streams.observe(election, signal);
   }
 
   /** The limits of the group. @throws OperationError */
@@ -321,8 +185,8 @@ export class GroupClient {
    * @throws LockError if the lock is not acquired, or lost; and what `work` throws
    */
   withLock<T>(lock: string, work: (held: Held) => Promise<T>, options: WithLockOptions = {}): Promise<T> {
-    this.#requireOpen();
-    return this.#held.run(lock, options, work);
+    this.#driver.requireOpen();
+    return this.#driver.held.run(lock, options, work);
   }
 
   /**
@@ -387,16 +251,16 @@ export class GroupClient {
     const nobody = { f: 'changeMembers', voters: [], learners: [], replaces: 0, withinUs: 0 } as const;
     const { outcome, value } = await this.execute(nobody);
     if (errorOf(value) !== 'NO_VOTERS')
-      requireDone('changeMembers', outcome === 'ok' ? 'ok' : 'fail', value, this.#links.problem);
+      requireDone('changeMembers', outcome === 'ok' ? 'ok' : 'fail', value, this.#driver.links.problem);
     return value as ToldMembers;
   }
 
   async #requireMemberChanges(): Promise<void> {
-    const late = setTimeout(this.#giveUpUs / 1_000, 'late', { ref: false });
-    if ((await Promise.race([this.#links.connected, late])) === 'late') {
+    const late = setTimeout(this.#driver.giveUpUs / 1_000, 'late', { ref: false });
+    if ((await Promise.race([this.#driver.links.connected, late])) === 'late') {
       throw new OperationError('FAILED', 'fail', 'members did not happen. No replica could be reached.');
     }
-    if (this.#links.someAreOlder) throw refused('members', { error: 'MEMBER_TOO_OLD' });
+    if (this.#driver.links.someAreOlder) throw refused('members', { error: 'MEMBER_TOO_OLD' });
   }
 
   /**
@@ -409,7 +273,7 @@ export class GroupClient {
    * @throws OperationError with the reason and what to do next; HostError `BAD_ADDRESS`
    */
   async changeMembers(change: MemberChange, { withinMs = 30_000 } = {}): Promise<GroupMembers> {
-    this.#network.requireAllowed(addedBy(change));
+    this.#driver.network.requireAllowed(addedBy(change));
     const reported = await this.#askLeaderForMembers();
     const mistake = mistakeIn(reported, change);
     if (mistake !== null) throw refused('changeMembers', { error: mistake });
@@ -421,100 +285,21 @@ export class GroupClient {
   }
 
   /**
-   * Ends the client. Pending operations end with `info`, and streams end. Ephemeral keys are removed, unless
-   * work under a lock has begun. Then they stay until the session expires.
+   * Ends the client. Pending operations end with `info`, and streams end. The session ends, too, with its
+   * ephemeral keys, unless that would take a lock or a place at a barrier away. Then it expires.
    *
    * Waits for locks are cancelled: otherwise a lock would go to a client that is gone, and stay held for a
    * whole lease. The connections stay open until the group has confirmed that, at most as long as an
    * operation is tried (5 s).
    */
   close(): void {
-    if (this.#closed) return;
-    this.#closed = true;
-    const nowUs = systemClock.monotonicUs();
-    this.#held.close();
-    this.#streams.close();
-    const unknown: Completion = { outcome: 'info', value: null, place: 0, session: 0, number: 0 };
-    for (const [id, resolve] of [...this.#waiting]) {
-      resolve(unknown);
-      this.#waiting.delete(id);
-      const asked = this.#lockRequests.get(id);
-      if (asked?.f !== 'acquire') continue;
-      this.#submit(nowUs, { f: 'cancelOf', id });
-      this.#waiting.set(id, ({ value }) => this.#giveBack(asked, value));
-    }
-    // The end of the session would also free the locks under which work still runs.
-    const hasKeys = this.#client.sessionUntilUs(this.#sessionWithKeys, rhoPpm) >= 0;
-    if (hasKeys && !this.#held.hasLeftWork) this.#submit(nowUs, { f: 'close' });
-    this.#timers.set(leaveKey, nowUs + this.#giveUpUs);
-    this.#flush();
-  }
-
-  /** The lock was granted before the cancel came. */
-  #giveBack(asked: Acquire, answer: unknown): void {
-    const release = releaseAfter(asked, answer);
-    if (release !== null) this.#submit(systemClock.monotonicUs(), release);
-  }
-
-  #disconnect(): void {
-    this.#connected = false;
-    this.#timers.stop();
-    this.#links.close();
+    this.#driver.close();
   }
 
   /** @param name of the method, for errors */
   async #answer(operation: ClientOperation, name: string = operation.f): Promise<unknown> {
-    const { outcome, value, session } = await this.execute(operation);
-    if (operation.f === 'putEphemeral' && session > 0) this.#sessionWithKeys = session;
-    requireDone(name, outcome, value, this.#links.problem);
+    const { outcome, value } = await this.execute(operation);
+    requireDone(name, outcome, value, this.#driver.links.problem);
     return value;
-  }
-
-  #lost(target: number): void {
-    this.#client.unreachable(systemClock.monotonicUs(), target);
-    this.#flush();
-  }
-
-  #frame(from: number, frame: Uint8Array): boolean {
-    const message = replicaCodec.decode(frame) as ClientMessage | null;
-    if (message === null) return false;
-    this.#client.receive(systemClock.monotonicUs(), from, message);
-    this.#flush();
-    return true;
-  }
-
-  #flush(): void {
-    if (!this.#connected) return;
-    this.#client.drain({
-      connect: (wanted) => this.#links.connect(wanted),
-      send: (to, message) => this.#send(to, message),
-      done: (id, outcome, value, place, session, number, sent) => {
-        this.#lockRequests.delete(id);
-        this.#held.completed(id, outcome, value, session, sent);
-        this.#streams.completed(id, outcome, value, place);
-        const resolve = this.#waiting.get(id);
-        this.#waiting.delete(id);
-        resolve?.({ outcome, value, place, session, number });
-      },
-    });
-    this.#links.flush();
-    if (this.#closed && this.#lockRequests.size === 0 && !this.#client.isWithdrawing)
-      return this.#disconnect();
-    const atUs = Math.min(this.#client.nextWakeUs(), this.#held.nextWakeUs());
-    if (atUs === never) this.#timers.cancel(wakeKey);
-    else this.#timers.set(wakeKey, atUs);
-  }
-
-  #send(to: number, message: ClientMessage): void {
-    const link = this.#links.get(to);
-    if (link === undefined) return;
-    const frame = replicaCodec.encode(message);
-    const refusal = refusalToSend(message, frame.length, link.isUp ? link.level : null);
-    if (refusal !== null) return void setImmediate(() => this.#frame(to, replicaCodec.encode(refusal)));
-    if (link.send(frame) || link.isUp) return;
-    // Not connected. The client must know at once, but it may be in the middle of a call now.
-    setImmediate(() => {
-      if (!link.isUp && this.#connected) this.#lost(to);
-    });
   }
 }

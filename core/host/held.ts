@@ -6,12 +6,16 @@ import type { LockClient, LockEnd } from '../client/held-lock.ts';
 import type { Guard } from '../machine/locks/operations.ts';
 import type { Outcome } from '../observe.ts';
 import { nextAfter } from './advice.ts';
+import { valuesOf } from './operation-error.ts';
 
 /** How `withLock` waits and renews. */
 export interface WithLockOptions {
   /** How long to wait for the lock (default 10,000 ms; 0: not at all). */
   readonly waitMs?: number;
-  /** Length of the lease (1 s … 60 s). Default: 10 s at first, then it adapts to the round trips. */
+  /**
+   * Length of the lease: 1 s … 60 s, and at most the client's `sessionTtlUs` (30 s). Default: 10 s at first,
+   * then it adapts to the round trips.
+   */
   readonly ttlMs?: number;
   /**
    * Cancels the wait. If the work has begun, its own signal is aborted. The lock is released when the work
@@ -53,6 +57,9 @@ export interface HeldHost extends LockClient {
   /** There is something to send, or another deadline. */
   changed(): void;
 }
+
+/** A caller that cancels its wait gives the group so long to confirm. The cancel goes on without it. */
+const cancelMs = 1_000;
 
 /** All locks that a client holds or waits for. */
 export class HeldLocks {
@@ -139,12 +146,14 @@ export class HeldLocks {
       },
     );
     let working = false;
+    let impatience: NodeJS.Timeout | undefined;
     const abort = (): void => {
       controller.abort(signal?.reason);
       // The lock is kept until the work has ended.
       if (working) return;
       lock.abort(this.#host.nowUs());
       this.#host.changed();
+      impatience = setTimeout(() => ended('not-granted', { cancelled: true }), cancelMs);
     };
     this.#locks.set(lock, () => {
       controller.abort(new LockError('UNKNOWN', `the client was closed; the lease of ${name} will expire.`));
@@ -173,6 +182,7 @@ export class HeldLocks {
         throw new LockError('CANCELLED', `the work under ${name} was cancelled.`);
       return result;
     } finally {
+      clearTimeout(impatience);
       signal?.removeEventListener('abort', abort);
     }
   }
@@ -241,7 +251,7 @@ function endError(name: string, how: LockEnd, answer: unknown): LockError {
   if (reported.timeout === true) return new LockError('TIMEOUT', `${name} did not become free in time.`);
   if (reported.cancelled === true) return new LockError('CANCELLED', `the wait for ${name} was cancelled.`);
   const { error = 'NOT_GRANTED' } = reported;
-  return new LockError(error, `${name} was refused: ${JSON.stringify(answer)}.${nextAfter(error)}`);
+  return new LockError(error, `${name} was refused${valuesOf(answer ?? {})}.${nextAfter(error)}`);
 }
 
 function closedError(name: string): LockError {

@@ -15,11 +15,11 @@ import { maySend } from '../message-table.ts';
 import type { Envelope, Observation, ObservationOf } from '../observe.ts';
 import { DiskError } from '../ports.ts';
 import { nobody } from '../raft/members.ts';
-import type { Members } from '../raft/members.ts';
+import type { Members, Wish } from '../raft/members.ts';
 import type { RaftMessage } from '../raft/messages.ts';
 import { Replica } from '../replica/replica.ts';
 import { folderOfGroup } from '../wal/file-names.ts';
-import { showAddress } from './address.ts';
+import { isLoopback, parseAddress, showAddress } from './address.ts';
 import { systemClock, SystemTimers } from './clock.ts';
 import type { DataFolder } from './data-folder.ts';
 import { FileDisk } from './file-disk.ts';
@@ -151,7 +151,7 @@ export class Host implements RunningReplica {
           met: () => [id, ...folder.met],
           refusal: (wish) =>
             refusalOfMembers(wish, this.#replica.members, (id) => this.#peers.knowsChanges(id)) ??
-            this.#refusalOfLevel(levelOfAddresses(wish)),
+            this.#refusalOfLevel(levelOfAddresses(wish), wish),
           refusalOfLevel: (level) => this.#refusalOfLevel(level),
         },
         ...withCheckedMachine(options.replica),
@@ -308,8 +308,13 @@ export class Host implements RunningReplica {
     this.#peers.follow(addresses, true);
   }
 
-  #refusalOfLevel(level: number): CoreErrorCode | null {
-    return refusalOfLevel(level, this.#folder.format, this.#replica.members, (id) => this.#peers.levelOf(id));
+  #refusalOfLevel(level: number, wish?: Wish): CoreErrorCode | null {
+    const { members } = this.#replica;
+    // Older releases know neither TLS nor other machines.
+    const isBeyondOlder = this.#network.tls !== null || !isLoopback(parseAddress(this.address));
+    const assured = isBeyondOlder ? Math.max(levels.fleets, this.#folder.format) : this.#folder.format;
+    const leaving = members.incoming.filter((id) => wish?.voters.includes(id) === false);
+    return refusalOfLevel(level, assured, members, (id) => this.#peers.levelOf(id), leaving);
   }
 
   #sendProgress(): void {

@@ -12,7 +12,13 @@ test('the log takes a newer entry only if all members know it, or if it has one 
   expect(refusal(2, 3, 3, 2)).toBe('MEMBER_TOO_OLD');
   expect(refusal(1, 3, null, 1)).toBe('MEMBER_TOO_OLD');
   expect(refusal(1, 3, null, 3)).toBe('MEMBER_NOT_MET');
-  expect(refusal(3, 3, 3, null)).toBeNull();
+  expect(refusal(3, 3, null, 3)).toBeNull();
+});
+
+test('a learner that never started does not count, nor does such a voter in the change that removes it', () => {
+  const members = { ...foundersOf([0, 1]), learners: [2] };
+  expect(refusalOfLevel(3, 1, members, (id) => (id === 2 ? null : 3))).toBeNull();
+  expect(refusalOfLevel(3, 1, members, (id) => (id === 1 ? null : 3), [1])).toBeNull();
 });
 
 test('a client sends an older replica nothing that it cannot decode', () => {

@@ -25,7 +25,7 @@ export function refused(operation: string, refusal: unknown, outcome: Outcome = 
   return new OperationError(code, outcome, `${operation} was refused${valuesOf(refusal)}.${nextAfter(code)}`);
 }
 
-function valuesOf(refusal: unknown): string {
+export function valuesOf(refusal: unknown): string {
   // The refusal of a change has the members, which the operator can look at.
   if ('voters' in (refusal as object)) return '';
   const values = Object.entries(refusal as object)

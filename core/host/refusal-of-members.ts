@@ -31,20 +31,23 @@ export function refusalOfMembers(
 
 /**
  * Why the log cannot take an entry of this level now, or `null`. A member that cannot decode the entry could
- * never follow the log again.
- * @param used the level that the group's log has reached. Older releases are refused since then
+ * never follow the log again. One that was never met counts only if the quorum needs it: otherwise a mistyped
+ * address could not even be removed.
+ * @param assured every member has this level, because older releases cannot take part
  * @param levelOf the level of a member's release; `null` if it has not been met
+ * @param leaving members that the entry removes
  */
 export function refusalOfLevel(
   level: number,
-  used: number,
+  assured: number,
   { incoming, outgoing, learners }: Members,
   levelOf: (member: number) => number | null,
+  leaving: readonly number[] = [],
 ): CoreErrorCode | null {
-  if (level <= used) return null;
-  const known = [...incoming, ...outgoing, ...learners].map(levelOf);
-  if (known.some((one) => one !== null && one < level)) return 'MEMBER_TOO_OLD';
-  return known.includes(null) ? 'MEMBER_NOT_MET' : null;
+  if (level <= assured) return null;
+  if ([...incoming, ...outgoing, ...learners].some((id) => (levelOf(id) ?? level) < level))
+    return 'MEMBER_TOO_OLD';
+  return incoming.some((id) => levelOf(id) === null && !leaving.includes(id)) ? 'MEMBER_NOT_MET' : null;
 }
 
 /** Older releases stop if the list of members has an address beyond loopback. */

@@ -1,0 +1,244 @@
+/** Drives the same `Client` as in worlds with real timers, and with a connection to each replica. */
+import { randomInt } from 'node:crypto';
+import { Client } from '../client/client.ts';
+import type { ClientConfig, ClientOperation } from '../client/client.ts';
+import { usualGiveUpUs } from '../client/options.ts';
+import { releaseAfter } from '../client/withdrawal.ts';
+import type { ClientMessage, ToldMembers } from '../client-messages.ts';
+import { replicaCodec } from '../codec.ts';
+import { never } from '../never.ts';
+import type { Outcome } from '../observe.ts';
+import { parsePeers, showAddress } from './address.ts';
+import { ClientLinks } from './client-links.ts';
+import { systemClock, SystemTimers } from './clock.ts';
+import { HeldLocks } from './held.ts';
+import type { HeldHost } from './held.ts';
+import { parseMemberList } from './member-list.ts';
+import { Network } from './network.ts';
+import type { NetworkOptions } from './network.ts';
+import { Streams } from './streams.ts';
+import { systemRandom } from './system-random.ts';
+import { refusalToSend } from './unsendable.ts';
+
+/** How to reach a group. */
+export interface ConnectOptions
+  extends
+    NetworkOptions,
+    Pick<
+      ClientConfig,
+      'attemptTimeoutUs' | 'giveUpUs' | 'sessionTtlUs' | 'readsAt' | 'retryMinUs' | 'retryMaxUs'
+    > {
+  /**
+   * Addresses of replicas: of all, in the order of their ids, so that none is missed while others are down.
+   * If the members have changed since, the client finds the present ones as long as one of these answers.
+   */
+  readonly peers: readonly string[];
+  /** Name of the cluster (default `stormglass`). */
+  readonly cluster?: string;
+  /** Receives a line for the operator, if a replica refuses this client. */
+  readonly onNotice?: (line: string) => void;
+}
+
+/** How an operation ended. */
+export interface Completion {
+  /** `ok`; `fail`: it certainly did not happen; `info`: it may have happened, or may still happen. */
+  readonly outcome: Outcome;
+  /** The answer; of `fail` and `info` the last refusal as `{ error }`, or null. */
+  readonly value: unknown;
+  /** Log index at which it took effect, 0 if unknown. */
+  readonly place: number;
+  /** Session and number of the request, 0 if it has none. */
+  readonly session: number;
+  readonly number: number;
+}
+
+function addressesIn({ hosts = '' }: ToldMembers): ReadonlyMap<number, string> {
+  return new Map([...parseMemberList(hosts).addresses].map(([id, address]) => [id, showAddress(address)]));
+}
+
+/** Keys of timers: the next wake-up of the client, and the latest end of a closed one. */
+const wakeKey = 0;
+const leaveKey = 1;
+/** Bound of the clocks' drift, in parts per million: the replicas' default. */
+const rhoPpm = 10_000;
+/** A process that is about to exit waits so long for the end of a session that holds nothing. */
+const farewellUs = 250_000;
+
+type Acquire = Extract<ClientOperation, { readonly f: 'acquire' }>;
+
+export class ClientDriver {
+  readonly #client: Client;
+  readonly network: Network;
+  readonly links: ClientLinks;
+  readonly #timers: SystemTimers;
+  readonly #waiting = new Map<number, (completion: Completion) => void>();
+  /** Requests in flight that acquire a lock, give it back, cancel the wait for it, or end the session. */
+  readonly #lockRequests = new Map<number, ClientOperation>();
+  readonly held: HeldLocks;
+  readonly streams: Streams;
+  /** The kinds of operations that the caller has given to `execute`. */
+  readonly #executed = new Set<string>();
+  readonly giveUpUs: number;
+  #lastId = 0;
+  /** The caller has closed the client. It stays connected until its requests for locks have ended. */
+  #closed = false;
+  #connected = true;
+
+  constructor(options: ConnectOptions) {
+    const addresses = parsePeers(options.peers);
+    this.network = new Network(options);
+    this.network.requireAllowed(addresses);
+    const {
+      peers: _peers,
+      cluster = 'stormglass',
+      onNotice = () => {},
+      tls: _tls,
+      insecure: _insecure,
+      ...config
+    } = options;
+    // It tells the sessions of clients apart.
+    const node = randomInt(2 ** 47);
+    this.giveUpUs = config.giveUpUs ?? usualGiveUpUs;
+    const servers = [...addresses.keys()];
+    const following = { addresses: addresses.map(showAddress), addressesOf: addressesIn };
+    this.#client = new Client({ ...config, servers, following, node, boot: 1 }, systemRandom);
+    const host: HeldHost = {
+      nowUs: () => systemClock.monotonicUs(),
+      submit: (nowUs, operation, giveUpAtUs) => this.#submit(nowUs, operation, giveUpAtUs),
+      sessionUntilUs: (session) => this.#client.sessionUntilUs(session, rhoPpm),
+      changed: () => this.#flush(),
+    };
+    this.held = new HeldLocks(host, rhoPpm);
+    this.streams = new Streams(host);
+    this.#timers = new SystemTimers(systemClock, (key) => {
+      if (key === leaveKey) return this.#disconnect();
+      const nowUs = systemClock.monotonicUs();
+      this.#client.wake(nowUs);
+      this.#flush();
+      this.held.wake(nowUs);
+      this.#flush();
+    });
+    this.links = new ClientLinks(cluster, node, this.network, {
+      frame: (from, frame) => this.#frame(from, frame),
+      up: (...replica) => {
+        this.#client.connected(systemClock.monotonicUs(), ...replica);
+        this.#flush();
+      },
+      lost: (from) => this.#lost(from),
+      notice: onNotice,
+    });
+    this.#flush();
+  }
+
+  execute(operation: ClientOperation): Promise<Completion> {
+    this.requireOpen();
+    this.#executed.add(operation.f);
+    return new Promise((resolve) => {
+      this.#waiting.set(this.#submit(systemClock.monotonicUs(), operation), resolve);
+      this.#flush();
+    });
+  }
+
+  requireOpen(): void {
+    if (this.#closed) throw new Error('this client is closed: create another one.');
+  }
+
+  /** @returns the id that the completion will name */
+  #submit(nowUs: number, operation: ClientOperation, giveUpAtUs?: number): number {
+    this.#lastId += 1;
+    const id = this.#lastId;
+    const { f } = operation;
+    if (f === 'acquire' || f === 'release' || f === 'cancelOf' || f === 'close')
+      this.#lockRequests.set(id, operation);
+    this.#client.submit(nowUs, id, operation, giveUpAtUs);
+    return id;
+  }
+
+  close(): void {
+    if (this.#closed) return;
+    this.#closed = true;
+    const nowUs = systemClock.monotonicUs();
+    this.held.close();
+    this.streams.close();
+    const unknown: Completion = { outcome: 'info', value: null, place: 0, session: 0, number: 0 };
+    for (const [id, resolve] of [...this.#waiting]) {
+      resolve(unknown);
+      this.#waiting.delete(id);
+      const asked = this.#lockRequests.get(id);
+      if (asked?.f !== 'acquire') continue;
+      this.#submit(nowUs, { f: 'cancelOf', id });
+      this.#waiting.set(id, ({ value }) => this.#giveBack(asked, value));
+    }
+    this.#endSession(nowUs);
+    this.#timers.set(leaveKey, nowUs + this.giveUpUs);
+    this.#flush();
+  }
+
+  /** An open session keeps its ephemeral keys, and counts against the group's limit, until it expires. */
+  #endSession(nowUs: number): void {
+    const hasKeys = this.#executed.has('putEphemeral');
+    const mayHold = this.#executed.has('acquire') || this.#executed.has('register');
+    if (this.held.hasLeftWork || (mayHold && !hasKeys) || !this.#client.usesSession) return;
+    this.#submit(nowUs, { f: 'close' }, hasKeys ? undefined : nowUs + farewellUs);
+  }
+
+  /** The lock was granted before the cancel came. */
+  #giveBack(asked: Acquire, answer: unknown): void {
+    const release = releaseAfter(asked, answer);
+    if (release !== null) this.#submit(systemClock.monotonicUs(), release);
+  }
+
+  #disconnect(): void {
+    this.#connected = false;
+    this.#timers.stop();
+    this.links.close();
+  }
+
+  #lost(target: number): void {
+    this.#client.unreachable(systemClock.monotonicUs(), target);
+    this.#flush();
+  }
+
+  #frame(from: number, frame: Uint8Array): boolean {
+    const message = replicaCodec.decode(frame) as ClientMessage | null;
+    if (message === null) return false;
+    this.#client.receive(systemClock.monotonicUs(), from, message);
+    this.#flush();
+    return true;
+  }
+
+  #flush(): void {
+    if (!this.#connected) return;
+    this.#client.drain({
+      connect: (wanted) => this.links.connect(wanted),
+      send: (to, message) => this.#send(to, message),
+      done: (id, outcome, value, place, session, number, sent) => {
+        this.#lockRequests.delete(id);
+        this.held.completed(id, outcome, value, session, sent);
+        this.streams.completed(id, outcome, value, place);
+        const resolve = this.#waiting.get(id);
+        this.#waiting.delete(id);
+        resolve?.({ outcome, value, place, session, number });
+      },
+    });
+    this.links.flush();
+    if (this.#closed && this.#lockRequests.size === 0 && !this.#client.isWithdrawing)
+      return this.#disconnect();
+    const atUs = Math.min(this.#client.nextWakeUs(), this.held.nextWakeUs());
+    if (atUs === never) this.#timers.cancel(wakeKey);
+    else this.#timers.set(wakeKey, atUs);
+  }
+
+  #send(to: number, message: ClientMessage): void {
+    const link = this.links.get(to);
+    if (link === undefined) return;
+    const frame = replicaCodec.encode(message);
+    const refusal = refusalToSend(message, frame.length, link.isUp ? link.level : null);
+    if (refusal !== null) return void setImmediate(() => this.#frame(to, replicaCodec.encode(refusal)));
+    if (link.send(frame) || link.isUp) return;
+    // Not connected. The client must know at once, but it may be in the middle of a call now.
+    setImmediate(() => {
+      if (!link.isUp && this.#connected) this.#lost(to);
+    });
+  }
+}
