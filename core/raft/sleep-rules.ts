@@ -63,6 +63,16 @@ export const sleepRules = {
     return hostsHeard !== 'won';
   },
 
+  /** A heartbeat of a later round shows that the leader is awake again. */
+  heartbeatIsLate(round: number, roundOfSleep: number): boolean {
+    return round <= roundOfSleep;
+  },
+
+  /** A leader that has work needs its heartbeats, which find out what was lost. */
+  taskWakes(): boolean {
+    return true;
+  },
+
   /**
    * A question of a client wakes a follower too: its leader may have stopped while the leader's host goes on.
    */

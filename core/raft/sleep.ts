@@ -154,7 +154,7 @@ function wakes(s: RaftState, isOfLeader: boolean, m: RaftMessage | ClientMessage
  * the empty append for a follower that is slow to agree. A leader that is awake again sends new heartbeats.
  */
 function isLate(s: RaftState, sleeper: Sleeper, m: RaftMessage | ClientMessage): boolean {
-  if (m.type === 'heartbeat') return m.term === s.term && m.round <= sleeper.round;
+  if (m.type === 'heartbeat') return m.term === s.term && s.rules.heartbeatIsLate(m.round, sleeper.round);
   return m.type === 'append' && m.term === s.term && m.entries.length === 0;
 }
 
@@ -186,7 +186,7 @@ export function heedTask(s: RaftState, now: number): void {
   if (sleeper === null) return;
   sleeper.busyAt = now;
   sleeper.askedSince = 0;
-  if (sleeper.isAsleep) wake(s, now, sleeper, -1);
+  if (sleeper.isAsleep && s.rules.taskWakes()) wake(s, now, sleeper, -1);
 }
 
 /** A client has asked this member for something. A leader wakes when that becomes a task. */

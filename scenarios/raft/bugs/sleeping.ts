@@ -1,4 +1,5 @@
 /** Mistakes about groups that sleep. */
+import { Replica } from '../../../core/replica/replica.ts';
 import { raftRule } from './bug.ts';
 import type { PlantedBug } from './bug.ts';
 
@@ -24,7 +25,7 @@ export const sleepsBehind: PlantedBug = {
   parts: raftRule({ followerMaySleep: () => true }),
 };
 
-const ownRule = 'a rule of core/raft/sleep-rules.ts, removed';
+const ownRule = 'a rule of sleep, removed (core/raft/README.md)';
 
 /** Its election timeout passes, and the member that has lost the leader's host elects it. */
 export const leaderLeftAsleep: PlantedBug = {
@@ -44,4 +45,78 @@ export const sleepsWithoutLeader: PlantedBug = {
   breaks: ['idle-groups-rest'],
   scenarios: ['groups-left-alone'],
   parts: raftRule({ leadersHostWakes: () => false }),
+};
+
+/** A member that repairs its log does not campaign, so nothing else wakes the leader. */
+export const leaderSleepsThroughReturn: PlantedBug = {
+  id: 'leader-sleeps-through-return',
+  mistake: 'A sleeping leader does not wake when the host of a member is back.',
+  source: ownRule,
+  breaks: ['progress', 'idle-groups-rest'],
+  scenarios: ['groups-left-alone'],
+  parts: raftRule({ followersHostWakes: () => false }),
+};
+
+/** It never steps down, and its host keeps naming it to clients. */
+export const leaderSleepsAlone: PlantedBug = {
+  id: 'leader-sleeps-alone',
+  mistake: 'A sleeping leader does not wake when it hears no quorum of hosts.',
+  source: ownRule,
+  breaks: ['idle-groups-rest', 'progress'],
+  scenarios: ['groups-left-alone'],
+  parts: raftRule({ silenceWakesLeader: () => false }),
+};
+
+/** One host that is down keeps all its groups awake. */
+export const goneMemberKeepsAwake: PlantedBug = {
+  id: 'gone-member-keeps-awake',
+  mistake: 'A leader does not sleep while a member lacks entries, even if the host of that member is gone.',
+  source: ownRule,
+  breaks: ['idle-groups-rest'],
+  scenarios: ['groups-left-alone'],
+  parts: raftRule({ memberLetsSleep: (hasWholeLog) => hasWholeLog }),
+};
+
+/** Its rules for waking are right, but nothing makes it look at them. */
+export const hostsNotWatched: PlantedBug = {
+  id: 'hosts-not-watched',
+  mistake: 'A member that falls asleep does not ask to be told when a host changes.',
+  source: ownRule,
+  breaks: ['progress', 'idle-groups-rest'],
+  scenarios: ['groups-left-alone'],
+  parts: {
+    make(ports, { hosts, ...options }) {
+      return new Replica(ports, { ...options, hosts: hosts && { ...hosts, watch: () => {} } });
+    },
+  },
+};
+
+/** It has heard no heartbeat for long, so it takes its leader for lost. */
+export const sleeperGrantsVotes: PlantedBug = {
+  id: 'sleeper-grants-votes',
+  mistake: 'A follower that a candidate wakes votes for it, although the host of its leader is heard.',
+  source: ownRule,
+  breaks: ['leader-stays'],
+  scenarios: ['one-link-down-asleep'],
+  parts: raftRule({ quietWhileAsleep: (quietUntil) => quietUntil }),
+};
+
+/** The leader gets no answers, and steps down. */
+export const sleepsThroughHeartbeats: PlantedBug = {
+  id: 'sleeps-through-heartbeats',
+  mistake: 'A sleeping follower takes every heartbeat for a late copy.',
+  source: ownRule,
+  breaks: ['leader-stays'],
+  scenarios: ['one-link-down-asleep'],
+  parts: raftRule({ heartbeatIsLate: () => true }),
+};
+
+/** Its appends wake the followers, and no heartbeat follows. */
+export const leaderWorksAsleep: PlantedBug = {
+  id: 'leader-works-asleep',
+  mistake: 'A sleeping leader takes requests without waking.',
+  source: ownRule,
+  breaks: ['leader-stays'],
+  scenarios: ['one-link-down-asleep'],
+  parts: raftRule({ taskWakes: () => false }),
 };
