@@ -14,7 +14,7 @@ export const proofs = [
   ['configuration-order', 'change-before-own-commit', 'members-replaced', 1],
   ['change-answers', 'old-request-undoes-change', 'changes-asked-again', 1],
   ['leader-stays', 'leader-left-asleep', 'one-link-down-asleep', 1],
-  ['idle-groups-rest', 'sleeps-without-leader', 'groups-left-alone', 6],
+  ['idle-groups-rest', 'sleeps-without-leader', 'groups-left-alone', 62],
   ['committed-durable', 'storage-ack-aba', 'crash-during-fsync', 152],
   ['monotonic', 'vote-not-persisted', 'crash-during-fsync', 2],
   ['exactly-once', 'reply-memo-not-in-snapshot', 'follower-behind-snapshot', 1],
