@@ -229,7 +229,15 @@ describe('a sleeping follower', () => {
 
   test('is not woken by the empty append that its leader sent before it heard the follower agree', () => {
     const group = sleeping();
-    group.send(0, 1, { type: 'append', term: 1, prevIndex: 1, prevTerm: 1, commit: 1, epoch: 2, entries: [] });
+    group.send(0, 1, {
+      type: 'append',
+      term: 1,
+      prevIndex: 1,
+      prevTerm: 1,
+      commit: 1,
+      epoch: 2,
+      entries: [],
+    });
     expect(asleep(group)).toEqual([0, 1, 2]);
   });
 
