@@ -17,6 +17,7 @@ import { oneSeed } from './arguments.ts';
 import { commands, commonOptions, type ArgumentsOf, type CommandName } from './commands.ts';
 import type { Command } from './option-kinds.ts';
 import { standardInput } from './check/history-input.ts';
+import { markLiterals, unmarked, withoutMarks } from './group/literal-words.ts';
 import { endWithNpm } from './npm-above.ts';
 import { endWithReader, Outlet } from '../output/outlet.ts';
 
@@ -70,22 +71,11 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
   restore: async (args) => (await import('./group/restore.ts')).restore(args, new Outlet(args.color, false)),
   backup: async (args) => (await import('./group/backup.ts')).backup(args, new Outlet(args.color, false)),
   status: async (args) => (await import('./group/status.ts')).status(args, new Outlet(args.color, args.json)),
-  get: async (args) => (await import('./group/keys.ts')).get(args, new Outlet(args.color, args.json)),
-  async put(args) {
-    const [name, value] = [
-      args.name === dash ? '-' : args.name,
-      args.value === dash ? undefined : args.value,
-    ];
-    const outlet = new Outlet(args.color, args.json);
-    return (await import('./group/keys.ts')).put(
-      { ...args, name },
-      [value ?? [], afterDashes].flat(),
-      outlet,
-    );
-  },
-  delete: async (args) => (await import('./group/keys.ts')).remove(args, new Outlet(args.color, args.json)),
-  watch: async (args) => (await import('./group/keys.ts')).watch(args),
-  lock: async (args) => (await import('./group/lock.ts')).lock(args, afterDashes, environment),
+  get: async (args) => (await import('./group/keys.ts')).get(unmarked(args), new Outlet(args.color, args.json)),
+  put: async (args) => (await import('./group/keys.ts')).put(unmarked(args), new Outlet(args.color, args.json)),
+  delete: async (args) => (await import('./group/keys.ts')).remove(unmarked(args), new Outlet(args.color, args.json)),
+  watch: async (args) => (await import('./group/keys.ts')).watch(unmarked(args)),
+  lock: async (args) => (await import('./group/lock.ts')).lock(unmarked(args), lockedCommand, environment),
   limits: async (args) => (await import('./group/limits.ts')).limits(args, new Outlet(args.color, args.json)),
   members: async (args) =>
     (await import('./group/members.ts')).members(args, new Outlet(args.color, args.json)),
@@ -139,7 +129,7 @@ async function main(words: readonly string[]): Promise<number> {
     .fail((message: string | null, error: Error | undefined) => {
       // Errors of yargs itself are bad input as well.
       throw error === undefined || error.name === 'YError'
-        ? notUnderstood(message ?? error?.message ?? '', words)
+        ? notUnderstood(withoutMarks(message ?? error?.message ?? ''), words)
         : error;
     })
     .parseAsync();
@@ -202,14 +192,9 @@ const environment = { ...process.env };
 process.env['TZ'] = 'UTC';
 endWithReader();
 endWithNpm();
-const given = hideBin(process.argv);
-// yargs would turn words after `--` into numbers, and would not take them as a value.
-const dashesAt = ['lock', 'put'].includes(given[0] ?? '') ? given.indexOf('--') : -1;
-const afterDashes = dashesAt < 0 ? [] : given.splice(dashesAt).slice(1);
+const { words: given, command: lockedCommand } = markLiterals(hideBin(process.argv));
 // yargs drops an argument that is only a dash.
-const words = given.map((word) =>
-  word === standardInput && ['check', 'put'].includes(given[0]!) ? dash : word,
-);
+const words = given.map((word) => (word === standardInput && given[0] === 'check' ? dash : word));
 try {
   checkMachine();
   process.exitCode = await main(words);

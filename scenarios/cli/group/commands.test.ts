@@ -28,6 +28,10 @@ test('put, get, delete, watch and limits', async () => {
   expect(await stormglass('get', 'app/a')).toMatchObject({ code: 0, out: '007\n' });
   expect((await stormglass('get', '--prefix', 'app/')).out).toBe('app/a "007"\n"app/b c" -5\n');
   expect(await stormglass('put', 'app/a', 'x', '--if-version', '0')).toMatchObject({ code: 1, out: '' });
+  for (const word of ['help', 'true', '-', '']) {
+    await stormglass('put', '--json', 'help', word);
+    expect((await stormglass('get', 'help')).out).toBe(`${word}\n`);
+  }
   const stale = await stormglass('delete', 'app/a', '--guard', 'l:1');
   expect(stale).toMatchObject({ code: 1, err: expect.stringContaining('STALE_TOKEN') });
   expect(await stormglass('delete', 'app/a')).toMatchObject({ code: 0, out: 'deleted\n' });
@@ -75,7 +79,7 @@ test('lock passes on the token, the words, the time zone and the exit code, and 
   await group.startAll();
   await group.client().put('a', 1);
   const script = 'echo "$STORMGLASS_LOCK $STORMGLASS_TOKEN $TZ $0 $1"; read line; exit 7';
-  const words = ['lock', 'l', ...flags(), '--', 'sh', '-c', script, '007', '--help'];
+  const words = ['lock', 'l', ...flags(), '--ttl', '45s', '--', 'sh', '-c', script, '007', '--help'];
   const first = new Started(words, { ...process.env, TZ: 'Asia/Tokyo' });
   const [, token] = await first.says(/^l (\d+) Asia\/Tokyo 007 --help$/m);
   const tryLock = () => group.client().withLock('l', (held) => Promise.resolve(held.token), { waitMs: 0 });

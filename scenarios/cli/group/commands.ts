@@ -58,7 +58,7 @@ export const groupCommands = {
     about: 'Raft core: write a key',
     options: {
       name: needed('the key'),
-      value: { type: 'string', describe: 'a text; if it is missing or -, standard input is read' },
+      value: { type: 'string', describe: 'a text; if it is missing, standard input is read' },
       integer: flag('store the value as an integer'),
       'if-version': text('write only if the key has this version; 0: only if it does not exist'),
       guard,

@@ -1,4 +1,5 @@
 /** The steps that all commands share that talk to a group. */
+import { once } from 'node:events';
 import { GroupClient, HostError, OperationError } from '../../../core/host/index.ts';
 import type { ConnectOptions } from '../../../core/host/index.ts';
 import { InputError } from '../../input/input-error.ts';
@@ -35,10 +36,11 @@ export function asInputError(error: unknown): unknown {
 export async function withClient(
   args: GroupArguments,
   work: (client: GroupClient) => Promise<number>,
+  options: Pick<ConnectOptions, 'sessionTtlUs'> = {},
 ): Promise<number> {
   let client: GroupClient | null = null;
   try {
-    client = new GroupClient({ ...groupOf(args), onNotice: complain });
+    client = new GroupClient({ ...groupOf(args), ...options, onNotice: complain });
     return await work(client);
   } catch (error) {
     if (!(error instanceof OperationError)) throw asInputError(error);
@@ -47,6 +49,20 @@ export async function withClient(
   } finally {
     client?.close();
   }
+}
+
+/**
+ * Waits until the group has answered once, or a signal has come. Without this, a command that may wait for
+ * ever would be silent about a wrong address.
+ * @throws OperationError
+ */
+export async function reach(client: GroupClient, signal: AbortSignal): Promise<void> {
+  if (signal.aborted) return;
+  await Promise.race([client.get('stormglass'), once(signal, 'abort')]).catch((error: unknown) => {
+    if (!(error instanceof OperationError)) throw error;
+    const next = 'Check --peers; stormglass status shows the group.';
+    throw new OperationError('FAILED', 'fail', `the group did not answer a first read. ${next}`);
+  });
 }
 
 /** @throws InputError */

@@ -45,6 +45,14 @@ test('the command ends if lock itself is killed', async () => {
   expect(await held.ended).toBeNull();
 });
 
+test('watch and lock give up on a group that does not answer, and put on bytes that are no text', async () => {
+  const flags = ['--peers', group.peers[0]!];
+  const [watch, put] = [new Started(['watch', 'k', ...flags]), new Started(['put', 'k', ...flags])];
+  put.child.stdin!.end(Buffer.from([0x61, 0xff]));
+  expect(await Promise.all([watch.ended, lock('true').ended, put.ended])).toEqual([4, 124, 2]);
+  expect(watch.output).not.toContain('watching');
+});
+
 test('serve exits with 0 when its replica was removed, and at each later start', async () => {
   const place = ['--id', '0', '--peers', group.peers.join(','), '--cluster', group.cluster];
   const serve = (): Started => new Started(['serve', ...place, '--dir', `${group.root}/n0`]);

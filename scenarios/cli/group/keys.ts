@@ -1,5 +1,6 @@
 /** `stormglass get`, `put`, `delete` and `watch`. */
-import { text as textOf } from 'node:stream/consumers';
+import { isUtf8 } from 'node:buffer';
+import { buffer } from 'node:stream/consumers';
 import type { Change } from '../../../core/host/index.ts';
 import type { Guard } from '../../../core/machine/locks/operations.ts';
 import { exitCodes } from '../../../reports/result/verdict.ts';
@@ -8,7 +9,7 @@ import { InputError } from '../../input/input-error.ts';
 import { stopOnSignal } from '../../input/stop-on-signal.ts';
 import type { Outlet } from '../../output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
-import { complain, groupExitCodes, wholeNumber, withClient } from './connect.ts';
+import { complain, groupExitCodes, reach, wholeNumber, withClient } from './connect.ts';
 
 const { done, refused } = groupExitCodes;
 
@@ -31,19 +32,11 @@ export function get(args: ArgumentsOf<'get'>, outlet: Outlet): Promise<number> {
   });
 }
 
-/** @param values as given, also after `--`. Without one, standard input is read */
-export async function put(
-  args: ArgumentsOf<'put'>,
-  values: readonly string[],
-  outlet: Outlet,
-): Promise<number> {
+export async function put(args: ArgumentsOf<'put'>, outlet: Outlet): Promise<number> {
   const { name: key, 'if-version': wanted } = args;
   const options = guardOf(args.guard);
   const version = wanted === undefined ? null : wholeNumber(wanted, '--if-version');
-  if (values.length > 1) {
-    throw new InputError('BAD_OPTION', `put takes one value; got ${values.length}.`, ['Put it in quotes.']);
-  }
-  const given = values[0] ?? (await valueOfInput());
+  const given = args.value ?? (await valueOfInput());
   const value = args.integer ? integerOf(given) : given;
   return withClient(args, async (client) => {
     const written =
@@ -79,9 +72,10 @@ export function watch(args: ArgumentsOf<'watch'>): Promise<number> {
   const signal = stopOnSignal();
   return withClient(args, async (client) => {
     try {
+      await reach(client, signal);
       const changes = client.watch(target, { ...after, signal });
       await changes.ready;
-      complain('watching; Ctrl-C ends it');
+      if (!signal.aborted) complain('watching; Ctrl-C ends it');
       for await (const change of changes) {
         process.stdout.write(`${args.json ? plainJson(change) : lineOf(change)}\n`);
       }
@@ -111,9 +105,15 @@ function wordOf(name: string): string {
   return /^[\p{L}\p{N}_/][\p{L}\p{N}_/.:@=+-]*$/u.test(name) ? name : plainJson(name);
 }
 
-function valueOfInput(): Promise<string> {
-  if (process.stdin.isTTY !== true) return textOf(process.stdin);
-  throw new InputError('BAD_OPTION', 'put needs a value.', ['Give it after the key, or on standard input.']);
+async function valueOfInput(): Promise<string> {
+  if (process.stdin.isTTY === true) {
+    throw new InputError('BAD_OPTION', 'put needs a value.', ['Give it after the key, or on standard input.']);
+  }
+  const bytes = await buffer(process.stdin);
+  if (isUtf8(bytes)) return bytes.toString();
+  throw new InputError('BAD_OPTION', 'standard input is no text in UTF-8, and a value is a text.', [
+    'Encode it first, for instance with base64.',
+  ]);
 }
 
 function integerOf(text: string): number {

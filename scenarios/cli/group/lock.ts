@@ -1,11 +1,11 @@
 /** `stormglass lock NAME -- COMMAND`: runs a command under a lock of the group. */
-import { leaseTtl, lockWait } from '../../../core/errors.ts';
-import { LockError } from '../../../core/host/index.ts';
-import type { Held } from '../../../core/host/index.ts';
+import { leaseTtl, lockWait, sessionTtl } from '../../../core/errors.ts';
+import { LockError, OperationError } from '../../../core/host/index.ts';
+import type { GroupClient, Held } from '../../../core/host/index.ts';
 import { InputError } from '../../input/input-error.ts';
 import { wallTime } from '../arguments.ts';
 import type { ArgumentsOf } from '../commands.ts';
-import { complain, withClient } from './connect.ts';
+import { complain, reach, withClient } from './connect.ts';
 import { exitCodeAfter, Job } from './job.ts';
 
 /** As with `timeout` and `env`, the codes from 124 on are not the command's own. */
@@ -49,13 +49,15 @@ export function lock(
     return started.ended.finally(() => signal.removeEventListener('abort', stop));
   };
 
-  return withClient(args, async (client) => {
-    for (;;) {
-      const waitMs = Math.round(Math.max(0, Math.min(lockWait.maxUs / 1_000, endMs - performance.now())));
+  const run = async (client: GroupClient): Promise<number> => {
+    for (let isFirst = true; ; isFirst = false) {
+      let waitMs = 0;
       try {
+        if (isFirst) await reach(client, waiting.signal);
+        waitMs = Math.round(Math.max(0, Math.min(lockWait.maxUs / 1_000, endMs - performance.now())));
         return await client.withLock(name, work, { waitMs, signal: waiting.signal, ...ttl });
       } catch (error) {
-        if (!(error instanceof LockError)) throw error;
+        if (!(error instanceof LockError || error instanceof OperationError)) throw error;
         if (waiting.signal.aborted) return exitCodeAfter(waiting.signal.reason as NodeJS.Signals);
         // One request may wait ten minutes at most.
         if (error.code === 'TIMEOUT' && waitMs === lockWait.maxUs / 1_000) continue;
@@ -63,7 +65,9 @@ export function lock(
         return job === null ? exitCodes.notAcquired : exitCodes.leaseLost;
       }
     }
-  });
+  };
+  // A lease cannot be longer than its session.
+  return withClient(args, run, { sessionTtlUs: Math.max(sessionTtl.defaultUs, (ttl.ttlMs ?? 0) * 1_000) });
 }
 
 function timeOrZero(text: string, option: string): number {
