@@ -71,9 +71,12 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
   restore: async (args) => (await import('./group/restore.ts')).restore(args, new Outlet(args.color, false)),
   backup: async (args) => (await import('./group/backup.ts')).backup(args, new Outlet(args.color, false)),
   status: async (args) => (await import('./group/status.ts')).status(args, new Outlet(args.color, args.json)),
-  get: async (args) => (await import('./group/keys.ts')).get(unmarked(args), new Outlet(args.color, args.json)),
-  put: async (args) => (await import('./group/keys.ts')).put(unmarked(args), new Outlet(args.color, args.json)),
-  delete: async (args) => (await import('./group/keys.ts')).remove(unmarked(args), new Outlet(args.color, args.json)),
+  get: async (args) =>
+    (await import('./group/keys.ts')).get(unmarked(args), new Outlet(args.color, args.json)),
+  put: async (args) =>
+    (await import('./group/keys.ts')).put(unmarked(args), new Outlet(args.color, args.json)),
+  delete: async (args) =>
+    (await import('./group/keys.ts')).remove(unmarked(args), new Outlet(args.color, args.json)),
   watch: async (args) => (await import('./group/keys.ts')).watch(unmarked(args)),
   lock: async (args) => (await import('./group/lock.ts')).lock(unmarked(args), lockedCommand, environment),
   limits: async (args) => (await import('./group/limits.ts')).limits(args, new Outlet(args.color, args.json)),

@@ -118,8 +118,8 @@ test('the table of models lists every name, with operations of that model', () =
 
 describe('the command line', () => {
   const [start, ...sections] = pageOf('command-line').split(/^## /m);
-  const flagsIn = (section: string): string[] =>
-    sorted(namesIn(section, 'option').map((flag) => /^--(?:no-)?([\w-]+)/.exec(flag)![1]!));
+  const flagsIn = (section: string, title = 'option'): string[] =>
+    sorted(namesIn(section, title).map((flag) => /^--(?:no-)?([\w-]+)/.exec(flag)![1]!));
 
   test('the page has every command, and the options of all', () => {
     expect(namesIn(start!, 'command')).toEqual(sorted(Object.keys(commands)));
@@ -130,7 +130,9 @@ describe('the command line', () => {
   test.each(Object.entries<Command>(commands))('%s has these options', (name, { options, words = '' }) => {
     const positional: readonly string[] = words.match(/[\w-]+/g) ?? [];
     const flags = Object.keys(options).filter((one) => !positional.includes(one) && !options[one]!.hidden);
-    expect(flagsIn(sections.find((section) => section.startsWith(`\`${name}\``))!)).toEqual(sorted(flags));
+    const own = flagsIn(sections.find((section) => section.startsWith(`\`${name}\``))!);
+    const shared = 'peers' in options ? flagsIn(start!, 'option for a group') : [];
+    expect(sorted([...own, ...shared])).toEqual(sorted(flags));
   });
 });
 

@@ -107,7 +107,9 @@ function wordOf(name: string): string {
 
 async function valueOfInput(): Promise<string> {
   if (process.stdin.isTTY === true) {
-    throw new InputError('BAD_OPTION', 'put needs a value.', ['Give it after the key, or on standard input.']);
+    throw new InputError('BAD_OPTION', 'put needs a value.', [
+      'Give it after the key, or on standard input.',
+    ]);
   }
   const bytes = await buffer(process.stdin);
   if (isUtf8(bytes)) return bytes.toString();
