@@ -167,7 +167,10 @@ describe('errors', () => {
     // Codes of Node and of the YAML parser, signals, and names of variables.
     const foreign =
       /^(ERR_|RESOURCE_EXHAUSTION|SIG|STORMGLASS_|CI_NODE_|JOB_COMPLETION|NEXT_TELE|NODE_(ENV|OPTIONS)|REDIS_)/;
-    return sorted(codes.filter((code) => !never.includes(code) && !foreign.test(code)));
+    const ofTlsOrDns = /^(CERT_|UNABLE_TO_|INVALID_PURPOSE|EAI_)|SELF_SIGNED_CERT/;
+    return sorted(
+      codes.filter((code) => !never.includes(code) && !foreign.test(code) && !ofTlsOrDns.test(code)),
+    );
   }
 
   test('the two pages have every error code', () => {

@@ -1,6 +1,6 @@
 /**
- * Keys and values may be any text, but yargs gives some words a meaning: it drops `-`, takes a last `help` for
- * `--help`, and lets a flag swallow `true`. So such words get a mark while yargs reads them.
+ * Keys and values may be any text, but yargs gives some words a meaning: it drops `-`, takes a last `help`
+ * for `--help`, and lets a flag swallow `true`. So such words get a mark while yargs reads them.
  */
 
 /** No argument can contain this character. */

@@ -50,10 +50,10 @@ export function lock(
   };
 
   const run = async (client: GroupClient): Promise<number> => {
-    for (let isFirst = true; ; isFirst = false) {
-      let waitMs = 0;
+    const reached = reach(client, waiting.signal);
+    for (let waitMs = 0; ;) {
       try {
-        if (isFirst) await reach(client, waiting.signal);
+        await reached;
         waitMs = Math.round(Math.max(0, Math.min(lockWait.maxUs / 1_000, endMs - performance.now())));
         return await client.withLock(name, work, { waitMs, signal: waiting.signal, ...ttl });
       } catch (error) {
