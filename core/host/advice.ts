@@ -6,7 +6,8 @@ const next: { readonly [code: string]: string } = {
   STALE_TOKEN: 'The lease is over, and nothing was changed. Stop the work, and acquire the lock again.',
   VALUE_TOO_LARGE: 'Split the value.',
   KEY_TOO_LONG: 'Shorten the key.',
-  BAD_COMMAND: 'Names are strings, and a value is a string or a safe integer.',
+  BAD_COMMAND:
+    'One of its arguments has the wrong type. Names are strings, numbers are whole, and a value is either.',
   TOO_MANY_KEYS: `Delete keys, ${raise('keys')}`,
   TOO_MANY_SESSIONS: `Close clients, ${raise('sessions')}`,
   TOO_MANY_LOCKS: `Release locks, ${raise('locksHeld')}`,

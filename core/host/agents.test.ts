@@ -90,8 +90,8 @@ describe('a watch', () => {
     ]);
   });
 
-  test('reports all changes of one entry, even if they need several messages', async () => {
-    const owner = await started(1);
+  test('reports all changes of one entry, even if they exceed the history and a message', async () => {
+    const owner = await started(1, { replica: { watchHistory: 100 } });
     const keys = Array.from({ length: 1_800 }, (_, i) => String(i).padStart(256, '0'));
     await Promise.all(keys.map((key) => owner.put(key, 1, { ephemeral: true })));
     const watch = client().watch({ prefix: '' });
@@ -130,6 +130,7 @@ describe('a watch', () => {
     expect(() => reader.watch({ key: 'k', prefix: 'k' })).toThrow(
       'watch takes { key }, { prefix } or { lock }',
     );
+    expect(() => reader.watch({ key: 'k' }, { after: -1 })).toThrow('after is an index of the log');
     stop.abort();
     expect(await ends[0]).toEqual({ done: true });
     reader.close();
@@ -260,6 +261,13 @@ describe('the limits of a group', () => {
     );
     await expect(operator.setLimits({ locks: 1 } as object)).rejects.toThrow('"locks" is no limit');
   });
+});
+
+test('election timeouts that are not in order are refused at the start', async () => {
+  group = await RealGroup.ofSize(1);
+  await expect(group.start(0, { replica: { timings: { electionMinUs: 1e6 } } })).rejects.toThrow(
+    'electionMinUs (1000000) must be below electionMaxUs (300000)',
+  );
 });
 
 describe("a machine of one's own", () => {

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { lockWait } from '../errors.ts';
 import type { Guard } from '../machine/locks/operations.ts';
+import { textBytes } from '../machine/plain-data.ts';
 import { LockError } from './held.ts';
 import type { Held, HeldLocks, WithLockOptions } from './held.ts';
 
@@ -25,6 +26,9 @@ export interface Leadership {
   resign(): Promise<void>;
 }
 
+/** The name of a holder has 256 bytes, and begins with the client's name for the campaign. */
+const nameBytesMax = 240;
+
 /** The wait has run out, the group was away, or the session has ended. None of them ends a campaign. */
 const passing: ReadonlySet<string> = new Set([
   'TIMEOUT',
@@ -45,6 +49,11 @@ export async function campaign(
   name: string,
   { signal, ...lease }: CampaignOptions,
 ): Promise<Leadership> {
+  if (typeof name !== 'string' || textBytes(name) > nameBytesMax) {
+    throw new TypeError(
+      `campaign takes an election and a name of up to ${nameBytesMax} bytes; got ${JSON.stringify(name)}.`,
+    );
+  }
   const wait = new AbortController();
   const cancel = (): void => wait.abort(signal?.reason);
   if (signal?.aborted === true) cancel();

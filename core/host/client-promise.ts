@@ -80,7 +80,7 @@ export class GroupClient {
     value: RegisterValue,
     { guard, ephemeral }: WriteOptions = {},
   ): Promise<{ readonly version: number }> {
-    const f = ephemeral === true ? 'putEphemeral' : 'put';
+    const f = ephemeral ? 'putEphemeral' : 'put';
     return (await this.#answer({ f, key, value, guard }, 'put')) as { version: number };
   }
 
@@ -106,7 +106,7 @@ export class GroupClient {
     | { readonly done: true; readonly version: number }
     | { readonly done: false; readonly value: RegisterValue | null; readonly version: number }
   > {
-    const f = ephemeral === true ? 'putEphemeral' : 'cas';
+    const f = ephemeral ? 'putEphemeral' : 'cas';
     // Without a version, an ephemeral write would be unconditional.
     if (version === undefined) throw refused('cas', { error: 'BAD_COMMAND' });
     const answer = await this.#answer({ f, key, version, value, guard }, 'cas');

@@ -241,7 +241,7 @@ function endError(name: string, how: LockEnd, answer: unknown): LockError {
     readonly error?: string;
   };
   if (reported.closed === true) return closedError(name);
-  if (how === 'lost') return new LockError('LOST', `the lease of ${name} ended before the work.`);
+  if (how === 'lost') return new LockError('LOST', `the lease of ${name} ended while the work ran.`);
   if (how === 'unknown')
     return new LockError(
       'UNKNOWN',

@@ -6,7 +6,7 @@
  * observation is known before any other process can act on it.
  */
 import type { Server } from 'node:net';
-import type { ClientMessage, Refusal, ReplyMessage } from '../client-messages.ts';
+import type { ClientMessage, Refusal, ReplyMessage, Request } from '../client-messages.ts';
 import { replicaCodec } from '../codec.ts';
 import { timings } from '../errors.ts';
 import type { CoreErrorCode } from '../errors.ts';
@@ -41,7 +41,7 @@ import { Admin } from './operator/admin.ts';
 import { decodeAdmin, encodeAdmin, isAdminFrame } from './operator/messages.ts';
 import type { AdminMessage } from './operator/messages.ts';
 import { warningsTo } from './operator/warnings.ts';
-import { needsOperator } from './operator-rights.ts';
+import { operatorsWorkIn } from './operator-rights.ts';
 import { PeerMemory } from './peer-memory.ts';
 import { Peers } from './peers.ts';
 import { levelOfAddresses, refusalOfLevel, refusalOfMembers } from './refusal-of-members.ts';
@@ -415,13 +415,14 @@ export class Host implements RunningReplica {
       return this.#adminFrame(frame, (asked) => this.#admin.ofClient(from, caller, asked));
     const message = replicaCodec.decode(frame) as ClientMessage;
     if (!maySend('client', message)) return false;
-    if (caller.isOperator || !needsOperator(message)) {
+    const forbidden = caller.isOperator ? null : operatorsWorkIn(message);
+    if (forbidden === null) {
       this.#admin.held.pass(frame.length, () => {
         if (this.#clients.has(from)) this.#event(() => this.#replica.receive(from, message));
       });
     } else {
-      caller.complain(`a client was refused: NOT_OPERATOR: it sent ${replicaCodec.describe(message)}`);
-      const { boot, attempt } = message;
+      caller.complain(`a client was refused: NOT_OPERATOR: it asked to ${forbidden}`);
+      const { boot, attempt } = message as Request;
       const refusal = { type: 'refusal', boot, attempt, code: 'NOT_OPERATOR', leader: -1 };
       this.#event(() => this.#send(from, refusal));
     }

@@ -1,11 +1,15 @@
 /** Decides which requests need an operator's certificate. */
-import type { ChangeRequest, ClientMessage, Request, TransferRequest } from '../client-messages.ts';
+import type { ClientMessage } from '../client-messages.ts';
 import type { DecodedCommand } from '../machine/commands.ts';
 
-export function needsOperator(message: ClientMessage): message is ChangeRequest | TransferRequest | Request {
-  if (message.type !== 'request') return message.type === 'change' || message.type === 'transfer';
+/** @returns the rest of "it asked to …", if only an operator may do that; otherwise `null` */
+export function operatorsWorkIn(message: ClientMessage): string | null {
+  if (message.type === 'change') return 'change the members';
+  if (message.type === 'transfer') return 'move the leadership';
+  if (message.type !== 'request') return null;
   const command = message.command as DecodedCommand;
-  if (command.kind === 'request') return command.op.f === 'setLimits';
+  if (command.kind === 'request') return command.op.f === 'setLimits' ? 'set limits' : null;
   // No client of this package sends these two.
-  return command.kind === 'expire' || command.kind === 'raiseTokens';
+  if (command.kind === 'expire') return 'end sessions or leases';
+  return command.kind === 'raiseTokens' ? 'raise the fencing tokens' : null;
 }

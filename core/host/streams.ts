@@ -3,6 +3,7 @@ import { Observer } from '../client/election.ts';
 import type { Leader } from '../client/election.ts';
 import { Watch } from '../client/watch.ts';
 import type { Change, WatchSubject } from '../machine/change.ts';
+import { isCount } from '../machine/operation-table.ts';
 import type { Outcome } from '../observe.ts';
 import type { HeldHost } from './held.ts';
 import { refused } from './operation-error.ts';
@@ -126,9 +127,14 @@ export class Streams {
     this.#host = host;
   }
 
-  /** @throws TypeError unless the subject has exactly one of `key`, `prefix` and `lock` */
+  /** @throws TypeError unless the subject has exactly one of `key`, `prefix` and `lock`, and `after` fits */
   watch(subject: WatchSubject, { after, signal }: WatchOptions): GroupStream<Change> {
     requireSubject(subject);
+    if (after !== undefined && !isCount(after)) {
+      throw new TypeError(
+        `after is an index of the log, a whole number from 0; got ${JSON.stringify(after)}.`,
+      );
+    }
     return this.#start<Change>(
       signal,
       (stream, client) =>

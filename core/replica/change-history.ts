@@ -31,8 +31,9 @@ export class ChangeHistory {
     this.#changes.push(change);
     this.#taken += places;
     this.added += places;
-    // The newest change stays, even if it is larger than the whole history.
-    while (this.#taken > this.capacity && this.#taken > places) this.#dropOldest();
+    // The changes of the newest entry stay, however many they are. Otherwise every watch would fall behind.
+    while (this.#taken > this.capacity && this.#changes[this.#first]!.index < change.index)
+      this.#dropOldest();
   }
 
   #dropOldest(): void {

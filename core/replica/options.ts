@@ -1,5 +1,5 @@
 /** The options of a replica, and a check of its limits. */
-import { CoreError, limits as operatorLimits } from '../errors.ts';
+import { CoreError, limits as operatorLimits, timings } from '../errors.ts';
 import type { CoreErrorCode } from '../errors.ts';
 import type { Machine } from '../machine/contract.ts';
 import type { Deadlines } from '../machine/deadlines.ts';
@@ -108,6 +108,9 @@ export function requireLimits(options: ReplicaOptions, voters: number): void {
   );
   if (!(least >= 1))
     wrong('batch, windows, chunk, uncommitted bytes, pending reads and snapshot interval are at least 1');
+  const { electionMinUs, electionMaxUs } = { ...timings, ...options.timings };
+  if (!(electionMinUs < electionMaxUs))
+    wrong(`electionMinUs (${electionMinUs}) must be below electionMaxUs (${electionMaxUs})`);
   const { watchHistory = 1 } = options;
   if (!Number.isSafeInteger(watchHistory) || watchHistory < 1)
     wrong(`watchHistory is a whole number from 1; got ${watchHistory}`);

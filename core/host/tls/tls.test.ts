@@ -131,7 +131,7 @@ describe('a replica with TLS', () => {
     for (const tls of [ours.files('client', 'web'), ours.files('replica', 0)]) {
       await expect(client({ tls }).changeMembers(change)).rejects.toThrow('NOT_OPERATOR');
     }
-    await group.noticed(/NOT_OPERATOR.*from 127.0.0.1:\d+, client web/);
+    await group.noticed(/NOT_OPERATOR: it asked to change the members \(from 127.0.0.1:\d+, client web/);
     expect((await client({ tls: ours.files('client', 'web') }).members()).members).toHaveLength(1);
   });
 
