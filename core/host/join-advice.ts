@@ -57,7 +57,8 @@ function networkFlags({ tls, insecure }: Joiner): readonly string[] {
   return insecure === true ? ['--insecure'] : [];
 }
 
-function command(...words: readonly string[]): string {
+/** A line that a shell reads as these words. */
+export function command(...words: readonly string[]): string {
   const quoted = words.map((word) =>
     /^[\w.,:/-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`,
   );

@@ -1,5 +1,6 @@
 /** `stormglass restore`: a backup becomes a new group. */
 import { isLoopback, parseAddress } from '../../../core/host/address.ts';
+import { command } from '../../../core/host/join-advice.ts';
 import { restoreAs, usualTokenMargin } from '../../../core/host/restore.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { Outlet } from '../../output/outlet.ts';
@@ -18,15 +19,23 @@ export async function restore(
     if (!(error instanceof RangeError)) throw asInputError(error);
     throw new InputError('BAD_OPTION', error.message, ['Give a smaller --token-margin.']);
   }
-  const serve = `  npx stormglass serve --listen ${listen} --dir ${dir} --cluster ${cluster}`;
-  const certs = `certs-${cluster}`;
-  const withTls = [
-    `  npx stormglass certs --dir ${certs} --cluster ${cluster} --replica ${id} --client app --operator admin`,
-    `${serve} --ca ${certs}/ca.pem --cert ${certs}/replica-${id}.pem --key ${certs}/replica-${id}.key`,
-  ];
+  const lines = startCommands(id, listen, dir, cluster).map((words) => `  ${command(...words)}`);
   outlet.say([
     `${dir} holds a new group of one replica, with id ${id}. Its fencing tokens are raised by ${tokenMargin}. Start it:`,
-    ...(isLoopback(parseAddress(listen)) ? [serve] : withTls),
+    ...lines,
   ]);
   return 0;
+}
+
+/** Beyond loopback, the new group needs certificates with its own name. */
+function startCommands(id: number, listen: string, dir: string, cluster: string): readonly string[][] {
+  const serve = ['serve', '--listen', listen, '--dir', dir, '--cluster', cluster];
+  if (isLoopback(parseAddress(listen))) return [serve];
+  const certs = `certs-${cluster}`;
+  const own = `${certs}/replica-${id}`;
+  const holders = ['--replica', String(id), '--client', 'app', '--operator', 'admin'];
+  return [
+    ['certs', '--dir', certs, '--cluster', cluster, ...holders],
+    [...serve, '--ca', `${certs}/ca.pem`, '--cert', `${own}.pem`, '--key', `${own}.key`],
+  ];
 }
