@@ -18,6 +18,8 @@ import { Renewal } from './renewal.ts';
 import { endOf, untimeliness } from './validity.ts';
 
 const lookEveryMs = 1_000;
+/** Hundreds of handshakes in one turn of the event loop would hold up heartbeats, and depose a leader. */
+const handshakesInTurn = 2;
 
 /** Who is at the other end; or why that is not known, as a sentence about "its certificate". */
 export type Verdict = { readonly identities: readonly Identity[] } | { readonly problem: string };
@@ -33,6 +35,9 @@ export class MutualTls {
   readonly #trusted = new Map<TLSSocket, number>();
   /** Handshakes that callers have begun, by `endsOf` their connections. */
   readonly #accepting = new Map<string, HandshakeEvents>();
+  /** Those that have not been answered yet. */
+  readonly #waiting = new Set<Socket>();
+  #answering: NodeJS.Immediate | null = null;
   #server: { readonly of: Credentials; readonly server: Server } | null = null;
   #timer: NodeJS.Timeout | null = null;
   #closed = false;
@@ -69,9 +74,23 @@ export class MutualTls {
     const ends = endsOf(socket);
     this.#accepting.set(ends, events);
     socket.once('close', () => {
+      this.#waiting.delete(socket);
       if (this.#accepting.get(ends) === events) this.#accepting.delete(ends);
     });
-    this.#currentServer().emit('connection', socket);
+    this.#waiting.add(socket);
+    this.#answerSoon();
+  }
+
+  /** The newest come first: under a flood, the oldest have given up by the time of their answer. */
+  #answerSoon(): void {
+    this.#answering ??= setImmediate(() => {
+      this.#answering = null;
+      for (const socket of [...this.#waiting].slice(-handshakesInTurn)) {
+        this.#waiting.delete(socket);
+        if (!socket.destroyed) this.#currentServer().emit('connection', socket);
+      }
+      if (this.#waiting.size > 0) this.#answerSoon();
+    });
   }
 
   /** Judges the other end after the handshake. A good connection is closed when its certificate expires. */

@@ -54,9 +54,9 @@ async function inside(folder: string): Promise<number> {
 
 function linesOf({ recoveries, operations, changesWatched, observations, failures }: TrialReport): string[] {
   const rows = [
-    ['longest pause in ms', 'meanwhile', 'then: clients', 'watch', 'replicas'],
-    ...recoveries.map(({ fault, meanwhile, clients, watch, replicas }) =>
-      [fault, meanwhile ?? '-', clients, watch, replicas].map(String),
+    ['longest pause in ms', 'meanwhile', 'start', 'then: clients', 'watch', 'replicas'],
+    ...recoveries.map(({ fault, meanwhile, start, clients, watch, replicas }) =>
+      [fault, meanwhile ?? '-', start, clients, watch, replicas].map(String),
     ),
   ];
   const widths = rows[0]!.map((_, i) => Math.max(...rows.map((row) => row[i]!.length)));

@@ -4,6 +4,8 @@ export interface Episode {
   readonly name: string;
   readonly leavesService: boolean;
   readonly beganAt: number;
+  /** Killed replicas were started from here on, until `endedAt`. */
+  readonly startingAt: number;
   readonly endedAt: number;
   /** All had recovered by then, and the next fault had not begun. */
   readonly calmAt: number;
@@ -24,17 +26,20 @@ export interface Recovery {
   readonly fault: string;
   /** Of a client while the fault lasted; `null` if nobody can be served then. */
   readonly meanwhile: number | null;
-  /** The others are after its end. */
+  /** From the start of killed processes until they listened. */
+  readonly start: number;
+  /** The others are after that. */
   readonly clients: number;
   readonly watch: number;
   readonly replicas: number;
 }
 
 export function recoveryOf(episode: Episode, { clients, watch, replicas }: Progress): Recovery {
-  const { name, leavesService, beganAt, endedAt, calmAt } = episode;
+  const { name, leavesService, beganAt, startingAt, endedAt, calmAt } = episode;
   return {
     fault: name,
     meanwhile: leavesService ? longestPauseMs(clients, beganAt, endedAt) : null,
+    start: Math.round((endedAt - startingAt) / 1_000),
     clients: longestPauseMs(clients, endedAt, calmAt),
     watch: longestPauseMs([watch], endedAt, calmAt),
     replicas: longestPauseMs(replicas, endedAt, calmAt),

@@ -93,15 +93,14 @@ function sceneOf(site: Site, replicas: readonly Served[]): Scene {
   return { site, leader, followers: replicas.filter((one) => one !== leader) as [Served, Served] };
 }
 
-/** A killed replica's fault ends when it is started, so the start of Node counts towards the recovery. */
 async function inflict(fault: Fault, scene: Scene): Promise<Omit<Episode, 'calmAt'>> {
   const beganAt = now();
   await fault.begin(scene);
   await sleep(fault.lastsMs);
   for (const machine of scene.site.all) machine.open();
-  const endedAt = now();
+  const startingAt = now();
   await fault.end?.(scene);
-  return { name: fault.name, leavesService: fault.leavesService, beganAt, endedAt };
+  return { name: fault.name, leavesService: fault.leavesService, beganAt, startingAt, endedAt: now() };
 }
 
 async function until(holds: () => boolean): Promise<boolean> {
