@@ -2,7 +2,9 @@
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { limits } from '../errors.ts';
+import { showAddress } from './address.ts';
 import type { Address } from './address.ts';
+import { DialQueue } from './dial-queue.ts';
 import { FrameReader } from './frames.ts';
 import { decodeHandshake, encodeHandshake, encodeRefusal, handshakeBytesMax } from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';
@@ -15,6 +17,8 @@ import type { MutualTls } from './tls/mutual-tls.ts';
 
 /** TCP repeats a lost SYN after 1, 3 and 7 s. A new attempt finds the end of a partition sooner. */
 const connectMs = 1_000;
+
+const dials = new DialQueue();
 
 export interface Plan {
   readonly address: Address;
@@ -47,6 +51,7 @@ export interface DialEvents {
 export class Dial {
   readonly #plan: Plan;
   readonly #events: DialEvents;
+  readonly #leaveQueue: () => void;
   #socket: Socket | null = null;
   #deadline: NodeJS.Timeout | undefined;
   /** What the certificate of the other end says; `null` without TLS. */
@@ -57,10 +62,12 @@ export class Dial {
   constructor(plan: Plan, events: DialEvents) {
     this.#plan = plan;
     this.#events = events;
-    hostNames.addressesOf(plan.address.host).then(
-      (hosts) => this.#connect(hosts[plan.turn % hosts.length]!),
-      (error: unknown) => this.fail(`cannot be reached: its name was not found (${systemCode(error)})`),
-    );
+    this.#leaveQueue = dials.enter(showAddress(plan.address), () => {
+      hostNames.addressesOf(plan.address.host).then(
+        (hosts) => this.#connect(hosts[plan.turn % hosts.length]!),
+        (error: unknown) => this.fail(`cannot be reached: its name was not found (${systemCode(error)})`),
+      );
+    });
   }
 
   end(ending: Ending = { kind: 'lost', cause: 'closed' }): void {
@@ -68,6 +75,7 @@ export class Dial {
     this.#hasEnded = true;
     clearTimeout(this.#deadline);
     this.#socket?.destroy();
+    this.#leaveQueue();
     this.#events.ended(ending);
   }
 
@@ -161,6 +169,7 @@ export class Dial {
     clearTimeout(this.#deadline);
     this.#deadline = undefined;
     this.#isAccepted = true;
+    this.#leaveQueue();
     this.#events.accepted(answer, socket);
   }
 }
