@@ -10,6 +10,18 @@ import { endOf, endsSoon, showTime } from './validity.ts';
 
 const warnAgainMs = 24 * 3_600_000;
 
+/** The clients of one process mostly have the same files, so they share a read for this long. */
+const sharedMs = 500;
+const reads = new Map<string, Promise<string>>();
+
+function readShared(path: string): Promise<string> {
+  if (!reads.has(path)) {
+    const forget = (): unknown => setTimeout(() => reads.delete(path), sharedMs).unref();
+    reads.set(path, readFile(path, 'utf8').finally(forget));
+  }
+  return reads.get(path)!;
+}
+
 export class Renewal {
   current: Credentials;
   readonly #files: TlsFiles;
@@ -45,7 +57,7 @@ export class Renewal {
   }
 
   async #read(): Promise<TlsTexts | null> {
-    const read = (file: keyof TlsFiles): Promise<string> => readFile(this.#files[file], 'utf8');
+    const read = (file: keyof TlsFiles): Promise<string> => readShared(this.#files[file]);
     try {
       return { ca: await read('ca'), cert: await read('cert'), key: await read('key') };
     } catch {
