@@ -20,6 +20,11 @@ import { endOf, untimeliness } from './validity.ts';
 const lookEveryMs = 1_000;
 /** Hundreds of handshakes in one turn of the event loop would hold up heartbeats, and depose a leader. */
 const handshakesInTurn = 2;
+/**
+ * libuv accepts one connection in a turn. If each turn had handshakes, a real client would wait for seconds
+ * behind a flood in the kernel's queue. So they yield to new connections, but only for so many turns.
+ */
+const yieldedTurnsMax = 32;
 
 /** Who is at the other end; or why that is not known, as a sentence about "its certificate". */
 export type Verdict = { readonly identities: readonly Identity[] } | { readonly problem: string };
@@ -38,6 +43,8 @@ export class MutualTls {
   /** Those that have not been answered yet. */
   readonly #waiting = new Set<Socket>();
   #answering: NodeJS.Immediate | null = null;
+  #hasNewcomer = false;
+  #yieldedTurns = 0;
   #server: { readonly of: Credentials; readonly server: Server } | null = null;
   #timer: NodeJS.Timeout | null = null;
   #closed = false;
@@ -78,6 +85,7 @@ export class MutualTls {
       if (this.#accepting.get(ends) === events) this.#accepting.delete(ends);
     });
     this.#waiting.add(socket);
+    this.#hasNewcomer = true;
     this.#answerSoon();
   }
 
@@ -85,6 +93,10 @@ export class MutualTls {
   #answerSoon(): void {
     this.#answering ??= setImmediate(() => {
       this.#answering = null;
+      const yields = this.#hasNewcomer && this.#yieldedTurns < yieldedTurnsMax;
+      this.#hasNewcomer = false;
+      this.#yieldedTurns = yields ? this.#yieldedTurns + 1 : 0;
+      if (yields) return this.#answerSoon();
       for (const socket of [...this.#waiting].slice(-handshakesInTurn)) {
         this.#waiting.delete(socket);
         if (!socket.destroyed) this.#currentServer().emit('connection', socket);
