@@ -50,6 +50,7 @@ export function groupOf(name: string, url: string): string | null {
  */
 function familyOf(file: string): string | undefined {
   if (/^raft\/[^/]+$/.test(file)) return 'raft';
+  if (file.startsWith('raft/agents/')) return 'locks';
   if (file.startsWith('history/linearizability/')) return 'histories';
   const name = file.slice(file.lastIndexOf('/') + 1);
   return familyOfProperty.get(name) ?? `${name.split('-')[0]}s`;

@@ -14,7 +14,7 @@ test('--help begins with services, and ends with the Raft core', async () => {
   const commands = [...out.matchAll(/^ {2}stormglass (\S+).*$/gm)];
   expect(commands.slice(0, 3).map(([, name]) => name)).toEqual(['init', 'run', 'replay']);
   const isOfCore = commands.map(([line]) => line.includes('Raft core:'));
-  expect(isOfCore).toEqual([...Array(9).fill(false), ...Array(6).fill(true)]);
+  expect(isOfCore).toEqual([...Array(9).fill(false), ...Array(15).fill(true)]);
 });
 
 test('the changelog begins with the version that --version prints', async () => {

@@ -11,6 +11,9 @@ export const committedRuns = committed('runs.txt')
   .split('\n')
   .map((line) => line.split(' '));
 
+/** Their groups must fall asleep, so their clients ask little. */
+const idleScenarios = ['groups-left-alone', 'one-link-down-asleep'];
+
 /**
  * A difference means that the same plans now run differently. If that is intended:
  * `npm run golden -- --renew`.
@@ -23,7 +26,7 @@ export function testCommittedRuns(seeds: readonly number[]): void {
       for (const seed of seeds) {
         const { findings, counts, faults, hash } = runSeed(scenario, seed);
         expect(findings).toEqual([]);
-        expect(counts.operationsOk).toBeGreaterThan(50);
+        expect(counts.operationsOk).toBeGreaterThan(idleScenarios.includes(name) ? 0 : 50);
         expect(Object.keys(faults)).toEqual(scenario.faults.map((fault) => fault.id));
         expect(hash, `seed ${seed}`).toBe(hashes[seed]);
       }

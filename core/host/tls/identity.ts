@@ -47,7 +47,7 @@ function parseUri(uri: string): Identity[] {
   }
 }
 
-/** What a certificate must say: the cluster, and perhaps a role and a name in it. */
+/** A certificate must name this cluster, and perhaps a role and a name in it. */
 export type Wanted = Pick<Identity, 'cluster'> & Partial<Identity>;
 
 /** Why none of the identities is the wanted one, as the rest of "the certificate …"; or `null`. */

@@ -26,7 +26,7 @@ const handshakesInTurn = 2;
  */
 const yieldedTurnsMax = 32;
 
-/** Who is at the other end; or why that is not known, as a sentence about "its certificate". */
+/** It names the other end, or has a sentence about "its certificate" that says what is wrong. */
 export type Verdict = { readonly identities: readonly Identity[] } | { readonly problem: string };
 
 export interface HandshakeEvents {

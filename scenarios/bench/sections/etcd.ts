@@ -5,7 +5,7 @@ import { etcdVersion, startEtcd } from '../host/etcd.ts';
 import { cpuUsOf, kill } from '../host/rival.ts';
 import type { Rival, RivalClient } from '../host/rival.ts';
 import { startServedGroup } from '../host/served-group.ts';
-import { figure, repeated, sized } from '../section.ts';
+import { breathe, figure, repeated, sized } from '../section.ts';
 import type { Figure, Measured, Measuring } from '../section.ts';
 
 export const name = 'etcd';
@@ -41,6 +41,7 @@ interface Side {
 }
 
 export async function measure(measuring: Measuring): Promise<Measured> {
+  await breathe(measuring.stop);
   measuring.onProgress('looking for etcd');
   const version = process.platform === 'linux' ? etcdVersion() : null;
   if (version === null) return { notes: ['this needs Linux, and etcd on the PATH'] };

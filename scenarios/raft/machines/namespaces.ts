@@ -16,7 +16,7 @@ export const unshared = [
 /** Debian keeps `ip` and `nft` where only root looks. */
 const env = { ...process.env, PATH: `${process.env['PATH']}:/usr/sbin:/sbin` };
 
-/** What this machine lacks for namespaces and their firewalls, or `null`. */
+/** Names the program or privilege that this machine lacks for namespaces and firewalls; `null` for none. */
 export function lackOfNamespaces(): string | null {
   const probe = 'ip link add name one type veth peer name other && nft add table inet probe';
   const { status, stderr, error } = spawnSync(unshared[0], [...unshared.slice(1), 'sh', '-c', probe], {

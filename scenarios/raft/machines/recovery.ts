@@ -24,7 +24,7 @@ export interface Progress {
 /** The longest times without progress, in ms. */
 export interface Recovery {
   readonly fault: string;
-  /** Of a client while the fault lasted; `null` if nobody can be served then. */
+  /** A client's longest pause while the fault lasted; `null` if nobody can be served then. */
   readonly meanwhile: number | null;
   /** From the start of killed processes until they listened. */
   readonly start: number;
