@@ -28,6 +28,8 @@ export interface LoadOptions {
 export class Load {
   readonly #options: LoadOptions;
   readonly #clients: GroupClient[];
+  /** A client that takes the place of another one knows nothing of its session, so it is a new boot. */
+  readonly #boots = new Map<number, number>();
   readonly #running: Promise<void>[];
   readonly #versions = new Map<string, number>();
   readonly history: RecordedObservation[] = [];
@@ -47,6 +49,7 @@ export class Load {
     const process = randomInt(this.#clients.length);
     this.#clients[process]!.close();
     this.#clients[process] = this.#connect(peers, process);
+    this.#boots.set(process, (this.#boots.get(process) ?? 1) + 1);
   }
 
   /** Waits for open operations, then reads every key once more: acknowledged writes must still be there. */
@@ -90,18 +93,19 @@ export class Load {
   async #ask(client: GroupClient, process: number, op: RegisterOperation): Promise<void> {
     this.#lastId += 1;
     const id = this.#lastId;
-    this.#note(process, { kind: 'invoked', process, id, op });
+    const boot = this.#boots.get(process) ?? 1;
+    this.#note(process, boot, { kind: 'invoked', process, id, op });
     const ended = await client.execute(op);
-    this.#note(process, { kind: 'completed', process, id, ...ended });
+    this.#note(process, boot, { kind: 'completed', process, id, ...ended });
     if (ended.outcome !== 'ok') return;
     const { version } = (ended.value ?? {}) as { readonly version?: number };
     if (version !== undefined) this.#versions.set(op.key, version);
     if (op.f !== 'get') this.acknowledgedAt.push(this.history.at(-1)!.envelope.at);
   }
 
-  #note(process: number, observation: Observation): void {
+  #note(process: number, boot: number, observation: Observation): void {
     const at = systemClock.monotonicUs();
-    const envelope: Envelope = { at, node: this.#options.servers + process, group: 0, boot: 1, seq: 0 };
+    const envelope: Envelope = { at, node: this.#options.servers + process, group: 0, boot, seq: 0 };
     this.history.push({ observation, envelope });
   }
 
