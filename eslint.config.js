@@ -107,24 +107,22 @@ const layers = {
   ],
   properties: [['data'], ['run', 'history', 'raft', 'services', 'notes'], ['suspicions']],
   reports: [['words'], ['story'], ['result'], ['terminal', 'trace'], ['ci', 'page']],
-  scenarios: [
+  scenarios: [['engine'], ['backend', 'raft'], ['testing', 'dev'], ['cli']],
+  'scenarios/engine': [
     ['input'],
     ['runtimes'],
     ['author'],
-    ['services', 'run', 'recording'],
-    // Whatever exists only for the built-in replica. Services and own protocols need none of it.
-    ['raft', 'production', 'set-up', 'open-api'],
+    ['run', 'recording'],
     ['project'],
-    ['replay', 'explore', 'init-app'],
+    ['replay', 'explore'],
     ['shrink'],
     ['explain'],
     ['campaign'],
     ['page'],
     ['output'],
-    ['testing', 'bench', 'golden', 'self-test', 'real-bugs'],
-    ['cli'],
   ],
-  'scenarios/raft': [['reaches'], ['replica'], ['catalogue', 'kill'], ['bugs', 'machines']],
+  'scenarios/backend': [['services'], ['production', 'set-up', 'open-api', 'init-app', 'self-test']],
+  'scenarios/raft': [['reaches'], ['replica'], ['catalogue'], ['bugs']],
 };
 for (const name of foldersIn('sim/guest'))
   if (!layers['sim/guest'].flat().includes(name))
@@ -198,7 +196,7 @@ export default tseslint.config(
   { rules: { 'no-restricted-syntax': ['error', spreadLiteral] } },
   {
     // Prettier wraps code, but not comments. The hashes of test programs depend on their line numbers.
-    ignores: ['scenarios/{real-bugs/programs,released,services/*}/**'],
+    ignores: ['scenarios/dev/{real-bugs/programs,released,programs}/**'],
     rules: {
       'max-len': [
         'error',
@@ -272,17 +270,17 @@ export default tseslint.config(
   {
     files: [
       'scenarios/cli/**',
-      'scenarios/output/**',
-      'scenarios/bench/**',
-      'scenarios/{golden,real-bugs}/main.ts',
-      'scenarios/real-bugs/programs/**',
-      'scenarios/services/found/*/*',
+      'scenarios/engine/output/**',
+      'scenarios/dev/bench/**',
+      'scenarios/dev/{golden,real-bugs}/main.ts',
+      'scenarios/dev/real-bugs/programs/**',
+      'scenarios/dev/programs/found/*/*',
     ],
     rules: { 'no-console': 'off' },
   },
   {
     // Decorators read the types of parameters at run time.
-    files: ['scenarios/bench/application/**'],
+    files: ['scenarios/dev/bench/application/**'],
     rules: { '@typescript-eslint/consistent-type-imports': 'off' },
   },
 );

@@ -4,10 +4,10 @@ import { compiledSources } from './build/compiled-sources.ts';
 
 /** Tests that change their process: its working directory, its standard output, or the library of Node. */
 const changeProcess = [
-  'scenarios/{documents,testing}/**/*.test.ts',
+  'scenarios/{dev/documents,testing}/**/*.test.ts',
   'scenarios/cli/check.test.ts',
   // It finds what is left in its process.
-  'scenarios/runtimes/leak-detector.test.ts',
+  'scenarios/engine/runtimes/leak-detector.test.ts',
   // It needs built-in classes that no program of another test has changed.
   'sim/guest/load/tables.test.ts',
   'sim/guest/names/names.test.ts',
@@ -19,8 +19,9 @@ const changeProcess = [
  * that process.
  */
 const runPrograms = [
-  '{sim/guest,sim/servers,scenarios/services,scenarios/production,scenarios/open-api,scenarios/explain,scenarios/replay/print}/**/*.test.ts',
-  'scenarios/{run/final-calls,shrink/programs}.test.ts',
+  '{sim/guest,sim/servers,scenarios/dev/programs}/**/*.test.ts',
+  'scenarios/{backend/{services,production,open-api},engine/{explain,replay/print}}/**/*.test.ts',
+  'scenarios/engine/{run/final-calls,shrink/programs}.test.ts',
 ];
 
 const folders = '{core,sim,properties,reports,scenarios}';
@@ -28,7 +29,7 @@ const folders = '{core,sim,properties,reports,scenarios}';
 const long = `${folders}/**/*.long.test.ts`;
 
 const globalSetup = [
-  'scenarios/page/browser-folder.test-support.ts',
+  'scenarios/engine/page/browser-folder.test-support.ts',
   'scenarios/cli/installed-copy.test-support.ts',
 ];
 const fewThreads = '--v8-pool-size=1';

@@ -24,19 +24,19 @@ const published = [...Object.values(bin), ...Object.values(exports).flatMap((ent
  */
 const programs = [
   ...[
-    'campaign/worker',
-    'golden/main',
-    'self-test/main',
-    'set-up/main',
-    'real-bugs/main',
-    'raft/kill/main',
-    'raft/kill/replica-process',
-    'raft/machines/main',
-    'raft/kill/upgrade-main',
+    'engine/campaign/worker',
+    'dev/golden/main',
+    'backend/self-test/main',
+    'backend/set-up/main',
+    'dev/real-bugs/main',
+    'dev/kill/main',
+    'dev/kill/replica-process',
+    'dev/machines/main',
+    'dev/kill/upgrade-main',
   ],
-  ...['bench/main', 'bench/own-process-main', 'bench/host/replica'],
+  ...['dev/bench/main', 'dev/bench/own-process-main', 'dev/bench/host/replica'],
   'raft/catalogue/thousand-groups',
-  ...['bench/checker', 'bench/sections'].flatMap((folder) =>
+  ...['dev/bench/checker', 'dev/bench/sections'].flatMap((folder) =>
     readdirSync(join(root, 'scenarios', folder)).map((file) => `${folder}/${file.replace(/\.ts$/, '')}`),
   ),
 ].map((name) => `scenarios/${name}`);
@@ -48,7 +48,7 @@ const single = [
   ...readdirSync(join(root, 'sim/servers'))
     .map((name) => `sim/servers/${name}/main`)
     .filter((name) => existsSync(join(root, `${name}.ts`))),
-  ...['scenarios/cli/npm-watch', 'scenarios/input/whole-file'],
+  ...['scenarios/cli/npm-watch', 'scenarios/engine/input/whole-file'],
   ...['core/host/data-folder', 'core/host/lock-file'],
 ];
 

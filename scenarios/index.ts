@@ -26,15 +26,15 @@ export type { Story, StoryRule, StoryStep } from '../reports/story/step.ts';
 export type { ToldDeviation } from '../sim/explore/witness.ts';
 export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index.ts';
 export type { ConnectedPorts, ConnectedProcess, Connection } from '../sim/streams/connected-process.ts';
-export { atEnd } from './author/at-end.ts';
-export type { AtEndOptions } from './author/at-end.ts';
-export { healthy } from './production/healthy.ts';
-export type { HealthCheckOption, HealthyOptions } from './production/healthy.ts';
-export type { AtEndProperty } from './author/at-end.ts';
-export { scenario } from './author/define.ts';
-export { exactly } from './author/exactly.ts';
-export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './author/exactly.ts';
-export type { Reach } from './author/reach.ts';
+export { atEnd } from './engine/author/at-end.ts';
+export type { AtEndOptions } from './engine/author/at-end.ts';
+export { healthy } from './backend/production/healthy.ts';
+export type { HealthCheckOption, HealthyOptions } from './backend/production/healthy.ts';
+export type { AtEndProperty } from './engine/author/at-end.ts';
+export { scenario } from './engine/author/define.ts';
+export { exactly } from './engine/author/exactly.ts';
+export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './engine/author/exactly.ts';
+export type { Reach } from './engine/author/reach.ts';
 export type {
   Afterwards,
   Ask,
@@ -50,18 +50,18 @@ export type {
   Waits,
   Workload,
   WrittenSpec,
-} from './author/scenario.ts';
-export { withConnections } from './author/with-connections.ts';
-export type { ConnectedClient, ConnectedSystem } from './author/with-connections.ts';
-export { acrossGroups, mix } from './author/workload.ts';
-export type { Mix, MixOptions } from './author/workload.ts';
-export type { Bounds as ExplorationBounds } from './explore/bounds.ts';
-export { explore } from './explore/explore.ts';
-export type { Exploration } from './explore/explore.ts';
-export type { Violating as ExploredViolation } from './explore/explorer.ts';
-export { ScenarioError } from './input/scenario-error.ts';
-export { suspicions } from './production/suspicions.ts';
-export type { SuspicionOptions, SuspicionRules } from './production/suspicions.ts';
+} from './engine/author/scenario.ts';
+export { withConnections } from './engine/author/with-connections.ts';
+export type { ConnectedClient, ConnectedSystem } from './engine/author/with-connections.ts';
+export { acrossGroups, mix } from './engine/author/workload.ts';
+export type { Mix, MixOptions } from './engine/author/workload.ts';
+export type { Bounds as ExplorationBounds } from './engine/explore/bounds.ts';
+export { explore } from './engine/explore/explore.ts';
+export type { Exploration } from './engine/explore/explore.ts';
+export type { Violating as ExploredViolation } from './engine/explore/explorer.ts';
+export { ScenarioError } from './engine/input/scenario-error.ts';
+export { suspicions } from './backend/production/suspicions.ts';
+export type { SuspicionOptions, SuspicionRules } from './backend/production/suspicions.ts';
 export { catalogue } from './raft/catalogue/index.ts';
 export type { CatalogueEntry } from './raft/catalogue/index.ts';
 export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
@@ -77,45 +77,45 @@ export type {
   ReplicaParts,
   ReplicaSystem,
 } from './raft/replica/replica-system.ts';
-export { FaultProxy } from './recording/fault-proxy.ts';
-export type { FaultProxyOptions, ProxyFaults, ProxyWay } from './recording/fault-proxy.ts';
-export { recordHistory } from './recording/record-history.ts';
+export { FaultProxy } from './engine/recording/fault-proxy.ts';
+export type { FaultProxyOptions, ProxyFaults, ProxyWay } from './engine/recording/fault-proxy.ts';
+export { recordHistory } from './engine/recording/record-history.ts';
 export type {
   RecordedClient,
   RecordedHistory,
   RecordedModel,
   RecordOptions,
-} from './recording/record-history.ts';
-export { RecordingError } from './recording/recording-error.ts';
-export type { RecordingCode } from './recording/recording-error.ts';
-export { inMacrotask } from './run/macrotask.ts';
-export type * from './run/run-contract.ts';
-export { RunRecorder } from './run/run-recorder.ts';
-export { runSeed } from './run/run-seed.ts';
-export { verifySeed } from './run/verify-run.ts';
-export type { Verification } from './run/verify-run.ts';
-export { production } from './production/production.ts';
-export type { ProductionOptions } from './production/production.ts';
-export { calls } from './services/calls.ts';
-export type { CallContext, CallFields, CallsOptions } from './services/calls.ts';
-export { mongodb } from './services/mongodb.ts';
-export type { MongodbOptions } from './services/mongodb.ts';
-export { postgres } from './services/postgres.ts';
-export type { PostgresOptions } from './services/postgres.ts';
-export { redis } from './services/redis.ts';
-export type { RedisOptions } from './services/redis.ts';
-export { balancer } from './services/balancer.ts';
-export type { BalancerOptions } from './services/balancer.ts';
-export { sentinel } from './services/sentinel.ts';
-export type { SentinelOptions } from './services/sentinel.ts';
-export { services } from './services/services.ts';
-export type { Environment, Service, ServicesOptions, SetupJob } from './services/services.ts';
-export { smtp } from './services/smtp.ts';
-export type { Mail, SmtpOptions } from './services/smtp.ts';
-export { openApi } from './open-api/open-api.ts';
-export type { OpenApiOptions } from './open-api/open-api.ts';
-export { stub } from './services/stub.ts';
-export type { Answers, StubAnswer, StubOptions, StubRequest } from './services/stub.ts';
+} from './engine/recording/record-history.ts';
+export { RecordingError } from './engine/recording/recording-error.ts';
+export type { RecordingCode } from './engine/recording/recording-error.ts';
+export { inMacrotask } from './engine/run/macrotask.ts';
+export type * from './engine/run/run-contract.ts';
+export { RunRecorder } from './engine/run/run-recorder.ts';
+export { runSeed } from './engine/run/run-seed.ts';
+export { verifySeed } from './engine/run/verify-run.ts';
+export type { Verification } from './engine/run/verify-run.ts';
+export { production } from './backend/production/production.ts';
+export type { ProductionOptions } from './backend/production/production.ts';
+export { calls } from './backend/services/calls.ts';
+export type { CallContext, CallFields, CallsOptions } from './backend/services/calls.ts';
+export { mongodb } from './backend/services/mongodb.ts';
+export type { MongodbOptions } from './backend/services/mongodb.ts';
+export { postgres } from './backend/services/postgres.ts';
+export type { PostgresOptions } from './backend/services/postgres.ts';
+export { redis } from './backend/services/redis.ts';
+export type { RedisOptions } from './backend/services/redis.ts';
+export { balancer } from './backend/services/balancer.ts';
+export type { BalancerOptions } from './backend/services/balancer.ts';
+export { sentinel } from './backend/services/sentinel.ts';
+export type { SentinelOptions } from './backend/services/sentinel.ts';
+export { services } from './backend/services/services.ts';
+export type { Environment, Service, ServicesOptions, SetupJob } from './backend/services/services.ts';
+export { smtp } from './backend/services/smtp.ts';
+export type { Mail, SmtpOptions } from './backend/services/smtp.ts';
+export { openApi } from './backend/open-api/open-api.ts';
+export type { OpenApiOptions } from './backend/open-api/open-api.ts';
+export { stub } from './backend/services/stub.ts';
+export type { Answers, StubAnswer, StubOptions, StubRequest } from './backend/services/stub.ts';
 export { expectLinearizable, LinearizabilityError } from './testing/expect-linearizable.ts';
 export type { ExpectLinearizableOptions, JudgedHistory } from './testing/expect-linearizable.ts';
 export { expectHolds } from './testing/vitest.ts';

@@ -43,7 +43,7 @@ jobs:
           cache: npm
       # This also builds.
       - run: npm ci --no-audit --no-fund
-      - run: node dist/scenarios/golden/main.js
+      - run: node dist/scenarios/dev/golden/main.js
       - name: The README's first example, with the installed package
         run: |
           mkdir ../example

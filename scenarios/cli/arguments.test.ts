@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { InputError } from '../input/input-error.ts';
+import { InputError } from '../engine/input/input-error.ts';
 import { oneSeed, seedRange, shardOf, verifyEvery, wallTime, workerCount } from './arguments.ts';
 
 const none = { seeds: undefined, seed: undefined, first: undefined };

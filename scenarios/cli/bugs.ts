@@ -2,14 +2,14 @@
  * `stormglass bugs`: measures how many seeds it takes to catch each planted bug, in three separate ranges of
  * seeds, and checks that the same seeds hold without the bug.
  */
-import { tuneEngine } from '../campaign/engine.ts';
+import { tuneEngine } from '../engine/campaign/engine.ts';
 import { bugs as planted } from '../raft/bugs/all.ts';
 import type { PlantedBug } from '../raft/bugs/bug.ts';
 import { catchBug, withoutBug, type Catch } from '../raft/bugs/catch.ts';
-import { InputError } from '../input/input-error.ts';
+import { InputError } from '../engine/input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
-import type { Outlet } from '../output/outlet.ts';
+import type { Outlet } from '../engine/output/outlet.ts';
 
 const firstSeeds = [1, 10_001, 20_001] as const;
 const seedsMax = 2_000;

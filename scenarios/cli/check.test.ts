@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { InputError } from '../input/input-error.ts';
+import { InputError } from '../engine/input/input-error.ts';
 import { installPackage, program, runCommand } from './installed-package.test-support.ts';
 import type { Ran } from './installed-package.test-support.ts';
 import { fileNames } from './check/check-files.ts';

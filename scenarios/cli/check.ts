@@ -7,8 +7,8 @@ import { historyFormats, type HistoryFormat } from '../../properties/history/for
 import { counted } from '../../reports/words/figures.ts';
 import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
-import { InputError } from '../input/input-error.ts';
-import { wholeNumber } from '../input/whole-number.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import { wholeNumber } from '../engine/input/whole-number.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { firstValue } from './check/choose-model.ts';
 import { codes, documentOf } from './check/check-document.ts';
@@ -25,8 +25,8 @@ import { isRegularFile, namedFiles, shownName, standardInput } from './check/his
 import { judgeFile, judgeStream } from './check/judge-file.ts';
 import type { JudgedHistory, JudgeOptions } from './check/judge-operations.ts';
 import { loadModel } from './check/load-model.ts';
-import { Outlet } from '../output/outlet.ts';
-import { stopOnSignal } from '../input/stop-on-signal.ts';
+import { Outlet } from '../engine/output/outlet.ts';
+import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
 
 const signEveryMs = 60_000;
 

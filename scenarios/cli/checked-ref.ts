@@ -1,12 +1,12 @@
 /** Finds the scenario that a repro names, before it runs. */
 import { existsSync } from 'node:fs';
-import { describeSources } from '../campaign/campaign.ts';
-import { acquireWorker } from '../campaign/worker-thread.ts';
-import { InputError } from '../input/input-error.ts';
-import { shownPath } from '../input/shown-path.ts';
-import { refOf } from '../replay/repro-file.ts';
+import { describeSources } from '../engine/campaign/campaign.ts';
+import { acquireWorker } from '../engine/campaign/worker-thread.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import { shownPath } from '../engine/input/shown-path.ts';
+import { refOf } from '../engine/replay/repro-file.ts';
 import type { Repro } from '../../reports/result/repro.ts';
-import type { ScenarioRef } from '../project/scenario-ref.ts';
+import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
 import { pick } from './select.ts';
 
 /** Returns the scenario of a repro. @throws InputError if it no longer exists, with the nearest names */

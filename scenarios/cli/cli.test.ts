@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runDocument } from '../../reports/result/result.ts';
 import { installPackage, program, runCommand, runNode } from './installed-package.test-support.ts';
 import type { Ran } from './installed-package.test-support.ts';
-import { freePorts } from '../raft/kill/processes.ts';
+import { freePorts } from '../dev/kill/processes.ts';
 import { layOut } from './own-scenarios.test-support.ts';
 
 let folder = '';

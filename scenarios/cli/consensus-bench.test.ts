@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { InputError } from '../input/input-error.ts';
-import { sectionsNamed } from '../bench/run-sections.ts';
-import { coreSections } from '../bench/sections.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import { sectionsNamed } from '../dev/bench/run-sections.ts';
+import { coreSections } from '../dev/bench/sections.ts';
 import { runCommand } from './installed-package.test-support.ts';
 
 /** The folder for temporary files. */

@@ -6,11 +6,11 @@ import { bugs as planted } from '../raft/bugs/all.ts';
 import { plant } from '../raft/bugs/bug.ts';
 import { Narrator, type Chapter, type Line } from './consensus/narrator.ts';
 import { demonstration } from './consensus/script.ts';
-import { InputError } from '../input/input-error.ts';
+import { InputError } from '../engine/input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';
-import { runSeed } from '../run/run-seed.ts';
-import type { SeedResult } from '../run/run-contract.ts';
-import type { Outlet } from '../output/outlet.ts';
+import { runSeed } from '../engine/run/run-seed.ts';
+import type { SeedResult } from '../engine/run/run-contract.ts';
+import type { Outlet } from '../engine/output/outlet.ts';
 
 const signs = { leader: '●', follower: '·', down: '✗' } as const;
 

@@ -2,13 +2,13 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { shareOf } from '../../reports/words/shrunk-words.ts';
-import { acquireWorker } from '../campaign/worker-thread.ts';
-import { writeTest } from '../campaign/write-test.ts';
-import { InputError } from '../input/input-error.ts';
-import { writeWhole } from '../input/whole-file.ts';
-import type { ScenarioRef } from '../project/scenario-ref.ts';
-import { standardEventsMax } from '../shrink/limits.ts';
-import type { ShrunkRun } from '../replay/shrunk-repro.ts';
+import { acquireWorker } from '../engine/campaign/worker-thread.ts';
+import { writeTest } from '../engine/campaign/write-test.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import { writeWhole } from '../engine/input/whole-file.ts';
+import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
+import { standardEventsMax } from '../engine/shrink/limits.ts';
+import type { ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 
 /**
  * Parses `--emit vitest`, or `--emit vitest=FILE`. Returns the path of the test.

@@ -1,11 +1,11 @@
 /** `replay --export FORMAT=FILE`: writes the replayed run for other tools. */
 import { renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { exportFormats, type ExportFormat } from '../replay/export-run.ts';
-import { InputError } from '../input/input-error.ts';
-import type { Replayed } from '../campaign/replay-run.ts';
-import { asideOf, makeFolders, remove } from '../input/whole-file.ts';
-import type { Outlet } from '../output/outlet.ts';
+import { exportFormats, type ExportFormat } from '../engine/replay/export-run.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import type { Replayed } from '../engine/campaign/replay-run.ts';
+import { asideOf, makeFolders, remove } from '../engine/input/whole-file.ts';
+import type { Outlet } from '../engine/output/outlet.ts';
 
 export interface ExportTarget {
   readonly format: ExportFormat;

@@ -14,10 +14,10 @@ import type { Operation } from '../../properties/history/history.ts';
 import { modelNames } from '../../properties/history/linearizability/models-by-name.ts';
 import { register, type RegisterOp } from '../../properties/history/linearizability/models/register.ts';
 import { counted } from '../../reports/words/figures.ts';
-import { InputError } from '../input/input-error.ts';
-import type { Replayed } from '../campaign/replay-run.ts';
-import type { RecordedHistory } from '../campaign/worker-messages.ts';
-import type { Outlet } from '../output/outlet.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import type { Replayed } from '../engine/campaign/replay-run.ts';
+import type { RecordedHistory } from '../engine/campaign/worker-messages.ts';
+import type { Outlet } from '../engine/output/outlet.ts';
 
 export interface HistoryTarget {
   readonly file: string;

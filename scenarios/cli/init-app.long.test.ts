@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { folderWith, needing } from '../init-app/project.test-support.ts';
+import { folderWith, needing } from '../backend/init-app/project.test-support.ts';
 import { installPackage, program, runNode } from './installed-package.test-support.ts';
 
 test('with migrations, a password for Redis, argon2 and a fixed localhost', () => {

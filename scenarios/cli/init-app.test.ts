@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith, needing } from '../init-app/project.test-support.ts';
+import { folderWith, needing } from '../backend/init-app/project.test-support.ts';
 import { runCommand } from './installed-package.test-support.ts';
 
 const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/core') as {

@@ -1,8 +1,8 @@
 /** Writes the files of `stormglass init`, and never replaces one. */
 import { existsSync, lstatSync, mkdirSync, writeFileSync } from 'node:fs';
 import { slashed } from '../../sim/platform/real-paths.ts';
-import { InputError } from '../input/input-error.ts';
-import { configNames } from '../project/config.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import { configNames } from '../engine/project/config.ts';
 
 export interface Template {
   readonly path: string;

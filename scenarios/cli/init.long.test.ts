@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { typeProblems } from '../documents/type-check.test-support.ts';
+import { typeProblems } from '../dev/documents/type-check.test-support.ts';
 import { installPackage, root, runCommand, runNode } from './installed-package.test-support.ts';
 import type { Ran } from './installed-package.test-support.ts';
 

@@ -1,9 +1,9 @@
 /** `stormglass init`: writes an example and its test into the user's project, ready to run. */
 import { existsSync, readFileSync } from 'node:fs';
-import { projectNode, type ProjectNode } from '../project/project-node.ts';
-import { InputError } from '../input/input-error.ts';
+import { projectNode, type ProjectNode } from '../engine/project/project-node.ts';
+import { InputError } from '../engine/input/input-error.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
-import type { Outlet } from '../output/outlet.ts';
+import type { Outlet } from '../engine/output/outlet.ts';
 import { checkedFolder, writeNew } from './init-files.ts';
 import { protocol, type Example } from './init-templates.ts';
 import { payments } from './payments-template.ts';

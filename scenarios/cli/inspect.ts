@@ -12,13 +12,13 @@ import { exitCodes } from '../../reports/result/verdict.ts';
 import { visible } from '../../reports/words/visible-text.ts';
 import { slashed } from '../../sim/platform/real-paths.ts';
 import type { WorldPlan } from '../../sim/plan.ts';
-import { acquireWorker } from '../campaign/worker-thread.ts';
-import { InputError } from '../input/input-error.ts';
-import { replayRun, type ReplayOptions, type Replayed } from '../campaign/replay-run.ts';
-import type { TraceLine } from '../replay/trace-lines.ts';
-import type { DataPattern } from '../run/dump-data.ts';
-import type { TracedEvent } from '../run/run-contract.ts';
-import type { Outlet } from '../output/outlet.ts';
+import { acquireWorker } from '../engine/campaign/worker-thread.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import { replayRun, type ReplayOptions, type Replayed } from '../engine/campaign/replay-run.ts';
+import type { TraceLine } from '../engine/replay/trace-lines.ts';
+import type { DataPattern } from '../engine/run/dump-data.ts';
+import type { TracedEvent } from '../engine/run/run-contract.ts';
+import type { Outlet } from '../engine/output/outlet.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { traceFile } from './trace-file.ts';
 import { chooseLines, formatHidden, isInFocus, type ChosenLine, type TraceFilter } from './trace-view.ts';
@@ -77,7 +77,7 @@ export async function inspectRun(
   const print =
     args.print === undefined
       ? undefined
-      : args.print.map((await import('../replay/print/print-point.ts')).printPointOf);
+      : args.print.map((await import('../engine/replay/print/print-point.ts')).printPointOf);
   let filter = filterOf(args, until);
   const isTrace = showsTrace(args);
   const showsLast = !isTrace && print === undefined && until !== undefined;
@@ -106,7 +106,7 @@ export async function inspectRun(
       },
     },
     args.break
-      ? (await import('../campaign/this-thread.ts')).workerInThisThread(() => stopHere(outlet))
+      ? (await import('../engine/campaign/this-thread.ts')).workerInThisThread(() => stopHere(outlet))
       : acquireWorker,
   );
   const { result, notPrinted = [] } = replayed;

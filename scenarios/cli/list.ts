@@ -1,12 +1,12 @@
 /** `stormglass list`: prints the scenarios, what each one tries, and what it must reach. */
 import { counted, hanging } from '../../reports/words/figures.ts';
-import { loadConfig } from '../project/config.ts';
-import { defaultWatchdogMs } from '../campaign/campaign.ts';
-import { acquireWorker } from '../campaign/worker-thread.ts';
+import { loadConfig } from '../engine/project/config.ts';
+import { defaultWatchdogMs } from '../engine/campaign/campaign.ts';
+import { acquireWorker } from '../engine/campaign/worker-thread.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { pick, selectScenarios } from './select.ts';
-import type { ScenarioDescription } from '../project/scenario-ref.ts';
-import { Outlet } from '../output/outlet.ts';
+import type { ScenarioDescription } from '../engine/project/scenario-ref.ts';
+import { Outlet } from '../engine/output/outlet.ts';
 
 export async function list(args: ArgumentsOf<'list'>): Promise<number> {
   const outlet = new Outlet(args.color, args.json);

@@ -10,8 +10,8 @@ import { printed, style, wantsColour } from '../../reports/words/style.ts';
 import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import type { CannotRun } from '../../sim/cannot-run.ts';
 import { checkRuntime } from '../../sim/platform/supported-nodes.ts';
-import { packageVersion } from '../project/build-identity.ts';
-import { InputError, type InputProblem } from '../input/input-error.ts';
+import { packageVersion } from '../engine/project/build-identity.ts';
+import { InputError, type InputProblem } from '../engine/input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { oneSeed } from './arguments.ts';
 import { commands, commonOptions, type ArgumentsOf, type CommandName } from './commands.ts';
@@ -19,7 +19,7 @@ import type { Command } from './option-kinds.ts';
 import { standardInput } from './check/history-input.ts';
 import { markLiterals, unmarked, withoutMarks } from './group/literal-words.ts';
 import { endWithNpm } from './npm-above.ts';
-import { endWithReader, Outlet } from '../output/outlet.ts';
+import { endWithReader, Outlet } from '../engine/output/outlet.ts';
 
 const badInput = 2;
 const internalError = 3;
@@ -53,8 +53,8 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
   consensus: async ({ seed = '1', plant, json, color }) =>
     (await import('./consensus.ts')).consensus(oneSeed(seed), plant, json, new Outlet(color, json)),
   async 'consensus-bench'(args) {
-    const { runSections } = await import('../bench/run-sections.ts');
-    const { coreSections } = await import('../bench/sections.ts');
+    const { runSections } = await import('../dev/bench/run-sections.ts');
+    const { coreSections } = await import('../dev/bench/sections.ts');
     return runSections(coreSections, args, 'npx stormglass consensus-bench');
   },
   async init({ example, dir, color, compose, entry }) {

@@ -1,7 +1,7 @@
 /** Reads trace files (trace-file.ts). */
 import { z } from 'zod';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
-import type { TracedEvent } from '../run/run-contract.ts';
+import type { TracedEvent } from '../engine/run/run-contract.ts';
 
 const header = z.object({
   schema: z.literal(1),

@@ -5,16 +5,16 @@ import { exact } from '../../reports/words/figures.ts';
 import { embeddedRepro } from '../../reports/page/embedded-repro.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
-import { acquireWorker } from '../campaign/worker-thread.ts';
-import { InputError } from '../input/input-error.ts';
-import { withWhatIf } from '../campaign/what-if-runs.ts';
-import { withShrunkRun } from '../page/shrunk-page.ts';
-import { writeRunPage } from '../page/write-page.ts';
-import type { Replayed, ReplayOptions } from '../campaign/replay-run.ts';
-import { makeRepro } from '../replay/repro-file.ts';
-import { checkWritable } from '../input/whole-file.ts';
-import { usualWorkers } from '../campaign/worker-count.ts';
-import { sayProblem, type Outlet } from '../output/outlet.ts';
+import { acquireWorker } from '../engine/campaign/worker-thread.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import { withWhatIf } from '../engine/campaign/what-if-runs.ts';
+import { withShrunkRun } from '../engine/page/shrunk-page.ts';
+import { writeRunPage } from '../engine/page/write-page.ts';
+import type { Replayed, ReplayOptions } from '../engine/campaign/replay-run.ts';
+import { makeRepro } from '../engine/replay/repro-file.ts';
+import { checkWritable } from '../engine/input/whole-file.ts';
+import { usualWorkers } from '../engine/campaign/worker-count.ts';
+import { sayProblem, type Outlet } from '../engine/output/outlet.ts';
 
 /** Exit code if the run held but its page could not be written. */
 const notWritten = 2;

@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readPageRepro } from '../../reports/page/embedded-repro.ts';
-import { InputError } from '../input/input-error.ts';
+import { InputError } from '../engine/input/input-error.ts';
 import {
   installPackage,
   program,
@@ -15,7 +15,7 @@ import {
   runOnFullDisk,
 } from './installed-package.test-support.ts';
 import type { Ran } from './installed-package.test-support.ts';
-import { openRepro } from '../replay/open-repro.ts';
+import { openRepro } from '../engine/replay/open-repro.ts';
 import { layOut } from './own-scenarios.test-support.ts';
 import { pageTarget } from './page-file.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Outlet } from '../output/outlet.ts';
+import { Outlet } from '../engine/output/outlet.ts';
 import { Progress } from './progress.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -1,6 +1,6 @@
 /** Progress of a campaign: a line that is redrawn on a terminal, a plain line a minute elsewhere. */
 import { formatProgress, formatProgressPlainly } from '../../reports/terminal/terminal.ts';
-import type { Outlet } from '../output/outlet.ts';
+import type { Outlet } from '../engine/output/outlet.ts';
 
 const redrawEveryMs = 200;
 const plainEveryMs = 60_000;

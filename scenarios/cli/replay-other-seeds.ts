@@ -4,12 +4,12 @@ import { exitCodes } from '../../reports/result/verdict.ts';
 import type { Repro } from '../../reports/result/repro.ts';
 import { replayCommand, shellWord } from '../../reports/words/commands.ts';
 import { columns, exact, wrap } from '../../reports/words/figures.ts';
-import { standardRuns, tryOtherSeedsUntil } from '../campaign/other-seeds.ts';
-import { acquireWorker } from '../campaign/worker-thread.ts';
-import { stopOnSignal } from '../input/stop-on-signal.ts';
-import type { Outlet } from '../output/outlet.ts';
-import type { ScenarioRef } from '../project/scenario-ref.ts';
-import { pinnedOf } from '../replay/repro-file.ts';
+import { standardRuns, tryOtherSeedsUntil } from '../engine/campaign/other-seeds.ts';
+import { acquireWorker } from '../engine/campaign/worker-thread.ts';
+import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
+import type { Outlet } from '../engine/output/outlet.ts';
+import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
+import { pinnedOf } from '../engine/replay/repro-file.ts';
 
 /**
  * Wall time, for processes that take very long for each event. A number of runs that was asked for has no

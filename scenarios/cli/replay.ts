@@ -9,16 +9,16 @@ import { exitCodes } from '../../reports/result/verdict.ts';
 import { formatSuspicion } from '../../reports/terminal/suspicions.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { formatUncalled } from '../../reports/words/uncalled-checks.ts';
-import { loadConfig } from '../project/config.ts';
-import { acquireWorker } from '../campaign/worker-thread.ts';
-import { InputError } from '../input/input-error.ts';
-import { wholeNumber } from '../input/whole-number.ts';
-import { violationOf } from '../replay/shrunk-repro.ts';
-import { reproWithSeed } from '../replay/with-seed.ts';
-import { shownPath } from '../input/shown-path.ts';
-import { replayFacts, replayRun, type ReplayOptions, type Replayed } from '../campaign/replay-run.ts';
+import { loadConfig } from '../engine/project/config.ts';
+import { acquireWorker } from '../engine/campaign/worker-thread.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import { wholeNumber } from '../engine/input/whole-number.ts';
+import { violationOf } from '../engine/replay/shrunk-repro.ts';
+import { reproWithSeed } from '../engine/replay/with-seed.ts';
+import { shownPath } from '../engine/input/shown-path.ts';
+import { replayFacts, replayRun, type ReplayOptions, type Replayed } from '../engine/campaign/replay-run.ts';
 import type { Repro } from '../../reports/result/repro.ts';
-import type { ScenarioRef } from '../project/scenario-ref.ts';
+import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
 import { oneSeed } from './arguments.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { checkedRef } from './checked-ref.ts';
@@ -26,7 +26,7 @@ import { eventLimitOf } from './event-limit.ts';
 import { exportTargets, writeExports } from './export-file.ts';
 import { historyFile, writeHistoryFile } from './history-file.ts';
 import { inspectRun, looksInside } from './inspect.ts';
-import { Outlet } from '../output/outlet.ts';
+import { Outlet } from '../engine/output/outlet.ts';
 import { selectScenarios, withIgnored } from './select.ts';
 
 export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
@@ -84,7 +84,7 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
     ]);
   }
   const otherSeeds = otherSeedsCount(args['other-seeds']);
-  const { openRepro } = await import('../replay/open-repro.ts');
+  const { openRepro } = await import('../engine/replay/open-repro.ts');
   const repro = openRepro(args.what);
   const watchdogMs = eventLimitOf(args['event-limit'], eventLimitMs, repro);
   const isOtherSeed = args.seed !== undefined;

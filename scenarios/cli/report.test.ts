@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runDocument } from '../../reports/result/result.ts';
 import type { RunDocument } from '../../reports/result/result.ts';
-import { InputError } from '../input/input-error.ts';
+import { InputError } from '../engine/input/input-error.ts';
 import {
   installPackage,
   program,

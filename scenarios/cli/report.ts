@@ -5,13 +5,18 @@ import { mergeShards, ShardError, type NamedResult } from '../../reports/result/
 import { readResult } from '../../reports/result/result.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
 import { formatCampaign, formatHeader, formatScenario } from '../../reports/terminal/terminal.ts';
-import { loadConfig } from '../project/config.ts';
-import { InputError } from '../input/input-error.ts';
-import { existingPages } from '../page/existing-pages.ts';
-import { checkWritable } from '../input/whole-file.ts';
-import { asksForFiles, report as writeReports, reportersOf, wordsOutlet } from '../output/reporters.ts';
+import { loadConfig } from '../engine/project/config.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import { existingPages } from '../engine/page/existing-pages.ts';
+import { checkWritable } from '../engine/input/whole-file.ts';
+import {
+  asksForFiles,
+  report as writeReports,
+  reportersOf,
+  wordsOutlet,
+} from '../engine/output/reporters.ts';
 import type { ArgumentsOf } from './commands.ts';
-import { standardOut } from '../output/outlet.ts';
+import { standardOut } from '../engine/output/outlet.ts';
 
 const resultFile = /^result(-\d+of\d+)?\.json$/;
 

@@ -15,22 +15,28 @@ import {
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { duration } from '../../reports/words/figures.ts';
 import { shareOf } from '../../reports/words/shrunk-words.ts';
-import type { CampaignOptions } from '../campaign/campaign.ts';
-import { emptyCampaign, runCampaign, shardSeeds } from '../campaign/campaign.ts';
-import { tuneEngine } from '../campaign/engine.ts';
-import type * as Shrinking from '../campaign/shrink-kinds.ts';
-import { usualWorkers } from '../campaign/worker-count.ts';
-import { acquireWorker } from '../campaign/worker-thread.ts';
-import { stopOnSignal } from '../input/stop-on-signal.ts';
-import { checkWritable } from '../input/whole-file.ts';
-import { standardOut, type Outlet } from '../output/outlet.ts';
-import { asksForFiles, report, reportersOf, wordsOutlet, type ReportPlan } from '../output/reporters.ts';
-import type { PagedViolation } from '../page/page-names.ts';
-import type { RunPages } from '../page/run-pages.ts';
-import { loadConfig } from '../project/config.ts';
-import { writeRepro } from '../replay/repro-file.ts';
-import { writeShrunkRepro } from '../replay/shrunk-repro.ts';
-import type { SmallerRun } from '../shrink/shrink-repro.ts';
+import type { CampaignOptions } from '../engine/campaign/campaign.ts';
+import { emptyCampaign, runCampaign, shardSeeds } from '../engine/campaign/campaign.ts';
+import { tuneEngine } from '../engine/campaign/engine.ts';
+import type * as Shrinking from '../engine/campaign/shrink-kinds.ts';
+import { usualWorkers } from '../engine/campaign/worker-count.ts';
+import { acquireWorker } from '../engine/campaign/worker-thread.ts';
+import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
+import { checkWritable } from '../engine/input/whole-file.ts';
+import { standardOut, type Outlet } from '../engine/output/outlet.ts';
+import {
+  asksForFiles,
+  report,
+  reportersOf,
+  wordsOutlet,
+  type ReportPlan,
+} from '../engine/output/reporters.ts';
+import type { PagedViolation } from '../engine/page/page-names.ts';
+import type { RunPages } from '../engine/page/run-pages.ts';
+import { loadConfig } from '../engine/project/config.ts';
+import { writeRepro } from '../engine/replay/repro-file.ts';
+import { writeShrunkRepro } from '../engine/replay/shrunk-repro.ts';
+import type { SmallerRun } from '../engine/shrink/shrink-repro.ts';
 import {
   experimentRuns,
   seedRange,
@@ -65,7 +71,7 @@ export async function run(
   // Loaded while the campaign runs, so that the search can begin with the workers of the campaign.
   let shrinking: Promise<typeof Shrinking> | undefined;
   const onViolation = (): void => {
-    if (args.shrink) shrinking ??= import('../campaign/shrink-kinds.ts');
+    if (args.shrink) shrinking ??= import('../engine/campaign/shrink-kinds.ts');
   };
   const { tally, first } = await perform(options, plan.out, outlet, stop, onViolation);
   outlet.say(['', ...formatViolations(tally, outlet.style, first)]);
@@ -120,7 +126,7 @@ async function makePages(
   const onPage = ({ scenario, seed }: PagedViolation, number: number, of: number): void =>
     outlet.redraw(`  ▸ page ${number} of ${of}: ${scenario}, seed ${seed}`);
   const { out } = plan;
-  const { writeRunPages } = await import('../page/run-pages.ts');
+  const { writeRunPages } = await import('../engine/page/run-pages.ts');
   try {
     return await writeRunPages(
       tally,

@@ -2,12 +2,12 @@
  * Finds the scenarios for a command: by name, in a file, in the configuration's files, or in the catalogue.
  */
 import { resolve } from 'node:path';
-import { describeSources } from '../campaign/campaign.ts';
-import type { LoadedConfig } from '../project/config.ts';
-import type { AcquireWorker } from '../campaign/worker-thread.ts';
-import { InputError } from '../input/input-error.ts';
+import { describeSources } from '../engine/campaign/campaign.ts';
+import type { LoadedConfig } from '../engine/project/config.ts';
+import type { AcquireWorker } from '../engine/campaign/worker-thread.ts';
+import { InputError } from '../engine/input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';
-import type { ScenarioDescription, Source } from '../project/scenario-ref.ts';
+import type { ScenarioDescription, Source } from '../engine/project/scenario-ref.ts';
 
 /**
  * With `--scenario FILE`, only that file counts; else the files of the configuration; else the catalogue.

@@ -3,8 +3,8 @@
  * them (open-trace.ts).
  */
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
-import { buildIdentity } from '../project/build-identity.ts';
-import type { SeedResult, TracedEvent } from '../run/run-contract.ts';
+import { buildIdentity } from '../engine/project/build-identity.ts';
+import type { SeedResult, TracedEvent } from '../engine/run/run-contract.ts';
 
 export function traceFile(result: SeedResult, run: RunHosts, events: readonly TracedEvent[]): string {
   const { version, commit, node } = buildIdentity();

@@ -2,8 +2,8 @@
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { eventText } from '../../reports/words/event-text.ts';
 import { exact, instant } from '../../reports/words/figures.ts';
-import type { TraceLine } from '../replay/trace-lines.ts';
-import type { TracedEvent } from '../run/run-contract.ts';
+import type { TraceLine } from '../engine/replay/trace-lines.ts';
+import type { TracedEvent } from '../engine/run/run-contract.ts';
 
 export interface TraceFilter {
   /** Null: all hosts. */

@@ -8,8 +8,8 @@
 import { readFileSync } from 'node:fs';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
 import { slashed } from '../../sim/platform/real-paths.ts';
-import { shownPath } from '../input/shown-path.ts';
-import { testLine } from '../project/definition-line.ts';
+import { shownPath } from '../engine/input/shown-path.ts';
+import { testLine } from '../engine/project/definition-line.ts';
 
 /** A test, and its full name including its suites. */
 export interface CurrentTest {

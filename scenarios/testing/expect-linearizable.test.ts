@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../properties/history/history.ts';
 import { expectLinearizable, LinearizabilityError } from './expect-linearizable.ts';
-import { cell } from '../recording/cell.test-support.ts';
-import type { CellOp, CellValue } from '../recording/cell.test-support.ts';
-import { recordHistory } from '../recording/record-history.ts';
+import { cell } from '../engine/recording/cell.test-support.ts';
+import type { CellOp, CellValue } from '../engine/recording/cell.test-support.ts';
+import { recordHistory } from '../engine/recording/record-history.ts';
 
 type CellOperation = Operation<CellOp, CellValue>;
 

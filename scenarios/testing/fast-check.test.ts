@@ -4,7 +4,7 @@ import { property } from '../../properties/fold.ts';
 import { crashes } from '../../sim/nemesis/crashes.ts';
 import { plant } from '../raft/bugs/bug.ts';
 import { voteNotPersisted } from '../raft/bugs/elections.ts';
-import { scenario } from '../author/define.ts';
+import { scenario } from '../engine/author/define.ts';
 import { holds, planArbitrary, sizeOf } from './fast-check.ts';
 import { catalogued } from '../raft/bugs/catch.ts';
 

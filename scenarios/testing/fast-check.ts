@@ -15,9 +15,9 @@ import { sidesOf } from '../../reports/words/about-words.ts';
 import { counted, duration, instant } from '../../reports/words/figures.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import { whyIdle } from '../../reports/result/tally.ts';
-import { reduce, sizeOf } from '../replay/reduce.ts';
-import { runSeed } from '../run/run-seed.ts';
-import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { reduce, sizeOf } from '../engine/replay/reduce.ts';
+import { runSeed } from '../engine/run/run-seed.ts';
+import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
 import { asShrinks, type Shrinks } from './fast-check-versions.ts';
 
 /**
@@ -129,7 +129,7 @@ export function holds(scenario: Scenario, run: PlannedRun): true {
   return true;
 }
 
-export { reduce, sizeOf } from '../replay/reduce.ts';
+export { reduce, sizeOf } from '../engine/replay/reduce.ts';
 
 export { counterexample, triedMerges } from './merge-laws.ts';
 export type { MergeRegistration } from './merge-laws.ts';

@@ -2,9 +2,9 @@
  * Combines the `expectHolds` calls of a test run into one campaign, with one entry for each call and its
  * seeds.
  */
-import { buildIdentity } from '../project/build-identity.ts';
-import { runPageName, runPagesFolder } from '../page/page-names.ts';
-import type { RunPages } from '../page/run-pages.ts';
+import { buildIdentity } from '../engine/project/build-identity.ts';
+import { runPageName, runPagesFolder } from '../engine/page/page-names.ts';
+import type { RunPages } from '../engine/page/run-pages.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
 import type { HandOver } from './vitest-hand-over.ts';
 

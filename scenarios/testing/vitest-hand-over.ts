@@ -7,8 +7,8 @@ import { randomUUID } from 'node:crypto';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
 import { toRunDocument } from '../../reports/result/json.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
-import { writeWhole } from '../input/whole-file.ts';
-import type { ShrunkRun } from '../replay/shrunk-repro.ts';
+import { writeWhole } from '../engine/input/whole-file.ts';
+import type { ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 
 /** Environment variable with the folder. Workers inherit it from the process of the reporter. */
 export const handOverVariable = 'STORMGLASS_HAND_OVER';

@@ -12,10 +12,10 @@ import type { AnyModel } from '../../properties/history/linearizability/model.ts
 import type { HistoryPage } from '../../reports/page/history/history-page.ts';
 import { commandOfTest } from '../../reports/words/commands.ts';
 import { counted, exact } from '../../reports/words/figures.ts';
-import { writeWhole } from '../input/whole-file.ts';
-import type { HandedHistory } from '../page/history-pages.ts';
-import { historyViolation } from '../page/history-violation.ts';
-import { buildIdentity } from '../project/build-identity.ts';
+import { writeWhole } from '../engine/input/whole-file.ts';
+import type { HandedHistory } from '../engine/page/history-pages.ts';
+import { historyViolation } from '../engine/page/history-violation.ts';
+import { buildIdentity } from '../engine/project/build-identity.ts';
 import { currentTest } from './current-test.ts';
 import { handOverFolder } from './vitest-hand-over.ts';
 

@@ -2,14 +2,14 @@
 import type { RunAbout, RunPage } from '../../reports/page/run-page.ts';
 import { shrunkSentence } from '../../reports/words/shrunk-words.ts';
 import { longerTestCommand, testCommand, type ScenarioTest } from '../../reports/words/commands.ts';
-import { pageOfRun, type PageRequest } from '../replay/page-of-run.ts';
-import { shrunkFrom, type ShrunkRun } from '../replay/shrunk-repro.ts';
-import { watching } from '../shrink/try-run.ts';
-import { reportName } from '../page/page-names.ts';
-import { runPageText } from '../page/write-page.ts';
-import { runSeed } from '../run/run-seed.ts';
-import { recorderOf } from '../run/what-led-to.ts';
-import type { Scenario } from '../author/scenario.ts';
+import { pageOfRun, type PageRequest } from '../engine/replay/page-of-run.ts';
+import { shrunkFrom, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
+import { watching } from '../engine/shrink/try-run.ts';
+import { reportName } from '../engine/page/page-names.ts';
+import { runPageText } from '../engine/page/write-page.ts';
+import { runSeed } from '../engine/run/run-seed.ts';
+import { recorderOf } from '../engine/run/what-led-to.ts';
+import type { Scenario } from '../engine/author/scenario.ts';
 
 /**
  * Runs the seed again with a recorder. The page has no what-if, because some hundred runs would exceed the

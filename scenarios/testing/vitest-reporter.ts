@@ -13,17 +13,17 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { counted, exact } from '../../reports/words/figures.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
-import { shownPath } from '../input/shown-path.ts';
-import { Outlet, sayProblem, standardOut } from '../output/outlet.ts';
-import { report, type Reporter } from '../output/reporters.ts';
-import { InputError } from '../input/input-error.ts';
-import { writeHistoryPages, type HandedHistory } from '../page/history-pages.ts';
+import { shownPath } from '../engine/input/shown-path.ts';
+import { Outlet, sayProblem, standardOut } from '../engine/output/outlet.ts';
+import { report, type Reporter } from '../engine/output/reporters.ts';
+import { InputError } from '../engine/input/input-error.ts';
+import { writeHistoryPages, type HandedHistory } from '../engine/page/history-pages.ts';
 import { campaignOfTests, pagesOfTests } from './vitest-campaign.ts';
 import { handOverVariable, type HandOver } from './vitest-hand-over.ts';
 import { readHandOvers } from './vitest-handed-over.ts';
 import { handedHistories } from './vitest-histories.ts';
 import { replayedPages } from './vitest-replayed.ts';
-import { checkWritable, writeWhole } from '../input/whole-file.ts';
+import { checkWritable, writeWhole } from '../engine/input/whole-file.ts';
 
 /** Most failures printed in full; the others are only counted. */
 const failuresMax = 20;

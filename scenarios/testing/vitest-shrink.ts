@@ -1,15 +1,15 @@
 /** Shrinks the violation that a test found, and explains it by experiments, in the test's own thread. */
 import type { ExplainedViolation } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/story/explanation.ts';
-import type { Scenario } from '../author/scenario.ts';
-import { explainRun } from '../explain/explain-run.ts';
-import type { ShrunkRun } from '../replay/shrunk-repro.ts';
-import { guardingAllRuns } from '../run/endless.ts';
-import { runSeed } from '../run/run-seed.ts';
-import { runtimeOf } from '../runtimes/runtime-of.ts';
-import { standardEventsMax, thoroughEventsMax } from '../shrink/limits.ts';
-import { shrinkRepro, type SmallerRun } from '../shrink/shrink-repro.ts';
-import { watching } from '../shrink/try-run.ts';
+import type { Scenario } from '../engine/author/scenario.ts';
+import { explainRun } from '../engine/explain/explain-run.ts';
+import type { ShrunkRun } from '../engine/replay/shrunk-repro.ts';
+import { guardingAllRuns } from '../engine/run/endless.ts';
+import { runSeed } from '../engine/run/run-seed.ts';
+import { runtimeOf } from '../engine/runtimes/runtime-of.ts';
+import { standardEventsMax, thoroughEventsMax } from '../engine/shrink/limits.ts';
+import { shrinkRepro, type SmallerRun } from '../engine/shrink/shrink-repro.ts';
+import { watching } from '../engine/shrink/try-run.ts';
 import type { ShrinkTime } from './shrink-time.ts';
 
 /** Most events of all runs of a protocol together. */

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import primaryBackup from '../examples/primary-backup.ts';
+import primaryBackup from '../dev/examples/primary-backup.ts';
 import { expectHolds, seedsToRun } from './vitest.ts';
 
 describe('expectHolds', () => {

@@ -1,6 +1,6 @@
 /** The JSON document of `stormglass check`, and the exit code of each verdict. */
 import { exitCodes } from '../../../reports/result/verdict.ts';
-import { buildIdentity } from '../../project/build-identity.ts';
+import { buildIdentity } from '../../engine/project/build-identity.ts';
 import { verdictOfFile, type FileOutcome, type HistoryVerdict } from './check-words.ts';
 
 /** Bad input is no verdict of a campaign, so `reports/result/verdict.ts` has no code for it. */

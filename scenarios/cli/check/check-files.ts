@@ -11,10 +11,10 @@ import { formatHistoriesJunit, type ReportedHistory } from '../../../reports/ci/
 import { historiesHtml } from '../../../reports/page/history/histories-html.ts';
 import { historyHtml } from '../../../reports/page/history/history-html.ts';
 import { style } from '../../../reports/words/style.ts';
-import { buildIdentity } from '../../project/build-identity.ts';
-import { reportName } from '../../page/page-names.ts';
-import { pageAssets } from '../../page/write-page.ts';
-import { writeWhole } from '../../input/whole-file.ts';
+import { buildIdentity } from '../../engine/project/build-identity.ts';
+import { reportName } from '../../engine/page/page-names.ts';
+import { pageAssets } from '../../engine/page/write-page.ts';
+import { writeWhole } from '../../engine/input/whole-file.ts';
 import { documentOf } from './check-document.ts';
 import { checkAgain, factsOf, formatHistory, verdictOfFile } from './check-words.ts';
 import type { FileOutcome, WrittenFiles } from './check-words.ts';

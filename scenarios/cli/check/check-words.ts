@@ -4,7 +4,7 @@ import { formatTitles } from '../../../properties/history/formats/history-event.
 import type { LinearizablePrefix } from '../../../properties/history/linearizability/explain.ts';
 import { columns, counted, exact, hanging } from '../../../reports/words/figures.ts';
 import type { Style } from '../../../reports/words/style.ts';
-import type { InputProblem } from '../../input/input-error.ts';
+import type { InputProblem } from '../../engine/input/input-error.ts';
 import { shownName, standardInput } from './history-input.ts';
 import type { JudgedHistory } from './judge-operations.ts';
 import { typedValue } from './choose-model.ts';

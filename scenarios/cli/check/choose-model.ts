@@ -6,7 +6,7 @@ import type { FirstValue } from '../../../properties/history/formats/history-eve
 import { startingWith } from '../../../properties/history/linearizability/first-value.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { modelNamed, modelNames } from '../../../properties/history/linearizability/models-by-name.ts';
-import { InputError } from '../../input/input-error.ts';
+import { InputError } from '../../engine/input/input-error.ts';
 import { shownName } from './history-input.ts';
 
 /** Parses `--initial VALUE`: JSON, or else a plain text. */

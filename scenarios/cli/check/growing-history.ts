@@ -18,7 +18,7 @@ import type {
   StreamedViolation,
 } from '../../../properties/history/linearizability/history-check.ts';
 import { describeOperation, type AnyModel } from '../../../properties/history/linearizability/model.ts';
-import { InputError } from '../../input/input-error.ts';
+import { InputError } from '../../engine/input/input-error.ts';
 import { shownName, unreadable } from './history-input.ts';
 import { whichModel, withFirstValue } from './choose-model.ts';
 import { checkFit, judgeOperations, refused, unsaid } from './judge-operations.ts';

@@ -2,7 +2,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { HistoryError } from '../../../properties/history/formats/history-error.ts';
 import { visibleInLine } from '../../../core/text/visible.ts';
-import { InputError } from '../../input/input-error.ts';
+import { InputError } from '../../engine/input/input-error.ts';
 
 /** The file name that stands for standard input. */
 export const standardInput = '-';

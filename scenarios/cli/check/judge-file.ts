@@ -13,7 +13,7 @@ import { checkLinearizable } from '../../../properties/history/linearizability/c
 import type { StreamedViolation } from '../../../properties/history/linearizability/history-check.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { modelNamed, modelNames } from '../../../properties/history/linearizability/models-by-name.ts';
-import { historyViolation } from '../../page/history-violation.ts';
+import { historyViolation } from '../../engine/page/history-violation.ts';
 import { GrowingHistory } from './growing-history.ts';
 import { bytesOf, shownName, unreadable } from './history-input.ts';
 import { judgeOperations, refused, type JudgedHistory, type JudgeOptions } from './judge-operations.ts';

@@ -11,8 +11,8 @@ import { checkLinearizable, type CheckResult } from '../../../properties/history
 import { visibleInLine } from '../../../core/text/visible.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import type { HistoryViolation } from '../../../reports/page/history/history-page.ts';
-import { InputError } from '../../input/input-error.ts';
-import { historyViolation } from '../../page/history-violation.ts';
+import { InputError } from '../../engine/input/input-error.ts';
+import { historyViolation } from '../../engine/page/history-violation.ts';
 import { whichModel, withFirstValue } from './choose-model.ts';
 import { shownName } from './history-input.ts';
 import { builtInModel, type LoadedModel } from './load-model.ts';

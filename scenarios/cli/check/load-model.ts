@@ -2,9 +2,9 @@
 import { extname, resolve } from 'node:path';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { modelNamed, modelNames } from '../../../properties/history/linearizability/models-by-name.ts';
-import { InputError } from '../../input/input-error.ts';
-import { importFile } from '../../project/load-scenario.ts';
-import { shownPath } from '../../input/shown-path.ts';
+import { InputError } from '../../engine/input/input-error.ts';
+import { importFile } from '../../engine/project/load-scenario.ts';
+import { shownPath } from '../../engine/input/shown-path.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 
 export interface LoadedModel {

@@ -7,11 +7,11 @@ import { leaderCrash, outage } from '../../../sim/nemesis/crashes.ts';
 import type { Nemesis } from '../../../sim/faults.ts';
 import { selected } from '../../../sim/targets.ts';
 import { coordinationSafety } from '../../raft/catalogue/standards.ts';
-import { scenario } from '../../author/define.ts';
-import { LAST_CREATION, LAST_GENERATION, LAST_TOKEN } from '../../author/last-read.ts';
+import { scenario } from '../../engine/author/define.ts';
+import { LAST_CREATION, LAST_GENERATION, LAST_TOKEN } from '../../engine/author/last-read.ts';
 import { replica } from '../../raft/replica/replica-system.ts';
-import type { ClientPlan, PlannedOperation, Scenario } from '../../author/scenario.ts';
-import type { Reach } from '../../author/reach.ts';
+import type { ClientPlan, PlannedOperation, Scenario } from '../../engine/author/scenario.ts';
+import type { Reach } from '../../engine/author/reach.ts';
 
 /** Start of each chapter, in ms of virtual time. */
 export const cues = {

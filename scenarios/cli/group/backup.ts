@@ -2,8 +2,8 @@
 import { HostError } from '../../../core/host/host-error.ts';
 import { backUpGroup } from '../../../core/host/operator/backup.ts';
 import { exitCodes } from '../../../reports/result/verdict.ts';
-import { stopOnSignal } from '../../input/stop-on-signal.ts';
-import type { Outlet } from '../../output/outlet.ts';
+import { stopOnSignal } from '../../engine/input/stop-on-signal.ts';
+import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { asInputError, complain, groupExitCodes, groupOf, wholeNumber } from './connect.ts';
 

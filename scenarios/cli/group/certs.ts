@@ -9,8 +9,8 @@ import { certificatesIn, keyIn, readPem } from '../../../core/host/tls/credentia
 import { uriOf } from '../../../core/host/tls/identity.ts';
 import type { Identity } from '../../../core/host/tls/identity.ts';
 import { endOf, showTime, untimeliness } from '../../../core/host/tls/validity.ts';
-import { InputError } from '../../input/input-error.ts';
-import type { Outlet } from '../../output/outlet.ts';
+import { InputError } from '../../engine/input/input-error.ts';
+import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
 
 type Arguments = ArgumentsOf<'certs'>;

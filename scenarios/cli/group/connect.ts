@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { GroupClient, HostError, OperationError } from '../../../core/host/index.ts';
 import type { ConnectOptions } from '../../../core/host/index.ts';
-import { InputError } from '../../input/input-error.ts';
+import { InputError } from '../../engine/input/input-error.ts';
 import { networkOf } from './network-flags.ts';
 import type { NetworkArguments } from './network-flags.ts';
 

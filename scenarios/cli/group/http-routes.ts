@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { IncomingMessage, Server } from 'node:http';
 import { systemCode } from '../../../core/host/host-error.ts';
 import type { RunningReplica } from '../../../core/host/index.ts';
-import { InputError } from '../../input/input-error.ts';
+import { InputError } from '../../engine/input/input-error.ts';
 import { Metrics } from './metrics.ts';
 
 /** Callers are not authenticated, so they must not use up the descriptors that the replica needs. */

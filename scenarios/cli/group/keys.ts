@@ -5,9 +5,9 @@ import type { Change } from '../../../core/host/index.ts';
 import type { Guard } from '../../../core/machine/locks/operations.ts';
 import { exitCodes } from '../../../reports/result/verdict.ts';
 import { plainJson } from '../../../reports/words/visible-text.ts';
-import { InputError } from '../../input/input-error.ts';
-import { stopOnSignal } from '../../input/stop-on-signal.ts';
-import type { Outlet } from '../../output/outlet.ts';
+import { InputError } from '../../engine/input/input-error.ts';
+import { stopOnSignal } from '../../engine/input/stop-on-signal.ts';
+import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { complain, groupExitCodes, reach, wholeNumber, withClient } from './connect.ts';
 

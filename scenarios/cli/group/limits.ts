@@ -1,5 +1,5 @@
 /** `stormglass limits`: shows the limits of a group, or sets some. */
-import type { Outlet } from '../../output/outlet.ts';
+import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { groupExitCodes, wholeNumber, withClient } from './connect.ts';
 

@@ -2,7 +2,7 @@
 import { leaseTtl, lockWait, sessionTtl } from '../../../core/errors.ts';
 import { LockError, OperationError } from '../../../core/host/index.ts';
 import type { GroupClient, Held } from '../../../core/host/index.ts';
-import { InputError } from '../../input/input-error.ts';
+import { InputError } from '../../engine/input/input-error.ts';
 import { wallTime } from '../arguments.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { complain, reach, withClient } from './connect.ts';

@@ -1,8 +1,8 @@
 /** `stormglass members`: shows the members of a real group, or changes them. */
 import { GroupClient, OperationError } from '../../../core/host/index.ts';
 import type { GroupMembers, MemberChange } from '../../../core/host/index.ts';
-import { InputError } from '../../input/input-error.ts';
-import type { Outlet } from '../../output/outlet.ts';
+import { InputError } from '../../engine/input/input-error.ts';
+import type { Outlet } from '../../engine/output/outlet.ts';
 import { wallTime } from '../arguments.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { asInputError, complain, groupOf } from './connect.ts';

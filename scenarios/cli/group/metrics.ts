@@ -6,7 +6,7 @@ import type { ReplicaStatus } from '../../../core/host/running-replica.ts';
 import { ownLevel } from '../../../core/level.ts';
 import type { Observation, ObservationOf } from '../../../core/observe.ts';
 import type { FileHandle } from '../../../core/ports.ts';
-import { packageVersion } from '../../project/build-identity.ts';
+import { packageVersion } from '../../engine/project/build-identity.ts';
 
 type Peer = ReplicaStatus['peers'][number];
 

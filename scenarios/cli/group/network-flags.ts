@@ -1,6 +1,6 @@
 /** The options of every command that connects to a group. */
 import type { NetworkOptions } from '../../../core/host/index.ts';
-import { InputError } from '../../input/input-error.ts';
+import { InputError } from '../../engine/input/input-error.ts';
 import { flag, text } from '../option-kinds.ts';
 import type { Command } from '../option-kinds.ts';
 

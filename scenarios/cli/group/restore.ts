@@ -2,8 +2,8 @@
 import { isLoopback, parseAddress } from '../../../core/host/address.ts';
 import { command } from '../../../core/host/join-advice.ts';
 import { restoreAs, usualTokenMargin } from '../../../core/host/restore.ts';
-import { InputError } from '../../input/input-error.ts';
-import type { Outlet } from '../../output/outlet.ts';
+import { InputError } from '../../engine/input/input-error.ts';
+import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { asInputError, wholeNumber } from './connect.ts';
 

@@ -1,7 +1,7 @@
 /** `stormglass status`: the leader, the quorum, and the progress of each replica. */
 import { groupStatus } from '../../../core/host/operator/group-status.ts';
 import type { GroupStatus, MemberStatus } from '../../../core/host/operator/summary.ts';
-import type { Outlet } from '../../output/outlet.ts';
+import type { Outlet } from '../../engine/output/outlet.ts';
 import { wallTime } from '../arguments.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { asInputError, groupOf } from './connect.ts';

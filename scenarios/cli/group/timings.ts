@@ -1,7 +1,7 @@
 /** Turns the two timing flags of `serve` into the timings of Raft. */
 import { timings } from '../../../core/errors.ts';
 import type { RaftTimings } from '../../../core/raft/options.ts';
-import { InputError } from '../../input/input-error.ts';
+import { InputError } from '../../engine/input/input-error.ts';
 import { wallTime } from '../arguments.ts';
 
 /** Timers of Node are no finer, and heartbeats would take the processor from the work. */

@@ -9,7 +9,7 @@ import type { BarrierRules } from '../../../core/machine/barriers/rules.ts';
 import type { LockRules } from '../../../core/machine/locks/rules.ts';
 import type { SiblingRules } from '../../../core/machine/siblings/rules.ts';
 import { raftRules, type RaftRules } from '../../../core/raft/rules.ts';
-import type { Scenario } from '../../author/scenario.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
 import type { ReplicaParts, ReplicaSystem } from '../replica/replica-system.ts';
 
 export interface PlantedBug {

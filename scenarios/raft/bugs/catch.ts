@@ -3,8 +3,8 @@
  * of that scenario. A run that ends with the violation of another property does not count.
  */
 import { catalogue } from '../catalogue/index.ts';
-import type { Scenario } from '../../author/scenario.ts';
-import { runSeed } from '../../run/run-seed.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
 import { plant, type PlantedBug } from './bug.ts';
 
 /** The seeds to try. */

@@ -1,8 +1,8 @@
 /** The run in which a planted bug is known to show itself. */
 import type { Finding } from '../../../properties/finding.ts';
-import type { Scenario, ScenarioPlan } from '../../author/scenario.ts';
-import type { SeedResult } from '../../run/run-contract.ts';
-import { runSeed } from '../../run/run-seed.ts';
+import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import type { SeedResult } from '../../engine/run/run-contract.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
 import { plant, type PlantedBug } from './bug.ts';
 import { catalogued } from './catch.ts';
 import { others, proofs, wrongAnswers } from './known-seeds.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runSeed } from '../../run/run-seed.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
 import { manyGroups } from '../catalogue/many.ts';
 import { plant } from './bug.ts';
 import { sleepsBehind, sleepsThroughLossOfHost } from './sleeping.ts';

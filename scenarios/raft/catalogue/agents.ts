@@ -4,7 +4,7 @@ import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { crashes, majorityRestarts } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
-import type { Scenario } from '../../author/scenario.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
 import { agents } from '../replica/agent-system.ts';
 import { campaigns, presence } from '../replica/agent-workloads.ts';
 import { replicated } from './standards.ts';

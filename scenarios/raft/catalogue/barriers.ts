@@ -3,7 +3,7 @@ import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks, slowLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
-import type { Scenario } from '../../author/scenario.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
 import { rounds } from '../replica/barrier-workload.ts';
 import { replica } from '../replica/replica-system.ts';
 import { barrierSafety, barrierSafetyWithSessionsOf, replicated } from './standards.ts';

@@ -1,11 +1,11 @@
 import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { rounds } from '../replica/barrier-workload.ts';
-import { scenario } from '../../author/define.ts';
+import { scenario } from '../../engine/author/define.ts';
 import { lockTurns } from '../replica/lock-workload.ts';
 import { replica } from '../replica/replica-system.ts';
-import type { Scenario } from '../../author/scenario.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
 import { conflicts } from '../replica/sibling-workload.ts';
-import { inTurn } from '../../author/workload.ts';
+import { inTurn } from '../../engine/author/workload.ts';
 import { serverFaults, steadyReplica, steadyWorld } from './standard-chaos.ts';
 import { coordinationSafety } from './standards.ts';
 
@@ -15,7 +15,7 @@ import { coordinationSafety } from './standards.ts';
  * barriers with deadlines, and two write conflicting values. Every 5–15 s a client pauses or dies for 0.5–6
  * s, mostly one that holds a lock. Nothing is healed at the end. A run counts if each virtual second has on
  * average at least one grant, 0.1 expiries, 0.3 trips, 0.05 broken generations and one conflict
- * (scenarios/bench/sections/coordination-chaos.ts).
+ * (scenarios/dev/bench/sections/coordination-chaos.ts).
  *
  * @param durationMs length of a run, in ms of virtual time: 300,000 in the benchmark
  */

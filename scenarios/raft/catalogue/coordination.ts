@@ -13,9 +13,9 @@ import {
 import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { crashes, majorityRestarts } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks } from '../../../sim/nemesis/links.ts';
-import { scenario } from '../../author/define.ts';
-import type { Scenario } from '../../author/scenario.ts';
-import { inTurn, mix } from '../../author/workload.ts';
+import { scenario } from '../../engine/author/define.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
+import { inTurn, mix } from '../../engine/author/workload.ts';
 import { rounds } from '../replica/barrier-workload.ts';
 import { crowds, manyKeys, manyLocks, manyMembers, manyWriters } from '../replica/limit-workloads.ts';
 import { lockTurns } from '../replica/lock-workload.ts';

@@ -3,8 +3,8 @@ import { crashes, majorityRestarts, outages } from '../../../sim/nemesis/crashes
 import { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../../../sim/nemesis/disk-trouble.ts';
 import { fsyncStalls, isolatedStalledLeaders } from '../../../sim/nemesis/disks.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
-import type { Scenario } from '../../author/scenario.ts';
-import { mix } from '../../author/workload.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
+import { mix } from '../../engine/author/workload.ts';
 import { replica } from '../replica/replica-system.ts';
 import { replicated } from './standards.ts';
 

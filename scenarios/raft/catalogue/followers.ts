@@ -4,9 +4,9 @@ import { fsyncStalls } from '../../../sim/nemesis/disks.ts';
 import { duplicatingLinks, lossyLinks, reorderingLinks, slowLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { pauses } from '../../../sim/nemesis/pauses.ts';
-import { scenario } from '../../author/define.ts';
-import type { Scenario } from '../../author/scenario.ts';
-import { mix } from '../../author/workload.ts';
+import { scenario } from '../../engine/author/define.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
+import { mix } from '../../engine/author/workload.ts';
 import { replica } from '../replica/replica-system.ts';
 import { replicated, safetyAndProgress } from './standards.ts';
 

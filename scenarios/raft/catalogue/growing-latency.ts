@@ -1,10 +1,10 @@
 import type { Nemesis } from '../../../sim/faults.ts';
 import { slow } from '../../../sim/nemesis/links.ts';
 import { hosts } from '../../../sim/targets.ts';
-import { scenario } from '../../author/define.ts';
+import { scenario } from '../../engine/author/define.ts';
 import type { TurnOperation } from '../replica/lock-tasks.ts';
 import { replica } from '../replica/replica-system.ts';
-import type { Workload } from '../../author/scenario.ts';
+import type { Workload } from '../../engine/author/scenario.ts';
 import { lockSafety } from './standards.ts';
 
 /**

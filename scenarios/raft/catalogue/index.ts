@@ -1,5 +1,5 @@
 /** The scenarios that come with the package, in the order in which they are listed and run. */
-import type { Scenario } from '../../author/scenario.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
 import { agentScenarios } from './agents.ts';
 import { barriers } from './barriers.ts';
 import { coordination } from './coordination.ts';

@@ -9,9 +9,9 @@ import { driftingClocks } from '../../../sim/nemesis/clocks.ts';
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { slowLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
-import { scenario } from '../../author/define.ts';
-import type { Scenario } from '../../author/scenario.ts';
-import { mix } from '../../author/workload.ts';
+import { scenario } from '../../engine/author/define.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
+import { mix } from '../../engine/author/workload.ts';
 import { replica } from '../replica/replica-system.ts';
 
 /**

@@ -8,8 +8,8 @@ import {
   slowLinks,
 } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
-import type { Scenario } from '../../author/scenario.ts';
-import { mix } from '../../author/workload.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
+import { mix } from '../../engine/author/workload.ts';
 import { replica } from '../replica/replica-system.ts';
 import { replicated } from './standards.ts';
 

@@ -5,9 +5,9 @@ import { driftingClocks, jumpingWallClocks } from '../../../sim/nemesis/clocks.t
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks, slowLinks } from '../../../sim/nemesis/links.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
-import { scenario } from '../../author/define.ts';
-import type { Scenario } from '../../author/scenario.ts';
-import { inTurn } from '../../author/workload.ts';
+import { scenario } from '../../engine/author/define.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
+import { inTurn } from '../../engine/author/workload.ts';
 import { guardedChanges, lockTurns } from '../replica/lock-workload.ts';
 import { replica } from '../replica/replica-system.ts';
 import { turns } from '../replica/turn-workload.ts';

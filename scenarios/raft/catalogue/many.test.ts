@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Reach } from '../../author/reach.ts';
-import { scenario } from '../../author/define.ts';
-import { runSeed } from '../../run/run-seed.ts';
+import type { Reach } from '../../engine/author/reach.ts';
+import { scenario } from '../../engine/author/define.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
 import { replica } from '../replica/replica-system.ts';
 
 test('51 servers that lose one message in fifty elect a leader within 2 s', () => {

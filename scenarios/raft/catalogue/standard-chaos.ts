@@ -3,10 +3,10 @@ import { aimedKind, crash, crashKind, outages, powerCutInFsync } from '../../../
 import { isolatedKind, partitionKind } from '../../../sim/nemesis/partitions.ts';
 import { storm } from '../../../sim/nemesis/storm.ts';
 import { inFsync } from '../../../sim/targets.ts';
-import { scenario } from '../../author/define.ts';
-import type { Scenario } from '../../author/scenario.ts';
+import { scenario } from '../../engine/author/define.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
 import { replica } from '../replica/replica-system.ts';
-import { mix } from '../../author/workload.ts';
+import { mix } from '../../engine/author/workload.ts';
 import { safety } from './standards.ts';
 
 /** Numbers that other worlds draw from a range. */

@@ -16,8 +16,8 @@ import {
   siblings,
 } from '../../../properties/index.ts';
 import type { Property } from '../../../properties/property.ts';
-import { scenario } from '../../author/define.ts';
-import type { Scenario, ScenarioSpec } from '../../author/scenario.ts';
+import { scenario } from '../../engine/author/define.ts';
+import type { Scenario, ScenarioSpec } from '../../engine/author/scenario.ts';
 import { replica } from '../replica/replica-system.ts';
 
 /** For a replicated register. */

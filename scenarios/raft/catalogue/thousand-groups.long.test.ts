@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runSeed } from '../../run/run-seed.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
 import thousandGroups from './thousand-groups.ts';
 
 test('a thousand groups on five hosts hold while hosts crash', () => {

@@ -1,7 +1,7 @@
 /** Reaches about barriers. */
 import { Barriers } from '../../../properties/run/barriers.ts';
 import { LogOrder } from '../../../properties/run/log-order.ts';
-import { follow, reach, seen, type Reach } from '../../author/reach.ts';
+import { follow, reach, seen, type Reach } from '../../engine/author/reach.ts';
 
 /** An arrival within this time of the deadline counts as a race. */
 const raceUs = 50_000;

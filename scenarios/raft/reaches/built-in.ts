@@ -7,7 +7,7 @@ import { limits } from '../../../core/errors.ts';
 import { LogOrder } from '../../../properties/run/log-order.ts';
 import { Leaders } from '../../../properties/run/leaders.ts';
 import type { WorldStats } from '../../../sim/world.ts';
-import { registerReaches } from '../../author/reach-named.ts';
+import { registerReaches } from '../../engine/author/reach-named.ts';
 import { barrierReaches } from './barriers.ts';
 import { cancelReaches } from './cancels.ts';
 import { watchReaches } from './watches.ts';
@@ -16,7 +16,7 @@ import { leaseReaches } from './leases.ts';
 import { limitReaches } from './limits.ts';
 import { holderReaches } from './lock-holders.ts';
 import { memberReaches } from './members.ts';
-import { follow, reach, seen, type On, type Reach } from '../../author/reach.ts';
+import { follow, reach, seen, type On, type Reach } from '../../engine/author/reach.ts';
 
 /** A reach that watches all groups of a run together. */
 function reachAcross(

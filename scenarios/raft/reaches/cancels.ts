@@ -1,5 +1,5 @@
 /** Reaches about requests for locks that their clients cancelled. */
-import { reach, seen, type Reach } from '../../author/reach.ts';
+import { reach, seen, type Reach } from '../../engine/author/reach.ts';
 
 const keyOf = ({ session, number }: { readonly session: number; readonly number: number }): string =>
   `${session} ${number}`;

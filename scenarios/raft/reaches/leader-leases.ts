@@ -1,5 +1,5 @@
 /** Reaches about reads that a leader answers from its lease. */
-import { reach, seen, type Reach } from '../../author/reach.ts';
+import { reach, seen, type Reach } from '../../engine/author/reach.ts';
 
 export const leaderLeaseReaches: readonly Reach[] = [
   seen('read-by-lease', 'A leader answered a read from its lease, without a message.', 'readServed', {

@@ -2,7 +2,7 @@
  * Reaches about the two leases of the scenario growing-latency: one of fixed length, one that adapts to round
  * trips.
  */
-import { reach, seen, type Reach } from '../../author/reach.ts';
+import { reach, seen, type Reach } from '../../engine/author/reach.ts';
 
 const longUs = 10_000_000;
 

@@ -2,7 +2,7 @@
  * Reaches about limits of the machine: a client was refused because one was reached, or filled its session's
  * window.
  */
-import { reach, seen, type Reach } from '../../author/reach.ts';
+import { reach, seen, type Reach } from '../../engine/author/reach.ts';
 
 const refused = (name: string, sentence: string, code: string): Reach =>
   seen(name, sentence, 'completed', (o) => (o.value as { readonly error?: unknown } | null)?.error === code);

@@ -1,7 +1,7 @@
 /** Reaches about lock holders, which follow sessions to the hosts of their clients. */
 import { HostStates } from '../../../properties/run/host-states.ts';
 import { Locks } from '../../../properties/run/locks.ts';
-import { follow, reach, seen, type Reach } from '../../author/reach.ts';
+import { follow, reach, seen, type Reach } from '../../engine/author/reach.ts';
 
 export const holderReaches: readonly Reach[] = [
   reach('holder-died-with-waiter', 'A client died while it held a lock that others waited for.', (hit) => {

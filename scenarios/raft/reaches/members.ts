@@ -1,6 +1,6 @@
 /** Reaches of groups whose members change. */
 import { Leaders } from '../../../properties/run/leaders.ts';
-import { follow, reach, seen, type Reach } from '../../author/reach.ts';
+import { follow, reach, seen, type Reach } from '../../engine/author/reach.ts';
 
 /**
  * A change takes three entries: new members join as learners, old and new voters decide together, the new

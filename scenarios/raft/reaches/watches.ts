@@ -1,5 +1,5 @@
 /** Reaches about watches. */
-import { seen, type Reach } from '../../author/reach.ts';
+import { seen, type Reach } from '../../engine/author/reach.ts';
 
 export const watchReaches: readonly Reach[] = [
   seen(

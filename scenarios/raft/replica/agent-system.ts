@@ -7,7 +7,7 @@ import { Watch } from '../../../core/client/watch.ts';
 import type { WatchClient } from '../../../core/client/watch.ts';
 import type { WatchSubject } from '../../../core/machine/change.ts';
 import type { Ports } from '../../../core/ports.ts';
-import type { ClientProcess, Done } from '../../author/scenario.ts';
+import type { ClientProcess, Done } from '../../engine/author/scenario.ts';
 import { replica } from './replica-system.ts';
 import type { ReplicaDraws, ReplicaParts, ReplicaSystem } from './replica-system.ts';
 

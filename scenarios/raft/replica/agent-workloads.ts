@@ -1,8 +1,8 @@
 /** Agents that announce themselves, campaign, and listen to each other. */
 import { holderOf } from '../../../core/client/election.ts';
 import { drawExponential, type Words } from '../../../sim/distributions.ts';
-import type { PlannedOperation, Range, Workload } from '../../author/scenario.ts';
-import { closedLoop, drawRange } from '../../author/workload.ts';
+import type { PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
+import { closedLoop, drawRange } from '../../engine/author/workload.ts';
 import type { ListenOperation } from './agent-system.ts';
 import type { TurnOperation } from './lock-tasks.ts';
 

@@ -3,9 +3,9 @@
  * reset, and at times send invalid requests (wrong generation, unknown barrier).
  */
 import { drawExponential, type Words } from '../../../sim/distributions.ts';
-import { LAST_CREATION, LAST_GENERATION } from '../../author/last-read.ts';
-import type { ClientPlan, PlannedOperation, Range, Workload } from '../../author/scenario.ts';
-import { drawRange, operationsMax } from '../../author/workload.ts';
+import { LAST_CREATION, LAST_GENERATION } from '../../engine/author/last-read.ts';
+import type { ClientPlan, PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
+import { drawRange, operationsMax } from '../../engine/author/workload.ts';
 
 /**
  * The kinds of barriers: `full`, `partial` (three quarters), `timed` (full, with a deadline), `cascade` (a

@@ -1,6 +1,6 @@
 /** Operations on many groups, most of which are idle. */
-import type { Workload } from '../../author/scenario.ts';
-import { acrossGroups } from '../../author/workload.ts';
+import type { Workload } from '../../engine/author/scenario.ts';
+import { acrossGroups } from '../../engine/author/workload.ts';
 
 /**
  * Gives a few groups nearly all operations. Each of the others is asked for something now and then, and has

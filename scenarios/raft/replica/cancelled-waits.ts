@@ -5,7 +5,7 @@
 import { never } from '../../../core/never.ts';
 import type { Client } from '../../../core/client/client.ts';
 import type { Operation } from '../../../core/machine/operations.ts';
-import type { Ask } from '../../author/scenario.ts';
+import type { Ask } from '../../engine/author/scenario.ts';
 
 /** The planned cancels in one boot of a client host. */
 export class CancelledWaits {

@@ -9,7 +9,7 @@
  */
 import { ByteReader, ByteWriter, crc32c } from '../../../core/bytes.ts';
 import type { DiskError, FileHandle, Ports } from '../../../core/ports.ts';
-import type { ClientProcess, Done } from '../../author/scenario.ts';
+import type { ClientProcess, Done } from '../../engine/author/scenario.ts';
 
 export interface Store {
   readonly type: 'store';

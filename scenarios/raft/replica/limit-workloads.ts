@@ -3,9 +3,9 @@
  * something now and then, so that a run passes the limit often. It hurries until the limit is reached.
  */
 import type { Words } from '../../../sim/distributions.ts';
-import { LAST_CREATION, LAST_TOKEN } from '../../author/last-read.ts';
-import type { PlannedOperation, Workload } from '../../author/scenario.ts';
-import { operationsMax } from '../../author/workload.ts';
+import { LAST_CREATION, LAST_TOKEN } from '../../engine/author/last-read.ts';
+import type { PlannedOperation, Workload } from '../../engine/author/scenario.ts';
+import { operationsMax } from '../../engine/author/workload.ts';
 
 /** An open loop. @param next makes an operation, and says how long its client waits before */
 function openLoop(next: (client: number, random: Words, at: number) => PlannedOperation): Workload {

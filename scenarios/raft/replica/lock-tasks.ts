@@ -13,7 +13,7 @@ import type { Client, ClientOperation, Sent } from '../../../core/client/client.
 import { HeldLock, type LockClient, type LockEnd } from '../../../core/client/held-lock.ts';
 import type { Outcome } from '../../../core/observe.ts';
 import type { Ports } from '../../../core/ports.ts';
-import type { Ask, Done } from '../../author/scenario.ts';
+import type { Ask, Done } from '../../engine/author/scenario.ts';
 
 /** One turn under a lock. Times are in microseconds. */
 export interface TurnOperation {

@@ -3,9 +3,9 @@
  * acquire a lock twice, never release it, write with an old token, or use a lock of another client.
  */
 import { drawExponential, type Words } from '../../../sim/distributions.ts';
-import { LAST_CONTEXT, LAST_CREATION, LAST_READ, LAST_TOKEN } from '../../author/last-read.ts';
-import type { ClientPlan, PlannedOperation, Range, Workload } from '../../author/scenario.ts';
-import { drawRange, operationsMax } from '../../author/workload.ts';
+import { LAST_CONTEXT, LAST_CREATION, LAST_READ, LAST_TOKEN } from '../../engine/author/last-read.ts';
+import type { ClientPlan, PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
+import { drawRange, operationsMax } from '../../engine/author/workload.ts';
 
 /** Options of `lockTurns`. Chances are in percent. */
 export interface LockTurnsOptions {

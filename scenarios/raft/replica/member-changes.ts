@@ -1,7 +1,7 @@
 /** An operator who changes the members of the group, while other clients work. */
-import type { ClientPlan, PlannedOperation, Range, Workload } from '../../author/scenario.ts';
-import { drawRange } from '../../author/workload.ts';
-import { LAST_MEMBERS, LAST_VOTERS } from '../../author/last-read.ts';
+import type { ClientPlan, PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
+import { drawRange } from '../../engine/author/workload.ts';
+import { LAST_MEMBERS, LAST_VOTERS } from '../../engine/author/last-read.ts';
 import type { Words } from '../../../sim/distributions.ts';
 
 /** How often and how far the members of a group change. */

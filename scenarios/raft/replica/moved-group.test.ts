@@ -3,11 +3,11 @@ import type { GroupHost } from '../../../core/groups/host.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
 import { configurationOrder, linearizable, property, raftSafety } from '../../../properties/index.ts';
 import type { Property } from '../../../properties/index.ts';
-import { scenario } from '../../author/define.ts';
-import { LAST_MEMBERS } from '../../author/last-read.ts';
-import type { System, Workload } from '../../author/scenario.ts';
-import { acrossGroups, mix } from '../../author/workload.ts';
-import { runSeed } from '../../run/run-seed.ts';
+import { scenario } from '../../engine/author/define.ts';
+import { LAST_MEMBERS } from '../../engine/author/last-read.ts';
+import type { System, Workload } from '../../engine/author/scenario.ts';
+import { acrossGroups, mix } from '../../engine/author/workload.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
 import { replicaGroups } from './replica-groups-system.ts';
 
 const moveTimer = 63;

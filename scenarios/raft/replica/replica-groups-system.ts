@@ -14,11 +14,11 @@ import { Replica } from '../../../core/replica/replica.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
 import { GroupSelectors } from './raft-selectors.ts';
-import { checkNames } from '../../author/check-names.ts';
-import { drawRange } from '../../author/workload.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import { drawRange } from '../../engine/author/workload.ts';
 import { checkDraws, configure, optionsOf, ReplicaClient } from './replica-system.ts';
 import type { ReplicaConfiguration, ReplicaDraws, ReplicaParts, ReplicaSystem } from './replica-system.ts';
-import type { ClientProcess, Range } from '../../author/scenario.ts';
+import type { ClientProcess, Range } from '../../engine/author/scenario.ts';
 
 /** Draws groups for each seed: numbered 1, 2 …, each with its own hosts. */
 export interface GroupDraws {

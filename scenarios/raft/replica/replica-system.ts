@@ -25,13 +25,13 @@ import type { Outcome } from '../../../core/observe.ts';
 import type { Ports, Process, Random } from '../../../core/ports.ts';
 import { Replica } from '../../../core/replica/replica.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
-import { checkNames } from '../../author/check-names.ts';
-import { drawRange } from '../../author/workload.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import { drawRange } from '../../engine/author/workload.ts';
 import { CancelledWaits } from './cancelled-waits.ts';
 import { FencedResource, isStore, ResourceCalls } from './fenced-resource.ts';
 import { endWhenRemoved, FollowingLinks } from './following.ts';
 import { isTurn, LockTasks } from './lock-tasks.ts';
-import type { Ask, ClientProcess, Done, Range, System, Waits } from '../../author/scenario.ts';
+import type { Ask, ClientProcess, Done, Range, System, Waits } from '../../engine/author/scenario.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
 // Scenarios of the replica name these.
 import '../reaches/built-in.ts';

@@ -1,6 +1,6 @@
 /** Clients that end their sessions while other requests are under way. */
-import type { PlannedOperation, Range, Workload } from '../../author/scenario.ts';
-import { drawRange } from '../../author/workload.ts';
+import type { PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
+import { drawRange } from '../../engine/author/workload.ts';
 
 /**
  * Adds the end of a session to a workload now and then. The requests in flight are lost with it: some were

@@ -3,9 +3,9 @@
  * without one, compare and set, delete, and resolve conflicts.
  */
 import { drawExponential } from '../../../sim/distributions.ts';
-import { LAST_CONTEXT } from '../../author/last-read.ts';
-import type { ClientPlan, Range, Workload } from '../../author/scenario.ts';
-import { closedLoop, drawRange } from '../../author/workload.ts';
+import { LAST_CONTEXT } from '../../engine/author/last-read.ts';
+import type { ClientPlan, Range, Workload } from '../../engine/author/scenario.ts';
+import { closedLoop, drawRange } from '../../engine/author/workload.ts';
 
 export interface ConflictsOptions {
   /** Prefixes of the keys; each operation draws one (default: one for each strategy). */

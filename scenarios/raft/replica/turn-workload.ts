@@ -4,8 +4,8 @@
  */
 import { drawExponential } from '../../../sim/distributions.ts';
 import type { TurnOperation } from './lock-tasks.ts';
-import type { ClientPlan, Range, Workload } from '../../author/scenario.ts';
-import { closedLoop, drawRange } from '../../author/workload.ts';
+import type { ClientPlan, Range, Workload } from '../../engine/author/scenario.ts';
+import { closedLoop, drawRange } from '../../engine/author/workload.ts';
 
 export interface TurnsOptions {
   /** Number of locks `l0` …, shared by all clients (default 1–2); lock i guards the key `g<i>`. */

@@ -1,0 +1,88 @@
+/** Chooses among the compose files of a project, and among their services. */
+import { posix } from 'node:path';
+import { InputError } from '../../engine/input/input-error.ts';
+import { readCompose, type Container } from './compose.ts';
+import type { Variables } from './env-files.ts';
+import type { Project } from './project.ts';
+import { serverOfContainer, unsupportedContainer } from './server-kinds.ts';
+
+export interface Compose {
+  readonly files: readonly string[];
+  readonly containers: readonly Container[];
+}
+
+const standardNames = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
+const composeName = /(^|\/)((docker-)?compose([._-][^/]*)?|[^/]*[._-]compose)\.(ya?ml|json)$/;
+
+/**
+ * Takes the file with the most servers that are simulated. Among equals, Compose's own default wins.
+ * @param given the files that the user has named
+ * @throws InputError BAD_PROJECT_FILE, NO_COMPOSE_FILE
+ */
+export function chooseCompose(project: Project, known: Variables, given: readonly string[]): Compose {
+  const read = (files: readonly string[]): Compose => ({
+    files,
+    containers: active(readCompose(project, files, known)),
+  });
+  const missing = given.find((file) => !project.has(file));
+  if (missing !== undefined) {
+    throw new InputError('NO_COMPOSE_FILE', `--compose names ${missing}, but there is no such file.`, [
+      'try: npx stormglass init app --compose docker-compose.yml',
+    ]);
+  }
+  if (given.length > 0) return read(given);
+  const [first, ...others] = candidates(project).map((file) => withRelatives(project, file));
+  if (first === undefined) return read([]);
+  // A mistake in a file that would hardly be chosen must not stop the command.
+  const all = [read(first), ...others.flatMap((files) => unlessBad(() => read(files)))];
+  return all.sort((a, b) => score(b) - score(a))[0]!;
+}
+
+function candidates(project: Project): string[] {
+  const near = project.files.filter((path) => composeName.test(path) && path.split('/').length <= 3);
+  const above = project.foldersUp.flatMap((folder) => standardNames.map((name) => posix.join(folder, name)));
+  const rank = (path: string): number =>
+    (isStandard(path) ? 0 : 1) + (isForTests(path) ? 10 : 0) + 2 * path.split('/').length;
+  return [...new Set([...above, ...near])]
+    .filter((path) => project.has(path) && !project.isPrivate(path) && !path.includes('.override.'))
+    .sort((a, b) => rank(a) - rank(b))
+    .slice(0, 20);
+}
+
+const isStandard = (path: string): boolean => standardNames.includes(posix.basename(path));
+const isForTests = (path: string): boolean => /test|e2e|[._-]ci[._-]|example|devcontainer/.test(path);
+
+function withRelatives(project: Project, file: string): string[] {
+  if (!isStandard(file)) return [file];
+  const overrides = ['yaml', 'yml'].map((ending) => file.replace(/ya?ml$/, `override.${ending}`));
+  return [file, ...overrides.filter((path) => project.has(path))];
+}
+
+function unlessBad(read: () => Compose): Compose[] {
+  try {
+    return [read()];
+  } catch (error) {
+    if (error instanceof InputError) return [];
+    throw error;
+  }
+}
+
+function score({ files, containers }: Compose): number {
+  const kinds = new Set(containers.map(serverOfContainer));
+  const hasOtherDatabase = containers.some((one) => /SQL/.test(unsupportedContainer(one) ?? ''));
+  const database = kinds.has('postgres') ? 4 : kinds.has('mongodb') ? 1 : hasOtherDatabase ? -1 : 0;
+  return database + (kinds.has('redis') ? 2 : 0) - (files.some(isForTests) ? 3 : 0);
+}
+
+/**
+ * A service with a profile counts if another one needs it, or if no service without a profile does its job.
+ */
+function active(containers: readonly Container[]): Container[] {
+  const jobOf = (one: Container): string | undefined => serverOfContainer(one) ?? one.build?.context;
+  const isOptional = ({ name, profiles }: Container): boolean => profiles.length > 0 || /test|e2e/.test(name);
+  const usual = containers.filter((one) => !isOptional(one));
+  const [needed, jobs] = [new Set(usual.flatMap(({ needs }) => needs)), new Set(usual.map(jobOf))];
+  return containers.filter(
+    (one) => !isOptional(one) || needed.has(one.name) || (jobOf(one) !== undefined && !jobs.has(jobOf(one))),
+  );
+}

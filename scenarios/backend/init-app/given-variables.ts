@@ -1,0 +1,102 @@
+/** Gathers the variables of an application from the project's files and from its code. */
+import { zoneNamed } from '../../../sim/guest/index.ts';
+import { isAddress, listenVariable } from './addresses.ts';
+import { merged, type Variables } from './env-files.ts';
+import { isNext, type Programs } from './programs.ts';
+import { serverAmong, serverOfUrl, serverOfVariable, type ServerKind } from './server-kinds.ts';
+import type { Server } from './servers.ts';
+import type { Sources } from './sources.ts';
+
+const documentSwitch = /^ENABLE_(SWAGGER|(API_)?DOCS|OPENAPI)$|^(SWAGGER|(API_)?DOCS?|OPENAPI)_ENABLED?$/;
+const rateLimit =
+  /^((API|APP|AUTH|HTTP|COMMON|GLOBAL)_)?(RATE_?LIMIT(ER)?|THROTTLER?)_(MAX|LIMIT|POINTS|(MAX_)?REQUESTS)$/;
+const signingSecret = /(JWT|SESSION|COOKIE|AUTH|TOKEN|APP|ENCRYPTION|CSRF).*_(SECRET|KEY)$|^SECRET(_KEY)?$/;
+const connection = /(PORT|USER(NAME)?|PASS(WORD)?|DB|DATABASE|NAME|DIALECT|TYPE)$/;
+
+const urlUses: { readonly [Kind in ServerKind]?: RegExp } = {
+  // With three arguments, the first one of Sequelize is the name of a database.
+  postgres:
+    /(?:\bconnectionString: ?|\b(?:postgres|new Sequelize)\(\s*)(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)\b(?!!?,\s*(?:process\.|env\.|[A-Z'"]))/g,
+  mongodb:
+    /\b(?:mongoose\.(?:connect|createConnection)|new MongoClient|MongoClient\.connect|MongooseModule\.forRoot)\(\s*(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)\b/g,
+  redis: /\bnew (?:IO)?Redis\(\s*(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)(?<!PORT|HOST)\b/g,
+};
+
+/** @param personal the names in the user's own files */
+export function givenVariables(
+  examples: Variables,
+  programs: Programs,
+  personal: readonly Variables[],
+): Variables {
+  const { image, main } = programs;
+  const all = merged(
+    main.step.loaded,
+    examples,
+    image.env,
+    main.container?.env ?? new Map(),
+    main.step.env,
+    ...personal,
+  );
+  for (const name of all.keys()) if (documentSwitch.test(name)) all.set(name, 'true');
+  // The clients of a run would use up a usual limit in a few seconds, and test nothing after that.
+  for (const [name, value] of all)
+    if (rateLimit.test(name) && /^[1-9]\d{0,3}$/.test(value ?? '')) all.set(name, '10000');
+  // services() refuses what is no name of a zone, such as UTC+0.
+  if (zoneNamed(all.get('TZ') ?? '') === null) all.set('TZ', 'UTC');
+  if (isNext(programs)) return all.set('NODE_ENV', 'production').set('NEXT_TELEMETRY_DISABLED', '1');
+  // A run has the sources, and no TLS. In production, a program often wants a build and TLS. One that needs
+  // no build, and runs beside its database in Compose, wants neither.
+  const isProven = main.container !== undefined && !/ts$/.test(main.step.file ?? '');
+  return all.set('NODE_ENV', examples.get('NODE_ENV') || (isProven && all.get('NODE_ENV')) || 'development');
+}
+
+/**
+ * The names that the code reads and a run needs, although no file gives them. Others may turn features on.
+ */
+export function neededByCode(sources: Sources, given: Variables, servers: readonly Server[]): Variables {
+  const { variables: read, required } = sources;
+  const kindOf = (name: string) =>
+    serverOfUrl(given.get(name) ?? read.get(name) ?? null) ?? serverAmong(servers, name);
+  const addressed = new Set(
+    [...given]
+      .filter(([name, value]) => isAddress(name, value) && value !== '')
+      .map(([name]) => kindOf(name)),
+  );
+  const isNeeded = (name: string, fallback: string | null): boolean => {
+    const kind = kindOf(name);
+    if (given.has(name) || /TEST|REPLICA|SENTINEL|CLUSTER|SHADOW/.test(name)) return false;
+    if (required.has(name)) return true;
+    if (listenVariable.test(name)) return /^(localhost|127\.0\.0\.1)$/.test(fallback ?? '');
+    if (kind === undefined) return fallback === null && signingSecret.test(name);
+    if (addressed.has(kind) || !servers.some((server) => server.kind === kind)) return false;
+    return (
+      isAddress(name, fallback) ||
+      name.endsWith('PORT') ||
+      (kind === 'postgres' && fallback === null && connection.test(name))
+    );
+  };
+  const valueOf = (name: string, fallback: string | null): string | null => {
+    if (serverOfUrl(fallback)) return fallback;
+    // Without a value, the login of Redis or SMTP would stay empty, and the schema would refuse it.
+    if (!required.has(name) || !/redis|smtp/.test(kindOf(name) ?? '')) return null;
+    return /USER(_?NAME)?$/.test(name) ? 'default' : /PASS(WORD)?$/.test(name) ? '*' : null;
+  };
+  const needed = [...read].filter(([name, fallback]) => isNeeded(name, fallback));
+  return new Map([
+    ...needed.map(([name, fallback]) => [name, valueOf(name, fallback)] as const),
+    ...servers
+      .filter(({ kind }) => !addressed.has(kind))
+      .flatMap(({ kind }) => urlsByUse(sources, kind))
+      .filter(([name]) => !given.get(name)),
+  ]);
+}
+
+/** The variables that the code gives to a client as its URL, although their names do not show that. */
+function urlsByUse(sources: Sources, kind: ServerKind): [name: string, url: string][] {
+  const use = urlUses[kind];
+  const names = use === undefined ? [] : sources.all(use).map(({ groups }) => groups[0]!);
+  return names
+    .filter((name) => sources.variables.get(name) === null && !/TEST/.test(name))
+    .filter((name) => !isAddress(name, null) || serverOfVariable(name) === undefined)
+    .map((name) => [name, `${kind}://`]);
+}

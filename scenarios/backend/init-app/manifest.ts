@@ -1,0 +1,99 @@
+/** package.json, the installed packages, and the package manager. */
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { dirname, join, posix } from 'node:path';
+import { z } from 'zod';
+import { InputError } from '../../engine/input/input-error.ts';
+import type { Project } from './project.ts';
+
+const texts = z.record(z.string(), z.string()).catch({});
+const text = z.string().catch('');
+const manifestSchema = z.looseObject({
+  name: text,
+  version: text,
+  main: text,
+  packageManager: text,
+  bin: z.union([z.string(), texts]).catch({}),
+  scripts: z.record(z.string(), text).catch({}),
+  dependencies: texts,
+  devDependencies: texts,
+  optionalDependencies: texts,
+});
+export type Manifest = z.infer<typeof manifestSchema>;
+
+/** @throws InputError NO_PACKAGE, BAD_PACKAGE */
+export function readManifest(project: Project): Manifest {
+  if (!project.has('package.json')) {
+    throw new InputError('NO_PACKAGE', 'there is no package.json in this folder.', [
+      'run init app in the folder of your backend',
+    ]);
+  }
+  const manifest = manifestSchema.safeParse(jsonIn(project.read('package.json')));
+  if (manifest.success) return manifest.data;
+  throw new InputError('BAD_PACKAGE', 'package.json is not valid JSON.', [
+    'fix package.json, then run init again',
+  ]);
+}
+
+/** Undefined if the text is not JSON. */
+export function jsonIn(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+export function packagesOf({ dependencies, devDependencies, optionalDependencies }: Manifest): string[] {
+  return Object.keys({ ...dependencies, ...optionalDependencies, ...devDependencies });
+}
+
+export interface Installed {
+  readonly folder: string;
+  readonly manifest: Manifest;
+}
+
+/** Finds a package as Node does from a folder, without loading it. */
+export function installed(from: string, name: string): Installed | undefined {
+  const folder = join(from, 'node_modules', name);
+  if (!existsSync(join(folder, 'package.json')))
+    return from === dirname(from) ? undefined : installed(dirname(from), name);
+  const { data } = manifestSchema.safeParse(jsonIn(readFileSync(join(folder, 'package.json'), 'utf8')));
+  return data && { folder, manifest: data };
+}
+
+export function installedBelow({ folder }: Installed, name: string): Installed | undefined {
+  return installed(realpathSync(folder), name);
+}
+
+const lockFiles = {
+  'pnpm-lock.yaml': 'pnpm',
+  'yarn.lock': 'yarn',
+  'package-lock.json': 'npm',
+  'bun.lock': 'bun',
+  'bun.lockb': 'bun',
+} as const;
+
+export interface PackageManager {
+  readonly name: (typeof lockFiles)[keyof typeof lockFiles];
+  readonly hasLockFile: boolean;
+  /** Whether package.json names its version. */
+  readonly isPinned: boolean;
+}
+
+export function packageManagerOf(project: Project, { packageManager }: Manifest): PackageManager {
+  const named = Object.values(lockFiles).find((name) => packageManager.startsWith(`${name}@`));
+  const locked = project.foldersUp.flatMap((folder) =>
+    Object.entries(lockFiles).flatMap(([file, name]) =>
+      project.has(posix.join(folder, file)) ? [name] : [],
+    ),
+  );
+  const name = named ?? locked[0] ?? 'npm';
+  return { name, hasLockFile: locked.includes(name), isPinned: named !== undefined };
+}
+
+export function addCommand({ name }: PackageManager, packages: readonly string[]): string {
+  const add = { npm: 'install --save-dev', pnpm: 'add --save-dev', yarn: 'add --dev', bun: 'add --dev' }[
+    name
+  ];
+  return `${name} ${add} ${packages.join(' ')}`;
+}

@@ -1,0 +1,126 @@
+/** The files of a project, as `init app` may see them. Paths are relative to its folder, with `/`. */
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, join, posix, relative, resolve } from 'node:path';
+import { slashed } from '../../../sim/platform/real-paths.ts';
+import { decodeText } from '../../engine/input/decode-text.ts';
+import { InputError } from '../../engine/input/input-error.ts';
+import { ignoredBy } from './ignored.ts';
+
+/** Limit for compose files, files of variables, Dockerfiles, scripts and package.json. */
+export const maxBytes = 1_000_000;
+const maxFiles = 20_000;
+const maxFolderDepth = 10;
+const generated =
+  /^(node_modules|dist|build|coverage|vendor|stormglass(-out)?|\.(?!docker$|devcontainer$).*)$/;
+const personal = /(^|\/)\.env(\.(.+\.)?local)?$/;
+
+export class Project {
+  readonly root: string;
+  /** The root of the repository, or the folder itself if it is in none. */
+  readonly top: string;
+  /** Without packages, builds and folders that git ignores. Files near the top come first. */
+  readonly files: readonly string[];
+  readonly #isIgnored: (path: string) => boolean;
+
+  constructor(folder: string) {
+    this.root = realpathSync(folder);
+    this.top = foldersUpFrom(this.root).find((at) => existsSync(join(at, '.git'))) ?? this.root;
+    this.#isIgnored = ignoredBy(this.top);
+    this.files = this.#list();
+  }
+
+  /** `.`, `..` and so on, up to the root of the repository. */
+  get foldersUp(): readonly string[] {
+    const all = foldersUpFrom(this.root);
+    return all.slice(0, all.indexOf(this.top) + 1).map((at) => slashed(relative(this.root, at)) || '.');
+  }
+
+  has(path: string): boolean {
+    return this.#size(path) !== undefined;
+  }
+
+  /** Whether its values must stay where they are: `.env`, what git ignores, and what is outside. */
+  isPrivate(path: string): boolean {
+    const given = resolve(this.root, path);
+    return [given, existsSync(given) ? realpathSync(given) : given].some((file) => {
+      const inRepository = slashed(relative(this.top, file));
+      const isOutside = /^(\.\.(\/|$)|\/|\w:)/.test(inRepository);
+      return isOutside || personal.test(inRepository) || this.#isIgnored(inRepository);
+    });
+  }
+
+  /** @throws InputError BAD_PROJECT_FILE */
+  read(path: string): string {
+    const size = this.#size(path) ?? 0;
+    if (size > maxBytes) throw badFile(path, null, `it has ${size} bytes, and the limit is 1 MB`);
+    try {
+      return decodeText(readFileSync(resolve(this.root, path)));
+    } catch (error) {
+      throw badFile(path, null, `it cannot be read (${(error as NodeJS.ErrnoException).code})`);
+    }
+  }
+
+  /** The text of a file that only gives hints. It is empty if the file is missing, private or too large. */
+  peek(path: string): string {
+    return (this.#size(path) ?? Infinity) > maxBytes || this.isPrivate(path) ? '' : this.read(path);
+  }
+
+  /** The files in a folder and below it, in the order of their names and numbers. */
+  filesIn(folder: string): string[] {
+    const prefix = `${posix.normalize(folder).replace(/\/$/, '')}/`;
+    const padded = (path: string): string => path.replace(/\d+/g, (digits) => digits.padStart(20, '0'));
+    return this.files
+      .filter((path) => path.startsWith(prefix))
+      .sort((a, b) => (padded(a) < padded(b) ? -1 : 1));
+  }
+
+  #size(path: string): number | undefined {
+    try {
+      const stats = statSync(resolve(this.root, path));
+      return stats.isFile() ? stats.size : undefined;
+    } catch {
+      return undefined;
+    }
+  }
+
+  #list(): string[] {
+    const files: string[] = [];
+    const folders = ['.'];
+    for (const folder of folders) {
+      if (files.length > maxFiles || folder.split('/').length > maxFolderDepth) break;
+      for (const entry of entriesOf(join(this.root, folder))) {
+        const path = posix.join(folder, entry.name);
+        if (!entry.isDirectory()) files.push(path);
+        else if (!generated.test(entry.name) && !this.#isIgnoredFolder(path)) folders.push(path);
+      }
+    }
+    return files;
+  }
+
+  #isIgnoredFolder(path: string): boolean {
+    return this.#isIgnored(`${slashed(relative(this.top, join(this.root, path)))}/`);
+  }
+}
+
+export function badFile(path: string, line: number | null, cause: string): InputError {
+  return new InputError('BAD_PROJECT_FILE', `${path}${line === null ? '' : `:${line}`}: ${cause}.`, [
+    'fix that file, then run init again; no file was written',
+  ]);
+}
+
+export function lineAt(text: string, offset: number): number {
+  return text.slice(0, offset).split('\n').length;
+}
+
+function foldersUpFrom(folder: string): string[] {
+  return folder === dirname(folder) ? [folder] : [folder, ...foldersUpFrom(dirname(folder))];
+}
+
+/** A folder may belong to another user, as the volume of a database does. */
+function entriesOf(folder: string) {
+  try {
+    return readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,155 @@
+/** Reads a project, and decides what its scenario has. */
+import { posix } from 'node:path';
+import { projectNode } from '../../engine/project/project-node.ts';
+import { findAddons } from './addons.ts';
+import { findApiDocument } from './api-document.ts';
+import type { App, AppServer } from './app.ts';
+import { chooseCompose } from './choose-compose.ts';
+import { exampleFile, merged, privateFiles, readEnvFile } from './env-files.ts';
+import { givenVariables } from './given-variables.ts';
+import { Launcher } from './launcher.ts';
+import { installed, packageManagerOf, packagesOf, readManifest, type Manifest } from './manifest.ts';
+import { findMigrations, jobsOfMongodb } from './migrations.ts';
+import { notesOnBuild, notesOnCode, notesOnDocument, notesOnNode, notesOnServers } from './notes.ts';
+import { findPrograms, isNext, type Programs } from './programs.ts';
+import type { Project } from './project.ts';
+import { checkedPath, healthPath } from './routes.ts';
+import { simulated } from './server-kinds.ts';
+import { findServers, hostName, redisOptions, type Server } from './servers.ts';
+import { Sources } from './sources.ts';
+import { StepFinder } from './steps.ts';
+
+/** What the user has named on the command line. */
+export interface Choices {
+  readonly compose?: readonly string[] | undefined;
+  readonly entry?: string | undefined;
+}
+
+/**
+ * @param folder where the scenario will be
+ * @throws InputError NO_PACKAGE, BAD_PACKAGE, BAD_PROJECT_FILE, NO_ENTRY_FILE, NO_COMPOSE_FILE
+ */
+export function readApp(project: Project, folder: string, choices: Choices = {}): App {
+  const manifest = readManifest(project);
+  const packages = packagesOf(manifest);
+  const example = exampleFile(project);
+  const examples = example === undefined ? new Map() : readEnvFile(project, example);
+  const personal = privateFiles(project);
+  const { files, containers } = chooseCompose(project, examples, choices.compose ?? []);
+  const finder = new StepFinder(project, manifest, examples);
+  const programs = findPrograms(project, manifest, containers, finder, choices.entry);
+  const sources = new Sources(project);
+  const given = givenVariables(
+    examples,
+    programs,
+    personal.map((file) => readEnvFile(project, file)),
+  );
+
+  const hosts = new Set(['localhost', 'client', 'api']);
+  const clients = sources.first(/provider\s*=\s*"postgres/) ? [...packages, 'pg'] : packages;
+  const servers = findServers(containers, clients, merged(sources.variables, given), hosts);
+  const document = findApiDocument(project, sources, given);
+  const launcher = new Launcher({ project, manifest, sources, programs, containers, servers, given, folder });
+  const database = servers.find(({ kind }) => kind === 'postgres');
+  const reading = { project, manifest, sources, finder };
+  const migrations = database && findMigrations(reading, programs.steps, database.container);
+  const hasMongodb = servers.some(({ kind }) => kind === 'mongodb');
+  const jobs = migrations?.jobs ?? (hasMongodb ? jobsOfMongodb(reading, programs.steps) : []);
+  const driver = packages.includes('postgres') && !packages.includes('pg') ? 'postgres' : 'pg';
+  const upAndDown =
+    migrations?.upAndDown === undefined
+      ? undefined
+      : { folder: migrations.upAndDown, driver, host: database!.host };
+  const addons = findAddons(project, manifest, sources, isNext(programs));
+  const needed = [
+    ...servers.flatMap(({ kind }) => simulated[kind].packages),
+    ...addons.packages,
+    ...(upAndDown ? [driver] : []),
+    // Logs in development often need it, and some developers have it only as a global package.
+    ...(sources.first(/target: ['"]pino-pretty/) && !installed(project.root, 'pino-pretty')
+      ? ['pino-pretty']
+      : []),
+  ];
+  const ready = checkedPath(programs.main.container?.healthcheck ?? programs.image.healthcheck);
+  const node = nodeOf(project, programs);
+  return {
+    name: hostName(posix.basename(manifest.name) || 'app', new Set()),
+    read: ['package.json', ...files, programs.dockerfile, example, ...personal]
+      .filter((file) => file !== undefined)
+      .map((file) => (project.isPrivate(file) ? `${file} (names only)` : file)),
+    env: launcher.environment.values,
+    open: launcher.environment.open,
+    servers: servers.map((server) =>
+      serverOf(server, launcher, server === database ? migrations!.schema : []),
+    ),
+    main: { ...launcher.programOf(programs.main.step), host: 'api', from: programs.main.from },
+    workers: programs.workers.map(({ name, step, container }) => ({
+      ...launcher.programOf(step, container?.env),
+      host: hostName(name, hosts),
+    })),
+    setup: jobs.map((step) => launcher.programOf(step)),
+    upAndDown,
+    forwarded: launcher.forwarded,
+    url: launcher.url,
+    ready: ready ?? true,
+    firstPath: ready ?? healthPath(sources) ?? '/',
+    document: document !== undefined && 'unknownIn' in document ? undefined : document,
+    modules: new Map([...addons.modules, ...aliasStandIns(project, manifest, programs)]),
+    addons: addons.allowed,
+    node: node.seen,
+    manager: packageManagerOf(project, manifest),
+    missingPackages: [...new Set(needed)].filter((name) => !packages.includes(name.replace(/(.)@.*/, '$1'))),
+    builds: [
+      ...(packages.includes('@prisma/client') ? [{ command: 'npx prisma generate', isDone: false }] : []),
+      ...(isNext(programs) ? [{ command: 'npx next build', isDone: project.has('.next/BUILD_ID') }] : []),
+    ],
+    notes: [
+      ...notesOnServers(
+        containers.filter((one) => !programs.own.includes(one)),
+        manifest,
+        given,
+        database !== undefined,
+      ),
+      ...addons.notes,
+      ...launcher.notes(),
+      ...(migrations?.notes ?? []),
+      ...notesOnBuild(project, sources, programs),
+      ...notesOnCode(sources),
+      ...notesOnDocument(document, launcher.url),
+      ...notesOnNode(node),
+    ],
+  };
+}
+
+function serverOf(server: Server, { environment }: Launcher, schema: readonly string[]): AppServer {
+  const { kind, host } = server;
+  const requirepass = environment.passwords.get(server);
+  const users = kind === 'mongodb' ? environment.users.get(server)! : {};
+  const options = {
+    postgres: {},
+    mongodb: {},
+    redis: { ...redisOptions(server), ...(requirepass !== undefined && { requirepass }) },
+    smtp: { port: simulated.smtp.port },
+  }[kind];
+  return { kind, host, options, users, schema };
+}
+
+/** The aliases of module-alias lead to the build, but a run has the sources. */
+function aliasStandIns(project: Project, manifest: Manifest, { main }: Programs): [string, string][] {
+  const leadsToBuild = /"(\.\/)?(dist|build|out|lib)["/]/.test(
+    JSON.stringify(manifest['_moduleAliases'] ?? {}),
+  );
+  const hasPaths = /^[^/\n]*"paths"/m.test(project.peek('tsconfig.json'));
+  return leadsToBuild && hasPaths && /ts$/.test(main.step.file ?? '')
+    ? [['module-alias/register', './aliases.cjs']]
+    : [];
+}
+
+/** Programs cannot see a newer Node than the one that runs, nor an odd one. */
+function nodeOf(project: Project, { image }: Programs): { wanted: number; seen: number } {
+  const running = parseInt(process.versions.node, 10);
+  const said = projectNode(project.root);
+  const even = (major: number): number => major - (major % 2);
+  const wanted = even(said.file === null ? Math.max(20, image.node ?? running) : said.major);
+  return { wanted, seen: Math.min(wanted, even(running)) };
+}

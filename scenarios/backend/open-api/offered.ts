@@ -1,0 +1,60 @@
+/** Gets a document that a service offers, in a run of its own: without faults, and with a fixed seed. */
+import { heartbeat } from '../../../sim/heartbeat.ts';
+import { scenario } from '../../engine/author/define.ts';
+import type { PlannedOperation, System } from '../../engine/author/scenario.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import { DOWNLOAD } from '../services/http-calls.ts';
+import { ApiDocument, refuse } from './document.ts';
+
+const SEED = 1;
+/** Virtual seconds for the service to start. */
+const SECONDS = 90;
+/** Where NestJS, Fastify and swagger-ui-express keep the document of a page. */
+const beside = ['', '-json', '/json', '.json', '/swagger-ui-init.js', '/openapi.json', '/swagger.json'];
+
+/** @throws CannotRun `BAD_OPENAPI` */
+export function offeredAt(address: string, system: System): ApiDocument {
+  const urls = beside.map((end) => (end === '' ? address : address.replace(/\/$/, '') + end));
+  const round = urls.map((url, i): PlannedOperation => ({
+    waitUs: i === 0 ? 1e6 : 0,
+    op: { f: DOWNLOAD, url },
+  }));
+  const operations = Array.from({ length: SECONDS }, () => round).flat();
+  const download = scenario({
+    name: 'openapi',
+    process: system,
+    clients: 1,
+    durationMs: SECONDS * 1_000,
+    network: { lossPpm: 0 },
+    workload: { draw: () => ({ mode: 'closed', operations }) },
+    properties: [],
+  });
+  const answers: { readonly status: number; readonly text: string }[] = [];
+  const { findings, unserved } = runSeed(download, SEED, {
+    tellStory: false,
+    onProgress: heartbeat,
+    listener: { completed: ({ outcome, value }) => outcome === 'ok' && answers.push(value as never) },
+    eachSecond: (run) => answers.length < urls.length && run(),
+  });
+  const [text] = answers.flatMap((one) => (one.status === 200 ? (documentIn(one.text) ?? []) : []));
+  if (text !== undefined) return ApiDocument.inText(text, address);
+  const [[finding], [answer]] = [findings, answers];
+  if (answer !== undefined)
+    refuse(
+      address,
+      `there is no OpenAPI document at this address: the status was ${answer.status}`,
+      'Give openApi() another address, or a file. If the service offers its document only in development, set NODE_ENV in its `env`.',
+    );
+  const why =
+    finding === undefined ? [unserved ?? 'no answer came'] : [finding.message, ...(finding.details ?? [])];
+  const what = `the document could not be asked for: ${why.join('\n  ').replace(/\.$/, '')}`;
+  return refuse(address, what, 'Correct the program, or its entry in services().');
+}
+
+/** The script of a Swagger UI page holds the document among its options. */
+function documentIn(text: string): string | null {
+  const options = /\boptions = (\{[^]*?\n\});/.exec(text)?.[1];
+  if (options?.includes('"swaggerDoc"') === true)
+    return JSON.stringify((JSON.parse(options) as { swaggerDoc: unknown }).swaggerDoc);
+  return !/^\s*</.test(text) && /(^|")paths"?\s*:/m.test(text) ? text : null;
+}

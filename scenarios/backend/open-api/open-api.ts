@@ -1,0 +1,105 @@
+/** A workload that calls the routes of an OpenAPI document. */
+import { inspect } from 'node:util';
+import { checkNames } from '../../engine/author/check-names.ts';
+import type { System, Workload } from '../../engine/author/scenario.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import { fileOfCaller } from '../services/caller-folder.ts';
+import type { CallContext, CallFields, CallsOptions } from '../services/calls.ts';
+import { calls } from '../services/calls.ts';
+import { ApiDocument, refuse } from './document.ts';
+import { offeredAt } from './offered.ts';
+import { drawRequest } from './requests.ts';
+import type { Route } from './routes.ts';
+import { basePathOf, routesOf } from './routes.ts';
+
+/** Options of `openApi()`. A route is named as `POST /links/{id}`, also in `weights`. */
+export interface OpenApiOptions extends CallsOptions {
+  /**
+   * Where the service listens: `http://api:3000`. With a path, that replaces the base path of the document.
+   * Default: the host of the document's address.
+   */
+  readonly url?: string;
+  /** The routes to call. `*` stands for any text. Default: all. */
+  readonly only?: readonly string[];
+  /** Routes not to call. */
+  readonly except?: readonly string[];
+}
+
+const ADDRESS = /^https?:\/\/[^/]/;
+const EXAMPLE = "Write openApi('../openapi.yaml', { url: 'http://api:3000' }).";
+
+/**
+ * A workload that calls each route of an OpenAPI 2 or 3 document, with values that fit its schemas. Ids that
+ * an answer returns are used in later calls.
+ * @param source a file with JSON or YAML, or a JavaScript module that exports the document, relative to the
+ *   file that calls `openApi()`. Or the address at which a service offers it: `http://api:3000/docs`
+ * @throws ScenarioError for invalid arguments. Runs throw CannotRun `BAD_OPENAPI` for an unreadable document
+ */
+export function openApi(source: string, options: OpenApiOptions = {}): Workload {
+  checkArguments(source, options);
+  if (!ADDRESS.test(source)) {
+    const file = fileOfCaller(openApi, source);
+    return lazily(() => callsOf(ApiDocument.inFile(file), options));
+  }
+  const url = options.url ?? new URL(source).origin;
+  return lazily((system) => callsOf(offeredAt(source, system), { ...options, url }));
+}
+
+function checkArguments(source: string, options: OpenApiOptions): void {
+  const names = {
+    url: true,
+    only: true,
+    except: true,
+    thinkMs: true,
+    perSecond: true,
+    weights: true,
+  } as const;
+  checkNames('options of openApi()', options, names);
+  const wrong = (what: string, value: unknown, next = EXAMPLE): never => {
+    throw new ScenarioError(`openApi(): ${what}; got ${inspect(value)}.`, next);
+  };
+  if (typeof source !== 'string') wrong('it takes a file or an address', source);
+  const { url = source, only = [], except = [] } = options;
+  if (!ADDRESS.test(url) || !URL.canParse(url)) wrong('url must be the address of the service', options.url);
+  for (const list of [only, except])
+    if (!Array.isArray(list) || list.some((one) => typeof one !== 'string'))
+      wrong('only and except take lists of routes', list, "Write except: ['DELETE /users/*'].");
+}
+
+/** A document at an address takes a run, so it is read only when a plan is drawn. */
+function lazily(make: (system: System) => Workload, system?: System): Workload {
+  let made: Workload | undefined;
+  const workload = (): Workload => (made ??= make(system!));
+  return {
+    forSystem: (given) => lazily(make, given),
+    get functions() {
+      return made?.functions ?? [];
+    },
+    draw: (context) => workload().draw(context),
+  };
+}
+
+function callsOf(document: ApiDocument, { url, only, except = [], ...options }: OpenApiOptions): Workload {
+  const all = routesOf(document);
+  if (all.length === 0) refuse(document.place, 'it has no route');
+  const named = (patterns: readonly string[]): readonly Route[] =>
+    patterns.flatMap((pattern) => routesLike(pattern, all, document));
+  const [wanted, unwanted] = [only === undefined ? all : named(only), named(except)];
+  const routes = all.filter((one) => wanted.includes(one) && !unwanted.includes(one));
+  if (routes.length === 0) refuse(document.place, 'only and except leave no route', 'Name other routes.');
+  const { origin, pathname } = new URL(url!);
+  const hasPath = pathname !== '/' || url!.endsWith('/');
+  const baseOf = (route: Route): string =>
+    origin + (hasPath ? pathname.replace(/\/$/, '') : (route.basePath ?? basePathOf(document.root)));
+  const draw = (route: Route) => (context: CallContext) =>
+    drawRequest(document, route, baseOf(route), context) as unknown as CallFields;
+  return calls(Object.fromEntries(routes.map((route) => [route.name, draw(route)])), options);
+}
+
+function routesLike(pattern: string, routes: readonly Route[], { place }: ApiDocument): readonly Route[] {
+  const parts = pattern.split('*').map((part) => part.replace(/[^\w ]/g, '\\$&'));
+  const expression = new RegExp(`^${parts.join('.*')}$`);
+  const found = routes.filter(({ name }) => expression.test(name));
+  if (found.length > 0) return found;
+  return refuse(place, `it has no route "${pattern}"`, `Write a route as "${routes[0]!.name}".`);
+}

@@ -1,0 +1,185 @@
+/**
+ * Draws values for the schemas of one request. Real documents omit rules that their services check, so
+ * requests differ in style: with or without optional fields, and with or without the examples.
+ */
+import type { Words } from '../../../sim/distributions.ts';
+import type { CallContext } from '../services/calls.ts';
+import type { Known } from '../services/known-values.ts';
+import { FILE, keysOf } from '../services/known-values.ts';
+import type { ApiDocument, Part } from './document.ts';
+import { isPart, listOf } from './document.ts';
+import { drawText } from './texts.ts';
+
+/** Schemas may contain themselves. Below these depths, optional fields and then all fields are left out. */
+const OPTIONAL_DEPTH_MAX = 3;
+const DEPTH_MAX = 8;
+const ITEMS_MAX = 100;
+/** For each item of a list whose items must differ. */
+const TRIES_MAX = 20;
+/** The most values in one request. */
+const VALUES_MAX = 5_000;
+
+/** Only the service can make these. */
+const GIVEN =
+  /(^|[_-])(ids?|uuid|guid|slug|token|hash|cursor)$|[a-z](Ids?|IDs?|Uuid|Slug|Token|Hash|Cursor)$/;
+/** These name what an earlier call has made, as in a login. They also compete with it. */
+const REUSED = /e-?mail$|user_?name$|^login$|password$/i;
+
+/** Where a value stands. */
+export interface Spot {
+  readonly name: string;
+  /** The thing that it belongs to: `user` for the `id` of `/users/{id}`. */
+  readonly owner: string;
+  readonly depth: number;
+  /** Makes the texts in the items of a list differ. */
+  readonly suffix?: string;
+}
+
+export class Values {
+  readonly #document: ApiDocument;
+  readonly #random: Words;
+  readonly #id: string;
+  /** In halves: how many of the optional fields it sends, and how many examples it takes. */
+  readonly #optional: number;
+  readonly #examples: number;
+  readonly #reuses: boolean;
+  #left = VALUES_MAX;
+
+  constructor(document: ApiDocument, { random, unique }: CallContext) {
+    this.#document = document;
+    this.#random = random;
+    this.#id = unique();
+    this.#optional = this.#one([0, 0, 1, 2]);
+    this.#examples = random.below(3);
+    this.#reuses = random.below(2) === 0;
+  }
+
+  sendsOptional(): boolean {
+    return this.#random.below(2) < this.#optional;
+  }
+
+  /** A value that earlier answers should give. The drawn one stands in while there is none. */
+  known(schema: Part, spot: Spot): Known {
+    const otherwise = this.#fresh(this.#merged(schema, 0), spot);
+    return { $known: keysOf(spot.name, spot.owner), pick: this.#random.below(1_000), otherwise };
+  }
+
+  any(given: unknown, spot: Spot): unknown {
+    const schema = this.#merged(given, 0);
+    const isOpen = !['object', 'array', 'boolean'].includes(typeOf(schema)) && !('enum' in schema);
+    const isKnown = GIVEN.test(spot.name) || (this.#reuses && REUSED.test(spot.name));
+    return isOpen && isKnown ? this.known(schema, spot) : this.#fresh(schema, spot);
+  }
+
+  #fresh(schema: Part, spot: Spot): unknown {
+    if ((this.#left -= 1) < 0) return null;
+    if ('const' in schema) return schema['const'];
+    const choices = listOf(schema['enum']).filter((one) => one !== null);
+    if (choices.length > 0) return this.#one(choices);
+    const example = schema['example'] ?? listOf(schema['examples'])[0] ?? schema['default'];
+    if (example !== undefined && this.#takesExample(spot)) return JSON.parse(JSON.stringify(example));
+    const type = typeOf(schema);
+    if (type === 'object') return this.#object(schema, spot);
+    if (type === 'array') return this.#array(schema, spot);
+    if (type === 'boolean') return this.#random.below(2) === 0;
+    if (type === 'integer' || type === 'number') return this.#number(schema);
+    if (type === 'file' || schema['format'] === 'binary') return FILE;
+    const names = this.#random.below(3) === 0 ? [spot.name, spot.owner] : [spot.name];
+    return drawText(schema, names, this.#id + (spot.suffix ?? ''), this.#random);
+  }
+
+  /** Addresses must mostly be new, or each sign-up but the first would fail. */
+  #takesExample({ name }: Spot): boolean {
+    return this.#random.below(/mail/i.test(name) ? 8 : 2) < this.#examples;
+  }
+
+  #object(schema: Part, { name, owner, depth, suffix = '' }: Spot): unknown {
+    if (depth > DEPTH_MAX) return {};
+    const required = listOf(schema['required']);
+    const described = this.#document.follow(schema['properties']);
+    const undescribed = required.filter((field) => !(String(field) in described));
+    const all = [...Object.entries(described), ...undescribed.map((field) => [String(field), {}] as const)];
+    const fields = all.filter(([field, inner]) => {
+      const { readOnly, required: isRequired } = this.#document.follow(inner);
+      if (readOnly === true) return false;
+      return (
+        required.includes(field) ||
+        isRequired === true ||
+        (depth <= OPTIONAL_DEPTH_MAX && this.sendsOptional())
+      );
+    });
+    return Object.fromEntries(
+      fields.map(([field, inner]) => [
+        field,
+        this.any(inner, { name: field, owner: name || owner, depth: depth + 1, suffix }),
+      ]),
+    );
+  }
+
+  #array(schema: Part, spot: Spot): unknown {
+    if (spot.depth > DEPTH_MAX) return [];
+    const inner = { ...spot, depth: spot.depth + 1 };
+    const tuple = listOf(schema['prefixItems'] ?? schema['items']);
+    if (tuple.length > 0) return tuple.map((one) => this.any(one, inner));
+    const least = Math.max(numberIn(schema, 'minItems') ?? 0, 1);
+    const length = Math.min(least, numberIn(schema, 'maxItems') ?? ITEMS_MAX, ITEMS_MAX);
+    if (schema['uniqueItems'] !== true) return Array.from({ length }, () => this.any(schema['items'], inner));
+    const items = new Map<string, unknown>();
+    for (let i = 0; items.size < length && i < length * TRIES_MAX; i += 1) {
+      const item = this.any(schema['items'], { ...inner, suffix: `${spot.suffix ?? ''}x${i}` });
+      items.set(JSON.stringify(item), item);
+    }
+    return [...items.values()];
+  }
+
+  /** A small multiple of its step, from 1 on if the schema allows. */
+  #number(schema: Part): number {
+    const step = numberIn(schema, 'multipleOf') || 1;
+    const bound = (name: string, exclusive: string): { at?: number | undefined; isOpen: boolean } => ({
+      at: numberIn(schema, exclusive) ?? numberIn(schema, name),
+      isOpen: schema[exclusive] !== undefined && schema[exclusive] !== false,
+    });
+    const { at: low = -Infinity, isOpen: isLowOpen } = bound('minimum', 'exclusiveMinimum');
+    const { at: high = Infinity, isOpen: isHighOpen } = bound('maximum', 'exclusiveMaximum');
+    const first = isLowOpen ? Math.floor(low / step) + 1 : Math.ceil(low / step);
+    const last = isHighOpen ? Math.ceil(high / step) - 1 : Math.floor(high / step);
+    if (first > last) return (low + high) / 2;
+    const from = Math.max(first, Math.min(1, last));
+    return (from + this.#random.below(Math.min(10, last - from + 1))) * step;
+  }
+
+  /** The schema with all of `allOf`, and one of its alternatives. */
+  #merged(given: unknown, depth: number): Part {
+    const { allOf, oneOf, anyOf, ...own } = this.#document.follow(given);
+    if (depth > DEPTH_MAX) return own;
+    const alternatives = listOf(oneOf ?? anyOf).filter((one) => !isPart(one) || one['type'] !== 'null');
+    const others = [...listOf(allOf), ...(alternatives.length > 0 ? [this.#one(alternatives)] : [])];
+    return others.map((one) => this.#merged(one, depth + 1)).reduce((all, one) => combined(one, all), own);
+  }
+
+  #one<T>(choices: readonly T[]): T {
+    return choices[this.#random.below(choices.length)]!;
+  }
+}
+
+function combined(first: Part, second: Part): Part {
+  const all = { ...first, ...second };
+  if (!isPart(all['properties']) && !Array.isArray(all['required'])) return all;
+  return {
+    ...all,
+    properties: { ...(first['properties'] as Part), ...(second['properties'] as Part) },
+    required: [...listOf(first['required']), ...listOf(second['required'])],
+  };
+}
+
+function typeOf(schema: Part): string {
+  const [type] = [schema['type']].flat().filter((one) => typeof one === 'string' && one !== 'null');
+  if (type !== undefined) return String(type).toLowerCase();
+  if ('properties' in schema || Array.isArray(schema['required'])) return 'object';
+  return 'items' in schema ? 'array' : 'string';
+}
+
+function numberIn(schema: Part, name: string): number | undefined {
+  const value = schema[name];
+  return typeof value === 'number' ? value : undefined;
+}

@@ -1,0 +1,132 @@
+/** The checks that need no knowledge of the programs. */
+import { inspect } from 'node:util';
+import type { Property } from '../../../properties/property.ts';
+import { callsEnd } from '../../../properties/services/health/calls-end.ts';
+import { callsRecover } from '../../../properties/services/health/calls-recover.ts';
+import { drains } from '../../../properties/services/health/drains.ts';
+import { noCrashes } from '../../../properties/services/health/no-crashes.ts';
+import { noErrors } from '../../../properties/services/health/no-errors.ts';
+import { noLeaks } from '../../../properties/services/health/no-leaks.ts';
+import { replicasUsed } from '../../../properties/services/health/replicas-used.ts';
+import { stopsInTime } from '../../../properties/services/health/stops-in-time.ts';
+import { lostUpdates } from '../../../properties/services/lost-updates.ts';
+import type { PlanAmender } from '../../engine/author/amend-plan.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import { withLaterCalls } from './later-plan.ts';
+import type { SuspicionOptions, SuspicionRules } from './suspicions.ts';
+import { checkedRules, suspicions } from './suspicions.ts';
+
+/** `false` switches a check off. In its exceptions, `*` stands for any text. */
+export type HealthCheckOption = boolean | { readonly except?: readonly string[] };
+
+/** Options of `healthy()`. Every check is on by default. */
+export interface HealthyOptions extends SuspicionOptions {
+  /** A call never ends after the faults are over. Exceptions: functions. */
+  readonly hangs?: HealthCheckOption;
+  /** A function never works again after the faults are over. Exceptions: functions. */
+  readonly recovery?: HealthCheckOption;
+  /** A program dies of an uncaught error, and is restarted. Exceptions: services, errors, lines. */
+  readonly crashes?: HealthCheckOption;
+  /** A program outlasts its grace time after SIGTERM. Exceptions: services. */
+  readonly shutdown?: HealthCheckOption;
+  /**
+   * Something grows over rounds of calls and rest. Exceptions: services, lines, and `connections`, `timers`,
+   * `listeners` or `transactions`.
+   */
+  readonly leaks?: HealthCheckOption;
+  /** A 5xx, a reset or a time-out under only short delays. Exceptions: functions, routes, statuses. */
+  readonly errors?: HealthCheckOption;
+  /** As `lostUpdates()`. If the scenario lists that too, its own options count. */
+  readonly lostUpdates?: HealthCheckOption;
+  /**
+   * A suspicion: a sender that uses replicas in turn never uses one of them again after the faults.
+   * Its texts name services.
+   */
+  readonly replicas?: boolean | SuspicionRules;
+  /**
+   * A suspicion: a program drops or fails a request that it is working on when SIGTERM comes. Its texts name
+   * services or routes.
+   */
+  readonly drops?: boolean | SuspicionRules;
+  /**
+   * What "never" means: how long a call may hang, and a function may fail, after the faults are over. In
+   * milliseconds of virtual time, from 1,000 to 3,600,000. Default: 120,000.
+   */
+  readonly withinMs?: number;
+}
+
+/** Above usual time limits, and the longest pause between two retransmissions of TCP. */
+const WITHIN_MS = 120_000;
+
+/**
+ * The checks that every backend should pass. Only for `services()`. Once the faults are over, clients call
+ * each function again; in every fourth seed, rounds of calls and rest follow.
+ *
+ * ```ts
+ * properties: [...healthy({ hangs: { except: ['subscribe'] } }), atEnd('everyOrderIsPaidOnce')]
+ * ```
+ * @throws ScenarioError if an option is wrong
+ */
+export function healthy(options: HealthyOptions = {}): Property[] {
+  const names = {
+    hangs: true,
+    recovery: true,
+    crashes: true,
+    shutdown: true,
+    leaks: true,
+    errors: true,
+    lostUpdates: true,
+  } as const;
+  const suspected = { replicas: true, drops: true, halfDone: true, twice: true, amplified: true } as const;
+  checkNames('options of healthy()', options, { ...names, ...suspected, withinMs: true });
+  const { replicas = true, drops = true, halfDone = true, twice = true, amplified = true } = options;
+  const withinUs = checkedWithinMs(options) * 1_000;
+  const check = (
+    name: keyof typeof names,
+    make: (exceptions: { except: readonly string[] }) => Property,
+  ): Property[] => (options[name] === false ? [] : [make({ except: exceptionsOf(name, options[name]) })]);
+  const [first, ...others] = [
+    ...check('hangs', (exceptions) => callsEnd(exceptions, withinUs)),
+    ...check('recovery', (exceptions) => callsRecover(exceptions, withinUs)),
+    ...check('leaks', noLeaks),
+    ...(replicas === false ? [] : [replicasUsed(checkedRules('replicas', replicas), withinUs)]),
+  ];
+  const later = {
+    withinUs,
+    findsLeaks: options.leaks !== false,
+    watchesReplicas: replicas !== false,
+  };
+  const amender: PlanAmender = { amendPlan: (plan, context) => withLaterCalls(plan, context, later) };
+  return [
+    // These share the calls after the healing, so one of them plans for all.
+    ...(first === undefined ? [] : [{ ...first, ...amender }, ...others]),
+    ...check('crashes', noCrashes),
+    ...check('shutdown', stopsInTime),
+    ...check('errors', noErrors),
+    ...check('lostUpdates', (exceptions) => ({ ...lostUpdates(exceptions), isDefault: true })),
+    ...(drops === false ? [] : [drains(checkedRules('drops', drops))]),
+    ...suspicions({ halfDone, twice, amplified }),
+  ];
+}
+
+function checkedWithinMs({ withinMs = WITHIN_MS }: HealthyOptions): number {
+  if (Number.isInteger(withinMs) && withinMs >= 1_000 && withinMs <= 3_600_000) return withinMs;
+  throw new ScenarioError(
+    `withinMs of healthy() takes a whole number from 1000 to 3600000; got ${inspect(withinMs)}.`,
+    'Write withinMs: 300_000.',
+  );
+}
+
+function exceptionsOf(name: string, option: HealthCheckOption = true): readonly string[] {
+  if (option === true) return [];
+  if (typeof option === 'object' && option !== null && !Array.isArray(option)) {
+    checkNames(`${name} of healthy()`, option, { except: true });
+    const { except = [] } = option;
+    if (Array.isArray(except) && except.every((one) => typeof one === 'string')) return except;
+  }
+  throw new ScenarioError(
+    `${name} of healthy() takes false, or exceptions; got ${inspect(option)}.`,
+    `Write ${name}: false, or ${name}: { except: ['name'] }.`,
+  );
+}

@@ -1,0 +1,20 @@
+/** What happens to a request while its handler still waits: the caller hangs up, or SIGTERM comes. */
+import { expect, test } from 'vitest';
+import { deployments } from '../../index.ts';
+import { run } from './in-flight.test-support.ts';
+
+test.each([
+  [{ STOPS: 'exits' }, ['shop was working on POST /orders when SIGTERM came, and ended without an answer.']],
+  [
+    { STOPS: 'closes-early' },
+    ['shop was working on POST /orders when SIGTERM came, and answered it with 500.'],
+  ],
+  [{ STOPS: 'drains' }, []],
+  // As a long poll.
+  [{ STOPS: 'exits', WAIT_MS: '1100' }, []],
+])('a shutdown with %j is suspected of %j', async (env, messages) => {
+  const { findings, suspicions = [] } = await run(env, [
+    deployments({ only: 'shop', everyMs: 2_500, drainMs: 0 }),
+  ]);
+  expect([findings, suspicions.map(({ finding }) => finding.message)]).toEqual([[], messages]);
+});

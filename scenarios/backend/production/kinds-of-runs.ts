@@ -1,0 +1,103 @@
+/** Draws what the run of a seed tries: short delays only, pairs of the sweep, or a storm. */
+import type { DrawContext } from '../../../sim/faults.ts';
+import { slow } from '../../../sim/nemesis/links.ts';
+import { serversNamed } from '../../../sim/nemesis/only.ts';
+import { hosts } from '../../../sim/targets.ts';
+import { drawFrom } from '../../engine/author/faults.ts';
+import { burstsUs } from './idle-gaps.ts';
+import type { Draft } from './pairs.ts';
+import { firstThemes, harmless, storms, themes, type Storm, type StormName, type Theme } from './storms.ts';
+import type { Survey } from './survey.ts';
+import { dealt, sweepEpisodes } from './sweep.ts';
+import { turnOf } from './turns.ts';
+
+export interface Choices {
+  readonly context: DrawContext;
+  readonly survey: Survey;
+  /** The hosts that faults may hit. */
+  readonly hosts: readonly number[];
+  readonly isUsed: (name: StormName | 'sweep') => boolean;
+}
+
+export interface Drawn {
+  readonly drafts: readonly Draft[];
+  /** When all clients make their first calls. */
+  readonly bursts?: readonly number[];
+}
+
+/** The times of storms are chosen for a load of this length. */
+const STORM_US = 20_000_000;
+
+export function drawRun(seed: number, choices: Choices): Drawn {
+  const { context, survey, isUsed } = choices;
+  const { weatherUs, random } = context;
+  const { kind, turn } = turnOf(seed, isUsed('sweep') ? dealt(survey.pairs, weatherUs).length : 0);
+  if (kind === 'gentle') return gentleRun(turn, choices);
+  return {
+    drafts: kind === 'storm' ? stormRun(turn, choices) : sweepEpisodes(survey.pairs, turn, weatherUs, random),
+  };
+}
+
+/** No request may fail in such a run. */
+function gentleRun(turn: number, choices: Choices): Drawn {
+  const { context, survey } = choices;
+  const { idleLimitsUs } = survey;
+  const delayUs = context.random.between(20_000, 60_000);
+  const limitUs = idleLimitsUs[turn % idleLimitsUs.length];
+  const bursts = limitUs === undefined ? [] : burstsUs(limitUs, delayUs, context.random);
+  const delayed: Draft = {
+    fault: slow.id,
+    when: { atUs: 1 },
+    durationUs: (bursts.at(-1) ?? 0) + (context.weatherUs >> 1),
+    target: hosts(...choices.hosts),
+    args: { amount: delayUs },
+  };
+  return { drafts: [delayed, ...harmless.flatMap((name) => draw(name, false, choices))], bursts };
+}
+
+/**
+ * After the first themes comes each theme with short faults, then each with long ones, then two at a time.
+ */
+function stormRun(turn: number, choices: Choices): readonly Draft[] {
+  const { random } = choices.context;
+  const [first, later] = [usable(firstThemes, choices), usable(themes, choices)];
+  if (later.length === 0) return [];
+  if (turn < first.length) return first[turn]!.flatMap((name) => draw(name, false, choices));
+  const round = Math.floor((turn - first.length) / later.length);
+  const second = round < 2 ? [] : later[random.below(later.length)]!;
+  const names = new Set([...later[(turn - first.length) % later.length]!, ...second]);
+  return [...names].flatMap((name) => draw(name, round < 2 ? round === 1 : random.below(3) === 0, choices));
+}
+
+/** The distinct themes that are left for this system. */
+function usable(all: readonly Theme[], choices: Choices): readonly Theme[] {
+  const left = all.map((theme) => theme.filter((name) => targetsOf(name, choices).length > 0));
+  return [...new Map(left.map((theme) => [theme.join(), theme])).values()].filter(({ length }) => length > 0);
+}
+
+function draw(name: StormName, isLong: boolean, choices: Choices): readonly Draft[] {
+  const targets = targetsOf(name, choices);
+  if (targets.length === 0) return [];
+  // A shorter load gets as many faults, closer together.
+  const { context } = choices;
+  const storm: Storm = storms[name];
+  const weatherUs = Math.max(context.weatherUs, storm.isSteady === true ? 0 : STORM_US);
+  const sooner = (us: number): number => Math.floor(us * (context.weatherUs / weatherUs));
+  return drawFrom(storm.make(targets, isLong), { ...context, weatherUs }).map(({ when, ...draft }) => ({
+    ...draft,
+    when: 'atUs' in when ? { atUs: sooner(when.atUs) } : { ...when, afterUs: sooner(when.afterUs) },
+  }));
+}
+
+/** The names of the hosts that a storm may hit. */
+function targetsOf(name: StormName, { context, survey, hosts: allowed, isUsed }: Choices): readonly string[] {
+  if (!isUsed(name) || (name === 'repeatedCalls' && !survey.mayRepeat)) return [];
+  // A restart would run a script again that has done its work.
+  const hit = allowed.filter(
+    (host) => !survey.scripts.includes(host) && (name !== 'fullDisks' || survey.writers.includes(host)),
+  );
+  return context
+    .services!.filter(storms[name].hits)
+    .flatMap((one) => (one.hosts.length === 1 ? [one.name] : one.hosts.map((_, i) => `${one.name}-${i + 1}`)))
+    .filter((host) => hit.includes(serversNamed(context, host)[0]!));
+}

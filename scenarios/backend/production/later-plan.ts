@@ -1,0 +1,101 @@
+/** Plans the clients' calls after the healing: tries of each function, and rounds that show leaks. */
+import { group } from 'd3-array';
+import type { CustomObservation } from '../../../core/observe.ts';
+import type { Rotation } from '../../../properties/property.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { Calls, functionOf } from '../../../properties/services/health/calls.ts';
+import { ROUNDS } from '../../../properties/services/health/growth.ts';
+import { rotationsIn } from '../../../properties/services/health/rotations.ts';
+import { TRIES_MAX } from '../../../properties/services/health/streaks.ts';
+import type { AmendContext } from '../../engine/author/amend-plan.ts';
+import { withWorld } from '../../engine/author/plan-parts.ts';
+import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
+import { calmRunOf } from './calm-run.ts';
+import { longerLoad } from './longer-load.ts';
+
+/** Rounds cost time, so only the seeds 1, 5, 9 … have them. */
+const ROUNDS_EVERY = 4;
+const ROUND_CALLS = ROUNDS.reduce((sum, calls) => sum + calls);
+/** The run ends as soon as the calls are over, so this is only a limit: in multiples of `withinUs`. */
+const LIMIT = 30;
+
+export interface LaterOptions {
+  readonly withinUs: number;
+  readonly findsLeaks: boolean;
+  readonly watchesReplicas: boolean;
+}
+
+export function withLaterCalls(
+  plan: ScenarioPlan,
+  context: AmendContext,
+  options: LaterOptions,
+): ScenarioPlan {
+  const { workload } = context.scenario;
+  const { phases, seed } = plan.world;
+  if (workload === undefined || plan.clients.length === 0) return plan;
+  const { withinUs, findsLeaks, watchesReplicas } = options;
+  const { working, rotations } = usualIn(context);
+  const drawn = context.drawn(seed);
+  const clients = plan.clients.map((client, i) => {
+    const hasRounds = findsLeaks && i === 0 && seed % ROUNDS_EVERY === 1;
+    const fresh = freshCalls(workload, drawn, i, TRIES_MAX + (hasRounds ? ROUND_CALLS : 0));
+    const functions = [...fresh].map(([name, operations]) => ({
+      name,
+      works: working.has(name),
+      operations,
+    }));
+    return {
+      ...client,
+      afterwards: { withinUs, functions, rotations: watchesReplicas ? rotations : [], hasRounds },
+    };
+  });
+  return withWorld({ ...plan, clients }, { phases: { ...phases, allUs: phases.allUs + LIMIT * withinUs } });
+}
+
+/** Calls by function. Faults may use those that follow the plan's, so these are the last of a longer load. */
+function freshCalls(
+  workload: Workload,
+  plan: ScenarioPlan,
+  client: number,
+  count: number,
+): Map<string, PlannedOperation[]> {
+  const used = plan.clients[client]?.operations.length ?? 0;
+  const byName = (operations: readonly PlannedOperation[]): Map<string, PlannedOperation[]> =>
+    group(operations.slice(used), ({ op }) => functionOf(op));
+  const load = longerLoad(workload, plan, client, (operations) => {
+    const found = byName(operations);
+    const names = workload.functions ?? [...found.keys()];
+    return names.length > 0 && names.every((name) => (found.get(name)?.length ?? 0) >= 2 * count);
+  });
+  return new Map(
+    [...byName(load)].map(([name, all]) => [
+      name,
+      all.slice(-count).map(({ waitUs, op }) => ({ waitUs, op })),
+    ]),
+  );
+}
+
+interface Usual {
+  /** The functions that work. */
+  readonly working: ReadonlySet<string>;
+  readonly rotations: readonly Rotation[];
+}
+
+const known = new WeakMap<RunRecord, Usual>();
+
+function usualIn(context: AmendContext): Usual {
+  const record = calmRunOf(context);
+  if (!known.has(record)) {
+    const calls = new Calls(String);
+    const requests: { from: number; to: number }[] = [];
+    for (const { step, observation } of record.observations) {
+      const one = observation as CustomObservation;
+      const [at, node] = [record.steps.at[step]!, record.steps.host[step]!];
+      calls.on[one.kind]?.(one, { at, node, group: 0, boot: 0, seq: 0 });
+      if (one.kind === 'requestTaken') requests.push({ from: one['from'] as number, to: node });
+    }
+    const rotations = rotationsIn(requests, context.scenario.system.services ?? []);
+    known.set(record, { working: new Set(calls.firstWorkedUs.keys()), rotations });
+  }
+  return known.get(record)!;
+}

@@ -1,0 +1,124 @@
+/** The pairs of a step and a fault that the sweep tries, and the episode of each. */
+import type { Fault } from '../../../sim/faults.ts';
+import {
+  callerLeaves,
+  lateAnswer,
+  lostAnswer,
+  overtakenAnswer,
+  stuckAnswer,
+} from '../../../sim/nemesis/answers.ts';
+import { crash } from '../../../sim/nemesis/crashes.ts';
+import { overtakenStatement, slowStatement } from '../../../sim/nemesis/statements.ts';
+import type { Episode, Pattern } from '../../../sim/plan.ts';
+import { MATCHED, REQUEST, SERVER } from '../../../sim/targets.ts';
+import type { CalmStep } from './calm-steps.ts';
+
+export type Draft = Omit<Episode, 'id'>;
+
+export interface Pair {
+  readonly step: CalmStep;
+  readonly how: 'lose' | 'hold' | 'pause' | 'leave' | 'crash' | 'stop';
+  readonly fault: Fault;
+  /** Whom it hits: `MATCHED`, `SERVER` or `REQUEST`. */
+  readonly select: string;
+  /** With `pause`, the statement gives way before this row. */
+  readonly row?: number;
+}
+
+export interface Reach {
+  /** The hosts of the user's own programs that faults may hit. */
+  readonly programs: readonly number[];
+  /** All hosts that faults may hit. */
+  readonly hosts: readonly number[];
+  /** Whether a client may make two calls at once. */
+  readonly mayRepeat: boolean;
+}
+
+/** Time for the head of an answer to arrive. */
+const HEAD_US = 2_000;
+const lastsUs = { lose: 1_000, hold: 600_000, pause: 600_000, leave: 100_000, crash: 300_000, stop: 1_000 };
+/** From the end of a fault until the system works again. */
+const RECOVERS_US = {
+  lose: 250_000,
+  hold: 200_000,
+  pause: 200_000,
+  leave: 150_000,
+  crash: 1_700_000,
+  stop: 2_000_000,
+};
+
+/** Those that find most come first: the steps of the usual work, and of these the ones that write. */
+export function pairsOf(steps: readonly CalmStep[], reach: Reach): readonly Pair[] {
+  const rankOf = ({ step: { isRoutine, gapUs, effect }, how }: Pair): number =>
+    Number(isRoutine) * 100 +
+    Number(gapUs === null) * 50 +
+    { commits: 0, writes: 1, reads: 10 }[effect] +
+    { lose: 0, hold: 2, pause: 2, leave: 2, crash: 2, stop: 4 }[how];
+  return steps.flatMap((step) => pairsWith(step, reach)).sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+function pairsWith(step: CalmStep, { programs, hosts, mayRepeat }: Reach): readonly Pair[] {
+  const { sender, server } = step;
+  if (!hosts.includes(sender) && !hosts.includes(server)) return [];
+  const lose: Pair = { step, how: 'lose', fault: lostAnswer, select: REQUEST };
+  if (step.isRoutine) return [lose];
+  const repeats = mayRepeat && step.calls.length > 0;
+  const hold: Pair = { step, how: 'hold', fault: repeats ? overtakenAnswer : lateAnswer, select: REQUEST };
+  const slow = repeats ? overtakenStatement : slowStatement;
+  // Before its first row, a statement has only read. Before the second, it holds a lock.
+  const pauses = [1, 2]
+    .slice(0, step.rows)
+    .map((row): Pair => ({ step, how: 'pause', fault: slow, select: REQUEST, row }));
+  // Clients and balancers do not crash. The program that has just answered them does.
+  const select = programs.includes(sender) ? MATCHED : programs.includes(server) ? SERVER : null;
+  return [
+    lose,
+    hold,
+    ...pauses,
+    // Much clean-up waits for the end of an answer that is then never sent.
+    ...(step.isFirstWait && programs.includes(sender)
+      ? [{ step, how: 'leave', fault: callerLeaves, select: REQUEST } as const]
+      : []),
+    ...(select === null ? [] : [{ step, how: 'crash', fault: crash, select } as const]),
+    // Many time limits end with the head of an answer.
+    ...(step.streamsUs > HEAD_US && !step.waitsForEver
+      ? [{ step, how: 'stop', fault: stuckAnswer, select: REQUEST } as const]
+      : []),
+  ];
+}
+
+export function episodeOf({ step, how, fault, select, row }: Pair, afterUs: number, nth = 1): Draft {
+  const match: Pattern =
+    row === undefined
+      ? { on: 'request', step: step.step, ...(step.effect !== 'reads' && { kind: 'writes' }) }
+      : { on: 'statement', step: step.step, row };
+  return {
+    fault: fault.id,
+    when: { match, nth, afterUs, delayUs: how === 'stop' ? HEAD_US : 0 },
+    durationUs: lastsUs[how],
+    target: { select },
+    args: {},
+  };
+}
+
+/** The time that a pair needs for itself, once its step has come. */
+export function slotUsOf({ how }: Pair): number {
+  return lastsUs[how] + RECOVERS_US[how];
+}
+
+export function isEpisodeOf({ step, fault, row }: Pair, { fault: id, when }: Draft): boolean {
+  return id === fault.id && 'match' in when && when.match.step === step.step && when.match.row === row;
+}
+
+/** For the summary: `lose the answer: shop → db: COMMIT after … (shop.ts:14)`. */
+export function nameOf({ step: { step, place }, how, fault, row }: Pair): string {
+  const what = {
+    lose: 'lose the answer',
+    hold: fault === overtakenAnswer ? 'hold the answer' : 'delay the answer',
+    pause: row === 1 ? 'give way before the write' : 'give way between rows',
+    leave: 'the caller hangs up',
+    crash: 'crash just after',
+    stop: 'stop the body',
+  }[how];
+  return `${what}: ${step}${place === '' ? '' : ` (${place})`}`;
+}

@@ -1,0 +1,166 @@
+import { group } from 'd3-array';
+import { expect, test } from 'vitest';
+import { pairLines } from '../../../reports/terminal/sweep-lines.ts';
+import { streamOf } from '../../../sim/random.ts';
+import type { ProductionOptions } from '../../index.ts';
+import {
+  atEnd,
+  calls,
+  damage,
+  fullDisks,
+  inMacrotask,
+  lateAnswers,
+  lostAnswers,
+  newAddresses,
+  production,
+  redis,
+  replica,
+  runSeed,
+  scenario,
+  services,
+  silentConnections,
+} from '../../index.ts';
+import { isEpisodeOf, pairsOf } from './pairs.ts';
+import { sweepEpisodes } from './sweep.ts';
+import { turnOf } from './turns.ts';
+import { from, plain } from './production.test-support.ts';
+
+const letters = (id: string): string => id.replace(/\d/g, (digit) => 'abcdefghij'[Number(digit)]!);
+
+function shop(MENDED = '', options: ProductionOptions = {}) {
+  return scenario({
+    name: 'shop',
+    clients: 2,
+    durationMs: 6_000,
+    process: services(
+      { db: redis(), shop: { run: './shop.mjs', env: { MENDED } } },
+      { client: './client.mjs', from },
+    ),
+    workload: calls({ order: ({ unique }) => ({ id: letters(unique()) }) }, { thinkMs: 200 }),
+    faults: production(options),
+    properties: [atEnd('mailedOnce')],
+  });
+}
+const [mistaken, mended] = [shop(), shop('1')];
+
+test('the first run of the sweep finds a check that races with the same call, and the mended shop holds', async () => {
+  const found = await inMacrotask(() => runSeed(mistaken, 2, { tellStory: false }));
+  expect(found.findings).toMatchObject([{ property: 'mailedOnce', rule: 'assertion-failed' }]);
+  expect((await inMacrotask(() => runSeed(mended, 2))).findings).toEqual([]);
+});
+
+test('the pairs name each step with its line, the start included, and ids that are words make no steps', async () => {
+  const { counters } = await inMacrotask(() => runSeed(mistaken, 4, { tellStory: false, untilUs: 1 }));
+  expect(
+    Object.keys(counters!['pairs']!)
+      .filter((pair) => pair.startsWith('crash'))
+      .sort(),
+  ).toEqual([
+    'crash just after: client → shop: POST /orders/* (client.mjs:2)',
+    'crash just after: shop → db: EXEC after HINCRBY mails (shop.mjs:9)',
+    'crash just after: shop → db: HEXISTS mails (shop.mjs:9)',
+    'crash just after: shop → db: SETNX opened (shop.mjs:4)',
+  ]);
+});
+
+test('a plan is plain data, and does not depend on the seeds that its thread has drawn before', async () => {
+  const early = await inMacrotask(() => [1, 2, 3, 7].map((seed) => mended.plan(seed)).at(-1));
+  expect(JSON.parse(JSON.stringify(await inMacrotask(() => shop('1').plan(7))))).toEqual(early);
+});
+
+test('only and without limit the faults', async () => {
+  const limited = shop('1', { only: 'shop', without: ['sweep', 'deployments'] });
+  const episodes = await inMacrotask(() =>
+    [...Array(40).keys()].flatMap((i) => limited.plan(i + 1).world.episodes),
+  );
+  expect(episodes.filter(({ target }) => 'hosts' in target && target.hosts.includes(0))).toEqual([]);
+  const ids = episodes.map(({ fault }) => fault);
+  expect(ids).toContain('crash');
+  expect(ids.filter((id) => id === 'deployment' || id === 'overtaken-answer')).toEqual([]);
+});
+
+test('the first runs of the sweep have all pairs, and later ones combine them', () => {
+  const steps = [...Array(40).keys()].map(
+    (i) =>
+      ({
+        step: `a → b: GET k${i}`,
+        place: '',
+        effect: 'reads',
+        sender: 0,
+        server: 1,
+        gapUs: i < 30 ? 50_000 : null,
+        isRoutine: false,
+        streamsUs: 0,
+        rows: 0,
+        calls: [1],
+        isFirstWait: false,
+        waitsForEver: false,
+      }) as const,
+  );
+  const pairs = pairsOf(steps, { hosts: [0, 1], programs: [0], mayRepeat: true });
+  const runs = [...Array(16).keys()].map((turn) =>
+    sweepEpisodes(pairs, turn, 20_000_000, streamOf(turn + 1, 'test')),
+  );
+  expect(pairs.length).toBe(120);
+  expect(
+    pairs.filter(
+      (pair) =>
+        !runs
+          .slice(0, 13)
+          .flat()
+          .some((draft) => isEpisodeOf(pair, draft)),
+    ),
+  ).toEqual([]);
+  const [one, other] = runs.at(-1)!.map(({ when }) => 'afterUs' in when && when.afterUs);
+  expect(one).toBe(other);
+});
+
+test.each([0, 1, 4, 7])('with %i runs of the sweep, the seeds take each turn of each kind once', (runs) => {
+  const turns = [...Array(60).keys()].map((i) => turnOf(i + 1, runs));
+  for (const own of group(turns, ({ kind }) => kind).values())
+    expect(own.map(({ turn }) => turn)).toEqual([...own.keys()]);
+  expect(turns.some(({ kind }) => kind === 'sweep')).toBe(runs > 0);
+});
+
+test('the summary counts the pairs, and names those that are left', () => {
+  expect(pairLines({ 'crash just after: a': 0, 'lose the answer: a': 3 })).toEqual([
+    ['sweep', '1 of 2 pairs tried. Left:'],
+    ['', '· crash just after: a'],
+  ]);
+});
+
+test.each<[() => unknown, string]>([
+  [() => scenario({ ...plain, faults: [production() as never] }), 'faults holds an array'],
+  [() => scenario({ ...plain, faults: production as never }), 'faults takes an array; got a function'],
+  [() => lateAnswers({ lateMs: '5s' as never }), 'lateMs is "5s": times are in milliseconds'],
+  [() => newAddresses({ downMs: -1 }), 'downMs is -1'],
+  [() => fullDisks({ restart: 'false' as never }), 'restart is "false": it takes true or false'],
+  [() => silentConnections({ stuck: null as never }), 'stuck is null'],
+  [() => lostAnswers({ to: /COMMIT/ as never }), 'to is /COMMIT/'],
+])('%#: a slip is refused with its value', (write, words) => {
+  expect(write).toThrow(words);
+});
+
+test('damage hits only a named service', () => {
+  const process = services({ shop: { run: './plain.mjs', replicas: 2 }, store: './plain.mjs' }, { from });
+  const { plan } = scenario({ ...plain, process, faults: [damage({ only: 'store' })] });
+  const targets = [...Array(12).keys()].flatMap((i) =>
+    plan(i + 1).world.episodes.map(({ target }) => target),
+  );
+  expect(new Set(targets.flatMap((target) => ('hosts' in target ? target.hosts : [])))).toEqual(new Set([2]));
+});
+
+test('wrong options and systems are refused', () => {
+  expect(() => production({ without: ['deploy' as never] })).toThrow(
+    /it takes a list of: sweep, deployments/,
+  );
+  const raft = scenario({
+    name: 'raft',
+    nodes: 3,
+    durationMs: 100,
+    process: replica(),
+    faults: production(),
+    properties: [],
+  });
+  expect(() => raft.plan(1)).toThrow('production() is for programs');
+});

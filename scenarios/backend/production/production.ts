@@ -1,0 +1,151 @@
+/** `production()`: all faults that a backend meets, for those who do not know where their bug is. */
+import type { Count, Counter } from '../../../properties/counters.ts';
+import type { DrawContext, Nemesis } from '../../../sim/faults.ts';
+import {
+  callerLeaves,
+  lateAnswer,
+  lostAnswer,
+  overtakenAnswer,
+  stuckAnswer,
+} from '../../../sim/nemesis/answers.ts';
+import { crash } from '../../../sim/nemesis/crashes.ts';
+import { deployment, withTimeForGrace } from '../../../sim/nemesis/deployments.ts';
+import { slow } from '../../../sim/nemesis/links.ts';
+import { serversNamed, type Only } from '../../../sim/nemesis/only.ts';
+import { overtakenStatement, slowStatement } from '../../../sim/nemesis/statements.ts';
+import { BadFaultError, withDefaults } from '../../../sim/nemesis/storm.ts';
+import { streamOf } from '../../../sim/random.ts';
+import { earliestUs } from '../../../sim/targets.ts';
+import type { AmendContext } from '../../engine/author/amend-plan.ts';
+import type { Mix, Mixed } from '../../engine/author/fault-mix.ts';
+import type { ScenarioPlan } from '../../engine/author/scenario.ts';
+import { withBursts } from './idle-gaps.ts';
+import { drawRun, type Drawn } from './kinds-of-runs.ts';
+import { isEpisodeOf, nameOf } from './pairs.ts';
+import { storms, type StormName } from './storms.ts';
+import { surveyOf, type Survey } from './survey.ts';
+
+/** Options of `production()`. */
+export interface ProductionOptions {
+  /** The services or replicas that faults may hit. Default: all. */
+  readonly only?: Only | undefined;
+  /** Parts to leave out: `sweep`, or faults by the name of their function, such as `deployments`. */
+  readonly without?: readonly (StormName | 'sweep')[];
+  /**
+   * A program without a `restartMs` of its own is restarted this long after it has failed (default 1,000).
+   */
+  readonly restartMs?: number;
+}
+
+/**
+ * The faults of production, for a system of `services()`: `faults: production()`. A calm run lists the steps
+ * of the system. Then seeds take turns: short delays only; pairs of a step and a fault; storms of crashes,
+ * deployments and broken connections, some longer than usual time limits. Runs become as long as their
+ * faults. The first `plan()` of the scenario makes the calm run, so it must not be called inside a promise.
+ * @throws BadFaultError if an option is wrong
+ */
+export function production(options: ProductionOptions = {}): readonly Nemesis[] {
+  const defaults = { only: undefined, without: [], restartMs: 1_000 };
+  const { only, without, restartMs } = withDefaults<ProductionOptions>('production()', options, defaults);
+  check(without, restartMs);
+  const isUsed = (name: StormName | 'sweep'): boolean => !without.includes(name);
+  const ofStorms = Object.entries(storms).flatMap(([name, one]) =>
+    isUsed(name as StormName) ? one.make('any', false).faults : [],
+  );
+  const ofSweep = isUsed('sweep')
+    ? [
+        lostAnswer,
+        lateAnswer,
+        overtakenAnswer,
+        stuckAnswer,
+        callerLeaves,
+        crash,
+        slowStatement,
+        overtakenStatement,
+      ]
+    : [];
+  // Scenarios may share these faults. Copies of a scenario keep its `mixed`.
+  const surveys = new WeakMap<Mixed, Survey>();
+  const mix: Mix = {
+    faults: [...new Set([slow, ...ofSweep, ...ofStorms])],
+    drawEpisodes: () => [],
+    amendPlan(plan, amending) {
+      const context = drawContextOf(plan, amending);
+      const hosts = serversNamed(context, only);
+      const survey =
+        surveys.get(amending.scenario.mixed!) ?? surveyOf(amending, hosts, isUsed('repeatedCalls'));
+      surveys.set(amending.scenario.mixed!, survey);
+      const drawn = drawRun(plan.world.seed, { context, survey, hosts, isUsed });
+      return { ...withDrawn(plan, drawn), configuration: { restartMs } };
+    },
+    counter: (scenario, plan, count) =>
+      pairCounter(isUsed('sweep') ? surveys.get(scenario.mixed!) : undefined, plan, count),
+  };
+  return [mix];
+}
+
+function check(without: readonly string[], restartMs: number): void {
+  const parts = ['sweep', ...Object.keys(storms)];
+  if (!Array.isArray(without) || without.some((name: string) => !parts.includes(name))) {
+    throw new BadFaultError(
+      `without of production() is ${JSON.stringify(without)}; it takes a list of: ${parts.join(', ')}.`,
+      "without: ['deployments']",
+    );
+  }
+  if (!Number.isInteger(restartMs) || restartMs < 1) {
+    throw new BadFaultError(
+      `restartMs of production() is ${restartMs}; it takes a whole number from 1.`,
+      'restartMs: 1_000',
+    );
+  }
+}
+
+function drawContextOf({ world }: ScenarioPlan, { scenario }: AmendContext): DrawContext {
+  const { services } = scenario.system;
+  if (services === undefined) {
+    throw new BadFaultError(
+      `production() is for programs, and the system "${scenario.system.name}" runs none.`,
+      'process: services({ … })',
+    );
+  }
+  const { servers, clients, phases, seed } = world;
+  return {
+    servers,
+    clients,
+    services,
+    weatherUs: phases.weatherUs,
+    atlas: [],
+    random: streamOf(seed, 'plan/production'),
+  };
+}
+
+function withDrawn(plan: ScenarioPlan, { drafts, bursts = [] }: Drawn): ScenarioPlan {
+  const { episodes, phases } = plan.world;
+  const added = drafts.map((draft, i) => ({ id: episodes.length + i + 1, ...draft }));
+  // The length of a deployment is only a limit.
+  const endsUs = drafts.map(
+    ({ fault, when, durationUs }) => earliestUs(when) + (fault === deployment.id ? 0 : durationUs),
+  );
+  const weatherUs = Math.max(phases.weatherUs + (bursts.at(-1) ?? 0), ...endsUs);
+  return withTimeForGrace({
+    ...plan,
+    world: { ...plan.world, episodes: [...episodes, ...added], phases: { ...phases, weatherUs } },
+    clients: plan.clients.map((client) => withBursts(client, bursts)),
+  });
+}
+
+/** @param survey undefined if the plan comes from a repro */
+function pairCounter(survey: Survey | undefined, plan: ScenarioPlan, count: Count): Counter {
+  const { pairs = [], unswept = [] } = survey ?? {};
+  for (const name of unswept) count('unswept', name, 0);
+  for (const pair of pairs) count('pairs', nameOf(pair), 0);
+  return {
+    on: {
+      faultStarted({ episode: id }) {
+        const episode = plan.world.episodes.find((one) => one.id === id)!;
+        const pair = pairs.find((one) => isEpisodeOf(one, episode));
+        if (pair !== undefined) count('pairs', nameOf(pair), 1);
+      },
+    },
+  };
+}

@@ -1,0 +1,52 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { exactly, inMacrotask, postgres, runSeed, scenario, services, slowStatements } from '../../index.ts';
+import type { Handlers } from '../../index.ts';
+import { programsIn } from './programs.test-support.ts';
+import { failingSeeds, raceNames, racing } from './statement-races.test-support.ts';
+
+test.each(raceNames)('production() finds the race "%s" within 20 seeds', async (name) => {
+  const failing = await failingSeeds(racing(name, false), 20);
+  expect(failing.size).toBeGreaterThan(0);
+  for (const message of failing.values()) expect(message).toMatch(/^id \d+ is wrong$/);
+});
+
+test.each(raceNames)('the mended form of "%s" holds for 200 seeds', { timeout: 600_000 }, async (name) => {
+  expect(await failingSeeds(racing(name, true), 200)).toEqual(new Map());
+});
+
+test('slowStatements() lets two workers claim one job', async () => {
+  const faults = [slowStatements({ text: 'update jobs' })];
+  expect((await failingSeeds(racing('claim', false, faults), 10)).size).toBeGreaterThan(0);
+  expect(await failingSeeds(racing('claim', true, faults), 10)).toEqual(new Map());
+});
+
+const from = programsIn({
+  'rows.sql': 'CREATE TABLE rows AS SELECT generate_series(1, 3) AS id;',
+  'rows.mjs': `import pg from 'pg';
+    const db = new pg.Pool({ host: 'db', user: 'app' });
+    export const change = async () => (await db.query('UPDATE rows SET id = id')).rowCount;
+    export const free = async () => (await db.query('SELECT FROM rows FOR UPDATE SKIP LOCKED')).rowCount;`,
+});
+
+test.each([1, 2, 3])('a statement that gives way before row %i holds the rows before it', async (row) => {
+  const process = services(
+    { db: postgres({ schema: join(from, 'rows.sql') }) },
+    { client: './rows.mjs', from },
+  );
+  const run = exactly(scenario({ name: 'rows', clients: 2, process, properties: [] }), {
+    servers: 1,
+    untilMs: 1_000,
+    operations: [
+      { atMs: 100, client: 'client-1', op: { f: 'change' } },
+      { atMs: 200, client: 'client-2', op: { f: 'free' } },
+    ],
+    faults: [
+      { atMs: 1, forMs: 300, fault: 'slow-statement', on: { event: 'statement', text: 'UPDATE rows', row } },
+    ],
+  });
+  const values: unknown[] = [];
+  const listener = { completed: ({ value }) => void values.push(value) } satisfies Handlers;
+  await inMacrotask(() => runSeed(run, 1, { listener }));
+  expect(values).toEqual([3 - (row - 1), 3]);
+});

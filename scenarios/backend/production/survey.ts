@@ -1,0 +1,78 @@
+/** What `production()` needs to know of a scenario. It comes from the calm run. */
+import { group } from 'd3-array';
+import type { KnownObservation } from '../../../core/observe.ts';
+import { requestsOf } from '../../../properties/run/requests.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { functionOf } from '../../../properties/services/health/calls.ts';
+import type { AmendContext } from '../../engine/author/amend-plan.ts';
+import { calmRunOf } from './calm-run.ts';
+import { calmStepsOf } from './calm-steps.ts';
+import { idleLimitsOf } from './idle-gaps.ts';
+import { pairsOf, type Pair } from './pairs.ts';
+
+export interface Survey {
+  readonly pairs: readonly Pair[];
+  /** The functions of the clients that led to no step. */
+  readonly unswept: readonly string[];
+  readonly idleLimitsUs: readonly number[];
+  /** The hosts that use files. */
+  readonly writers: readonly number[];
+  /** The hosts whose program ends when it has done its work, as a migration does. */
+  readonly scripts: readonly number[];
+  /** Whether a client may make two calls at once. */
+  readonly mayRepeat: boolean;
+}
+
+/** The ids of calls, by their function. */
+type CallIds = ReadonlyMap<string, readonly number[]>;
+
+/** @param hosts those that faults may hit */
+export function surveyOf(context: AmendContext, hosts: readonly number[], repeats: boolean): Survey {
+  const { system, workload } = context.scenario;
+  const record = calmRunOf(context);
+  const calls = callIdsIn(record);
+  const steps = calmStepsOf(system, record);
+  const withSteps = new Set(steps.flatMap((step) => step.calls));
+  const mayRepeat = repeats && callsSpeakHttp(record, calls);
+  const own = system.services!.flatMap((one) => (one.kind === 'program' ? one.hosts : []));
+  const programs = own.filter((host) => hosts.includes(host));
+  return {
+    pairs: pairsOf(steps, { hosts, programs, mayRepeat }),
+    unswept: (workload?.functions ?? []).filter((name) => !calls.get(name)?.some((id) => withSteps.has(id))),
+    idleLimitsUs: idleLimitsOf(record),
+    writers: [
+      ...new Set(requestsOf(record).flatMap(({ protocol, asker }) => (protocol === 'file' ? [asker] : []))),
+    ],
+    scripts: scriptsIn(record),
+    mayRepeat,
+  };
+}
+
+function callIdsIn({ observations }: RunRecord): CallIds {
+  const invoked = observations.flatMap(({ observation }) => {
+    const one = observation as KnownObservation;
+    return one.kind === 'invoked' ? [one] : [];
+  });
+  const byName = group(invoked, ({ op }) => functionOf(op));
+  return new Map([...byName].map(([name, all]) => [name, all.map(({ id }) => id)]));
+}
+
+/**
+ * A client that speaks with a database, or over a socket of its own, may have one connection and expect one
+ * call at a time. The handshake of a WebSocket is HTTP too, so most calls of a function must send a request.
+ */
+function callsSpeakHttp(record: RunRecord, calls: CallIds): boolean {
+  const ofClients = requestsOf(record).filter(({ asker }) => asker >= record.servers);
+  const causes = new Set(ofClients.map(({ cause }) => cause));
+  return (
+    ofClients.every(({ protocol }) => protocol === 'http') &&
+    [...calls.values()].every((ids) => 2 * ids.filter((id) => causes.has(`call ${id}`)).length > ids.length)
+  );
+}
+
+function scriptsIn({ observations, steps }: RunRecord): readonly number[] {
+  return observations.flatMap(({ step, observation }) => {
+    const one = observation as KnownObservation;
+    return one.kind === 'exited' && one.code === 0 && one.restarts !== true ? [steps.host[step]!] : [];
+  });
+}

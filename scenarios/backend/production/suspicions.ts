@@ -1,0 +1,176 @@
+/** The suspicions of `healthy()`: they learn from the calm run, and judge other runs by that. */
+import type { Property, Watch, WatchContext } from '../../../properties/property.ts';
+import { findAmplified } from '../../../properties/suspicions/amplified.ts';
+import { CallLog } from '../../../properties/suspicions/call-log.ts';
+import type { Habits, Observed } from '../../../properties/suspicions/habits.ts';
+import { learnHabits } from '../../../properties/suspicions/habits.ts';
+import { findHalfDone } from '../../../properties/suspicions/half-done.ts';
+import type { Found, SuspicionRules } from '../../../properties/suspicion-rules.ts';
+import { reporter } from '../../../properties/suspicion-rules.ts';
+import { AGAIN_US, findTwice } from '../../../properties/suspicions/twice.ts';
+import type { AmendContext, PlanAmender } from '../../engine/author/amend-plan.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import type { Scenario } from '../../engine/author/scenario.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import type { PlanReader } from '../../engine/run/properties-for.ts';
+import { calmRunOf } from './calm-run.ts';
+
+export type { SuspicionRules };
+
+/** Each suspicion is on by default, and `false` switches it off. */
+export interface SuspicionOptions {
+  /** A call wrote a part of what its function always writes, and nothing finished or undid that. */
+  readonly halfDone?: boolean | SuspicionRules;
+  /** A second row, or the same request to an outside service twice. */
+  readonly twice?: boolean | SuspicionRules;
+  /** One call caused ten times the requests that it causes in a calm run. */
+  readonly amplified?: boolean | SuspicionRules;
+}
+
+interface Check {
+  readonly id: string;
+  readonly sentence: string;
+  readonly settleMs: number;
+  watch(log: CallLog, habits: Habits, report: (found: Found) => void): Watch;
+}
+
+/** A violation may end the run at any time, so checks that can do so look now and then. */
+const LOOK_US = 1_000_000;
+/** Time for a program to take a second write back. */
+const UNDO_US = 5_000_000;
+
+const checks: { readonly [K in keyof Required<SuspicionOptions>]: Check } = {
+  halfDone: {
+    id: 'half-done',
+    sentence: 'A call writes all that its function always writes, or nothing.',
+    settleMs: 120_000,
+    watch(log, { parts }, report) {
+      let isHalfDone = false;
+      const look = nowAndThen((at) => (isHalfDone = findHalfDone(log, parts, at).length > 0));
+      return {
+        on: {},
+        waits(at) {
+          // The run must not end on an old look.
+          if (isHalfDone) look(at);
+          else isHalfDone = findHalfDone(log, parts, at).length > 0;
+          return isHalfDone;
+        },
+        end: ({ at }) => findHalfDone(log, parts, at).forEach(report),
+      };
+    },
+  },
+  twice: {
+    id: 'done-twice',
+    sentence: 'No call adds a second row, or sends one request to an outside service twice.',
+    settleMs: AGAIN_US / 1_000,
+    watch(log, { once }, report) {
+      const look = (beforeUs: number): void => findTwice(log, once, beforeUs).forEach(report);
+      const mayLook = nowAndThen((at) => look(at - UNDO_US));
+      let waitsUntilUs = 0;
+      /** A worker that dies right after its write has not told its queue. */
+      const ended = (_: unknown, { at, node }: { readonly at: number; readonly node: number }): void => {
+        const last = log.writes.findLast(
+          ({ request, step }) =>
+            request.taken.from === node && (once.perCall.includes(step) || once.perValues.includes(step)),
+        );
+        if (last?.request.call === null && at - last.commit.at < LOOK_US) waitsUntilUs = at + AGAIN_US;
+      };
+      return {
+        on: { requestTaken: (_, { at }) => mayLook(at), crashed: ended, exited: ended },
+        waits: (nowUs) => nowUs < waitsUntilUs,
+        end: () => look(Infinity),
+      };
+    },
+  },
+  amplified: {
+    id: 'amplified',
+    sentence: 'No call causes ten times the requests that it causes in a calm run.',
+    settleMs: 0,
+    watch(log, { requests }, report) {
+      const look = (): void => findAmplified(log, requests).forEach(report);
+      const mayLook = nowAndThen(look);
+      return { on: { requestTaken: (_, { at }) => mayLook(at) }, end: look };
+    },
+  },
+};
+
+function nowAndThen(look: (nowUs: number) => void): (nowUs: number) => void {
+  let nextUs = 0;
+  return (at) => {
+    if (at < nextUs) return;
+    nextUs = at + LOOK_US;
+    look(at);
+  };
+}
+
+/**
+ * The three suspicions, which `healthy()` includes. They can be wrong, so they fail no run unless an option
+ * makes them a rule. Only for `services()`.
+ * @throws ScenarioError if an option is unknown or has the wrong type
+ */
+export function suspicions(options: SuspicionOptions = {}): readonly Property[] {
+  checkNames('options of suspicions()', options, { halfDone: true, twice: true, amplified: true });
+  return (Object.keys(checks) as (keyof SuspicionOptions)[]).flatMap((option) => {
+    const { [option]: given = true } = options;
+    return given === false ? [] : [propertyOf(option, checkedRules(option, given))];
+  });
+}
+
+function propertyOf(
+  option: keyof SuspicionOptions,
+  rules: SuspicionRules,
+): Property & PlanAmender & PlanReader {
+  const { watch, ...about } = checks[option];
+  const unlearnt: Property = {
+    ...about,
+    assumes: [],
+    needs: 'virtual-time',
+    acrossGroups: true,
+    hearsNotes: true,
+    watch: () => ({ on: {} }),
+  };
+  const watchWith = (habits: Habits) => (context: WatchContext) => {
+    const log = context.shared('call-log', () => new CallLog(habits.services));
+    return watch(log, habits, reporter(context, option, rules));
+  };
+  return {
+    ...unlearnt,
+    amendPlan: (plan, context) => ({ ...plan, habits: habitsOf(context) }),
+    forPlan: ({ habits }) => (habits === undefined ? unlearnt : { ...unlearnt, watch: watchWith(habits) }),
+  };
+}
+
+const learnt = new WeakMap<Scenario, Habits>();
+
+function habitsOf(context: AmendContext): Habits {
+  const { scenario } = context;
+  let habits = learnt.get(scenario);
+  if (habits === undefined) {
+    const { observations, steps } = calmRunOf(context);
+    const run = observations.map(({ step, group, observation }): Observed => [
+      observation,
+      { at: steps.at[step]!, node: steps.host[step]!, seq: steps.seq[step]!, group, boot: 0 },
+    ]);
+    learnt.set(scenario, (habits = learnHabits(scenario.system.services ?? [], run)));
+  }
+  return habits;
+}
+
+/** @throws ScenarioError */
+export function checkedRules(option: string, rules: true | SuspicionRules): SuspicionRules {
+  if (rules === true) return {};
+  const isTexts = (value: unknown): boolean =>
+    Array.isArray(value) && value.every((one) => typeof one === 'string');
+  const isObject = typeof rules === 'object' && rules !== null && !Array.isArray(rules);
+  if (isObject) checkNames(`the option ${option}`, rules, { except: true, rule: true });
+  if (
+    isObject &&
+    isTexts(rules.except ?? []) &&
+    (typeof rules.rule === 'boolean' || isTexts(rules.rule ?? []))
+  )
+    return rules;
+  throw new ScenarioError(
+    `${option} takes false, or lists of texts in except and rule; got ${JSON.stringify(rules)}.`,
+    `Write ${option}: { except: ['placeOrder'] }, or ${option}: { rule: true }.`,
+  );
+}

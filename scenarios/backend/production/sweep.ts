@@ -1,0 +1,89 @@
+/**
+ * Deals the pairs to runs. The first runs try each pair alone, many of them one after another, so that a run
+ * pays for its start only once. Later runs combine pairs.
+ */
+import type { Random } from '../../../core/ports.ts';
+import { episodeOf, slotUsOf, type Draft, type Pair } from './pairs.ts';
+
+/** The programs start before the first pair, and the last one still has calls to meet. */
+const START_US = 1_000_000;
+const END_US = 1_000_000;
+/** Each of these may start a program again, which is the dearest part of a run. */
+const RESTARTS_MAX = 6;
+/** A pair is repeated in time that is left over: a pool that loses a connection each time has about ten. */
+const REPEATS_MAX = 12;
+
+/** @param turn from 0: the number of this run among those of the sweep */
+export function sweepEpisodes(
+  pairs: readonly Pair[],
+  turn: number,
+  weatherUs: number,
+  random: Random,
+): Draft[] {
+  const runs = dealt(pairs, weatherUs);
+  // Every second round is one of single pairs again, so any long range of seeds tries them all.
+  const isSingle = Math.floor(turn / runs.length) % 2 === 0;
+  if (!isSingle) return combined(pairs, weatherUs, random);
+  return inTurn(runs[turn % runs.length]!, weatherUs, () => (turn < runs.length ? 1 : random.between(1, 3)));
+}
+
+/**
+ * Crashes have runs of their own, because a restart would hide what other faults have left behind. So do
+ * answers that stop, because their calls may never end.
+ */
+export function dealt(pairs: readonly Pair[], weatherUs: number): readonly (readonly Pair[])[] {
+  const runs: Pair[][] = [];
+  const open = new Map<string, Pair[]>();
+  for (const pair of pairs) {
+    const isApart = pair.how === 'crash' || pair.how === 'stop';
+    const kind = pair.step.gapUs === null ? 'start' : isApart ? pair.how : 'answer';
+    const run = open.get(kind);
+    const isFull = (one: readonly Pair[]): boolean =>
+      (kind !== 'answer' && one.length >= RESTARTS_MAX) ||
+      [...one, pair].reduce((us, each) => us + timeOf(each), START_US + END_US) > weatherUs;
+    if (run !== undefined && !isFull(run)) run.push(pair);
+    else open.set(kind, runs[runs.push([pair]) - 1]!);
+  }
+  return runs;
+}
+
+function timeOf(pair: Pair): number {
+  return slotUsOf(pair) + (pair.step.gapUs ?? 0);
+}
+
+function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () => number): Draft[] {
+  if (pairs[0]!.step.gapUs === null) return pairs.map((pair) => episodeOf(pair, 0));
+  const rarestFirst = pairs.toSorted((a, b) => b.step.gapUs! - a.step.gapUs!);
+  const again = Array.from({ length: REPEATS_MAX - 1 }, () =>
+    rarestFirst.filter(({ how }) => how === 'lose' || how === 'leave'),
+  );
+  const drafts: Draft[] = [];
+  let atUs = Math.min(START_US, weatherUs >> 2);
+  for (const pair of [...rarestFirst, ...again.flat()]) {
+    if (drafts.length >= pairs.length && atUs > weatherUs - END_US) break;
+    drafts.push(episodeOf(pair, atUs, drawNth()));
+    atUs += timeOf(pair);
+  }
+  return drafts;
+}
+
+/** Two or three pairs at a time: the later ones meet the retries and the recovery from the first. */
+function combined(pairs: readonly Pair[], weatherUs: number, random: Random): Draft[] {
+  const usual = pairs.filter(({ step }) => step.gapUs !== null);
+  const drawFrom = (some: readonly Pair[]): Pair => some[random.below(some.length)]!;
+  const drafts: Draft[] = [];
+  let restarts = 0;
+  let atUs = Math.min(START_US, weatherUs >> 2);
+  do {
+    const first = drawFrom(usual.length > 0 ? usual : pairs);
+    // The start comes again after a crash.
+    const next = first.how === 'crash' || usual.length === 0 ? pairs : usual;
+    const together = [first, ...Array.from({ length: random.between(1, 2) }, () => drawFrom(next))];
+    const allowed = together.filter(({ how }) => how !== 'crash' || (restarts += 1) <= RESTARTS_MAX);
+    drafts.push(
+      ...allowed.map((pair) => episodeOf(pair, atUs, pair.step.gapUs === null ? 1 : random.between(1, 2))),
+    );
+    atUs += Math.max(START_US, ...allowed.map(timeOf));
+  } while (atUs < weatherUs - END_US);
+  return drafts;
+}

@@ -1,0 +1,101 @@
+/** Workloads that call the exported functions of the clients' module. */
+import type { Words } from '../../../sim/distributions.ts';
+import { drawExponential } from '../../../sim/distributions.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import type { PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
+import { drawRange, operationsMax } from '../../engine/author/workload.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+
+/** The argument of a call: plain data, because repros store it. */
+export interface CallFields {
+  readonly [name: string]: unknown;
+}
+
+/** Available when the fields of a call are computed. */
+export interface CallContext {
+  /** Number of the client, from 0, and the number of clients. */
+  readonly client: number;
+  readonly clients: number;
+  /** Number of earlier calls of this client. */
+  readonly calls: number;
+  /** Random numbers for this client: `random.below(50)`, `random.between(1, 6)`. */
+  readonly random: Words;
+  /** A new id each time, which no other call of the run has: `c1x7`. */
+  readonly unique: () => string;
+}
+
+/** How often clients call. */
+export interface CallsOptions {
+  /** Mean time between the end of a client's call and its next one, in ms (default 10–200). */
+  readonly thinkMs?: Range;
+  /**
+   * Calls per second of all clients together, started whether or not earlier ones have ended; replaces
+   * `thinkMs`.
+   */
+  readonly perSecond?: number;
+  /** Relative frequency of functions (default 1 each): `{ pay: 5 }`. */
+  readonly weights?: { readonly [name: string]: number };
+}
+
+/**
+ * A workload of calls: `calls({ pay: ({ random }) => ({ order: random.below(50) }), balance: {} })`.
+ * @param functions functions that the clients' module exports, each with its argument. A field `f` sets the
+ *   name of the operation for models: `{ nextInvoice: { f: 'addAndGet', value: 1 } }`
+ */
+export function calls(
+  functions: { readonly [name: string]: CallFields | ((context: CallContext) => CallFields) },
+  options: CallsOptions = {},
+): Workload {
+  const names = Object.keys(functions);
+  if (names.length === 0) {
+    throw new ScenarioError('calls() needs at least one function.', 'Write calls({ pay: { order: 1 } }).');
+  }
+  checkNames('options of calls()', options, { thinkMs: true, perSecond: true, weights: true });
+  const { thinkMs = [10, 200], perSecond, weights = {} } = options;
+  checkNames('weights of calls()', weights, Object.fromEntries(names.map((name) => [name, true])));
+  if (perSecond !== undefined && !(perSecond > 0)) {
+    throw new ScenarioError(
+      `perSecond of calls() takes a number above 0; got ${perSecond}.`,
+      'Write perSecond: 35.',
+    );
+  }
+  const table = names.flatMap((name) => Array<string>(weightOf(name, weights[name])).fill(name));
+  return {
+    functions: names,
+    draw({ client, clients, totalUs, random }) {
+      const meanUs =
+        perSecond === undefined
+          ? drawRange(thinkMs, random) * 1_000
+          : Math.round((clients * 1_000_000) / perSecond);
+      const most = operationsMax(totalUs);
+      const operations: PlannedOperation[] = [];
+      let ids = 0;
+      const unique = (): string => `c${client + 1}x${(ids += 1)}`;
+      for (let spentUs = 0; spentUs < totalUs && operations.length < most;) {
+        const waitUs = drawExponential(meanUs, random);
+        spentUs += waitUs;
+        const f = table[random.below(table.length)] as string;
+        const given = functions[f] as (typeof functions)[string];
+        const fields =
+          typeof given === 'function'
+            ? given({ client, clients, calls: operations.length, random, unique })
+            : given;
+        // Models identify an operation by `f`. If the author sets it, the name of the function moves to
+        // `function`.
+        const op = 'f' in fields ? { ...fields, function: f } : { f, ...fields };
+        operations.push({ waitUs, op });
+      }
+      return { mode: perSecond === undefined ? 'closed' : 'open', operations };
+    },
+  };
+}
+
+const WEIGHT_MAX = 1_000;
+
+function weightOf(name: string, weight = 1): number {
+  if (Number.isInteger(weight) && weight > 0 && weight <= WEIGHT_MAX) return weight;
+  throw new ScenarioError(
+    `the weight of "${name}" in calls() must be a whole number from 1 to ${WEIGHT_MAX}; got ${weight}.`,
+    `Write weights: { ${name}: 2 }.`,
+  );
+}

@@ -1,0 +1,127 @@
+/**
+ * Runs clients that are ordinary modules, by calling their exported functions. The way a call ends decides
+ * its outcome:
+ *
+ * | the promise | outcome |
+ * |---|---|
+ * | resolves | `ok`, with its value |
+ * | rejects because a connection was refused before anything was sent, or with an error whose `outcome` is
+ * `'fail'` | `fail`: it had no effect |
+ * | rejects with another error | `info`: the services may have executed it, or may still do so |
+ *
+ * A failed assertion in a call is a violation that the author checks for: the program ends, which violates
+ * `process-alive`.
+ */
+import type { Outcome } from '../../../core/observe.ts';
+import type { Ports } from '../../../core/ports.ts';
+import type { Program } from '../../../sim/guest/index.ts';
+import {
+  adviceForCauses,
+  blameSimulatorFor,
+  errorText,
+  formatError,
+  isAssertion,
+  Kernel,
+  workOn,
+} from '../../../sim/guest/index.ts';
+import type { ClientProcess, Done } from '../../engine/author/scenario.ts';
+import { CheckTraffic } from './check-traffic.ts';
+import type { ClientState } from '../../engine/runtimes/unserved.ts';
+import { Callee } from './callee.ts';
+import type { ClientSettings } from './callee.ts';
+import { signOf } from './error-signs.ts';
+
+/** How long a check's own requests may last after it has ended. */
+const LOOK_US = 10_000;
+const LOOKS_MAX = 1_000;
+
+export function clientOf(
+  ports: Ports,
+  done: Done,
+  program: Program,
+  settings: ClientSettings,
+): ClientProcess {
+  const kernel = new Kernel(ports, program);
+  const client = kernel.service;
+  const traffic = new CheckTraffic(ports.clock.monotonicUs, (host) => nameOf(host, program));
+  kernel.endpoints.watcher = traffic;
+  const warn = (called: string, error: unknown): void => {
+    const { name, message } = formatError(error);
+    client.print('warn', `${called}: ${name}: ${message}`);
+  };
+  const callee = new Callee(client, settings, warn);
+  const [start, describe] = [kernel.start.bind(kernel), kernel.describe.bind(kernel)];
+  return Object.assign(kernel, {
+    start() {
+      start();
+      if (callee.isWaiting) kernel.call(() => void callee.begin());
+    },
+    isWaiting: () => callee.isWaiting,
+    describe: (): ClientState => Object.assign(describe(), callee.obstacles),
+    invoke(id: number, operation: unknown) {
+      const { f, function: called = f, ...fields } = operation as { f: string; function?: string };
+      const { sentData } = kernel.endpoints;
+      kernel.call(() => {
+        void workOn(client, `call ${id}`, () => callee.call(called, fields)).then(
+          (value) => done(id, 'ok', value ?? null),
+          (error: unknown) => {
+            if (isAssertion(error)) {
+              client.life.failAssertion(error);
+              return;
+            }
+            blameSimulatorFor(client, error);
+            const hasSent = kernel.endpoints.sentData > sentData || kernel.endpoints.hasUnsent;
+            ports.note?.({ kind: 'callRejected', id, error: errorText(error), sign: signOf(error) });
+            warn(called, error);
+            done(id, callee.isOfLogin(error) ? 'fail' : outcomeOf(error, hasSent), null);
+          },
+        );
+      });
+    },
+    judge(name: string, ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void) {
+      traffic.begin();
+      const earlier = new Set(kernel.endpoints.connections.filter((one) => one.awaitsReply));
+      const leftOpen = (): boolean =>
+        client.hasWork || kernel.endpoints.connections.some((one) => one.awaitsReply && !earlier.has(one));
+      /** Without an `await`, the function ends before its requests, and before the assertions behind them. */
+      const endWithRequests = (looks: number): void => {
+        if (looks > 0 && leftOpen()) client.work(LOOK_US, () => endWithRequests(looks - 1));
+        else ended(null);
+      };
+      kernel.call(() => {
+        void workOn(client, `check ${name}`, () => callee.call(name, {})).then(
+          // Its last requests begin after this promise.
+          () => client.immediate(() => endWithRequests(LOOKS_MAX)),
+          (error: unknown) => {
+            blameSimulatorFor(client, error);
+            const advice = adviceForCauses(error, [...program.names.keys()]);
+            const obstacle = traffic.obstacleOf(error) ?? undefined;
+            if (obstacle !== undefined) warn(`${name}() could not run`, error);
+            ended(error ?? new Error('rejected without a reason'), advice, obstacle);
+          },
+        );
+      });
+    },
+  });
+}
+
+/** The replicas of a service share its name, and have a longer one each. */
+function nameOf(host: number, { names }: Program): string {
+  const own = [...names].find(([, hosts]) => hosts.length === 1 && hosts[0] === host);
+  return own?.[0] ?? `host ${host}`;
+}
+
+function outcomeOf(error: unknown, hasSent: boolean): Outcome {
+  if ((error as { readonly outcome?: unknown } | null)?.outcome === 'fail') return 'fail';
+  return !hasSent && wasRefused(error) ? 'fail' : 'info';
+}
+
+/**
+ * Whether a connection was refused. Errors are nested: `fetch` has the reason in `cause`, and a name with
+ * several addresses has one error for each in `errors`.
+ */
+function wasRefused(error: unknown): boolean {
+  if (typeof error !== 'object' || error === null) return false;
+  const { code, cause, errors } = error as { code?: unknown; cause?: unknown; errors?: readonly unknown[] };
+  return code === 'ECONNREFUSED' || wasRefused(cause) || (errors?.every(wasRefused) ?? false);
+}

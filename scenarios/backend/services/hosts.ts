@@ -1,0 +1,69 @@
+/** The hosts of a system of services: the program of each, and the names by which programs find them. */
+import { basename, dirname } from 'node:path';
+import type { Ports } from '../../../core/ports.ts';
+import type { Program, SeenNode } from '../../../sim/guest/index.ts';
+import { isOwnCode } from '../../../sim/guest/index.ts';
+import { attachServer } from '../../../sim/servers/index.ts';
+import { problemOfBalancer } from './balancer.ts';
+import { serveExports } from './exports.ts';
+import { problemOfMaster } from './masters.ts';
+import type { Service } from './service.ts';
+import { checkZone, EXAMPLE, filesOf, HOSTS_MAX, refuse } from './service.ts';
+
+export type NamedService = Service & { readonly name: string };
+
+export interface Hosts {
+  /** By host. */
+  readonly programs: readonly Program[];
+  readonly names: Program['names'];
+}
+
+/** @throws ScenarioError if the services do not fit together */
+export function hostsOf(all: readonly NamedService[], from: string, node: SeenNode | undefined): Hosts {
+  const names = new Map<string, readonly number[]>();
+  const programs: Program[] = [];
+  for (const service of all) {
+    const { name, replicas = 1, env = {}, restartMs = null, exports = false } = service;
+    const files = filesOf(name, service, from);
+    const prepare = isOwnCode(files.entry) ? attachServer : exports ? serveExports : undefined;
+    const hosts: number[] = [];
+    for (let replica = 1; replica <= replicas; replica += 1) {
+      const own = replicas === 1 ? name : `${name}-${replica}`;
+      if (names.has(own)) refuse(`two hosts are called "${own}"`, 'Give one of the services another name.');
+      const host = programs.length;
+      hosts.push(host);
+      names.set(own, [host]);
+      const environment = typeof env === 'function' ? env(replica) : env;
+      checkZone(own, environment);
+      programs.push({ ...files, name: own, names, env: environment, restartMs, node, prepare });
+    }
+    names.set(name, hosts);
+  }
+  for (const { name } of all) {
+    const problem = problemOfMaster(name, programs, names) ?? problemOfBalancer(name, programs);
+    if (problem !== null) refuse(problem.what, problem.next);
+  }
+  if (programs.length === 0) refuse('it has no service', EXAMPLE);
+  if (programs.length > HOSTS_MAX) {
+    refuse(`it has ${programs.length} hosts; the limit is ${HOSTS_MAX}`, 'Run fewer replicas.');
+  }
+  return { programs, names };
+}
+
+/**
+ * The program does not know the hosts that a shrunk run leaves out. A name for which none is left does not
+ * exist.
+ */
+export function knowing({ servers }: Ports, program: Program): Program {
+  const names = new Map<string, readonly number[]>();
+  for (const [name, hosts] of program.names) {
+    const left = hosts.filter((host) => servers.includes(host));
+    if (left.length > 0) names.set(name, left);
+  }
+  return { ...program, names };
+}
+
+/** The program of a built-in server is in a folder with its name. */
+export function kindOf({ entry }: Program): string {
+  return isOwnCode(entry) ? basename(dirname(entry)) : 'program';
+}

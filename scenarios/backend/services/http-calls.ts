@@ -1,0 +1,212 @@
+/** Sends the calls of `openApi()` with the `fetch` of a client's program. */
+import type { Guest } from '../../../sim/guest/index.ts';
+import { FILE, hasGuess, KnownValues, ownersOf } from './known-values.ts';
+
+interface Fields {
+  readonly [name: string]: unknown;
+}
+
+/** The argument of a call whose name is a route. Any value may be a `Known`. */
+export interface HttpCall {
+  /** What stands before the path of the route. */
+  readonly base: string;
+  readonly path?: Fields;
+  readonly query?: Fields;
+  readonly headers?: Fields;
+  readonly cookies?: Fields;
+  /** The media type of the body. Default: JSON. */
+  readonly type?: string;
+  readonly body?: unknown;
+}
+
+/** A list that a query holds as one value. */
+export interface Joined {
+  readonly $joined: readonly unknown[];
+  readonly separator: string;
+}
+
+/** The name of a call that returns the status and the text of a `url`. */
+export const DOWNLOAD = 'download a document';
+
+/** The service has answered with an error, or the call was not made. */
+export class RouteError extends Error {
+  /** 0: the call was not made. */
+  readonly status: number;
+  /** After a 4xx, the call had no effect. */
+  readonly outcome: 'fail' | undefined;
+
+  constructor(status: number, message: string) {
+    super(message);
+    this.name = 'Error';
+    this.status = status;
+    this.outcome = status === 0 || (status >= 400 && status < 500) ? 'fail' : undefined;
+  }
+}
+
+const SHOWN_MAX = 200;
+/** Fewer than the failures from which `healthy()` takes a route for broken. */
+const GUESSES_MAX = 3;
+/** A picture of one pixel, because most uploads take only pictures. */
+const PNG =
+  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
+
+export class HttpCalls {
+  readonly #client: Guest;
+  readonly #known = new KnownValues();
+  /** By the planned request. A fault that repeats a call must send the same values. */
+  readonly #filled = new Map<string, HttpCall>();
+  /** By route: how many calls in a row have found nothing at a path that no answer had given. */
+  readonly #badGuesses = new Map<string, number>();
+  #headers: Record<string, string> = {};
+
+  constructor(client: Guest) {
+    this.#client = client;
+  }
+
+  /** @param session what the login has returned */
+  logIn(session: unknown): void {
+    const { headers = {}, ...values } = (session ?? {}) as { readonly headers?: Fields };
+    // They may also be `Headers`, or a list of pairs.
+    this.#headers = lowerCased(
+      Symbol.iterator in headers ? Object.fromEntries(headers as Headers & Fields) : headers,
+    );
+    this.#known.learn(values, [], false);
+  }
+
+  async download(url: string): Promise<{ status: number; text: string }> {
+    const answer = await this.#web.fetch(url, { headers: this.#headers });
+    return { status: answer.status, text: await answer.text() };
+  }
+
+  /** @param route `POST /links/{id}`. @throws RouteError */
+  async send(route: string, planned: HttpCall): Promise<{ status: number }> {
+    const [method, template] = route.split(/ (.*)/) as [string, string];
+    const key = JSON.stringify([route, planned]);
+    const call = this.#filled.get(key) ?? (this.#known.filled(planned, method === 'DELETE') as HttpCall);
+    this.#filled.set(key, call);
+    const isGuess = hasGuess(planned.path ?? {}, call.path ?? {});
+    if (isGuess && (this.#badGuesses.get(route) ?? 0) >= GUESSES_MAX)
+      throw new RouteError(0, 'not sent, because no answer has given an id for its path');
+    const { type = 'application/json' } = call;
+    const body = call.body === undefined ? null : this.#encoded(call.body, type);
+    const headers = {
+      accept: 'application/json, */*;q=0.8',
+      // `fetch` adds the boundary of a form itself.
+      ...(body !== null && !type.startsWith('multipart/') && { 'content-type': type }),
+      ...lowerCased(call.headers ?? {}),
+      ...this.#headers,
+      ...(call.cookies !== undefined && { cookie: cookieOf(call.cookies, this.#headers['cookie']) }),
+    };
+    const answer = await this.#web.fetch(urlOf(template, call), {
+      method,
+      headers,
+      body,
+      redirect: 'manual',
+    });
+    const text = await textOf(answer);
+    // Another client may have deleted the thing. Many services answer that with a 500.
+    const mayBeGone = answer.status === 404 || answer.status >= 500;
+    if (mayBeGone) this.#known.forget(Object.values(call.path ?? {}).at(-1), ownersOf(template));
+    if (isGuess) this.#badGuesses.set(route, mayBeGone ? (this.#badGuesses.get(route) ?? 0) + 1 : 0);
+    // A redirect is no success: it may lead to the page of a login.
+    if (answer.status >= 300)
+      throw new RouteError(
+        answer.status,
+        `status ${answer.status} ${text.replace(/\s+/g, ' ').slice(0, SHOWN_MAX)}`.trim(),
+      );
+    this.#learn(method, ownersOf(template), call, answer.headers.get('location'), text);
+    return { status: answer.status };
+  }
+
+  #learn(
+    method: string,
+    owners: readonly string[],
+    call: HttpCall,
+    location: string | null,
+    text: string,
+  ): void {
+    if (method === 'DELETE') return this.#known.forget(Object.values(call.path ?? {}).at(-1), owners);
+    const isMade = method === 'POST';
+    const data = parsed(text);
+    this.#known.learn(withoutIds(call.body), owners, isMade);
+    if (isMade && location !== null) this.#known.learn({ id: location.split('/').at(-1) }, owners, true);
+    const isBareId = isMade && typeof data !== 'object' && /\d/.test(text) && !/\s/.test(text);
+    this.#known.learn(isBareId ? { id: data } : data, owners, isMade);
+  }
+
+  #encoded(body: unknown, type: string): NonNullable<RequestInit['body']> {
+    const { Blob, FormData } = this.#web;
+    const picture = (): Blob => new Blob([Buffer.from(PNG, 'base64')], { type: 'image/png' });
+    if (type.includes('json')) return JSON.stringify(body);
+    if (body === FILE) return picture();
+    if (typeof body !== 'object' || body === null) return String(body);
+    if (!type.startsWith('multipart/')) return String(new URLSearchParams(pairsOf(body as Fields)));
+    const form = new FormData();
+    for (const [name, value] of pairsOf(body as Fields)) {
+      if (value === FILE) form.append(name, picture(), 'picture.png');
+      else form.append(name, value);
+    }
+    return form;
+  }
+
+  get #web(): typeof globalThis {
+    return this.#client.globals['globalThis'] as typeof globalThis;
+  }
+}
+
+function urlOf(template: string, { base, path = {}, query = {} }: HttpCall): string {
+  const filled = template.replace(/\{([^}]+)\}/g, (_, name: string) =>
+    encodeURIComponent(String(path[name])),
+  );
+  const search = String(new URLSearchParams(pairsOf(query)));
+  return `${base}${filled}${search === '' ? '' : `?${search}`}`;
+}
+
+/** A list repeats its name. */
+function pairsOf(fields: Fields): [string, string][] {
+  return Object.entries(fields).flatMap(([name, value]) =>
+    [value].flat().map((one): [string, string] => [name, asText(one)]),
+  );
+}
+
+function asText(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return String(value);
+  const { $joined: items, separator } = value as Partial<Joined>;
+  return items?.map(asText).join(separator) ?? JSON.stringify(value);
+}
+
+/** The cookies of the login go before drawn ones of the same name. */
+function cookieOf(drawn: Fields, ofLogin = ''): string {
+  const kept = ofLogin.split(/; */).filter((one) => one !== '');
+  const added = Object.entries(drawn)
+    .filter(([name]) => !kept.some((one) => one.startsWith(`${name}=`)))
+    .map(([name, value]) => `${name}=${encodeURIComponent(asText(value))}`);
+  return [...kept, ...added].join('; ');
+}
+
+/** The ids in a request are of older things. */
+function withoutIds(body: unknown): Fields {
+  const fields = typeof body === 'object' && body !== null ? Object.entries(body) : [];
+  return Object.fromEntries(fields.filter(([name]) => !/ids?$/i.test(name)));
+}
+
+/** A stream of events has no end. */
+async function textOf(answer: Response): Promise<string> {
+  if (answer.headers.get('content-type')?.startsWith('text/event-stream') !== true) return answer.text();
+  await answer.body?.cancel();
+  return '';
+}
+
+function lowerCased(headers: Fields): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(headers).map(([name, value]) => [name.toLowerCase(), String(value)]),
+  );
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return text;
+  }
+}

@@ -1,0 +1,44 @@
+/** A MongoDB server as a service. */
+import { inspect } from 'node:util';
+import { serverProgram } from '../../../sim/servers/index.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import { RESTART_MS } from './redis.ts';
+import type { Service } from './services.ts';
+
+/** Options of `mongodb()`. */
+export interface MongodbOptions {
+  /** The name of its replica set, which `?replicaSet=` in an address must match. Default: `rs0`. */
+  readonly replicaSet?: string;
+  /** Passwords by user, for programs that log in. Default: none. Programs need not log in. */
+  readonly users?: { readonly [user: string]: string };
+}
+
+/**
+ * A MongoDB server on port 27017, for the official driver and Mongoose:
+ * `services({ mongo: mongodb(), shop: './shop.ts' })`. Programs connect to `mongodb://mongo/shop`.
+ * @throws ScenarioError for an invalid option
+ */
+export function mongodb(options: MongodbOptions = {}): Service {
+  checkNames('options of mongodb()', options, { replicaSet: true, users: true });
+  const { replicaSet = 'rs0', users = {} } = options;
+  if (typeof replicaSet !== 'string' || replicaSet === '')
+    throw new ScenarioError(
+      `replicaSet of mongodb() must be a name; got ${inspect(replicaSet)}.`,
+      "Write replicaSet: 'rs0'.",
+    );
+  if (
+    typeof users !== 'object' ||
+    Array.isArray(users) ||
+    Object.values(users ?? [0]).some((one) => typeof one !== 'string')
+  )
+    throw new ScenarioError(
+      'users of mongodb() must give a password for each user.',
+      "Write users: { root: 'secret' }.",
+    );
+  return {
+    run: serverProgram('mongodb'),
+    env: { MONGODB: JSON.stringify({ replicaSet, users }) },
+    restartMs: RESTART_MS,
+  };
+}

@@ -1,0 +1,108 @@
+/** A Redis server as a service. */
+import { serverProgram, Settings } from '../../../sim/servers/index.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import type { Service } from './services.ts';
+
+/** Delay before a server restarts after its disk failed. */
+export const RESTART_MS = 1_000;
+/** Where it listens. */
+export const PORT = 6379;
+
+/** The rules of the real server without a setting. */
+const SAVE = '3600 1 300 100 60 10000';
+
+/** Settings with the same meaning as in Redis. */
+export interface RedisOptions {
+  /**
+   * Keep an append-only file on the host's disk and read it at the next start (default: data is only in
+   * memory).
+   */
+  readonly appendonly?: boolean;
+  /**
+   * When to fsync that file (default `'everysec'`): before each answer, every second, or when the operating
+   * system does it.
+   */
+  readonly appendfsync?: 'always' | 'everysec' | 'no';
+  /**
+   * When to write snapshots, as pairs of seconds and changes (default `'3600 1 300 100 60 10000'`: after an
+   * hour if anything has changed, after five minutes for 100 changes, after a minute for 10,000). `''`:
+   * never. Without `appendonly`, the next start reads the latest one.
+   */
+  readonly save?: string;
+  /** Password of clients (default: none). */
+  readonly requirepass?: string;
+  /** Kinds of changes to publish, as letters (default: none): `Ex` for expired keys. */
+  readonly notifyKeyspaceEvents?: string;
+  /**
+   * The host of the master. This server copies its data, follows its changes, and answers reads (default: it
+   * is a master).
+   */
+  readonly replicaOf?: string;
+  /** A master refuses writes with fewer replicas that have answered within ten seconds (default 0). */
+  readonly minReplicasToWrite?: number;
+  /** Within how many seconds (default 10). */
+  readonly minReplicasMaxLag?: number;
+  /** Sentinels promote the replica with the lowest number, and never one with 0 (default 100). */
+  readonly replicaPriority?: number;
+  /** Whether clients may not write to a replica (default true). */
+  readonly replicaReadOnly?: boolean;
+  /** Bytes of changes that a master keeps for replicas that were cut off (default one mebibyte). */
+  readonly replBacklogSize?: number;
+  /** Seconds that a master waits for more replicas before it sends a copy of its data (default 5). */
+  readonly replDisklessSyncDelay?: number;
+}
+
+/**
+ * A server that speaks the Redis protocol on port 6379. After a restart it has the data of its latest
+ * snapshot, or of its append-only file.
+ *
+ * `services({ redis: redis(), shop: './shop.ts' })`: programs connect to the host `redis`.
+ */
+export function redis(options: RedisOptions = {}): Service {
+  checkNames('options of redis()', options, {
+    appendonly: true,
+    appendfsync: true,
+    save: true,
+    requirepass: true,
+    notifyKeyspaceEvents: true,
+    replicaOf: true,
+    minReplicasToWrite: true,
+    minReplicasMaxLag: true,
+    replicaPriority: true,
+    replicaReadOnly: true,
+    replBacklogSize: true,
+    replDisklessSyncDelay: true,
+  });
+  const { replicaOf, ...others } = options;
+  const args = [
+    ...wordsOf({ save: SAVE, ...given(others) }),
+    ...(replicaOf === undefined ? [] : ['--replicaof', `${replicaOf} ${PORT}`]),
+    // All servers of a group have the same password, because each can become the master.
+    ...(options.requirepass === undefined ? [] : ['--masterauth', options.requirepass]),
+  ];
+  checkSettings('redis()', () => new Settings(args));
+  return { run: serverProgram('redis'), args, restartMs: RESTART_MS };
+}
+
+/** Without the options that are undefined. */
+export function given(options: object): { readonly [name: string]: unknown } {
+  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+}
+
+/** Options as words of a command line: `appendonly: true` becomes `--appendonly yes`. */
+export function wordsOf(options: object): readonly string[] {
+  return Object.entries(given(options)).flatMap(([name, value]) => [
+    `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`,
+    typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value),
+  ]);
+}
+
+/** @throws ScenarioError for a value that the server would refuse */
+export function checkSettings(what: string, read: () => unknown): void {
+  try {
+    read();
+  } catch (error) {
+    throw new ScenarioError(`${what}: ${(error as Error).message}`, 'Correct it, or leave it out.');
+  }
+}

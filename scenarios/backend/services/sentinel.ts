@@ -1,0 +1,72 @@
+/** Redis Sentinels as a service. */
+import { serverProgram } from '../../../sim/servers/index.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import { given, PORT, RESTART_MS, wordsOf } from './redis.ts';
+import type { Service } from './services.ts';
+
+/** With fewer, one that fails leaves no majority. */
+const REPLICAS = 3;
+
+/** Settings with the same meaning as in `sentinel.conf`. */
+export interface SentinelOptions {
+  /** The host that is the master at first. */
+  readonly master: string;
+  /** The name by which clients ask for the master (default `'mymaster'`). */
+  readonly name?: string;
+  /** How many Sentinels must say that the master is down (default 2). */
+  readonly quorum?: number;
+  /** After how long without an answer a server counts as down (default 30,000). */
+  readonly downAfterMilliseconds?: number;
+  /**
+   * How long a step of a failover may take, and half of the time until the next attempt (default 180,000).
+   */
+  readonly failoverTimeout?: number;
+  /** How many replicas copy the data of a new master at once (default 1). */
+  readonly parallelSyncs?: number;
+  /** The password of the master and its replicas (default: none). */
+  readonly authPass?: string;
+}
+
+/**
+ * Three Sentinels on port 26379, which replace a master that is down by one of its replicas.
+ *
+ * `services({ redis: redis(), replica: redis({ replicaOf:
+ * 'redis' }), sentinel: sentinel({ master: 'redis' }) })`: programs ask `sentinel-1`, `sentinel-2` and
+ * `sentinel-3` for the master `mymaster`.
+ */
+export function sentinel(options: SentinelOptions): Service {
+  checkNames('options of sentinel()', options, {
+    master: true,
+    name: true,
+    quorum: true,
+    downAfterMilliseconds: true,
+    failoverTimeout: true,
+    parallelSyncs: true,
+    authPass: true,
+  });
+  const { master, name = 'mymaster', quorum = 2, authPass, ...numbers } = options;
+  if (typeof master !== 'string' || !/^\S+$/.test(master))
+    refuse(
+      `the host of the master is missing; got ${JSON.stringify(master)}`,
+      "Write sentinel({ master: 'redis' }).",
+    );
+  if (!/^[\w.-]+$/.test(name))
+    refuse(`${JSON.stringify(name)} is not a valid name`, 'Use letters, digits, "." "-" and "_": mymaster.');
+  for (const [field, value] of Object.entries({ quorum, ...given(numbers) }))
+    if (!Number.isSafeInteger(value) || Number(value) < 1)
+      refuse(
+        `${field} must be a whole number from 1; got ${JSON.stringify(value)}`,
+        'Correct it, or leave it out.',
+      );
+  const args = [
+    ...['--monitor', `${name} ${master} ${PORT} ${quorum}`],
+    ...wordsOf(numbers),
+    ...(authPass === undefined ? [] : ['--auth-pass', authPass]),
+  ];
+  return { run: serverProgram('sentinel'), args, restartMs: RESTART_MS, replicas: REPLICAS };
+}
+
+function refuse(what: string, next: string): never {
+  throw new ScenarioError(`sentinel(): ${what}.`, next);
+}

@@ -1,0 +1,187 @@
+/** The settings of one service or job, and their checks. */
+import { dirname, isAbsolute, join } from 'node:path';
+import { inspect } from 'node:util';
+import type { CommandStub, Program } from '../../../sim/guest/index.ts';
+import { findFrom, takeAsSpelled, ZONE_ADVICE, zoneNamed } from '../../../sim/guest/index.ts';
+import { slashed } from '../../../sim/platform/real-paths.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import { addonsOf, standInsOf } from './module-options.ts';
+
+/** A program and its settings. */
+export interface Service {
+  /** File to run, relative to the file that calls `services()`. */
+  readonly run: string;
+  /** Number of hosts that run it (default 1): `shop-1`, `shop-2` … The name `shop` stands for all of them. */
+  readonly replicas?: number;
+  readonly env?: Environment | ((replica: number) => Environment);
+  readonly args?: readonly string[];
+  /**
+   * Restart a program this long after it ends. Default: it stays down, and that is a violation unless it
+   * exited normally.
+   */
+  readonly restartMs?: number;
+  /** Files of later versions of the program, oldest first, which `deployments()` brings. Default: none. */
+  readonly versions?: readonly string[];
+  /**
+   * Stubs of the commands that it starts, by name: a function that answers, the file of a Node program that
+   * runs in its place, or null for a command that is not installed. Other commands than `node` are refused.
+   */
+  readonly commands?: { readonly [name: string]: CommandStub | string | null };
+  /**
+   * Modules that it gets in place of others: `{ bcrypt: 'bcryptjs', argon2: './argon2.cjs' }`. Each side is a
+   * package, or a file relative to the file that calls `services()`. A stand-in itself gets the original.
+   */
+  readonly modules?: { readonly [name: string]: string };
+  /**
+   * Packages whose native addons it may load: `['sharp']`. An addon can reach real files and real random
+   * numbers, so a seed may no longer have one hash. Default: none.
+   */
+  readonly addons?: readonly string[];
+  /**
+   * Clients wait for it before their first call. `true`: until it listens. `'/health'`: until that route
+   * answers without an error. Default: they do not wait.
+   */
+  readonly ready?: boolean | string;
+  /**
+   * Clients can call the functions that its file exports, on its host: `calls({ 'queue.add': {} })`.
+   * Arguments and results are JSON. Clients wait until its module is loaded.
+   */
+  readonly exports?: boolean;
+}
+
+/** A program that runs to its end before the seeds, such as a migration. */
+export interface SetupJob extends Pick<Service, 'run' | 'args' | 'modules' | 'addons'> {
+  readonly env?: Environment;
+  /** As for a service, but without functions: the set-up runs in another process. */
+  readonly commands?: { readonly [name: string]: string | null };
+}
+
+/** Environment variables of a program. */
+export interface Environment {
+  readonly [name: string]: string;
+}
+
+type ProgramFiles = Pick<Program, 'entry' | 'versions' | 'argv' | 'commands' | 'modules' | 'addons'>;
+
+/** Most hosts of a system: the limit of servers in a scenario. */
+export const HOSTS_MAX = 64;
+export const EXAMPLE = "Write services({ shop: './shop.ts' }).";
+
+export function refuse(what: string, next: string): never {
+  throw new ScenarioError(`services(): ${what}.`, next);
+}
+
+export function checkService(name: string, given: string | Service): Service {
+  if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name) || name === 'localhost') {
+    refuse(`"${name}" is not a valid host name`, 'Use lower-case letters, digits and "-": order-db.');
+  }
+  const service = typeof given === 'string' ? { run: given } : given;
+  const names = {
+    run: true,
+    replicas: true,
+    env: true,
+    args: true,
+    restartMs: true,
+    versions: true,
+    commands: true,
+    modules: true,
+    addons: true,
+    ready: true,
+    exports: true,
+  } as const;
+  checkNames(`service "${name}"`, service, names);
+  if (typeof service.run !== 'string') refuse(`service "${name}" has no file to run`, EXAMPLE);
+  const { versions = [], ready = false, exports = false } = service;
+  if (typeof ready !== 'boolean' && !(typeof ready === 'string' && ready.startsWith('/')))
+    refuse(`ready of "${name}" must be true or a path; got ${inspect(ready)}`, "Write ready: '/health'.");
+  if (typeof exports !== 'boolean')
+    refuse(`exports of "${name}" must be true or false; got ${inspect(exports)}`, 'Write exports: true.');
+  if (!Array.isArray(versions) || versions.some((one) => typeof one !== 'string'))
+    refuse(
+      `versions of "${name}" must be a list of files; got ${inspect(versions)}`,
+      "Write versions: ['./v2.ts'].",
+    );
+  for (const [field, least, most] of [
+    ['replicas', 1, HOSTS_MAX],
+    ['restartMs', 1, 86_400_000],
+  ] as const) {
+    const value = service[field] ?? least;
+    if (Number.isInteger(value) && value >= least && value <= most) continue;
+    refuse(
+      `${field} of "${name}" must be a whole number from ${least} to ${most}; got ${JSON.stringify(value)}`,
+      `Write ${field}: ${field === 'replicas' ? 3 : 1_000}.`,
+    );
+  }
+  return service;
+}
+
+/** @throws ScenarioError if it is no job */
+export function checkJob(name: string, given: string | SetupJob): SetupJob {
+  const job = typeof given === 'string' ? { run: given } : given;
+  const example = "Write setup: [{ run: './migrate.ts', env }].";
+  if (typeof job?.run !== 'string') refuse(`the job "${name}" has no file to run`, example);
+  checkNames(`job "${name}"`, job, {
+    run: true,
+    args: true,
+    env: true,
+    modules: true,
+    addons: true,
+    commands: true,
+  });
+  if (Object.values(job.commands ?? {}).some((stub) => typeof stub === 'function'))
+    refuse(`a command of the job "${name}" is a function`, 'Give the file of a Node program in its place.');
+  return job;
+}
+
+/** What all replicas of a service run. @param from the folder for relative paths */
+export function filesOf(name: string, service: Service, from: string): ProgramFiles {
+  const entry = fileAt(from, service.run, `service "${name}"`);
+  const later = (service.versions ?? []).map((one) => fileAt(from, one, `a version of "${name}"`));
+  return {
+    entry,
+    versions: [entry, ...later],
+    argv: service.args ?? [],
+    commands: commandsOf(name, service, from),
+    modules: standInsOf(name, service.modules, from),
+    addons: addonsOf(name, service.addons),
+  };
+}
+
+export function checkZone(host: string, { TZ: zone = 'UTC' }: Environment): void {
+  if (zoneNamed(String(zone)) === null)
+    refuse(`TZ of "${host}" names no time zone; got ${inspect(zone)}`, ZONE_ADVICE);
+}
+
+/** @returns the stubs, with the full paths of their files */
+function commandsOf(service: string, { commands = {} }: Service, from: string): Program['commands'] {
+  const example = "Write commands: { git: () => 'its output', convert: './convert.ts', ffmpeg: null }.";
+  if (typeof commands !== 'object' || commands === null || Array.isArray(commands))
+    refuse(`commands of "${service}" must be an object; got ${inspect(commands)}`, example);
+  const checked = Object.entries(commands).map(([name, stub]) => {
+    const what = `the command "${name}" of "${service}"`;
+    if (!/^[^\s/]+$/.test(name))
+      refuse(
+        `${what} is not a plain name`,
+        'Leave out its folder and arguments. The stub gets the arguments.',
+      );
+    if (typeof stub === 'string') return [name, fileAt(from, stub, what)] as const;
+    if (typeof stub !== 'function' && stub !== null)
+      refuse(`${what} must be a function, a file or null; got ${inspect(stub)}`, example);
+    return [name, stub] as const;
+  });
+  return Object.fromEntries(checked);
+}
+
+/** @throws ScenarioError if the file does not exist */
+export function fileAt(folder: string, path: string, purpose: string): string {
+  const specifier = slashed(isAbsolute(path) || /^\.{1,2}[\\/]/.test(path) ? path : `./${path}`);
+  if (isAbsolute(path)) takeAsSpelled(dirname(path));
+  return (
+    findFrom(join(folder, 'scenario'), specifier, 'import') ??
+    refuse(
+      `there is no file ${path} for ${purpose} in ${folder}`,
+      'Write its path relative to the file that calls services(), or set the folder: { from: import.meta.dirname }.',
+    )
+  );
+}

@@ -1,0 +1,106 @@
+/**
+ * Runs ordinary programs as a system. Each service is a file that Node could run, with its npm packages, on
+ * one or several simulated hosts. Programs connect to services by name.
+ */
+import { dirname, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Program } from '../../../sim/guest/index.ts';
+import { Kernel, machineCodec } from '../../../sim/guest/index.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import type { System } from '../../engine/author/scenario.ts';
+import { programRuntime } from '../../engine/runtimes/programs.ts';
+import { callerFolder } from './caller-folder.ts';
+import { clientsOf } from './client-hosts.ts';
+import { hostsOf, kindOf, knowing } from './hosts.ts';
+import { nodeOption } from './node-option.ts';
+import type { Service, SetupJob } from './service.ts';
+import { checkService } from './service.ts';
+import { setUpOf } from './set-up-order.ts';
+
+export type { Environment, Service, SetupJob } from './service.ts';
+
+/** Options of `services()`. */
+export interface ServicesOptions {
+  /** The module whose exported functions the clients call. */
+  readonly client?: string;
+  /**
+   * An export of that module, which each client calls before its first call, with `{ client, attempt }`: its
+   * number from 0, and that of this login from 1. It may return `{ headers }` for the calls of `openApi()`.
+   */
+  readonly login?: string;
+  /**
+   * Jobs that run one after another before the seeds, with only the built-in servers up: migrations and seed
+   * data. Each run begins with the data that they have left in PostgreSQL and Redis. That data is cached.
+   */
+  readonly setup?: readonly (string | SetupJob)[];
+  /**
+   * Folder for relative paths, or a file in it (`import.meta.url`). Default: the folder of the file that
+   * calls `services()`.
+   */
+  readonly from?: string;
+  /**
+   * The version of Node that the programs see: `22`, or `'22.14.0'`. From 20 up to that of the running Node.
+   * Default: 20.19.
+   */
+  readonly node?: number | string;
+}
+
+/**
+ * A system of ordinary programs: `services({ shop: { run: './shop.ts', replicas: 3 } }, {
+ * client: './customer.ts' })`.
+ * @param given by name: the file of a program, or the program with its settings
+ * @throws ScenarioError for missing files and invalid names or numbers
+ */
+export function services(
+  given: { readonly [name: string]: string | Service },
+  options: ServicesOptions = {},
+): System {
+  checkNames('options of services()', options, {
+    client: true,
+    login: true,
+    setup: true,
+    from: true,
+    node: true,
+  });
+  const from = options.from === undefined ? callerFolder(services) : folderAt(options.from);
+  const node = nodeOption(options.node);
+  const all = Object.entries(given).map(([name, one]) => ({ ...checkService(name, one), name }));
+  const hosts = hostsOf(all, from, node);
+  const { programs, names } = hosts;
+  const setUp = setUpOf(options.setup, hosts, from);
+  return {
+    name: 'services',
+    runtime:
+      setUp === null
+        ? programRuntime
+        : { ...programRuntime, aroundRun: (work) => (setUp.ensure(), programRuntime.aroundRun(work)) },
+    runsPrograms: true,
+    addons: [...new Set([...all.flatMap(({ addons = [] }) => addons), ...(setUp?.addons ?? [])])],
+    servers: programs.length,
+    hostNames: programs.map((program) => program.name),
+    services: all.map(({ name, run, versions = [] }) => {
+      const own = names.get(name)!;
+      return { name, hosts: own, kind: kindOf(programs[own[0]!]!), versions: [run, ...versions] };
+    }),
+    codec: machineCodec,
+    process(ports, configuration) {
+      const program = configured(programs[ports.node]!, configuration);
+      return new Kernel(ports, knowing(ports, { ...program, setUp: setUp?.dataOf(program.name) }));
+    },
+    ...clientsOf(options, all, hosts, from),
+  };
+}
+
+/**
+ * The plan may restart the user's programs that have no `restartMs`. A script that has done its work, such as
+ * a migration, stays down.
+ */
+function configured(program: Program, configuration: unknown): Program {
+  const { restartMs } = (configuration ?? {}) as { readonly restartMs?: number };
+  if (restartMs === undefined || program.restartMs !== null || kindOf(program) !== 'program') return program;
+  return { ...program, restartMs, restartsOnlyOnFailure: true };
+}
+
+function folderAt(from: string): string {
+  return from.startsWith('file:') ? dirname(fileURLToPath(from)) : resolve(from);
+}

@@ -1,0 +1,124 @@
+/**
+ * The set-up of a system: jobs, such as migrations, that run once before all seeds. They run in a process of
+ * their own (`scenarios/backend/set-up/`), whose reads no cache of this thread can hide. Runs always start from the
+ * file that it writes, so a cached and a fresh set-up give the same hash.
+ */
+import { spawnSync } from 'node:child_process';
+import { createHash, randomUUID } from 'node:crypto';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { deserialize, serialize } from 'node:v8';
+import { gunzipSync } from 'node:zlib';
+import { CannotRun } from '../../../sim/cannot-run.ts';
+import type { Program, SetUpData } from '../../../sim/guest/index.ts';
+import { cacheFolder } from '../../../sim/guest/index.ts';
+import { withLock } from '../../../sim/platform/once.ts';
+import { realFolder } from '../../../sim/platform/real-paths.ts';
+import type { Read } from '../../../sim/platform/real-reads.ts';
+import { isUnchanged } from '../../../sim/platform/real-reads.ts';
+import { packageUrl } from '../../engine/input/source-place.ts';
+import { checkWritable } from '../../engine/input/whole-file.ts';
+
+/** A program as plain data. Its hosts have other numbers in the set-up. */
+export type PlainProgram = Omit<Program, 'names' | 'prepare' | 'setUp'>;
+
+/** `command`: its file as the scenario names it, and its arguments. */
+export type Job = PlainProgram & { readonly command: string };
+
+export interface SetUpOrder {
+  /** The built-in servers. `kind` names their program, and `service` stands for all its replicas. */
+  readonly servers: readonly (PlainProgram & { readonly kind: string; readonly service: string })[];
+  readonly jobs: readonly Job[];
+}
+
+/** The content of a cache file. */
+export type SetUpResult =
+  | { readonly problem: Pick<CannotRun, 'code' | 'message' | 'next'> }
+  /** `data`: by the name of a host, serialized and compressed. */
+  | { readonly reads: readonly Read[]; readonly data: ReadonlyMap<string, Uint8Array> };
+
+const main = fileURLToPath(new URL('dist/scenarios/backend/set-up/main.js', packageUrl));
+
+export class SetUp {
+  readonly #order: SetUpOrder;
+  #data: ReadonlyMap<string, SetUpData> | CannotRun | null = null;
+
+  constructor(order: SetUpOrder) {
+    this.#order = order;
+  }
+
+  /** The packages whose addons its jobs may load. */
+  get addons(): readonly string[] {
+    return this.#order.jobs.flatMap(({ addons = [] }) => addons);
+  }
+
+  /** Call it before each run. Only the first call does any work. @throws CannotRun */
+  ensure(): void {
+    this.#data ??= dataIn(resultOf(this.#order));
+    if (this.#data instanceof CannotRun) throw this.#data;
+  }
+
+  dataOf(host: string): SetUpData | undefined {
+    return this.#data instanceof CannotRun ? undefined : this.#data?.get(host);
+  }
+}
+
+function dataIn(result: SetUpResult): ReadonlyMap<string, SetUpData> | CannotRun {
+  if ('problem' in result)
+    return new CannotRun(result.problem.code, result.problem.message, result.problem.next);
+  const read = (bytes: Uint8Array) => (): unknown => deserialize(gunzipSync(bytes));
+  return new Map([...result.data].map(([host, bytes]) => [host, { id: digest(bytes), read: read(bytes) }]));
+}
+
+function resultOf(order: SetUpOrder): SetUpResult {
+  // The main file names all other files of this build by their hashes.
+  const key = JSON.stringify([order, realFolder(), process.version, readFileSync(main, 'utf8')]);
+  const file = join(writableCache(), `setup-${digest(key)}`);
+  return cached(file) ?? withLock(file, () => cached(file) ?? made(order, file));
+}
+
+function cached(file: string): SetUpResult | null {
+  try {
+    const result = deserialize(readFileSync(file)) as SetUpResult;
+    return 'reads' in result && result.reads.every(isUnchanged) ? result : null;
+  } catch {
+    // It is missing or damaged.
+    return null;
+  }
+}
+
+function made(order: SetUpOrder, file: string): SetUpResult {
+  // Not on its standard input: after a stat of a socket, Node's `realpathSync` does not follow links.
+  const ordered = `${file}.${randomUUID()}`;
+  writeFileSync(ordered, serialize(order));
+  // Without a time limit: the process stops a job that loops for ever.
+  const { status, signal, stderr, error } = spawnSync(process.execPath, [main, ordered, file], {
+    cwd: realFolder(),
+    stdio: ['ignore', 'ignore', 'pipe'],
+  });
+  rmSync(ordered, { force: true });
+  if (status === 0) return deserialize(readFileSync(file)) as SetUpResult;
+  const printed = /^.*Error\b.*/m.exec(String(stderr))?.[0];
+  const reason = error?.message ?? printed ?? `it ended with ${signal ?? `code ${status}`}`;
+  const next = 'See that the machine has free memory and room on its disk, and run the command again.';
+  return { problem: { code: 'CANNOT_RUN', message: `The process of the set-up failed: ${reason}.`, next } };
+}
+
+function writableCache(): string {
+  const spare = join(tmpdir(), 'stormglass');
+  const folder = cacheFolder(realFolder()) ?? spare;
+  try {
+    mkdirSync(folder, { recursive: true });
+    checkWritable(folder);
+    return folder;
+  } catch {
+    mkdirSync(spare, { recursive: true });
+    return spare;
+  }
+}
+
+function digest(data: string | Uint8Array): string {
+  return createHash('sha256').update(data).digest('hex').slice(0, 32);
+}

@@ -1,0 +1,49 @@
+/** A mail server as a service. */
+import { inspect } from 'node:util';
+import { findOptional } from '../../../sim/platform/optional-package.ts';
+import { slashed } from '../../../sim/platform/real-paths.ts';
+import { serverProgram } from '../../../sim/servers/index.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import type { Service } from './service.ts';
+
+export type { Mail } from '../../../sim/servers/index.ts';
+
+/** Options of `smtp()`. */
+export interface SmtpOptions {
+  /** A port besides 25, 587 and 1025. */
+  readonly port?: number;
+}
+
+const PORTS = [25, 587, 1025];
+const MAILBOX_PORT = 80;
+
+/**
+ * An SMTP server that accepts any mail, without login and TLS: `services({ mail: smtp(), … })`.
+ * `GET http://mail/messages` lists the mails. Requires the packages `smtp-server` and `postal-mime`.
+ * @throws ScenarioError if a package is missing, or if the port is invalid
+ */
+export function smtp(options: SmtpOptions = {}): Service {
+  checkNames('options of smtp()', options, { port: true });
+  const { port = PORTS[0]! } = options;
+  if (!Number.isInteger(port) || port < 1 || port > 65_535 || port === MAILBOX_PORT)
+    throw new ScenarioError(
+      `port of smtp() must be a whole number from 1 to 65535, and not ${MAILBOX_PORT}; got ${inspect(port)}.`,
+      'Write port: 2525.',
+    );
+  const env = {
+    SMTP_PORTS: [...new Set([...PORTS, port])].join(' '),
+    SMTP_SERVER: mainOf('smtp-server'),
+    MAIL_PARSER: mainOf('postal-mime'),
+  };
+  return { run: serverProgram('smtp'), env };
+}
+
+function mainOf(name: string): string {
+  const main = findOptional(name);
+  if (main !== null) return slashed(main);
+  throw new ScenarioError(
+    `smtp() needs the package ${name}.`,
+    'Install it: npm install --save-dev smtp-server postal-mime',
+  );
+}

@@ -1,0 +1,68 @@
+/**
+ * A stub for an external HTTP service, such as a payment provider. A script defines its answers, and the seed
+ * draws its errors and delays.
+ */
+import { serverProgram } from '../../../sim/servers/index.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import type { Range } from '../../engine/author/scenario.ts';
+import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import { fileOfCaller } from './caller-folder.ts';
+import type { Service } from './services.ts';
+
+export type { Answers, StubAnswer, StubRequest } from '../../../sim/servers/index.ts';
+
+/** Errors and delays of a stub. */
+export interface StubOptions {
+  /** Time for an answer in ms (default 5–100). */
+  readonly latencyMs?: Range;
+  /** Share of requests that get status 503 and are not executed (default 0.02). */
+  readonly errors?: number;
+  /** Share of requests that are executed, but whose connection breaks before the answer (default 0.02). */
+  readonly lostAnswers?: number;
+  /**
+   * Share of requests that are executed, but answered so late that most clients have given up (default 0.02).
+   */
+  readonly lateAnswers?: number;
+  /** Delay of late answers in ms (default 5,000–60,000). */
+  readonly lateMs?: Range;
+}
+
+/**
+ * An HTTP service on port 80 with scripted answers:
+ * `services({ bank: stub('./bank.ts'), shop: './shop.ts' })`, where `bank.ts` has
+ * `export default { 'POST /charges': ({ body }) => ({ charged: body.amount }) }`. `/-/requests` lists the
+ * requests that it executed.
+ * @param answers the module, relative to the file that calls `stub()`
+ * @throws ScenarioError if it is missing, or if a share is not from 0 to 1
+ */
+export function stub(answers: string, options: StubOptions = {}): Service {
+  checkNames('options of stub()', options, {
+    latencyMs: true,
+    errors: true,
+    lostAnswers: true,
+    lateAnswers: true,
+    lateMs: true,
+  });
+  if (typeof answers !== 'string')
+    throw new ScenarioError(
+      'stub() takes the path of a module.',
+      `Put the answers into a file, as its default export, and write stub('./bank.ts').`,
+    );
+  const file = fileOfCaller(stub, answers);
+  const { latencyMs = [5, 100], lateMs = [5_000, 60_000] } = options;
+  const { errors = 0.02, lostAnswers = 0.02, lateAnswers = 0.02 } = options;
+  for (const [name, share] of Object.entries({ errors, lostAnswers, lateAnswers })) {
+    if (typeof share === 'number' && share >= 0 && share <= 1) continue;
+    throw new ScenarioError(
+      `${name} of stub() must be a number from 0 to 1; got ${share}.`,
+      `Write ${name}: 0.05.`,
+    );
+  }
+  const shares = { errors, lostAnswers, lateAnswers };
+  const settings = { latencyMs: pair(latencyMs), lateMs: pair(lateMs), ...shares };
+  return { run: serverProgram('stub'), env: { STUB: JSON.stringify(settings), STUB_ANSWERS: file } };
+}
+
+function pair(range: Range): readonly [number, number] {
+  return typeof range === 'number' ? [range, range] : [range[0], range[1]];
+}

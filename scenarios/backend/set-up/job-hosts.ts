@@ -1,0 +1,103 @@
+/** The hosts of a set-up: the built-in servers, and one for each job. Jobs run one after another. */
+import type { Ports, Process } from '../../../core/ports.ts';
+import type { Program } from '../../../sim/guest/index.ts';
+import { Kernel, machineCodec, whyNotUp } from '../../../sim/guest/index.ts';
+import { attachServer, serverProgram } from '../../../sim/servers/index.ts';
+import type { System } from '../../engine/author/scenario.ts';
+import { LOAD_TIMER } from '../../engine/runtimes/load-timer.ts';
+import { programRuntime } from '../../engine/runtimes/programs.ts';
+import type { Job, SetUpOrder } from '../services/set-up.ts';
+
+/** A job looks this often whether it is its turn. Before the first look, the servers have started. */
+const LOOK_US = 100_000;
+
+export class JobHosts {
+  readonly system: System;
+  readonly #order: SetUpOrder;
+  /** By host. A job has one from its start on. */
+  readonly #kernels = new Map<number, Kernel>();
+
+  constructor(order: SetUpOrder) {
+    this.#order = order;
+    const { servers, jobs } = order;
+    const names = new Map<string, readonly number[]>();
+    for (const [host, { name, service }] of servers.entries()) {
+      names.set(service, [...(names.get(service) ?? []), host]);
+      names.set(name, [host]);
+    }
+    for (const [i, { name }] of jobs.entries()) names.set(name, [servers.length + i]);
+    const programs: readonly Program[] = [
+      ...servers.map((one) => ({
+        ...one,
+        entry: serverProgram(one.kind),
+        env: withoutFailures(one.env),
+        prepare: attachServer,
+        names,
+      })),
+      ...jobs.map((job) => ({ ...job, names })),
+    ];
+    this.system = {
+      name: 'setup',
+      runtime: programRuntime,
+      servers: programs.length,
+      hostNames: programs.map(({ name }) => name),
+      codec: machineCodec,
+      process: (ports) =>
+        ports.node < servers.length
+          ? this.#kernelOf(ports, programs[ports.node]!)
+          : this.#inTurn(ports, programs[ports.node]!),
+    };
+  }
+
+  /** The first job that has not ended well. */
+  get job(): Job | undefined {
+    return this.#order.jobs.find((_, i) => this.#kernelOfJob(i)?.service.life.exitCode !== 0);
+  }
+
+  /** Explains why that job has not ended. `missesHost` is true if it has failed to reach a host. */
+  whyRunning(): { readonly facts: readonly string[]; readonly missesHost: boolean } {
+    const kernel = this.#kernelOfJob(this.#order.jobs.indexOf(this.job!));
+    if (kernel === undefined) return { facts: [], missesHost: false };
+    const { unknownHosts, closedPorts } = kernel.service.machine.setbacks;
+    return { facts: whyNotUp(kernel), missesHost: unknownHosts.size + closedPorts.size > 0 };
+  }
+
+  /** The data of the servers, by their names. */
+  save(): ReadonlyMap<string, unknown> {
+    const data = new Map<string, unknown>();
+    for (const { service, machine } of this.#kernels.values())
+      if (machine.saveData !== undefined) data.set(service.program.name, machine.saveData());
+    return data;
+  }
+
+  #kernelOfJob(job: number): Kernel | undefined {
+    return this.#kernels.get(this.#order.servers.length + job);
+  }
+
+  #kernelOf(ports: Ports, program: Program): Kernel {
+    const kernel = new Kernel(ports, program);
+    this.#kernels.set(ports.node, kernel);
+    return kernel;
+  }
+
+  #inTurn(ports: Ports, program: Program): Process {
+    const kernel = (): Kernel | undefined => this.#kernels.get(ports.node);
+    const wait = (): void => ports.timers.set(LOAD_TIMER, ports.clock.monotonicUs() + LOOK_US);
+    const look = (): void =>
+      this.job?.name === program.name ? this.#kernelOf(ports, program).start() : wait();
+    return {
+      start: wait,
+      wake: (key) => (key === LOAD_TIMER ? look() : kernel()?.wake()),
+      receive: (from, message) => kernel()?.receive(from, message),
+      synced: (token, error) => kernel()?.synced(token, error),
+      describe: () => kernel()?.describe() ?? null,
+    };
+  }
+}
+
+/** With its fixed seed, a stub would fail in every set-up or in none. */
+function withoutFailures(env: Program['env']): Program['env'] {
+  if (env['STUB'] === undefined) return env;
+  const settings = JSON.parse(env['STUB']) as object;
+  return { ...env, STUB: JSON.stringify({ ...settings, errors: 0, lostAnswers: 0, lateAnswers: 0 }) };
+}

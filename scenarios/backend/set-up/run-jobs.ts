@@ -1,0 +1,77 @@
+/** Runs the jobs of a set-up in a world without faults, with a fixed seed and clock. */
+import { serialize } from 'node:v8';
+import { gzipSync } from 'node:zlib';
+import type { Finding } from '../../../properties/finding.ts';
+import { CannotRun } from '../../../sim/cannot-run.ts';
+import { prepare } from '../../../sim/servers/index.ts';
+import { scenario } from '../../engine/author/define.ts';
+import { EndlessError, orSayWhere } from '../../engine/run/endless.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import type { SetUpOrder, SetUpResult } from '../services/set-up.ts';
+import { JobHosts } from './job-hosts.ts';
+
+/** No campaign reaches it. With a seed of the runs, a job and a service would draw the same UUIDs. */
+const SEED = 2_147_483_629;
+/** The virtual time for all jobs. It lies just before the runs, so that no row is from their future. */
+const LENGTH_MS = 600_000;
+/** The processor time for one virtual second, in which a job may insert all its rows. */
+const PATIENCE_MS = 300_000;
+const MEND = 'Correct the job, or its entry in `setup`.';
+
+type Outcome =
+  Extract<SetUpResult, { problem: unknown }> | { readonly data: ReadonlyMap<string, Uint8Array> };
+
+export function runJobs(order: SetUpOrder): Outcome {
+  try {
+    if (order.servers.some(({ kind }) => kind === 'postgres')) prepare();
+    const data = orSayWhere((eachSecond) => dataAfter(order, eachSecond), PATIENCE_MS);
+    return { data: new Map([...data].map(([host, one]) => [host, gzipSync(serialize(one), { level: 1 })])) };
+  } catch (error) {
+    if (error instanceof EndlessError)
+      return { problem: { code: 'BAD_SETUP', message: error.message, next: MEND } };
+    if (!(error instanceof CannotRun)) throw error;
+    return { problem: { code: error.code, message: error.message, next: error.next } };
+  }
+}
+
+function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): ReadonlyMap<string, unknown> {
+  const hosts = new JobHosts(order);
+  const network = { lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
+  const world = scenario({
+    name: 'setup',
+    process: hosts.system,
+    durationMs: LENGTH_MS,
+    network,
+    properties: [],
+  });
+  const drawn = world.plan(SEED);
+  const wallOffsetUs = drawn.world.clocks[0]!.wallOffsetUs - LENGTH_MS * 1_000;
+  const clocks = drawn.world.clocks.map(() => ({ driftPpm: 0, wallOffsetUs }));
+  let data: ReadonlyMap<string, unknown> | null = null;
+  const eachSecond = (run: () => void): void => {
+    if (data !== null) return;
+    // The servers get one more second to see that the last connections are closed.
+    const wasDone = hosts.job === undefined;
+    guard(run);
+    if (wasDone) data = hosts.save();
+  };
+  const plan = { ...drawn, world: { ...drawn.world, clocks } };
+  const [finding] = runSeed(world, SEED, { plan, eachSecond, tellStory: false }).findings;
+  if (finding !== undefined) throw failed(hosts, finding);
+  if (data === null) throw unfinished(hosts);
+  return data;
+}
+
+function failed({ job }: JobHosts, { message, details = [] }: Finding): CannotRun {
+  const lines = [`The set-up failed${job === undefined ? '' : ` in ${job.command}`}: ${message}`, ...details];
+  return new CannotRun('BAD_SETUP', lines.join('\n  '), MEND);
+}
+
+function unfinished(hosts: JobHosts): CannotRun {
+  const what = `The set-up job ${hosts.job!.command} has not ended after ${LENGTH_MS / 60_000} simulated minutes.`;
+  const { facts, missesHost } = hosts.whyRunning();
+  const next = missesHost
+    ? 'Only the built-in servers run during the set-up. Give the job their addresses, in its `env`.'
+    : 'A job must end by itself: close its connections, or call process.exit(0) after its work.';
+  return new CannotRun('BAD_SETUP', [what, ...facts].join('\n  '), next);
+}

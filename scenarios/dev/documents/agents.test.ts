@@ -1,0 +1,31 @@
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
+import { expect, onTestFinished, test } from 'vitest';
+import { RealGroup } from '../../../core/host/real-group.test-support.ts';
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+
+test('the three agents of the manual follow one plan, and pass both barriers', async () => {
+  const group = await RealGroup.ofSize(3);
+  onTestFinished(() => group.end());
+  await group.startAll({ cluster: 'stormglass' });
+  await group.leader();
+  const page = readFileSync(join(root, 'docs/core/elections.md'), 'utf8');
+  writeFileSync(join(group.root, 'agent.mjs'), /```js\n(\/\/ agent\.mjs\n.*?)```/s.exec(page)![1]!);
+  mkdirSync(join(group.root, 'node_modules'));
+  symlinkSync(root, join(group.root, 'node_modules/stormglass'));
+
+  const names = ['red', 'green', 'blue'];
+  const run = (name: string) =>
+    execa(process.execPath, ['agent.mjs', name, group.peers.join(',')], { cwd: group.root });
+  const outputs = (await Promise.all(names.map(run))).map(({ stdout }) => stdout);
+  const [, leader] = /the plan of (\w+)/.exec(outputs[0]!)!;
+  expect(outputs).toEqual(
+    names.map((name) => `${name} follows the plan of ${leader}\n${name} has passed both barriers`),
+  );
+  const client = group.client({ cluster: 'stormglass', giveUpUs: 60_000_000 });
+  expect(await client.leader('fleet')).toBeNull();
+  expect((await client.list('agents/')).entries).toEqual([]);
+});

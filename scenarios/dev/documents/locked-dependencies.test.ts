@@ -1,0 +1,28 @@
+/**
+ * `npm ci` refuses a lock that no longer satisfies what packages ask for. One that asks for a tag (`latest`)
+ * asks for another version from the day that one is published: a clean clone then cannot be installed, though
+ * nothing in it has changed.
+ */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+const read = (path: string): unknown =>
+  JSON.parse(readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8'));
+
+test('a clone can be installed on any day: what a package asks for by a tag is pinned by an override', () => {
+  const { packages } = read('package-lock.json') as {
+    packages: Record<string, { dependencies?: Record<string, string> }>;
+  };
+  const { overrides } = read('package.json') as { overrides: Record<string, string> };
+  const tagged = Object.values(packages)
+    .flatMap(({ dependencies = {} }) => Object.entries(dependencies))
+    .filter(([, asked]) => /^[a-z]+$/i.test(asked))
+    .map(([name]) => name);
+  for (const name of tagged) expect(overrides[name], name).toMatch(/^\d+\.\d+\.\d+$/);
+});
+
+test('users get the version of jiti that is tested here, because the loader patches its output as text', () => {
+  const { dependencies } = read('package.json') as { dependencies: Record<string, string> };
+  const { version } = read('node_modules/jiti/package.json') as { version: string };
+  expect(dependencies['jiti']).toBe(version);
+});

@@ -1,0 +1,155 @@
+/** Every block of TypeScript in the manual type-checks under strict flags, or another test runs it. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { root, runNode } from '../../cli/installed-package.test-support.ts';
+import * as stormglass from '../../index.ts';
+import { examples } from './fixes.test-support.ts';
+import { markedBlocks, projectOf, readPage } from './manual.test-support.ts';
+
+const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
+  .filter((path) => path.endsWith('.md'))
+  .map((path) => path.slice(0, -'.md'.length));
+const project = projectOf(pages, [
+  'vitest',
+  'fast-check',
+  'express',
+  'ioredis',
+  'pg',
+  'mongodb',
+  'aedes',
+  '@grpc',
+  '@types',
+]);
+
+const text = pages.map(readPage).join('\n');
+const fixes = markedBlocks('fix', text);
+const forJest = markedBlocks('jest', text);
+
+/**
+ * The blocks that are neither a file nor a fix, as modules. A file that another of its name hides is among
+ * them.
+ */
+function fragments(): string[] {
+  const known = new Set([project.files, fixes, forJest].flatMap((blocks) => [...blocks.values()]));
+  return [...text.matchAll(/^ *```(?:ts|typescript)\n([^]*?)^ *```$/gm)]
+    .map(([, block]) => block!)
+    .filter((block) => !known.has(block))
+    .map((block) => {
+      if (/^import /m.test(block)) return block;
+      const names = Object.keys(stormglass).filter((name) => block.includes(`${name}(`));
+      return `import { ${names.join(', ')} } from 'stormglass';\n${block}`;
+    });
+}
+
+test('the blocks that are not type-checked here are those that other tests run', () => {
+  // services.long.test.ts runs the fixes, and .ci/install the project for Jest.
+  const fixed = [
+    ...examples.map(({ file }) => file),
+    'src/server.ts',
+    'sender.ts',
+    'visits.ts',
+    'payout-job.ts',
+    'orders.ts',
+  ];
+  expect([...fixes.keys()].sort()).toEqual(fixed.sort());
+  expect([...forJest.keys()]).toEqual(['package.json', 'tsconfig.json', 'wallet.test.ts']);
+});
+
+test('all other blocks type-check', () => {
+  const files = [...project.files.keys()].filter((name) => name.endsWith('.ts'));
+  // A file that is no longer recognised would pass unseen.
+  expect([...files].sort()).toMatchInlineSnapshot(`
+    [
+      "bank-api.ts",
+      "bank-server.ts",
+      "box-office.ts",
+      "broker.ts",
+      "bully.ts",
+      "cart-client.ts",
+      "cart-load.ts",
+      "checks.ts",
+      "early-acks.ts",
+      "failover.ts",
+      "figure-8.test.ts",
+      "figure-8.ts",
+      "graceful-client.ts",
+      "graceful-shop.ts",
+      "hall.ts",
+      "highest.ts",
+      "invoice-numbers.ts",
+      "invoices.ts",
+      "kv.ts",
+      "log.ts",
+      "mailer-client.ts",
+      "mailer.scenario.ts",
+      "mailer.ts",
+      "members.ts",
+      "no-gap.ts",
+      "one-step.ts",
+      "orders-client.ts",
+      "orders-scenario.ts",
+      "orders.ts",
+      "paid-twice.test.ts",
+      "payer.ts",
+      "payout-job.ts",
+      "payouts-client.ts",
+      "payouts-scenario.ts",
+      "payouts.ts",
+      "points.ts",
+      "provider-check.ts",
+      "provider-stubs.ts",
+      "provider.ts",
+      "redirect.ts",
+      "register.ts",
+      "seats.test.ts",
+      "selectors.ts",
+      "sender-scenario.ts",
+      "sender.ts",
+      "shop-deployed.ts",
+      "src/server.ts",
+      "tickets.ts",
+      "two-leaders.ts",
+      "visitor.ts",
+      "visitors.ts",
+      "visits-scenario.ts",
+      "visits.ts",
+      "wallet-client.ts",
+      "wallet-crashes.ts",
+      "wallet-faults.ts",
+      "wallet-property.ts",
+      "wallet-scenario.ts",
+      "wallet.test.ts",
+      "wallet.ts",
+    ]
+  `);
+  for (const [i, fragment] of fragments().entries()) {
+    files.push(`fragment-${i}.ts`);
+    project.write(`fragment-${i}.ts`, fragment);
+  }
+  const compilerOptions = {
+    strict: true,
+    noUncheckedIndexedAccess: true,
+    exactOptionalPropertyTypes: true,
+    allowImportingTsExtensions: true,
+    noEmit: true,
+    skipLibCheck: true,
+    target: 'es2023',
+    module: 'nodenext',
+    types: ['node'],
+  };
+  // This repository does not install the types of pg.
+  project.write(
+    'pg.d.ts',
+    `declare module 'pg' {
+       class Pool {
+         constructor(options: { connectionString: string | undefined } | { host: string; user: string; query_timeout?: number });
+         on(event: 'error', listener: (error: Error) => void): this;
+         query(text: string, values?: unknown[]): Promise<{ rows: any[] }>;
+       }
+     }`,
+  );
+  project.write('tsconfig.json', JSON.stringify({ compilerOptions, files: [...files, 'pg.d.ts'] }));
+  const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
+  expect(runNode(project.folder, [tsc, '-p', 'tsconfig.json'])).toEqual({ code: 0, out: '', err: '' });
+});

@@ -1,0 +1,35 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { catalogue } from '../../raft/catalogue/index.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+
+export const committed = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
+
+/** For each scenario: its name, then the hashes of the seeds from 1 on. */
+export const committedRuns = committed('runs.txt')
+  .trimEnd()
+  .split('\n')
+  .map((line) => line.split(' '));
+
+/** Their groups must fall asleep, so their clients ask little. */
+const idleScenarios = ['groups-left-alone', 'one-link-down-asleep'];
+
+/**
+ * A difference means that the same plans now run differently. If that is intended:
+ * `npm run golden -- --renew`.
+ */
+export function testCommittedRuns(seeds: readonly number[]): void {
+  test.each(catalogue.map((entry, i) => [entry.name, entry, committedRuns[i]!] as const))(
+    '%s has the committed hashes, and holds',
+    (name, { file, scenario }, hashes) => {
+      expect(file.endsWith(`/${name}.ts`)).toBe(true);
+      for (const seed of seeds) {
+        const { findings, counts, faults, hash } = runSeed(scenario, seed);
+        expect(findings).toEqual([]);
+        expect(counts.operationsOk).toBeGreaterThan(idleScenarios.includes(name) ? 0 : 50);
+        expect(Object.keys(faults)).toEqual(scenario.faults.map((fault) => fault.id));
+        expect(hash, `seed ${seed}`).toBe(hashes[seed]);
+      }
+    },
+  );
+}

@@ -1,0 +1,29 @@
+/** `healthy()` must accuse none of these services under `production()`. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { folderWith } from '../../../../sim/guest/harness.test-support.ts';
+import { runCommand } from '../../../cli/installed-package.test-support.ts';
+
+/**
+ * Three seeds have one run of each kind. `CORRECT_SEEDS=300` is the full trial: about two hours of one core.
+ */
+const seeds = Number(process.env['CORRECT_SEEDS'] ?? 3);
+const scenarios = join(import.meta.dirname, 'production.mjs');
+
+interface Report {
+  readonly scenarios: readonly { readonly suspicions?: readonly unknown[] }[];
+}
+
+test.each([
+  ...['transfers', 'seats', 'parcels', 'shares', 'reservations'],
+  ...['chat', 'orders', 'prices', 'notes', 'renders'],
+])(
+  'no violation and no suspicion: %s',
+  async (name) => {
+    const words = ['run', name, '--scenario', scenarios, '--seeds', `${seeds}`, '--workers', '1'];
+    const { code, out, err } = await runCommand(folderWith({}), [...words, '--no-shrink', '--json']);
+    expect(code, out + err).toBe(0);
+    expect((JSON.parse(out) as Report).scenarios.map(({ suspicions = [] }) => suspicions)).toEqual([[]]);
+  },
+  240_000 + seeds * 30_000,
+);

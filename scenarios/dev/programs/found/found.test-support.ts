@@ -1,0 +1,55 @@
+import { storySentence } from '../../../../reports/story/step.ts';
+import { formatViolation } from '../../../../reports/terminal/why.ts';
+import { style } from '../../../../reports/words/style.ts';
+import { explainRun } from '../../../engine/explain/explain-run.ts';
+import type { Scenario } from '../../../index.ts';
+import { inMacrotask, runSeed } from '../../../index.ts';
+import { shrunkViolation } from '../../../engine/replay/shrunk-repro.ts';
+import { standardEventsMax } from '../../../engine/shrink/limits.ts';
+import { shrinkRepro } from '../../../engine/shrink/shrink-repro.ts';
+
+export async function scenarioOf(service: string): Promise<Scenario> {
+  return ((await import(`./${service}/${service}.scenario.mjs`)) as { default: Scenario }).default;
+}
+
+/** Shrinks and explains a seed as `stormglass run` does. Null if it holds. */
+export async function explainedSeed(scenario: Scenario, seed: number) {
+  const first = await inMacrotask(() => runSeed(scenario, seed, { findIsolation: false }));
+  const [finding] = first.findings;
+  if (finding === undefined) return null;
+  const run = { plan: scenario.plan(seed), decisions: [], resolutions: [] };
+  const onProgress = () => {};
+  const options = {
+    eventsMax: standardEventsMax,
+    isNew: true,
+    calls: first.calls,
+    onSmaller() {},
+    onProgress,
+  };
+  const shrunk = await inMacrotask(() => shrinkRepro(scenario, run, finding, options));
+  if (shrunk.answer !== 'shrunk') throw new Error(`seed ${seed} was not shrunk: ${shrunk.answer}`);
+  const explained = (await inMacrotask(() =>
+    explainRun(scenario, shrunk.smallest.run, finding, { onProgress }),
+  ))!;
+  const about = { scenario: scenario.name, file: null };
+  const violation = shrunkViolation(about, { ...shrunk, explained }, { seed, repro: null }, null);
+  const deciding = explained.story.find(({ decides }) => decides === true);
+  return {
+    ...explained,
+    firstStory: first.story!,
+    decides: deciding === undefined ? null : storySentence(deciding, violation),
+    /** In one line, without the folder of the service. */
+    terminal: formatViolation(violation, style(false))
+      .join(' ')
+      .replaceAll(/\s+/g, ' ')
+      .replaceAll(/\S*services\/found\/\w+\//g, ''),
+  };
+}
+
+export async function firstExplained(scenario: Scenario, from = 1) {
+  for (let seed = from; seed < from + 20; seed += 1) {
+    const explained = await explainedSeed(scenario, seed);
+    if (explained !== null) return explained;
+  }
+  throw new Error('every seed holds');
+}

@@ -1,0 +1,90 @@
+/**
+ * Properties that are functions of the clients' module: each runs at the end of a run, and rejects if
+ * something is wrong.
+ */
+import { evidence } from '../../../properties/finding.ts';
+import type { Property } from '../../../properties/property.ts';
+import { checkNames } from './check-names.ts';
+
+/** A property that a function of the clients' module checks. */
+export interface AtEndProperty extends Property {
+  readonly calls: string;
+}
+
+/** Options of `atEnd()`. */
+export interface AtEndOptions {
+  /** How long the function may wait, in milliseconds of virtual time: up to a day. Default: half a minute. */
+  readonly settleMs?: number;
+}
+
+export function isAtEnd(property: Property): property is AtEndProperty {
+  return 'calls' in property;
+}
+
+/**
+ * A property that is a plain assertion. A client calls the function after all faults are healed and all
+ * calls have ended. If the function throws or rejects, that is a violation. It may wait or retry while the
+ * services recover, for up to half a minute of virtual time, or `settleMs`. If it could not run, because a
+ * connection broke, was refused or got no answer, it is called up to three times more. Then the run fails
+ * with the rule `could-not-run`.
+ * @param name a function that the clients' module exports; also the id of the property
+ */
+export function atEnd(name: string, options: AtEndOptions = {}): AtEndProperty {
+  checkNames('options of atEnd()', options, { settleMs: true });
+  const { settleMs } = options;
+  return {
+    id: name,
+    sentence: `${name}() finds nothing wrong after all faults are healed and all calls have ended.`,
+    assumes: ['healed-at-end'],
+    needs: 'virtual-time',
+    acrossGroups: true,
+    calls: name,
+    ...(settleMs !== undefined && { settleMs }),
+    watch(context) {
+      let state: 'not called' | 'called' | 'ended' = 'not called';
+      return {
+        on: {
+          judging: (o) => {
+            if (o.name === name) state = 'called';
+          },
+          judged: (o, e) => {
+            if (o.name !== name) return;
+            state = 'ended';
+            if (o.problem === null) return;
+            const { compared, couldNotRun, ...problem } = o.problem;
+            if (couldNotRun !== undefined) {
+              const { tries, obstacle } = couldNotRun;
+              const tried = tries === 1 ? 'once' : `${tries} times`;
+              context.fail({
+                rule: 'could-not-run',
+                message: `${name}() could not run, so its property was not checked. It was tried ${tried} after all faults were healed, and ${obstacle}: ${problem.message}`,
+                details: problem.details,
+                evidence: [evidence(o, e, `could not run ${name}(): ${obstacle}`)],
+              });
+              return;
+            }
+            context.fail({
+              rule: 'assertion-failed',
+              ...problem,
+              ...(compared !== undefined && {
+                expected: { answer: String(compared.expected), reason: `${name}() expects it.` },
+                observed: { answer: String(compared.actual), reason: `${name}() found it.` },
+              }),
+              evidence: [evidence(o, e, `found: ${o.problem.message}`)],
+            });
+          },
+        },
+        end: () => {
+          if (state === 'called') {
+            context.fail({
+              rule: 'no-end',
+              message: `${name}() did not end, although all faults were healed. Add a time limit to what it waits for.`,
+            });
+          }
+          if (state === 'not called')
+            context.undecided(`${name}() could not be called: its client had ended.`);
+        },
+      };
+    },
+  };
+}

@@ -1,0 +1,313 @@
+/** `scenario()` checks what an author wrote and fills in the defaults. */
+import { nearest } from '../../../core/text/nearest.ts';
+import { processAlive } from '../../../properties/process-alive.ts';
+import { delayTable } from '../../../sim/distributions.ts';
+import { inUtc } from '../../../sim/guest/index.ts';
+import type { NamesOf } from '../../../sim/nemesis/option-names.ts';
+import type { DelaySpec } from '../../../sim/plan.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { amendedPlan } from './amend-plan.ts';
+import { isAtEnd } from './at-end.ts';
+import { checkNames } from './check-names.ts';
+import { drawPlan } from './draw-plan.ts';
+import { flattenFaults } from './faults.ts';
+import { reachNamed } from './reach-named.ts';
+import type { Reach } from './reach.ts';
+import type { Range, Scenario, ScenarioPlan, ScenarioSpec, System, WrittenSpec } from './scenario.ts';
+import { settlingPlan } from './settle-plan.ts';
+import { mixedOf } from './fault-mix.ts';
+
+const SERVERS_MAX = 64;
+/** Longest virtual time of a run: one day. */
+const LONGEST_MS = 86_400_000;
+/**
+ * Time after the faults for `atEnd` functions; half of it is for calls that hang. The run ends as soon as the
+ * functions have ended.
+ */
+const JUDGED_MS = 60_000;
+const USUAL_DURATION_MS = 20_000;
+const fields: NamesOf<ScenarioSpec> = {
+  name: true,
+  summary: true,
+  nodes: true,
+  clients: true,
+  durationMs: true,
+  healMs: true,
+  minSeeds: true,
+  process: true,
+  workload: true,
+  faults: true,
+  network: true,
+  fsync: true,
+  rhoPpm: true,
+  properties: true,
+  reach: true,
+  progressBoundMs: true,
+};
+
+function bad(name: string, what: string, next: string): never {
+  throw new ScenarioError(`scenario "${name}": ${what}`, next);
+}
+
+function checkRange(name: string, field: string, range: Range, least: number, most: number): void {
+  const [min, max] = Array.isArray(range)
+    ? (range as readonly [number, number])
+    : [range as number, range as number];
+  const whole = Number.isSafeInteger(min) && Number.isSafeInteger(max);
+  if (!whole || min < least || max > most || min > max) {
+    bad(
+      name,
+      `${field} takes a whole number from ${least} to ${most}, or a range [min, max] of them; got ${JSON.stringify(range)}.`,
+      `Write ${field}: ${least === 0 ? 2 : 3}.`,
+    );
+  }
+}
+
+function checkMs(name: string, field: string, ms: number, least: number): void {
+  if (!Number.isSafeInteger(ms) || ms < least || ms > LONGEST_MS) {
+    bad(
+      name,
+      `${field} takes a whole number of milliseconds from ${least} to ${LONGEST_MS}; got ${JSON.stringify(ms)}.`,
+      `Write ${field}: 10_000.`,
+    );
+  }
+}
+
+function checkDelay(name: string, field: string, delay: DelaySpec): void {
+  checkNames(`scenario "${name}": ${field}`, delay, {
+    minUs: true,
+    maxUs: true,
+    tailPpm: true,
+    tailMaxUs: true,
+  });
+  try {
+    delayTable(delay);
+  } catch (error) {
+    bad(
+      name,
+      `${field}: ${(error as Error).message}.`,
+      `Write ${field}: { minUs: 100, maxUs: 1_000, tailPpm: 0, tailMaxUs: 0 }.`,
+    );
+  }
+}
+
+/** Checks parts that are recognised by their functions alone. Such an object may have other fields. */
+function checkParts({ name, workload, properties, process }: ScenarioSpec): void {
+  if (workload !== undefined && typeof (workload as Partial<typeof workload> | null)?.draw !== 'function') {
+    bad(
+      name,
+      `workload has no function draw; got ${shown(workload)}.`,
+      'Write workload: mix({ put: 1, get: 1 }), or { draw: (context) => … } with your own draw().',
+    );
+  }
+  const { tracesRequests } = runtimeOf((process as Partial<System> | undefined) ?? {});
+  const some = tracesRequests
+    ? "...healthy(), atEnd('everyOrderIsPaidOnce')"
+    : "...raftSafety, linearizable('register')";
+  if (!Array.isArray(properties)) {
+    bad(name, 'properties takes an array of properties.', `Write properties: [${some}].`);
+  }
+  const none = properties.findIndex((one) => typeof one?.id !== 'string' || typeof one.watch !== 'function');
+  if (none >= 0) {
+    bad(
+      name,
+      `properties[${none}] is not a property; got ${shown(properties[none])}.`,
+      `Write properties: [${some}].`,
+    );
+  }
+  const ofRequests = properties.find((one) => one.hearsNotes === true);
+  if (ofRequests !== undefined && !tracesRequests) {
+    bad(
+      name,
+      `the property ${ofRequests.id} judges the requests of programs, and this system runs none.`,
+      'Write process: services({ … }), or leave out this property.',
+    );
+  }
+}
+
+/** The number of servers. A system of services knows it itself. */
+function nodesOf(
+  name: string,
+  { nodes }: ScenarioSpec,
+  { servers, serversMax = SERVERS_MAX }: System,
+): Range {
+  if (servers !== undefined && nodes !== undefined && nodes !== servers) {
+    bad(
+      name,
+      `its system has ${servers} hosts, and nodes says ${JSON.stringify(nodes)}.`,
+      'Leave nodes out, or change how many replicas services have.',
+    );
+  }
+  const range = (nodes ?? servers) as Range;
+  checkRange(name, 'nodes', range, 1, Math.min(SERVERS_MAX, serversMax));
+  return range;
+}
+
+/** Checks functions that are called by name, if the system knows the names of its functions. */
+function checkFunctions(name: string, system: System, called: readonly string[]): void {
+  const known = system.functions?.() ?? null;
+  const missing = called.find((one) => known !== null && !known.names.includes(one));
+  if (known === null || missing === undefined) return;
+  const [near] = nearest(missing, known.names, 1);
+  const there = known.names.length === 0 ? 'nothing' : known.names.join(', ');
+  bad(
+    name,
+    `${known.of} exports no function "${missing}"; it exports ${there}.`,
+    near === undefined
+      ? `Write export async function ${missing.split('.').at(-1)}() { … } in ${missing.includes('.') ? 'the file of that service' : known.of}.`
+      : `Write ${near}.`,
+  );
+}
+
+function ownReach(name: string, item: Reach): Reach {
+  if (typeof (item as Partial<Reach> | null)?.watch === 'function') return item;
+  return bad(name, `reach holds ${shown(item)}.`, "Write reach: ['leader-elected'], or your own Reach.");
+}
+
+function shown(value: unknown): string {
+  if (Array.isArray(value)) return 'an array';
+  if (typeof value !== 'object' || value === null) return typeof value;
+  return `{ ${Object.keys(value).join(', ')} }`;
+}
+
+/** A system of services need not say how long its runs are. */
+function withUsualDuration(written: WrittenSpec): ScenarioSpec {
+  const isUsual = written.durationMs === undefined && (written.process as Partial<System>)?.services;
+  return (isUsual ? { ...written, durationMs: USUAL_DURATION_MS } : written) as ScenarioSpec;
+}
+
+function withGeneratedWorkload(spec: ScenarioSpec): ScenarioSpec {
+  if (spec.workload?.forSystem === undefined || typeof spec.process !== 'object') return spec;
+  const client = spec.process.client ?? spec.process.emptyClient;
+  const system = client === undefined ? spec.process : { ...spec.process, client };
+  return { ...spec, process: system, workload: spec.workload.forSystem(system) };
+}
+
+/**
+ * Checks a scenario and fills in the defaults.
+ * @returns a scenario whose `plan(seed)` draws everything that is decided before a run starts
+ * @throws ScenarioError (`BAD_SCENARIO`) with the field, its value, and what to write instead
+ */
+export function scenario(written: WrittenSpec): Scenario {
+  const spec = withGeneratedWorkload(withUsualDuration(written));
+  const name = spec.name;
+  if (typeof name !== 'string' || !/^[A-Za-z0-9][A-Za-z0-9/-]*$/.test(name)) {
+    throw new ScenarioError(
+      `the name of a scenario may contain letters, digits, "-" and "/"; got ${JSON.stringify(name)}.`,
+      "Write name: 'kv/split'.",
+    );
+  }
+  checkNames(`scenario "${name}"`, spec, fields);
+  const system: System =
+    typeof spec.process === 'function'
+      ? { name: 'process', process: spec.process }
+      : (spec.process as System);
+  if (system === undefined || typeof system.process !== 'function') {
+    bad(name, 'process takes replica() or a function (ports) => Process.', 'Write process: replica().');
+  }
+  const nodes = nodesOf(name, spec, system);
+  if (spec.workload !== undefined && system.client === undefined) {
+    bad(
+      name,
+      `it has a workload, but its system "${system.name}" has no client.`,
+      'Give the system a client.',
+    );
+  }
+  checkMs(name, 'durationMs', spec.durationMs, 1);
+  checkParts(spec);
+  const atEnd = spec.properties.filter(isAtEnd).map((property) => property.calls);
+  const usualClients = spec.workload === undefined ? Math.min(1, atEnd.length) : 3;
+  const clients = spec.clients ?? (system.client === undefined ? 0 : usualClients);
+  checkRange(name, 'clients', clients, atEnd.length > 0 ? 1 : 0, 64);
+  if (atEnd.length > 0 && system.client === undefined) {
+    bad(
+      name,
+      `${atEnd[0]}() needs a client, but its system "${system.name}" has no client.`,
+      "Write services({ … }, { client: './client.ts' }), with a module that exports that function.",
+    );
+  }
+  checkFunctions(name, system, [...(spec.workload?.functions ?? []), ...atEnd]);
+  const progressBoundMs = spec.progressBoundMs ?? 10_000;
+  checkMs(name, 'progressBoundMs', progressBoundMs, 1);
+  const judgesProgress = spec.properties.some((property) => property.id === 'progress');
+  const healed = judgesProgress ? progressBoundMs + 1_000 : 0;
+  const heal = spec.healMs ?? {
+    quorum: healed,
+    all: Math.max(healed, atEnd.length > 0 ? JUDGED_MS : 0),
+  };
+  checkNames(`scenario "${name}": healMs`, heal, { quorum: true, all: true });
+  checkMs(name, 'healMs.quorum', heal.quorum, 0);
+  checkMs(name, 'healMs.all', heal.all, atEnd.length > 0 ? 10_000 : 0);
+  const minSeeds = spec.minSeeds ?? 50;
+  checkRange(name, 'minSeeds', minSeeds, 1, Number.MAX_SAFE_INTEGER);
+  const rhoPpm = spec.rhoPpm ?? 10_000;
+  checkRange(name, 'rhoPpm', rhoPpm, 0, 500_000);
+  const network = spec.network ?? {};
+  checkNames(`scenario "${name}": network`, network, {
+    delay: true,
+    lossPpm: true,
+    duplicationPpm: true,
+    reorderPpm: true,
+    reorderMaxUs: true,
+  });
+  if (network.delay !== undefined) checkDelay(name, 'network.delay', network.delay);
+  if (spec.fsync !== undefined) checkDelay(name, 'fsync', spec.fsync);
+
+  const listed = spec.properties.filter(
+    (one, _, all) => one.isDefault !== true || !all.some(({ id, isDefault }) => id === one.id && !isDefault),
+  );
+  const properties = listed.includes(processAlive) ? listed : [...listed, processAlive];
+  const ids = new Set<string>();
+  for (const property of properties) {
+    if (ids.has(property.id)) {
+      bad(name, `two properties are called "${property.id}".`, 'Give each property its own id.');
+    }
+    ids.add(property.id);
+    checkMs(name, `settleMs of ${property.id}`, property.settleMs ?? 0, 0);
+  }
+  const nemeses = spec.faults ?? [];
+  const faults = flattenFaults(name, nemeses, heal.quorum > 0);
+  const reach = (spec.reach ?? []).map((item) =>
+    typeof item === 'string' ? reachNamed(name, item) : ownReach(name, item),
+  );
+
+  const source = {
+    name,
+    system,
+    nodes,
+    clients,
+    weatherUs: spec.durationMs * 1_000,
+    quorumUs: heal.quorum * 1_000,
+    allUs: heal.all * 1_000,
+    workload: spec.workload,
+    atEnd,
+    nemeses,
+    network,
+    fsync: spec.fsync,
+    rhoPpm,
+    driftPpm: spec.rhoPpm ?? runtimeOf(system).conditions.driftPpm,
+  };
+  const drawn = (seed: number): ScenarioPlan =>
+    settlingPlan(
+      inUtc(() => drawPlan(source, seed)),
+      properties,
+    );
+  const defined: Scenario = {
+    name,
+    summary: spec.summary ?? '',
+    minSeeds,
+    nodes,
+    clients,
+    system,
+    properties,
+    faults,
+    mixed: mixedOf(nemeses),
+    reach,
+    progressBoundUs: progressBoundMs * 1_000,
+    rhoPpm,
+    workload: spec.workload,
+    plan: (seed) => amendedPlan(seed, [...nemeses, ...properties], { scenario: defined, drawn }),
+  };
+  return defined;
+}

@@ -1,0 +1,286 @@
+/**
+ * Draws the plan of a seed: everything about a run that is decided before it starts. Each part draws from its
+ * own random stream, so a change to one part (one more client, another fault) does not change the others.
+ *
+ * | stream | decides |
+ * |---|---|
+ * | `plan/cluster` | servers, clients, message encoding |
+ * | `plan/system` | the system's configuration |
+ * | `plan/groups` | the voters of each group, if the system runs several |
+ * | `plan/network`, `plan/clocks` | base conditions of links and clocks |
+ * | `plan/load`, `plan/clients/i` | the operations of clients: shared draws, and those of each client |
+ * | `plan/faults/i` | the episodes of item i of the scenario's faults |
+ * | `plan/atlas` | the servers whose durable data may be damaged |
+ * | `plan/phases` | the quorum that is healed first, and how the other hosts are cut off from it |
+ */
+import type { Group } from '../../../core/groups/host.ts';
+import type { Fault, Nemesis } from '../../../sim/faults.ts';
+import { restCutOff } from '../../../sim/nemesis/partitions.ts';
+import type { DelaySpec, Episode, NetworkPlan } from '../../../sim/plan.ts';
+import { streamOf, type Stream } from '../../../sim/random.ts';
+import { selectorOf } from '../../../sim/targets.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { drawClocks, drawNetwork, driftBound } from './conditions.ts';
+import { drawFrom } from './faults.ts';
+import { hostNamesOf } from './host-names.ts';
+import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenario.ts';
+import { drawRange } from './workload.ts';
+
+/** Increase this whenever a seed draws a different plan than before; scenarios/dev/golden/plans.txt guards it. */
+export const seedEpoch = 6;
+
+/** The checked and complete fields of a scenario from which a plan is drawn. */
+export interface PlanSource {
+  readonly name: string;
+  readonly system: System;
+  readonly nodes: Range;
+  readonly clients: Range;
+  readonly weatherUs: number;
+  readonly quorumUs: number;
+  readonly allUs: number;
+  readonly workload: Workload | undefined;
+  /** Functions that judge the outcome. After all faults are healed, clients call nothing else. */
+  readonly atEnd: readonly string[];
+  readonly nemeses: readonly (Fault | Nemesis)[];
+  readonly network: Partial<NetworkPlan>;
+  readonly fsync: DelaySpec | undefined;
+  /** How much faults may change the rate of clocks, and how much it differs without any. */
+  readonly rhoPpm: number;
+  readonly driftPpm: number;
+}
+
+/** Default duration of an fsync: 0.1–1 ms, one in 200 up to 20 ms more. */
+const usualFsync: DelaySpec = { minUs: 100, maxUs: 1_000, tailPpm: 5_000, tailMaxUs: 20_000 };
+
+function drawOrder(servers: number, random: Stream): number[] {
+  const order: number[] = [];
+  for (let host = 0; host < servers; host += 1) order.push(host);
+  for (let i = servers - 1; i > 0; i -= 1) {
+    const j = random.below(i + 1);
+    const kept = order[i] as number;
+    order[i] = order[j] as number;
+    order[j] = kept;
+  }
+  return order;
+}
+
+/**
+ * Whether these hosts are a minority of every group, or of all servers if there are no groups. The other
+ * hosts can then make progress.
+ */
+export function isMinority(
+  hosts: readonly number[],
+  servers: number,
+  groups: readonly Group[] | undefined,
+): boolean {
+  if (groups === undefined) return hosts.length <= (servers - 1) >>> 1;
+  return groups.every(
+    ({ voters }) => voters.filter((host) => hosts.includes(host)).length <= (voters.length - 1) >>> 1,
+  );
+}
+
+/**
+ * The servers whose durable data may be damaged in this run: at least one, and at most a minority of every
+ * group; none if no fault damages data.
+ */
+function drawAtlas(
+  source: PlanSource,
+  seed: number,
+  servers: number,
+  groups: readonly Group[] | undefined,
+): readonly number[] {
+  const damages = source.nemeses.some((one) =>
+    'drawEpisodes' in one ? one.faults.some((fault) => fault.damages === true) : one.damages === true,
+  );
+  const spare = (servers - 1) >>> 1;
+  if (!damages || spare === 0) return [];
+  const random = streamOf(seed, 'plan/atlas');
+  const order = drawOrder(servers, random);
+  const most = random.between(1, spare);
+  const atlas: number[] = [];
+  for (const host of order) {
+    if (atlas.length < most && isMinority([...atlas, host], servers, groups)) atlas.push(host);
+  }
+  return atlas.sort((a, b) => a - b);
+}
+
+/** Draws undamaged servers, as few as possible so that every group still has a majority. */
+function drawServersOfQuorum(
+  servers: number,
+  groups: readonly Group[] | undefined,
+  atlas: readonly number[],
+  random: Stream,
+): number[] {
+  const order = drawOrder(servers, random);
+  if (groups === undefined) {
+    return order.filter((host) => !atlas.includes(host)).slice(0, (servers >>> 1) + 1);
+  }
+  const away = [...atlas];
+  for (const host of order) {
+    if (!away.includes(host) && isMinority([...away, host], servers, groups)) away.push(host);
+  }
+  return order.filter((host) => !away.includes(host));
+}
+
+/**
+ * Draws a majority of undamaged servers, of each group if there are several, and each client with probability
+ * 3/4. The first client is always in.
+ */
+function drawQuorum(
+  servers: number,
+  groups: readonly Group[] | undefined,
+  clients: number,
+  atlas: readonly number[],
+  random: Stream,
+): number[] {
+  const quorum = drawServersOfQuorum(servers, groups, atlas, random).sort((a, b) => a - b);
+  for (let client = 0; client < clients; client += 1) {
+    const healed = random.below(4) !== 0;
+    if (healed || client === 0) quorum.push(servers + client);
+  }
+  return quorum;
+}
+
+function drawEpisodes(
+  source: PlanSource,
+  seed: number,
+  servers: number,
+  clients: number,
+  atlas: readonly number[],
+): Episode[] {
+  const episodes: Episode[] = [];
+  for (const [position, nemesis] of source.nemeses.entries()) {
+    const random = streamOf(seed, `plan/faults/${position}`);
+    const { weatherUs, system } = source;
+    const context = { servers, clients, weatherUs, random, atlas, services: system.services };
+    for (const draft of drawFrom(nemesis, context)) {
+      const selector = selectorOf(draft.target);
+      if (selector !== null && source.system.selectors === undefined) {
+        throw new ScenarioError(
+          `scenario "${source.name}": fault "${draft.fault}" aims at "${selector}", but the system "${source.system.name}" has no selectors.`,
+          'Add selectors() to the system, or aim at hosts.',
+        );
+      }
+      const { fault, ...rest } = draft;
+      episodes.push({ id: episodes.length + 1, fault, ...rest });
+    }
+  }
+  return episodes;
+}
+
+/** When a quorum is healed, cuts it off from all other hosts: healing does not touch the links to them. */
+export function cutOffRest(
+  id: number,
+  source: Pick<PlanSource, 'weatherUs' | 'quorumUs'>,
+  hosts: number,
+  quorum: readonly number[],
+  random: Stream,
+): Episode {
+  const rest: number[] = [];
+  for (let host = 0; host < hosts; host += 1) if (!quorum.includes(host)) rest.push(host);
+  return {
+    id,
+    fault: restCutOff.id,
+    when: { atUs: source.weatherUs - 1 },
+    durationUs: source.quorumUs + 1,
+    target: { hosts: rest },
+    args: { passing: random.below(3) },
+  };
+}
+
+/** @throws ScenarioError if the groups do not fit the number of servers */
+function checkGroups(name: string, groups: readonly Group[], servers: number): void {
+  const wrong = (what: string, next: string): never => {
+    throw new ScenarioError(`scenario "${name}": ${what}.`, next);
+  };
+  if (groups.length === 0) wrong('it has no group', 'Return at least one group.');
+  const ids = new Set<number>();
+  for (const { id, voters } of groups) {
+    if (id >>> 0 !== id || ids.has(id)) {
+      wrong(
+        `group ${id} is not an integer from 0 to 2^32 - 1, or is used twice`,
+        'Number the groups 1, 2, 3.',
+      );
+    }
+    ids.add(id);
+    const known = voters.every((host, i) => host >= 0 && host < servers && host > (voters[i - 1] ?? -1));
+    if (voters.length === 0 || !known) {
+      wrong(
+        `group ${id} has the voters ${JSON.stringify(voters)}; they must be hosts from 0 to ${servers - 1} in ascending order`,
+        'List each server once, in ascending order.',
+      );
+    }
+  }
+}
+
+/**
+ * Draws the plan of a seed.
+ * @throws ScenarioError if a fault aims at a selector that the system does not have
+ */
+export function drawPlan(source: PlanSource, seed: number): ScenarioPlan {
+  const { system, weatherUs, quorumUs, allUs } = source;
+  const cluster = streamOf(seed, 'plan/cluster');
+  const servers = drawRange(source.nodes, cluster);
+  const clients = drawRange(source.clients, cluster);
+  const bytes = cluster.below(16) === 0;
+  const canTravel = system.codec?.encode !== undefined && system.codec.decode !== undefined;
+  const configuration = system.configure?.(streamOf(seed, 'plan/system'), servers) ?? null;
+  const groups = system.groups?.(streamOf(seed, 'plan/groups'), servers);
+  if (groups !== undefined) checkGroups(source.name, groups, servers);
+  const atlas = drawAtlas(source, seed, servers, groups);
+  const episodes = drawEpisodes(source, seed, servers, clients, atlas);
+  const phases = streamOf(seed, 'plan/phases');
+  const quorum = drawQuorum(servers, groups, clients, atlas, phases);
+  if (quorumUs > 0 && quorum.length < servers + clients) {
+    episodes.push(cutOffRest(episodes.length + 1, source, servers + clients, quorum, phases));
+  }
+  const { conditions } = runtimeOf(system);
+  const drift = driftBound(source.driftPpm, source.rhoPpm, episodes);
+  const plans: ClientPlan[] = [];
+  for (let client = 0; client < clients; client += 1) {
+    plans.push(
+      source.workload?.draw({
+        servers,
+        ...(groups !== undefined && { groups }),
+        client,
+        clients,
+        weatherUs,
+        totalUs: weatherUs + quorumUs + (source.atEnd.length > 0 ? 0 : allUs),
+        random: streamOf(seed, `plan/clients/${client}`),
+        common: streamOf(seed, 'plan/load'),
+      }) ?? { mode: 'closed', operations: [] },
+    );
+  }
+  return {
+    world: {
+      seed,
+      servers,
+      clients,
+      ...(system.hostNames !== undefined && {
+        hostNames: hostNamesOf(system.hostNames, servers, clients),
+      }),
+      wire: bytes && canTravel ? 'bytes' : 'structured',
+      network: drawNetwork(source.network, conditions, streamOf(seed, 'plan/network')),
+      ...(system.services !== undefined && { tcpVersion: 2 as const }),
+      disk: {
+        fsync: source.fsync ?? usualFsync,
+        ...conditions.disk,
+        ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
+      },
+      clocks: drawClocks(servers + clients, drift, conditions, streamOf(seed, 'plan/clocks')),
+      episodes,
+      phases: {
+        weatherUs,
+        quorumUs,
+        allUs,
+        quorum,
+      },
+      ...(atlas.length > 0 && { atlas }),
+    },
+    configuration,
+    ...(groups !== undefined && { groups }),
+    clients: plans,
+    ...(source.atEnd.length > 0 && { atEnd: source.atEnd }),
+  };
+}

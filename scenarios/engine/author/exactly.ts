@@ -1,0 +1,485 @@
+/** `exactly()`: a scenario with a plan that its author wrote: these faults and operations, and no others. */
+import type { Group } from '../../../core/groups/host.ts';
+import { nearest } from '../../../core/text/nearest.ts';
+import { hostName } from '../../../properties/run/hosts.ts';
+import type { Fault } from '../../../sim/faults.ts';
+import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
+import type { NamesOf } from '../../../sim/nemesis/option-names.ts';
+import { restCutOff } from '../../../sim/nemesis/partitions.ts';
+import type {
+  ClockPlan,
+  Decision,
+  DelaySpec,
+  Episode,
+  NetworkPlan,
+  Pattern,
+  Target,
+} from '../../../sim/plan.ts';
+import { streamOf } from '../../../sim/random.ts';
+import { MATCHED, REQUEST } from '../../../sim/targets.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { isAtEnd } from './at-end.ts';
+import { checkNames } from './check-names.ts';
+import { drawClocks } from './conditions.ts';
+import { cutOffRest } from './draw-plan.ts';
+import { hostNamesOf } from './host-names.ts';
+import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
+import { settlingPlan, withAfterwardsOf } from './settle-plan.ts';
+
+/**
+ * All that happens in a run. Hosts have the names that reports show: servers n0, n1 …, clients c0, c1 …, or
+ * the names that the system gives them. Times are in milliseconds of virtual time, and may have fractions.
+ */
+export interface ExactRun {
+  readonly servers: number;
+  /** Default: as many as faults and operations name. */
+  readonly clients?: number;
+  readonly faults?: readonly ExactFault[];
+  readonly operations?: readonly ExactOperation[];
+  /** Single messages with a fate of their own. */
+  readonly messages?: readonly ExactMessage[];
+  /** How long faults last at most, and the end of the run unless `healMs` follows. */
+  readonly untilMs: number;
+  /** Healed phases after that, as in `scenario()`. Default: none. */
+  readonly healMs?: { readonly quorum: number; readonly all: number };
+  /** The hosts that are healed first. Default: all. */
+  readonly quorum?: readonly string[];
+  /** How long every message takes. Default: the shortest delay of the scenario. */
+  readonly messageMs?: number;
+  /** How long every fsync takes. Default: the shortest time of the scenario. */
+  readonly fsyncMs?: number;
+  /**
+   * Permanent behaviour of links, as in `scenario()`, for a run that needs noise. Default: no message is
+   * lost, copied or held back by chance.
+   */
+  readonly network?: Partial<NetworkPlan>;
+  /** A varying duration of fsyncs, as in `scenario()`. */
+  readonly fsync?: DelaySpec;
+  /** Clocks that drift, by host. Default: none. */
+  readonly driftPpm?: { readonly [host: string]: number };
+  /** Servers of each group, for a system that runs several. Default: drawn. */
+  readonly groups?: readonly { readonly id: number; readonly voters: readonly string[] }[];
+  /** Fields of the system's configuration. The others are drawn. */
+  readonly configuration?: object;
+}
+
+/** One fault of an `ExactRun`. */
+export interface ExactFault {
+  readonly atMs: number;
+  /** Id of a fault class, as reports show it: `power-cut`. */
+  readonly fault: string;
+  /**
+   * Names of hosts, or a selector such as `leader`. May be left out with `on`: the host of that event, or
+   * both ends of a request.
+   */
+  readonly hosts?: readonly string[] | string;
+  /** Default: until the end of the run. */
+  readonly forMs?: number;
+  /**
+   * Wait from `atMs` on for an event: `fsync`, `send`, `request` (its answer is sent), `statement` (SQL is
+   * about to write or lock a row), or an observation such as `voted`.
+   */
+  readonly on?: {
+    readonly event: string;
+    /** This and the next fields narrow down the request or the statement, as in `Pattern`. */
+    readonly step?: string;
+    readonly text?: string;
+    readonly kind?: string;
+    readonly row?: number;
+    /** Default: any server. */
+    readonly host?: string;
+    /** Default: 1. */
+    readonly nth?: number;
+    /** From the event to the fault. Default: 0. */
+    readonly afterMs?: number;
+  };
+  /** What the fault class needs to know: numbers, and lists of hosts. */
+  readonly args?: { readonly [name: string]: number | readonly (string | number)[] };
+}
+
+/** The client begins it at this instant, or once its operation before has ended. */
+export interface ExactOperation {
+  readonly atMs: number;
+  readonly client: string;
+  readonly op: unknown;
+  /** Skip the operation unless this client holds that lock. */
+  readonly ifHeld?: string;
+  /** Group that the operation is for, if the system runs several (default 0). */
+  readonly group?: number;
+}
+
+/** The nth message, from 1, that one host sends to another. */
+export interface ExactMessage {
+  readonly from: string;
+  readonly to: string;
+  readonly nth: number;
+  readonly lost?: boolean;
+  readonly delayMs?: number;
+  /** How often it arrives. */
+  readonly copies?: number;
+}
+
+/** Coverage is not judged: a run that its author wrote is not a sample. */
+const neverJudged = Number.MAX_SAFE_INTEGER;
+const clientsMax = 64;
+const everyBuiltIn = Object.values(builtInFaults).flat();
+
+const runFields: NamesOf<ExactRun> = {
+  servers: true,
+  clients: true,
+  faults: true,
+  operations: true,
+  messages: true,
+  untilMs: true,
+  healMs: true,
+  quorum: true,
+  network: true,
+  fsync: true,
+  driftPpm: true,
+  groups: true,
+  messageMs: true,
+  fsyncMs: true,
+  configuration: true,
+};
+const faultFields: NamesOf<ExactFault> = {
+  atMs: true,
+  fault: true,
+  hosts: true,
+  forMs: true,
+  on: true,
+  args: true,
+};
+const operationFields: NamesOf<ExactOperation> = {
+  atMs: true,
+  client: true,
+  op: true,
+  ifHeld: true,
+  group: true,
+};
+const messageFields: NamesOf<ExactMessage> = {
+  from: true,
+  to: true,
+  nth: true,
+  lost: true,
+  delayMs: true,
+  copies: true,
+};
+
+/**
+ * The same system and properties in a run where only this happens: for a test that keeps a bug fixed. What
+ * `run` leaves open, such as election timeouts, is drawn from the seed, so that
+ * `expectHolds(exactly(…), { seeds: 50 })` tries it with 50 different choices.
+ * @throws ScenarioError (`BAD_SCENARIO`) if the scenario cannot run this, with the entry and the reason:
+ *   `operations[1]: …`
+ */
+export function exactly(scenario: Scenario, run: ExactRun): Scenario {
+  return new Exactly(scenario, run).scenario();
+}
+
+class Exactly {
+  readonly #scenario: Scenario;
+  readonly #run: ExactRun;
+  readonly #names: readonly string[];
+  /** The highest client that the run names, and one. */
+  #clients = 0;
+
+  constructor(scenario: Scenario, run: ExactRun) {
+    this.#scenario = scenario;
+    this.#run = run;
+    checkNames('exactly()', run, runFields);
+    const { servers, clients = 0 } = run;
+    const { system } = scenario;
+    const most = system.servers ?? system.serversMax ?? clientsMax;
+    if (!Number.isSafeInteger(servers) || servers < (system.servers ?? 1) || servers > most) {
+      const range = system.servers === undefined ? `1 to ${most}` : String(most);
+      this.#refuse(
+        'servers',
+        `the system "${system.name}" runs ${range} servers; got ${servers}`,
+        `servers: ${Math.min(3, most)}`,
+      );
+    }
+    if (!Number.isSafeInteger(clients) || clients < 0 || clients > clientsMax) {
+      this.#refuse('clients', `takes a whole number from 0 to ${clientsMax}; got ${clients}`, 'clients: 1');
+    }
+    const { hostNames } = system;
+    const named = hostNames && hostNamesOf(hostNames, servers, clientsMax);
+    this.#names = Array.from({ length: servers + clientsMax }, (_, host) =>
+      hostName(host, { servers, hostNames: named }),
+    );
+    this.#clients = clients;
+  }
+
+  scenario(): Scenario {
+    const { servers, untilMs, healMs = { quorum: 0, all: 0 }, quorum, groups, configuration } = this.#run;
+    const { system, properties } = this.#scenario;
+    const weatherUs = this.#us('untilMs', untilMs);
+    const quorumUs = this.#us('healMs.quorum', healMs.quorum);
+    const allUs = this.#us('healMs.all', healMs.all);
+    const faults = (this.#run.faults ?? []).map((fault, i) => this.#fault(`faults[${i}]`, fault));
+    const clients = this.#loads();
+    const decisions = (this.#run.messages ?? []).map((message, i) =>
+      this.#message(`messages[${i}]`, message),
+    );
+    const drifts = Object.entries(this.#run.driftPpm ?? {}).map(
+      ([host, ppm]) => [this.#host('driftPpm', host), ppm] as const,
+    );
+    const firstHealed = quorum?.map((host) => this.#host('quorum', host));
+    const givenGroups = groups?.map(({ id, voters }, i): Group => {
+      const hosts = voters.map((host) => this.#host(`groups[${i}]`, host));
+      return { id, voters: hosts.sort((a, b) => a - b) };
+    });
+    const atEnd = properties.filter(isAtEnd).map((property) => property.calls);
+    if (atEnd.length > 0 && allUs > 0) this.#clients = Math.max(1, this.#clients);
+    const hosts = servers + this.#clients;
+    const all = [...Array(hosts).keys()];
+    const phases = { weatherUs, quorumUs, allUs, quorum: firstHealed ?? all };
+    const damaged = faults.filter(({ known }) => known.damages === true);
+    const atlas = [...new Set(damaged.flatMap(({ episode: { target } }) => hostsIn(target) ?? all))]
+      .filter((host) => host < servers)
+      .sort((a, b) => a - b);
+    const { messageMs, fsyncMs } = this.#run;
+    const givenDelay = messageMs === undefined ? undefined : always(this.#us('messageMs', messageMs));
+    const givenFsync = fsyncMs === undefined ? undefined : always(this.#us('fsyncMs', fsyncMs));
+    // Not at once: a plan may need a calm run, which cannot be made inside a promise.
+    let first: ScenarioPlan | undefined;
+    const usualPlan = (): ScenarioPlan => (first ??= this.#scenario.plan(1));
+
+    const plan = (seed: number): ScenarioPlan => {
+      const usual = usualPlan().world;
+      const { mode = 'closed' } = usualPlan().clients[0] ?? {};
+      const delay = givenDelay ?? constant(usual.network.delay);
+      const fsync = givenFsync ?? constant(usual.disk.fsync);
+      const episodes = faults.map(({ episode }, i) => ({ id: i + 1, ...episode }));
+      if (quorumUs > 0 && phases.quorum.length < hosts) {
+        const random = streamOf(seed, 'plan/phases');
+        episodes.push(cutOffRest(episodes.length + 1, phases, hosts, phases.quorum, random));
+      }
+      const clocks = drawClocks(hosts, 0, runtimeOf(system).conditions, streamOf(seed, 'plan/clocks')).map(
+        (clock, host): ClockPlan => ({
+          ...clock,
+          driftPpm: drifts.find(([drifting]) => drifting === host)?.[1] ?? 0,
+        }),
+      );
+      const drawn = system.configure?.(streamOf(seed, 'plan/system'), servers) ?? null;
+      const grouped = givenGroups ?? system.groups?.(streamOf(seed, 'plan/groups'), servers);
+      return {
+        world: {
+          seed,
+          servers,
+          clients: this.#clients,
+          wire: 'structured',
+          ...(system.hostNames !== undefined && { hostNames: this.#names.slice(0, hosts) }),
+          network: { ...calmNetwork(usual.network), delay, ...this.#run.network },
+          ...(usual.tcpVersion !== undefined && { tcpVersion: usual.tcpVersion }),
+          disk: {
+            fsync: this.#run.fsync ?? fsync,
+            ...runtimeOf(system).conditions.disk,
+            ...(atlas.length > 0 && { rotsAtOnce: system.rotsAtOnce ?? '' }),
+          },
+          clocks,
+          episodes,
+          phases,
+          ...(atlas.length > 0 && { atlas }),
+        },
+        configuration: configuration === undefined ? drawn : { ...(drawn as object), ...configuration },
+        ...(grouped !== undefined && { groups: grouped }),
+        clients: Array.from({ length: this.#clients }, (_, i) =>
+          clients[i] === undefined ? idle : { mode, operations: clients[i] },
+        ),
+        ...(atEnd.length > 0 && allUs > 0 && { atEnd }),
+        ...(decisions.length > 0 && { decisions }),
+      };
+    };
+    const settling = (seed: number): ScenarioPlan =>
+      withAfterwardsOf(usualPlan(), settlingPlan(plan(seed), properties));
+    const used = new Set([...faults.map(({ known }) => known), ...(quorumUs > 0 ? [restCutOff] : [])]);
+    return {
+      ...this.#scenario,
+      minSeeds: neverJudged,
+      reach: [],
+      faults: [...used],
+      mixed: undefined,
+      plan: allUs === 0 ? plan : settling,
+    };
+  }
+
+  #fault(entry: string, fault: ExactFault): { readonly known: Fault; readonly episode: Omit<Episode, 'id'> } {
+    checkNames(`exactly(): ${entry}`, fault, faultFields);
+    const classes = [...this.#scenario.faults, ...everyBuiltIn];
+    const known = classes.find(({ id }) => id === fault.fault);
+    if (known === undefined) {
+      const ids = [...new Set(classes.map(({ id }) => id))];
+      const near = nearest(String(fault.fault), ids, 1)[0] ?? ids.join(', ');
+      return this.#refuse(
+        entry,
+        `the scenario "${this.#scenario.name}" has no fault class "${fault.fault}"`,
+        near,
+      );
+    }
+    const atUs = this.#faultBegins(entry, fault.atMs);
+    const { on, hosts, args = {} } = fault;
+    const restUs = this.#us('untilMs', this.#run.untilMs) - atUs;
+    return {
+      known,
+      episode: {
+        fault: known.id,
+        when: on === undefined ? { atUs } : this.#trigger(`${entry}.on`, on, atUs),
+        durationUs: fault.forMs === undefined ? restUs : this.#us(`${entry}.forMs`, fault.forMs),
+        target:
+          (on?.event === 'request' || on?.event === 'statement') && hosts === undefined
+            ? { select: REQUEST }
+            : this.#target(entry, hosts, on !== undefined),
+        args: Object.fromEntries(
+          Object.entries(args).map(([name, value]) => [
+            name,
+            typeof value === 'number'
+              ? value
+              : value.map((one) =>
+                  typeof one === 'number' ? one : this.#host(`${entry}.args.${name}`, one),
+                ),
+          ]),
+        ),
+      },
+    };
+  }
+
+  #trigger(
+    entry: string,
+    { event, host, nth = 1, afterMs = 0, ...request }: NonNullable<ExactFault['on']>,
+    afterUs: number,
+  ): Episode['when'] {
+    const match: Pattern =
+      event === 'fsync' || event === 'send' || event === 'request' || event === 'statement'
+        ? { on: event, ...request }
+        : { on: 'observation', kind: event };
+    return {
+      match: { ...match, ...(host !== undefined && { host: this.#host(entry, host) }) },
+      nth,
+      afterUs,
+      delayUs: this.#us(`${entry}.afterMs`, afterMs),
+    };
+  }
+
+  #target(entry: string, hosts: ExactFault['hosts'], waits: boolean): Target {
+    if (hosts === undefined && waits) return { select: MATCHED };
+    if (typeof hosts === 'string' && this.#names.includes(hosts))
+      return { hosts: [this.#host(entry, hosts)] };
+    if (typeof hosts === 'string') {
+      if (this.#scenario.system.selectors !== undefined) return { select: hosts };
+      return this.#refuse(
+        entry,
+        `the system "${this.#scenario.system.name}" has no selectors, such as "${hosts}"`,
+        "hosts: ['n0']",
+      );
+    }
+    if (!Array.isArray(hosts) || hosts.length === 0) {
+      return this.#refuse(entry, 'it names no hosts', "hosts: ['n0']");
+    }
+    return { hosts: hosts.map((host: string) => this.#host(entry, host)) };
+  }
+
+  /** By client. */
+  #loads(): readonly (readonly PlannedOperation[] | undefined)[] {
+    const { client } = this.#scenario.system;
+    const loads: PlannedOperation[][] = [];
+    const all = (this.#run.operations ?? []).map((operation, i) => {
+      const entry = `operations[${i}]`;
+      checkNames(`exactly(): ${entry}`, operation, operationFields);
+      return { ...operation, entry, atUs: this.#operationBegins(entry, operation.atMs) };
+    });
+    for (const { entry, atUs, op, ifHeld, group, client: name } of all.sort((a, b) => a.atUs - b.atUs)) {
+      if (client === undefined) {
+        this.#refuse(entry, `the system "${this.#scenario.system.name}" has no client`, 'operations: []');
+      }
+      const i = this.#host(entry, name) - this.#run.servers;
+      if (i < 0) this.#refuse(entry, `"${name}" is a server`, this.#names[this.#run.servers]!);
+      if (op === undefined) this.#refuse(entry, 'it has no op', "op: { f: 'get', key: 'a' }");
+      const more = { ...(ifHeld !== undefined && { ifHeld }), ...(group !== undefined && { group }) };
+      (loads[i] ??= []).push({
+        waitUs: 0,
+        notBeforeUs: atUs,
+        op,
+        entry,
+        ...more,
+      });
+    }
+    return loads;
+  }
+
+  #message(entry: string, message: ExactMessage): Decision {
+    checkNames(`exactly(): ${entry}`, message, messageFields);
+    const { from, to, nth, lost, delayMs, copies } = message;
+    return {
+      link: `${this.#host(entry, from)}>${this.#host(entry, to)}`,
+      n: nth,
+      ...(lost !== undefined && { drop: lost }),
+      ...(delayMs !== undefined && { delayUs: this.#us(`${entry}.delayMs`, delayMs) }),
+      ...(copies !== undefined && { copies }),
+    };
+  }
+
+  /** The number of a host; a client exists as soon as it is named. */
+  #host(entry: string, name: string): number {
+    const host = this.#names.indexOf(name);
+    const { servers, clients } = this.#run;
+    const there = this.#names.slice(0, servers + (clients ?? 1));
+    if (host < 0 || (clients !== undefined && host >= servers + clients)) {
+      return this.#refuse(entry, `there is no host "${name}"`, there.join(', '));
+    }
+    this.#clients = Math.max(this.#clients, host + 1 - servers);
+    return host;
+  }
+
+  /** When a fault begins: before all hosts are healed. */
+  #faultBegins(entry: string, atMs: number): number {
+    const { untilMs, healMs } = this.#run;
+    return this.#begins(entry, atMs, untilMs, healMs === undefined ? 'the run ends' : 'faults end');
+  }
+
+  /** When an operation begins. Clients go on while hosts are healed. */
+  #operationBegins(entry: string, atMs: number): number {
+    const { untilMs, healMs = { quorum: 0, all: 0 } } = this.#run;
+    return this.#begins(entry, atMs, untilMs + healMs.quorum + healMs.all, 'the run ends');
+  }
+
+  #begins(entry: string, atMs: number, endMs: number, what: string): number {
+    const atUs = this.#us(`${entry}.atMs`, atMs);
+    if (atMs < endMs) return atUs;
+    return this.#refuse(
+      entry,
+      `it begins at ${atMs} ms, and ${what} at ${endMs} ms`,
+      `atMs: ${Math.max(0, endMs - 1)}`,
+    );
+  }
+
+  #us(entry: string, ms: number): number {
+    const us = Math.round(ms * 1_000);
+    if (Number.isSafeInteger(us) && us >= 0) return us;
+    return this.#refuse(entry, `takes milliseconds, 0 or more; got ${JSON.stringify(ms)}`, '100');
+  }
+
+  #refuse(entry: string, why: string, write: string): never {
+    throw new ScenarioError(`exactly(): ${entry}: ${why}.`, `Write ${write}.`);
+  }
+}
+
+const idle: ClientPlan = { mode: 'closed', operations: [] };
+
+function hostsIn(target: Target): readonly number[] | null {
+  return 'hosts' in target ? target.hosts : null;
+}
+
+/** Every message takes the same time, and none is lost, copied or held back. */
+export function calmNetwork(network: NetworkPlan): NetworkPlan {
+  return { ...network, delay: constant(network.delay), lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
+}
+
+/** Always the shortest of these durations. */
+export function constant({ minUs }: DelaySpec): DelaySpec {
+  return always(minUs);
+}
+
+function always(us: number): DelaySpec {
+  return { minUs: us, maxUs: us, tailPpm: 0, tailMaxUs: 0 };
+}

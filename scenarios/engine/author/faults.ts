@@ -1,0 +1,87 @@
+/** Flattens the faults of a scenario to one list of fault classes, and draws their episodes. */
+import type { DrawContext, EpisodeDraft, Fault, Nemesis } from '../../../sim/faults.ts';
+import { restCutOff } from '../../../sim/nemesis/partitions.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
+
+function isNemesis(item: Fault | Nemesis): item is Nemesis {
+  return 'drawEpisodes' in item;
+}
+
+/**
+ * The fault classes of a scenario, each once. If a quorum is healed first, the class that cuts off the other
+ * hosts is included.
+ * @throws ScenarioError if an item is not a fault, if two classes have the same id, or if nothing draws a
+ *   class
+ */
+export function flattenFaults(
+  scenario: string,
+  items: readonly (Fault | Nemesis)[],
+  healsQuorum: boolean,
+): readonly Fault[] {
+  if (!Array.isArray(items as unknown)) {
+    throw new ScenarioError(
+      `scenario "${scenario}": faults takes an array; got ${typeof items === 'function' ? 'a function' : typeof items}.`,
+      'Write faults: [crashes()], or faults: production().',
+    );
+  }
+  const byId = new Map<string, Fault>();
+  if (healsQuorum) byId.set(restCutOff.id, restCutOff);
+  for (const item of items) {
+    if (typeof item !== 'object' || item === null) {
+      throw new ScenarioError(
+        `scenario "${scenario}": faults holds ${item === null ? 'null' : `a ${typeof item}`}.`,
+        'Write faults: [partitions()], with the brackets of the call.',
+      );
+    }
+    if (Array.isArray(item)) {
+      throw new ScenarioError(
+        `scenario "${scenario}": faults holds an array.`,
+        'Spread it: faults: [...production(), childKills()].',
+      );
+    }
+    if (!isNemesis(item) && item.draw === undefined) {
+      throw new ScenarioError(
+        `scenario "${scenario}": fault "${item.id}" has no draw().`,
+        'Add a draw() that returns its episodes, or put the fault into a nemesis.',
+      );
+    }
+    for (const fault of isNemesis(item) ? item.faults : [item]) {
+      const known = byId.get(fault.id);
+      if (known !== undefined && known !== fault) {
+        throw new ScenarioError(
+          `scenario "${scenario}": two fault classes are called "${fault.id}".`,
+          'Give each fault class its own id.',
+        );
+      }
+      byId.set(fault.id, fault);
+    }
+  }
+  return [...byId.values()];
+}
+
+/** @throws ScenarioError if a time of the episode is not a whole number of microseconds */
+function checkTimes({ fault, when, durationUs }: EpisodeDraft & { readonly fault: string }): void {
+  const times = 'atUs' in when ? { atUs: when.atUs } : { afterUs: when.afterUs, delayUs: when.delayUs };
+  for (const [name, us] of Object.entries({ ...times, durationUs })) {
+    if (Number.isSafeInteger(us) && us >= 0) continue;
+    throw new ScenarioError(
+      `fault "${fault}" drew an episode whose ${name} is ${us}.`,
+      'Draw whole microseconds, 0 or more.',
+    );
+  }
+}
+
+/**
+ * Draws the episodes of one item of a scenario's faults.
+ * @throws ScenarioError if an episode has an invalid time
+ */
+export function drawFrom(
+  item: Fault | Nemesis,
+  context: DrawContext,
+): readonly (EpisodeDraft & { readonly fault: string })[] {
+  const drafts = isNemesis(item)
+    ? item.drawEpisodes(context)
+    : (item.draw?.(context) ?? []).map((draft) => ({ ...draft, fault: item.id }));
+  for (const draft of drafts) checkTimes(draft);
+  return drafts;
+}

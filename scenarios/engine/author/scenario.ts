@@ -1,0 +1,266 @@
+/**
+ * The types of a scenario: its system, load, faults and properties. `scenario()` in define.ts checks and
+ * completes what an author wrote.
+ */
+import type { Group } from '../../../core/groups/host.ts';
+import type { Envelope, Observation, Outcome } from '../../../core/observe.ts';
+import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
+import type { Property, Rotation } from '../../../properties/property.ts';
+import type { Habits } from '../../../properties/suspicions/habits.ts';
+import type { Words } from '../../../sim/distributions.ts';
+import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/faults.ts';
+import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
+import type { SystemRuntime } from '../runtimes/system-runtime.ts';
+import type { Reach } from './reach.ts';
+import type { Mixed } from './fault-mix.ts';
+
+/** A fixed number, or a range [min, max] from which each seed draws. */
+export type Range = number | readonly [min: number, max: number];
+
+/**
+ * Ends an operation. `place`: log index where it took effect, 0 if unknown. `session` and `number` identify
+ * the request, 0 without.
+ */
+export type Done = (
+  id: number,
+  outcome: Outcome,
+  value: unknown,
+  place?: number,
+  session?: number,
+  number?: number,
+) => void;
+
+/**
+ * Reports that an operation waits (in a queue, at a barrier) since the entry at `place`. Called at most once,
+ * before the operation ends.
+ */
+export type Waits = (id: number, place: number) => void;
+
+/**
+ * Starts an extra operation that the client needs for a given one. It becomes part of the history and ends by
+ * `done` with the returned id.
+ */
+export type Ask = (operation: unknown, group?: number) => number;
+
+/**
+ * A client: a process that also executes operations, and ends each exactly once through `done`. It may use
+ * the timer keys 0–59.
+ */
+export interface ClientProcess extends Process {
+  /** @param group group that the operation is for; 0 if the system has only one */
+  invoke(id: number, operation: unknown, group: number): void;
+  /** Whether the planned operations must still wait, because the system is starting. */
+  readonly isWaiting?: () => boolean;
+  /**
+   * Calls a function that judges the system at the end (`atEnd`).
+   * @param ended receives the thrown error, or null, and what to do about it. With `obstacle`, such as `db
+   *   refused the connection`, the function could not run: it is tried again
+   */
+  judge?(name: string, ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void): void;
+}
+
+/** The processes on the hosts. `C` is the configuration that is drawn for each seed: plain data. */
+export interface System<C = unknown> {
+  readonly name: string;
+  /**
+   * Sets up and cleans up around each of its runs. Default: that of synchronous processes.
+   * @internal
+   */
+  readonly runtime?: SystemRuntime;
+  /** @deprecated To wrap a system of `services()`, spread it: `{ ...system, name }`. */
+  readonly runsPrograms?: boolean;
+  /** The packages whose native addons its programs may load. With any, a seed may have several hashes. */
+  readonly addons?: readonly string[];
+  /** Number of servers, if the system needs an exact one. */
+  readonly servers?: number;
+  /** Names of the functions that its clients have, if known before a run. */
+  readonly functions?: () => { readonly of: string; readonly names: readonly string[] } | null;
+  /**
+   * Names of its servers, in order; its clients are then client-1, client-2 … Default: n0, n1 … and c0, c1 …
+   */
+  readonly hostNames?: readonly string[];
+  /** Its services, if it is a system of ordinary programs. */
+  readonly services?: readonly ServiceFacts[];
+  /** Most servers that it can run; absent: any number. */
+  readonly serversMax?: number;
+  /** Draws the system's configuration for a seed (batch limit …). */
+  configure?(random: Random, servers: number): C;
+  /**
+   * Draws the groups of a run, for a system that runs several on the same hosts. They never change during the
+   * run. Observations must carry the number of the group, and its files must be in a folder with that name
+   * (`2/…`). Default: one group of all servers.
+   */
+  groups?(random: Random, servers: number): readonly Group[];
+  /** @param groups the groups of this run; empty if the system draws none */
+  process(ports: Ports, configuration: C, groups: readonly Group[]): Process;
+  client?(
+    ports: Ports,
+    configuration: C,
+    done: Done,
+    waits: Waits,
+    ask: Ask,
+    groups: readonly Group[],
+  ): ClientProcess;
+  /** Takes the place of `client` for a workload that needs no module of the user. @internal */
+  readonly emptyClient?: System<C>['client'];
+  /** Without a codec, messages are hashed as plain data and cannot be sent as bytes. */
+  readonly codec?: Codec;
+  /**
+   * Part of the paths of files that have their own checksum (snapshots), so that each is valid or invalid as
+   * a whole. Damage may hit them as soon as they are durable. Other files are damaged only in the part that
+   * was durable before the last fsync of their folder.
+   */
+  readonly rotsAtOnce?: string;
+  /**
+   * Names that faults may aim at (`leader`, `follower`, `most-behind`), computed from observations. Created
+   * anew for each run.
+   */
+  selectors?(
+    groups: readonly Group[],
+  ): Selectors & { observe(observation: Observation, envelope: Envelope, kind: string): void };
+}
+
+/** A planned operation: `waitUs` after the previous one ended (closed loop) or was invoked (open loop). */
+export interface PlannedOperation {
+  readonly waitUs: number;
+  readonly op: unknown;
+  /** Skip the operation unless this client's last acquire of that lock succeeded. */
+  readonly ifHeld?: string;
+  /** Group that the operation is for, if the system runs several (default 0). */
+  readonly group?: number;
+  /** It does not begin earlier than this, counted from the start of the client. */
+  readonly notBeforeUs?: number;
+  /** Where its author wrote it, for errors: `operations[1]`. */
+  readonly entry?: string;
+}
+
+/** The planned load of one client. */
+export interface ClientPlan {
+  readonly mode: 'closed' | 'open';
+  readonly operations: readonly PlannedOperation[];
+  /** Its calls after the healing, in a plan that settles. */
+  readonly afterwards?: Afterwards;
+}
+
+/** A client calls each function until it works. It needs only a few of these calls if all is well. */
+export interface Afterwards {
+  /** How long a call may hang, and a function may fail. */
+  readonly withinUs: number;
+  readonly functions: readonly {
+    readonly name: string;
+    /** Whether it works in a run without faults. */
+    readonly works: boolean;
+    readonly operations: readonly PlannedOperation[];
+  }[];
+  /** While one of these leaves a replica out, the client goes on calling. */
+  readonly rotations?: readonly Rotation[];
+  /** Whether rounds of calls and rest follow, which show leaks. */
+  readonly hasRounds: boolean;
+}
+
+/** Draws the operations of one client. */
+export interface Workload {
+  /** Client functions that the operations call by name. */
+  readonly functions?: readonly string[];
+  /** A generated workload may have to ask the system. It needs no module of the user. @internal */
+  forSystem?(system: System): Workload;
+  draw(context: {
+    readonly client: number;
+    readonly clients: number;
+    /** Number of servers: hosts 0 … servers − 1. */
+    readonly servers: number;
+    /** The groups of this run, if the system has several. */
+    readonly groups?: readonly Group[];
+    readonly weatherUs: number;
+    readonly totalUs: number;
+    /** Random numbers for this client. */
+    readonly random: Words;
+    /** Random numbers that are the same for every client of a run, for what they share, such as keys. */
+    readonly common: Words;
+  }): ClientPlan;
+}
+
+/** The argument of `scenario()`. Durations are in milliseconds of virtual time. */
+export interface ScenarioSpec {
+  /** `leader-crash`: letters, digits, `-` and `/`. */
+  readonly name: string;
+  /** The situation that it tries, in one sentence. */
+  readonly summary?: string;
+  /** Servers: 1 to 64, and at most 51 for the built-in replica. May be left out with `services()`. */
+  readonly nodes?: Range;
+  readonly clients?: Range;
+  /** How long faults may start. */
+  readonly durationMs: number;
+  /**
+   * Lengths of the healed phases. Default 0; with a `progress` property, the bound + 1 s each; with
+   * `atEnd()`, up to a minute after all is healed.
+   */
+  readonly healMs?: { readonly quorum: number; readonly all: number };
+  /** Number of seeds from which coverage is judged (default 50). */
+  readonly minSeeds?: number;
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- any configuration will do
+  readonly process: System<any> | ((ports: Ports) => Process);
+  readonly workload?: Workload;
+  /** Fault classes that draw their own episodes, or nemeses (crashes(), partitions() …). */
+  readonly faults?: readonly (Fault | Nemesis)[];
+  /**
+   * Permanent behaviour of links. Missing fields are drawn for each seed: up to 2 % of messages each are
+   * lost, duplicated, reordered; of `services()` up to 0.01 %. With `{ lossPpm: 0 }` only faults lose
+   * messages.
+   */
+  readonly network?: Partial<NetworkPlan>;
+  /** Duration of an fsync (default 0.1–1 ms, one in 200 up to 20 ms more). */
+  readonly fsync?: DelaySpec;
+  /**
+   * Bound of the clocks' drift in ppm (default 10,000: 1 %). Each host draws its drift within it. Clocks of
+   * `services()` drift only if you set it, or by a fault.
+   */
+  readonly rhoPpm?: number;
+  readonly properties: readonly Property[];
+  /** Names of built-in reaches, or your own. */
+  readonly reach?: readonly (string | Reach)[];
+  /** Longest time for an operation in a healed phase (default 10,000). */
+  readonly progressBoundMs?: number;
+}
+
+/** As `ScenarioSpec`. With `services()`, `durationMs` may be left out: it is then 20,000. */
+export type WrittenSpec = Omit<ScenarioSpec, 'durationMs'> & { readonly durationMs?: number };
+
+/** A checked and complete scenario. Only `scenario()` makes one. */
+export interface Scenario {
+  readonly name: string;
+  readonly summary: string;
+  readonly minSeeds: number;
+  readonly nodes: Range;
+  readonly clients: Range;
+  readonly system: System;
+  readonly properties: readonly Property[];
+  readonly faults: readonly Fault[];
+  /** @internal */
+  readonly mixed?: Mixed | undefined;
+  readonly reach: readonly Reach[];
+  readonly progressBoundUs: number;
+  /** Bound of the clocks' drift. A plan that exceeds it switches off properties that assume `drift<=rho`. */
+  readonly rhoPpm: number;
+  /** @internal */
+  readonly workload?: Workload | undefined;
+  /** Returns the whole plan of a seed: always the same for the same seed. */
+  plan(seed: number): ScenarioPlan;
+}
+
+/** A plan as stored in a repro: JSON. */
+export interface ScenarioPlan {
+  readonly world: WorldPlan;
+  readonly configuration: unknown;
+  /** Present if the system runs several groups on these servers. */
+  readonly groups?: readonly Group[];
+  readonly clients: readonly ClientPlan[];
+  /** Functions that the first client calls after all faults are healed and all calls have ended. */
+  readonly atEnd?: readonly string[];
+  /** Findings with one of these texts do not end the run. */
+  readonly ignore?: readonly string[];
+  /** What the suspicions have learnt from the calm run. @internal */
+  readonly habits?: Habits;
+  /** Outcomes of single messages. A repro keeps them beside its plan. */
+  readonly decisions?: readonly Decision[];
+}

@@ -1,0 +1,547 @@
+/**
+ * A campaign runs every seed of every scenario in long-lived workers. Results are added up in the order of
+ * the tasks (scenario by scenario, seed by seed), not in the order of arrival, so that the outcome does not
+ * depend on the number of workers. Under a time limit each seed runs in all scenarios before the next seed
+ * starts, so that no scenario is left out.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { hadAddons } from '../../../reports/result/counters.ts';
+import { addLedTo, addSeed, emptyTally, noCounts } from '../../../reports/result/tally.ts';
+import { exact } from '../../../reports/words/figures.ts';
+import type { Finding } from '../../../properties/finding.ts';
+import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
+import { emptyMeasures } from '../../../reports/result/measures.ts';
+import type { CampaignTally, ScenarioTally, ViolationKind } from '../../../reports/result/tally.ts';
+import type { Repro } from '../../../reports/result/repro.ts';
+import { buildIdentity } from '../project/build-identity.ts';
+import { definitionLine } from '../project/definition-line.ts';
+import type { ScenarioPlan } from '../author/scenario.ts';
+import { WorkerLost, type RunWorker, type AcquireWorker } from './worker-thread.ts';
+import { InputError, inputError } from '../input/input-error.ts';
+import { shownPath } from '../input/shown-path.ts';
+import { digestOf, makeRepro } from '../replay/repro-file.ts';
+import type { SeedResult } from '../run/run-contract.ts';
+import type { Reply } from './worker-messages.ts';
+import type { ScenarioDescription, ScenarioRef, Source } from '../project/scenario-ref.ts';
+
+/** Processor time without a sign of life after which an event counts as endless, in ms. */
+export const defaultWatchdogMs = 10_000;
+/** Largest number of workers: more threads than a machine has cores do not help. */
+export const maxWorkers = 256;
+/** A campaign that is over by then needs one worker only. */
+const helpAfterMs = 300;
+/** Loading compiles; it may take this many times longer. */
+export const loadingFactor = 3;
+/** Repro files kept a scenario; later violations are counted only. */
+const maxReprosPerScenario = 100;
+
+export interface CampaignOptions {
+  readonly scenarios: readonly ScenarioDescription[];
+  readonly first: number;
+  /** Seeds a scenario, over all shards. */
+  readonly seeds: number;
+  /** This shard takes the seeds with (seed − first) mod of = index − 1. */
+  readonly shard: { readonly index: number; readonly of: number };
+  readonly workers: number;
+  /** Every nth seed of this shard, from its first on, is run twice more in lockstep; 0 none. */
+  readonly verifyEvery: number;
+  readonly failFast: boolean;
+  /** Wall time; Infinity without a limit. */
+  readonly timeLimitMs: number;
+  readonly watchdogMs: number;
+  /** Violations are shrunk after the campaign, and told again. */
+  readonly willShrink?: boolean;
+}
+
+export interface CampaignWatch {
+  /** A seed has ended, in any order. */
+  onSeed?(scenario: number, violated: boolean): void;
+  /** The first violation of the campaign has its story. Reports can show it while other seeds still run. */
+  onFirstStory?(kind: ViolationKind): void;
+  /**
+   * All seeds of a scenario have ended; called in the order of the scenarios, and not before the story of an
+   * earlier violation.
+   */
+  onScenario?(tally: ScenarioTally): void;
+  /** Keeps the repro of a violation; returns its path, null where it is not kept. */
+  keep?(repro: Repro): string | null;
+}
+
+export function shardSeeds(
+  first: number,
+  seeds: number,
+  shard: { readonly index: number; readonly of: number },
+): { readonly count: number; seed(i: number): number } {
+  const count = Math.max(0, Math.ceil((seeds - (shard.index - 1)) / shard.of));
+  return { count, seed: (i) => first + i * shard.of + (shard.index - 1) };
+}
+
+/**
+ * Describes the scenarios of some sources. A worker loads them, because it can be terminated if a file never
+ * finishes loading.
+ */
+export async function describeSources(
+  sources: readonly Source[],
+  acquire: AcquireWorker,
+  watchdogMs: number,
+): Promise<readonly ScenarioDescription[]> {
+  const worker = acquire();
+  try {
+    const reply = await worker.ask({ type: 'describe', sources }, watchdogMs * loadingFactor);
+    if (reply.type !== 'described') throw unexpected(reply);
+    // A user's files may share state, so a worker that loaded several must not run one of them.
+    if (sources.filter(({ from }) => from === 'file').length <= 1) worker.release();
+    else await worker.stop();
+    return reply.scenarios;
+  } catch (error) {
+    await worker.stop();
+    throw error instanceof WorkerLost ? endlessFile(sources, error) : error;
+  }
+}
+
+export function unexpected(reply: Reply): Error {
+  if (reply.type === 'refused') return inputError(reply.problem);
+  if (reply.type !== 'failed') return new Error(`a worker answered ${reply.type} to another question`);
+  const error = new Error(reply.message);
+  error.stack = reply.trace;
+  return error;
+}
+
+function endlessFile(sources: readonly Source[], lost: WorkerLost): Error {
+  const files = sources.flatMap((s) => (s.from === 'file' ? [shownPath(s.file)] : [])).join(', ');
+  if (files === '') return new Error(`loading the catalogue: ${lost.message}`);
+  const what =
+    lost.reason === 'silent'
+      ? 'never finished loading'
+      : `ended its thread while it was loaded: ${lost.message}`;
+  return new InputError(
+    lost.reason === 'silent' ? 'SCENARIO_FILE_ENDLESS' : 'SCENARIO_FILE_THREW',
+    `${files} ${what}.`,
+    ['try: look for an endless loop at the top level of the file'],
+  );
+}
+
+/** The outcome of a task that is still to be added up. */
+type Arrival =
+  | {
+      readonly type: 'ran';
+      readonly reply: Reply & { type: 'ran' };
+      readonly ended: boolean;
+      readonly verified: boolean;
+    }
+  | (Failure & { readonly type: 'failed' });
+
+/** An error outside the simulated world. */
+interface Failure {
+  readonly message: string;
+  readonly trace: string | null;
+}
+
+/** @throws InputError if the reply refuses the scenario */
+function failureIn(reply: Reply): Failure {
+  if (reply.type === 'failed') return { message: reply.message, trace: reply.trace };
+  if (reply.type !== 'refused' || reply.problem.code !== 'CANNOT_RUN') throw unexpected(reply);
+  const { message, next, trace = null } = reply.problem;
+  return { message: [message, ...next].join(' '), trace };
+}
+
+/** A seed with a violation that reports tell, and that was not told yet. */
+interface PendingStory {
+  readonly tally: ScenarioTally;
+  readonly ref: ScenarioRef;
+  readonly seed: number;
+  /** Its first one. */
+  readonly finding: Finding;
+}
+
+/**
+ * Runs a campaign to its end, its time limit, its first violation, or the signal.
+ * @throws InputError where a worker cannot load a scenario.
+ */
+export async function runCampaign(
+  options: CampaignOptions,
+  acquire: AcquireWorker,
+  watch: CampaignWatch = {},
+  signal?: AbortSignal,
+): Promise<CampaignTally> {
+  const campaign = new Campaign(options, acquire, watch);
+  return campaign.run(signal);
+}
+
+class Campaign {
+  readonly #options: CampaignOptions;
+  readonly #acquire: AcquireWorker;
+  readonly #watch: CampaignWatch;
+  readonly #tally: CampaignTally;
+  readonly #seeds: ReturnType<typeof shardSeeds>;
+  readonly #tasks: number;
+  /** Whether each seed goes through all scenarios before the next one. */
+  readonly #bySeed: boolean;
+  readonly #workers = new Set<RunWorker>();
+  readonly #arrived = new Map<number, Arrival>();
+  readonly #withoutStory: PendingStory[] = [];
+  /**
+   * The first violation, while it waits for its story. Undefined: there is none yet. Null: it has its story.
+   */
+  #first: PendingStory | null | undefined;
+  /** Scenarios that have ended meanwhile. */
+  #ended: ScenarioTally[] = [];
+  #next = 0;
+  /** Tasks from here on do not count: with `failFast` those after the lowest violation. */
+  #end: number;
+  /** First task that was not added up yet. */
+  #folded = 0;
+  /** No further task is started. */
+  #stopped = false;
+  /** The campaign is stopping its workers: a lost worker says nothing about its seed. */
+  #leaving = false;
+
+  constructor(options: CampaignOptions, acquire: AcquireWorker, watch: CampaignWatch) {
+    this.#options = options;
+    this.#acquire = acquire;
+    this.#watch = watch;
+    this.#seeds = shardSeeds(options.first, options.seeds, options.shard);
+    this.#tasks = options.scenarios.length * this.#seeds.count;
+    this.#bySeed = Number.isFinite(options.timeLimitMs);
+    this.#end = this.#tasks;
+    this.#tally = emptyCampaign(options);
+  }
+
+  async run(signal: AbortSignal | undefined): Promise<CampaignTally> {
+    const began = performance.now();
+    const interrupt = (): void => {
+      this.#tally.interrupted = true;
+      this.#stopped = true;
+      this.#leaving = true;
+      for (const worker of this.#workers) void worker.stop();
+    };
+    signal?.addEventListener('abort', interrupt, { once: true });
+    if (signal?.aborted === true) interrupt();
+    const limit = Number.isFinite(this.#options.timeLimitMs)
+      ? setTimeout(() => (this.#stopped = true), this.#options.timeLimitMs)
+      : undefined;
+    try {
+      const workers = Math.max(1, Math.min(this.#options.workers, this.#tasks));
+      const first = this.#work();
+      await Promise.all([first, this.#help(first, workers - 1)]);
+      // They have loaded the scenarios, which a search for smaller runs needs, too.
+      if (!this.#leaving) for (const worker of this.#workers) worker.release();
+      this.#workers.clear();
+    } finally {
+      clearTimeout(limit);
+      signal?.removeEventListener('abort', interrupt);
+      this.#stopped = true;
+      this.#leaving = true;
+      await Promise.all([...this.#workers].map((worker) => worker.stop()));
+    }
+    this.#foldRest();
+    this.#tally.complete = this.#folded === this.#tasks && !this.#tally.interrupted;
+    this.#tally.wallMs = performance.now() - began;
+    return this.#tally;
+  }
+
+  /**
+   * Starts the other workers, unless the campaign is over by then: each takes about half a second of a core
+   * to load.
+   */
+  async #help(first: Promise<void>, workers: number): Promise<void> {
+    await Promise.race([first, sleep(helpAfterMs, undefined, { ref: false })]);
+    if (this.#stopped || this.#next >= this.#end) return;
+    await Promise.all(Array.from({ length: workers }, () => this.#work()));
+  }
+
+  /** Gives one worker task after task. A worker that was lost is replaced. */
+  async #work(): Promise<void> {
+    let worker = this.#newWorker();
+    for (;;) {
+      while (this.#withoutStory.length > 0 && !this.#leaving) {
+        if (await this.#addStory(worker, this.#withoutStory.shift()!)) continue;
+        this.#workers.delete(worker);
+        if (this.#leaving) return;
+        worker = this.#newWorker();
+      }
+      if (this.#stopped || this.#next >= this.#end) return;
+      const task = this.#next;
+      this.#next += 1;
+      try {
+        this.#arrive(task, await this.#runTask(worker, task));
+      } catch (error) {
+        if (!(error instanceof WorkerLost)) throw error;
+        this.#workers.delete(worker);
+        if (this.#leaving) return;
+        const arrival = await this.#runLostAgain(task, error);
+        if (arrival === null) return;
+        this.#arrive(task, arrival);
+        worker = this.#newWorker();
+      }
+    }
+  }
+
+  /** Returns false if the worker was lost. The violation then stays without a story. */
+  async #addStory(worker: RunWorker, pending: PendingStory): Promise<boolean> {
+    const hasStory = await this.#askForStory(worker, pending);
+    if (pending === this.#first) {
+      const { tally, finding } = pending;
+      const kind = tally.kinds.find(({ property }) => property === finding.property);
+      if (hasStory && kind !== undefined) this.#watch.onFirstStory?.(kind);
+      this.#first = null;
+      for (const ended of this.#ended.splice(0)) this.#watch.onScenario?.(ended);
+    }
+    return hasStory;
+  }
+
+  async #askForStory(worker: RunWorker, { tally, ref, seed, finding }: PendingStory): Promise<boolean> {
+    const { watchdogMs, willShrink } = this.#options;
+    // It takes less time in the smallest run.
+    const findIsolation = willShrink !== true;
+    const request = { type: 'tell-seed', ref, seed, finding, findIsolation } as const;
+    const reply = await orLost(worker.ask(request, watchdogMs));
+    if (reply instanceof WorkerLost) return false;
+    if (reply.type === 'seed-told') addLedTo(tally, { seed, property: finding.property }, reply.ledTo);
+    else this.#fail(tally, seed, failureIn(reply));
+    return true;
+  }
+
+  #newWorker(): RunWorker {
+    const worker = this.#acquire();
+    this.#workers.add(worker);
+    return worker;
+  }
+
+  #scenario(task: number): number {
+    return this.#bySeed ? task % this.#options.scenarios.length : Math.floor(task / this.#seeds.count);
+  }
+
+  /** Position of a task's seed among those of the shard. */
+  #ordinal(task: number): number {
+    return this.#bySeed ? Math.floor(task / this.#options.scenarios.length) : task % this.#seeds.count;
+  }
+
+  #description(task: number): ScenarioDescription {
+    return this.#options.scenarios[this.#scenario(task)]!;
+  }
+
+  #seed(task: number): number {
+    return this.#seeds.seed(this.#ordinal(task));
+  }
+
+  /** @param locate report each event, to find the one that does not end; the run is otherwise the same */
+  async #runTask(worker: RunWorker, task: number, locate = false): Promise<Arrival> {
+    const { watchdogMs, verifyEvery } = this.#options;
+    const seed = this.#seed(task);
+    const verify = verifyEvery > 0 && this.#ordinal(task) % verifyEvery === 0;
+    const { ref } = this.#description(task);
+    const reply = await worker.ask({ type: 'run', ref, seed, verify, ...(locate && { locate }) }, watchdogMs);
+    if (reply.type !== 'ran') return { type: 'failed', ...failureIn(reply) };
+    return { type: 'ran', reply, ended: true, verified: verify && !hadAddons(reply.result.counters) };
+  }
+
+  /**
+   * Runs the seed of a lost worker again in another worker. If the run ends this time, the machine was only
+   * slow. Else `process-alive` is violated, at the last event that the second run reported. Null when the
+   * campaign is stopping.
+   */
+  async #runLostAgain(task: number, lost: WorkerLost): Promise<Arrival | null> {
+    const { ref } = this.#description(task);
+    const seed = this.#seed(task);
+    const worker = this.#newWorker();
+    try {
+      // A new worker loads the scenario first.
+      const patienceMs = this.#options.watchdogMs * loadingFactor;
+      const planned = await worker.ask({ type: 'plan', ref, seed }, patienceMs);
+      if (planned.type === 'refused') throw inputError(planned.problem);
+      if (planned.type !== 'planned')
+        return { type: 'failed', message: 'its plan cannot be drawn', trace: null };
+      const again = await orLost(this.#runTask(worker, task, true));
+      if (this.#leaving) return null;
+      if (!(again instanceof WorkerLost)) return again;
+      const { plan, seedEpoch } = planned;
+      const at = again.event === null ? lost : again;
+      const result = lifelessResult(ref, seed, at, this.#options.watchdogMs, plan.world);
+      const reply = { type: 'ran', result, plan, seedEpoch, difference: null } as const;
+      return { type: 'ran', reply, ended: false, verified: false };
+    } catch (error) {
+      if (!(error instanceof WorkerLost)) throw error;
+      if (this.#leaving) return null;
+      return {
+        type: 'failed',
+        message: `drawing its plan never ended, or ended its thread (${error.message})`,
+        trace: null,
+      };
+    } finally {
+      this.#workers.delete(worker);
+      await worker.stop();
+    }
+  }
+
+  #arrive(task: number, arrival: Arrival): void {
+    const violated = arrival.type === 'ran' && arrival.reply.result.findings.length > 0;
+    this.#arrived.set(task, arrival);
+    this.#watch.onSeed?.(this.#scenario(task), violated);
+    if (violated && this.#options.failFast) this.#end = Math.min(this.#end, task + 1);
+    while (this.#folded < this.#end && this.#arrived.has(this.#folded)) {
+      this.#fold(this.#folded);
+      this.#folded += 1;
+    }
+  }
+
+  /** After an interruption: adds up the results behind a gap. */
+  #foldRest(): void {
+    const rest = [...this.#arrived.keys()].filter((task) => task < this.#end).sort((a, b) => a - b);
+    for (const task of rest) this.#fold(task);
+  }
+
+  #fold(task: number): void {
+    const arrival = this.#arrived.get(task)!;
+    this.#arrived.delete(task);
+    const { ref } = this.#description(task);
+    const seed = this.#seed(task);
+    const tally = this.#tally.scenarios[this.#scenario(task)]!;
+    if (arrival.type === 'failed') this.#fail(tally, seed, arrival);
+    else {
+      const { result, plan, seedEpoch, difference } = arrival.reply;
+      if (arrival.verified) tally.verified += 1;
+      if (difference !== null) {
+        tally.troubled += 1;
+        const trouble = { scenario: ref.name, file: tally.about.file, seed };
+        this.#tally.nondeterminism.push({ ...trouble, message: difference, trace: null });
+      }
+      const hasRepro = plan !== null && result.findings.length > 0;
+      const path = !hasRepro ? null : this.#keep(tally, ref, result, plan, seedEpoch, arrival.ended);
+      addSeed(tally, arrival.ended ? result : { ...result, hash: null }, plan?.world ?? { servers: 0 }, path);
+      const [finding] = result.findings;
+      const hasStory = tally.kinds.some(({ told }) => told.seed === seed);
+      // Seeds are added up in order, so no later one takes the place of this one.
+      if (finding !== undefined && hasStory && arrival.ended) {
+        const pending = { tally, ref, seed, finding };
+        this.#withoutStory.push(pending);
+        if (this.#first === undefined) this.#first = pending;
+      }
+    }
+    if (this.#ordinal(task) !== this.#seeds.count - 1) return;
+    if (this.#first == null) this.#watch.onScenario?.(tally);
+    else this.#ended.push(tally);
+  }
+
+  #fail(tally: ScenarioTally, seed: number, { message, trace }: Failure): void {
+    const { name: scenario, file } = tally.about;
+    tally.troubled += 1;
+    this.#tally.failures.push({ scenario, file, seed, message, trace });
+  }
+
+  #keep(
+    tally: ScenarioTally,
+    ref: ScenarioRef,
+    result: SeedResult,
+    plan: ScenarioPlan,
+    seedEpoch: number,
+    ended: boolean,
+  ): string | null {
+    const kept = new Set(tally.violations.map((violation) => violation.seed)).size;
+    if (kept >= maxReprosPerScenario) return null;
+    try {
+      return this.#watch.keep?.(makeRepro(ref, result, plan, seedEpoch, ended)) ?? null;
+    } catch (error) {
+      // Without the file the verdict still stands.
+      if (!(error instanceof InputError)) throw error;
+      this.#tally.reproLost ??= error.message;
+      return null;
+    }
+  }
+}
+
+export function emptyCampaign(options: CampaignOptions): CampaignTally {
+  const { count, seed } = shardSeeds(options.first, options.seeds, options.shard);
+  return {
+    ...buildIdentity(),
+    workers: options.workers,
+    first: options.first,
+    seeds: options.seeds,
+    shard: options.shard,
+    ...(options.watchdogMs > defaultWatchdogMs && { eventLimitMs: options.watchdogMs }),
+    scenarios: options.scenarios.map((scenario) =>
+      emptyTally(
+        {
+          ...scenario,
+          file: scenario.ref.from === 'file' ? shownPath(scenario.ref.file) : null,
+          line: scenario.ref.from === 'file' ? definitionLine(scenario.ref) : null,
+          digest: digestOf(scenario.ref),
+          reach: scenario.reach.map((reach) => reach.name),
+          reachSentences: scenario.reach.map(({ name, sentence }) => ({ name, sentence })),
+        },
+        seed(0),
+        count,
+      ),
+    ),
+    complete: false,
+    interrupted: false,
+    nondeterminism: [],
+    failures: [],
+    reproLost: null,
+    wallMs: 0,
+  };
+}
+
+/** The result of a request, or the error if its worker was lost. */
+export async function orLost<T>(work: Promise<T>): Promise<T | WorkerLost> {
+  try {
+    return await work;
+  } catch (error) {
+    if (error instanceof WorkerLost) return error;
+    throw error;
+  }
+}
+
+/**
+ * The result of a run whose worker was lost: `process-alive` is violated at that event, or at the last sign
+ * of life.
+ */
+export function lifelessResult(
+  ref: ScenarioRef,
+  seed: number,
+  lost: WorkerLost,
+  watchdogMs: number,
+  run: RunHosts,
+): SeedResult {
+  const { event } = lost;
+  const where = event === null ? '' : `${exact(event.seq)} on ${hostName(event.host, run)}`;
+  const after = `after ${(lost.virtualMs / 1000).toFixed(3)} s of virtual time`;
+  const what = event === null ? `An event ${after}` : `Event ${where}`;
+  const message =
+    lost.reason === 'silent'
+      ? `${what} did not end within ${watchdogMs / 1000} s of processor time, and its worker was stopped.`
+      : `The worker died ${event === null ? after : `at event ${where}`}: ${lost.message}.`;
+  const at = event?.atUs ?? lost.virtualMs * 1000;
+  const nodes = event === null ? [] : [event.host];
+  const details = lost.frames.length > 0 && {
+    details: [...lost.frames, 'try: end the loop at that place, or let it wait for a timer'],
+  };
+  const seq = event?.seq ?? 0;
+  const finding = { property: 'process-alive', message, at, seq, nodes, evidence: [], ...details };
+  return resultUpTo(finding, ref, seed, watchdogMs);
+}
+
+/** The result of a run that left nothing but this finding. */
+export function resultUpTo(finding: Finding, ref: ScenarioRef, seed: number, elapsedMs: number): SeedResult {
+  return {
+    scenario: ref.name,
+    seed,
+    hash: '000000000000',
+    checkpoints: [],
+    events: finding.seq,
+    virtualUs: finding.at,
+    elapsedMs,
+    judgeMs: 0,
+    findings: [finding],
+    undecided: [],
+    switchedOff: [],
+    faults: {},
+    touched: {},
+    reach: {},
+    counts: { ...noCounts, finalTerm: 0, snapshotsInstalled: 0, bytesWritten: 0 },
+    measures: emptyMeasures(),
+    resolutions: [],
+    inForce: [],
+    lastEvents: [],
+  };
+}

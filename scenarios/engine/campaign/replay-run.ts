@@ -1,0 +1,244 @@
+/**
+ * Runs one seed again, from a repro or from its number, in a worker with the same time limits as in a
+ * campaign.
+ */
+import type { Finding } from '../../../properties/finding.ts';
+import { hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
+import { hadAddons } from '../../../reports/result/counters.ts';
+import type { Repro } from '../../../reports/result/repro.ts';
+import type { ReplayFacts } from '../../../reports/terminal/replay-answer.ts';
+import type { WorldPlan } from '../../../sim/plan.ts';
+import type { ScenarioPlan } from '../author/scenario.ts';
+import { buildIdentity } from '../project/build-identity.ts';
+import type { ScenarioRef } from '../project/scenario-ref.ts';
+import { digestsOf, pinnedOf } from '../replay/repro-file.ts';
+import type { Pinned } from '../replay/repro-fit.ts';
+import type { TraceLine } from '../replay/trace-lines.ts';
+import type { SeedResult } from '../run/run-contract.ts';
+import { lifelessResult, orLost, resultUpTo, unexpected } from './campaign.ts';
+import type { Reply, Request } from './worker-messages.ts';
+import { WorkerLost, type AcquireWorker, type RunWorker } from './worker-thread.ts';
+
+/** Factor for the time limit of a run that ended when each of its events was reported. */
+const patience = 10;
+
+export interface ReplayOptions extends Pick<
+  ReplayRequest,
+  'ref' | 'seed' | 'until' | 'history' | 'exports' | 'page' | 'print'
+> {
+  /** From a repro; null: draw the plan from the seed. */
+  readonly repro: Repro | null;
+  /** The repro was recorded with another seed, so only its plan belongs to this run. */
+  readonly isOtherSeed?: boolean;
+  /** The run of the repro has just reached an event that never ends. It is not run into that event again. */
+  readonly isEndless?: boolean;
+  readonly watchdogMs: number;
+  readonly dump?: (world: WorldPlan) => Pick<ReplayRequest, 'dump' | 'dumpData'>;
+  /** Called with the events in order, if a trace is needed; `run` has the names of the hosts. */
+  readonly onEvents?: (events: readonly TraceLine[], run: RunHosts) => void;
+}
+
+/**
+ * The result of a replay, with what was requested. For a run that never ended, `page` covers the time before
+ * the endless event, and is missing if that event is not known.
+ */
+export interface Replayed
+  extends
+    RunHosts,
+    Pick<
+      RanReply,
+      'result' | 'history' | 'exports' | 'page' | 'whatIf' | 'notPrinted' | 'uncalled' | 'suspected'
+    > {
+  readonly ended: boolean;
+  /** The plan of the run, and the epoch in which seeds draw such plans; null if no worker reported it. */
+  readonly drawn: { readonly plan: ScenarioPlan; readonly seedEpoch: number } | null;
+}
+
+/**
+ * @throws InputError if the scenario can no longer be loaded; Error if the run failed outside the simulated
+ *   world.
+ */
+export async function replayRun(options: ReplayOptions, acquire: AcquireWorker): Promise<Replayed> {
+  const { ref, seed, repro, watchdogMs, onEvents } = options;
+  const pinned: Pinned | null = repro === null ? null : pinnedOf(repro);
+  let drawn: Replayed['drawn'] =
+    repro === null || pinned === null ? null : { plan: pinned.plan, seedEpoch: repro.seedEpoch };
+  if (options.isEndless === true && repro !== null) {
+    const result = resultUpTo(repro.violation as Finding, ref, seed, watchdogMs);
+    return recordBefore(result, options, pinned, drawn, acquire);
+  }
+  const worker = acquire();
+  try {
+    if (drawn === null) {
+      const planned = await worker.ask({ type: 'plan', ref, seed }, watchdogMs);
+      if (planned.type !== 'planned') throw unexpected(planned);
+      drawn = { plan: planned.plan, seedEpoch: planned.seedEpoch };
+    }
+    const { world } = drawn.plan;
+    const reply = await worker.ask(requestOf(options, pinned, drawn.plan), watchdogMs, (part) => {
+      if (part.type === 'traced') onEvents?.(part.events, world);
+    });
+    if (reply.type !== 'ran') throw unexpected(reply);
+    return replayedOf(reply, { ...hostsOf(world), drawn });
+  } catch (error) {
+    if (!(error instanceof WorkerLost)) throw error;
+    return lostRun(options, pinned, drawn, error, acquire);
+  } finally {
+    await worker.stop();
+  }
+}
+
+function replayedOf(reply: RanReply, known: RunHosts & Pick<Replayed, 'drawn'>): Replayed {
+  const { result, history, exports, page, whatIf, notPrinted, uncalled, suspected } = reply;
+  return { ...known, result, ended: true, history, exports, page, whatIf, notPrinted, uncalled, suspected };
+}
+
+/**
+ * Requests a run that is known to end, with a larger time limit. Its trace was already reported. Null if its
+ * worker is lost again.
+ */
+async function askPatiently(
+  worker: RunWorker,
+  request: ReplayRequest,
+  watchdogMs: number,
+): Promise<RanReply | null> {
+  try {
+    const reply = await orLost(worker.ask({ ...request, trace: false }, patience * watchdogMs));
+    return reply instanceof WorkerLost || reply.type !== 'ran' ? null : reply;
+  } finally {
+    await worker.stop();
+  }
+}
+
+function requestOf(options: ReplayOptions, pinned: Pinned | null, plan: ScenarioPlan): ReplayRequest {
+  const { ref, seed, until, dump, history, exports, page, print, onEvents } = options;
+  const asked = { until, ...dump?.(plan.world), history, exports, page, print };
+  const locate = endlessEvent(options) !== null;
+  return {
+    type: 'replay',
+    ref,
+    seed,
+    pinned,
+    trace: onEvents !== undefined,
+    locate,
+    ...asked,
+    explained: explainedIn(options),
+  };
+}
+
+/** Its lines of code are only right while the code is the same. */
+function explainedIn({ repro, ref, isOtherSeed }: ReplayOptions): ReplayRequest['explained'] {
+  if (repro?.explained === undefined || isOtherSeed === true) return undefined;
+  return repro.parts?.own === digestsOf(ref).parts?.own
+    ? { ...repro.explained, hash: repro.hash }
+    : undefined;
+}
+
+/** The event that never ended when the repro was made; null: its run ended, or had another seed. */
+function endlessEvent({ repro, isOtherSeed }: ReplayOptions): number | null {
+  return repro?.hash === null && isOtherSeed !== true ? repro.event : null;
+}
+
+type ReplayRequest = Request & { type: 'replay' };
+type RanReply = Reply & { type: 'ran' };
+
+/** Finds the event at which a worker was lost, and what led to it. */
+async function lostRun(
+  options: ReplayOptions,
+  pinned: Pinned | null,
+  drawn: Replayed['drawn'],
+  first: WorkerLost,
+  acquire: AcquireWorker,
+): Promise<Replayed> {
+  const { ref, seed, watchdogMs } = options;
+  const run = hostsOf(drawn?.plan.world ?? { servers: 0 });
+  // The repro says that this event never ended before, so it need not be seen twice now.
+  const isAsRecorded = first.event !== null && first.event.seq === endlessEvent(options);
+  const again = isAsRecorded ? first : await locateEvent(acquire(), { ref, seed, pinned }, watchdogMs);
+  if (again !== null && !(again instanceof WorkerLost)) {
+    // Each event ended this time, so the machine was slow. The other requested data needs one more run.
+    const reported =
+      drawn === null
+        ? null
+        : await askPatiently(acquire(), requestOf(options, pinned, drawn.plan), watchdogMs);
+    return reported === null
+      ? { result: again, ended: true, ...run, drawn }
+      : replayedOf(reported, { ...run, drawn });
+  }
+  const lost = again?.event == null ? first : again;
+  const result = lifelessResult(ref, seed, lost, watchdogMs, run);
+  return recordBefore(result, options, pinned, drawn, acquire);
+}
+
+/** Adds the page of a run that never ended, if one is requested: it shows the time before the last event. */
+async function recordBefore(
+  result: SeedResult,
+  { ref, seed, watchdogMs, page }: ReplayOptions,
+  pinned: Pinned | null,
+  drawn: Replayed['drawn'],
+  acquire: AcquireWorker,
+): Promise<Replayed> {
+  const replayed = { result, ended: false, ...hostsOf(drawn?.plan.world ?? { servers: 0 }), drawn };
+  const until = result.events - 1;
+  if (page === undefined || until < 1) return replayed;
+  const worker = acquire();
+  try {
+    const [finding] = result.findings;
+    const asked = { ...page, whatIf: false, finding: finding ?? null };
+    const request = { type: 'replay', ref, seed, pinned, trace: false, until, page: asked } as const;
+    const reply = await worker.ask(request, watchdogMs);
+    if (reply.type !== 'ran') throw unexpected(reply);
+    return { ...replayed, page: reply.page };
+  } catch (error) {
+    // Lost again at events that had ended before, so the machine is slow. The result is known, but the page
+    // is missing.
+    if (!(error instanceof WorkerLost)) throw error;
+    return replayed;
+  } finally {
+    await worker.stop();
+  }
+}
+
+/** Runs the seed again and reports each event. Null if the run failed outside the simulated world. */
+async function locateEvent(
+  worker: RunWorker,
+  what: Pick<ReplayRequest, 'ref' | 'seed' | 'pinned'>,
+  watchdogMs: number,
+): Promise<SeedResult | WorkerLost | null> {
+  try {
+    const request = { type: 'replay', ...what, trace: false, locate: true } as const;
+    const reply = await orLost(worker.ask(request, watchdogMs));
+    if (reply instanceof WorkerLost) return reply;
+    return reply.type === 'ran' ? reply.result : null;
+  } finally {
+    await worker.stop();
+  }
+}
+
+export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed): ReplayFacts {
+  const { result, ended } = replayed;
+  const { commit, node, digest, parts, hash, checkpoints, violation, event } = repro;
+  const again = result.findings.find((f) => f.property === violation.property) ?? result.findings[0];
+  return {
+    recorded: {
+      commit,
+      node,
+      digest,
+      parts,
+      hash,
+      checkpoints,
+      property: violation.property,
+      rule: violation.rule,
+      event,
+    },
+    replayed: {
+      ...buildIdentity(),
+      ...digestsOf(ref),
+      hash: ended ? result.hash : null,
+      checkpoints: result.checkpoints,
+      events: result.events,
+      hadAddons: hadAddons(result.counters),
+      violation: again === undefined ? null : { property: again.property, event: again.seq },
+    },
+  };
+}

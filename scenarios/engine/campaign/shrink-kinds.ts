@@ -1,0 +1,165 @@
+/**
+ * Shrinks the violations that a campaign tells: for each kind, the one of the lowest seed. They share a limit
+ * of processor time. A violation for which no smaller run is found in its share is told as it was found.
+ * Experiments on runs of programs follow when all are shrunk, with a budget of their own.
+ */
+import type { Repro } from '../../../reports/result/repro.ts';
+import type { CampaignTally, ScenarioTally, ViolationKind } from '../../../reports/result/tally.ts';
+import type { Explained } from '../../../reports/story/explanation.ts';
+import type { Search } from '../../../reports/terminal/smaller-run.ts';
+import { isWhole } from '../../../reports/words/shrunk-words.ts';
+import { InputError } from '../input/input-error.ts';
+import type { ScenarioRef } from '../project/scenario-ref.ts';
+import type { ShrunkRun } from '../replay/shrunk-repro.ts';
+import { shrunkRepro, shrunkViolation } from '../replay/shrunk-repro.ts';
+import { standardEventsMax } from '../shrink/limits.ts';
+import type { SmallerRun } from '../shrink/shrink-repro.ts';
+import { loadingFactor, orLost, unexpected } from './campaign.ts';
+import { explainShrunk } from './explain-violation.ts';
+import { shrinkViolation } from './shrink-violation.ts';
+import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
+
+export interface ShrinkKindsOptions {
+  /** The scenarios of the campaign by name. */
+  readonly refs: ReadonlyMap<string, ScenarioRef>;
+  readonly workers: number;
+  readonly watchdogMs: number;
+  /**
+   * Processor time for all violations together. On a busy machine, little can be done in a given wall time.
+   */
+  readonly cpuMs: number;
+  /** Called with each smaller run of a violation. */
+  readonly onSmaller: (kind: ViolationKind, smaller: SmallerRun) => void;
+  /** The most runs of the experiments on each. Undefined: a number that suits the size of its run. */
+  readonly experiments?: number | undefined;
+  /** Called before each of these runs. */
+  readonly onKnown?: (kind: ViolationKind, known: Explained) => void;
+  /**
+   * Writes the repro of a shrunk run; `seed` is the one in which the violation was found. Returns its path.
+   */
+  readonly keep: (repro: Repro, seed: number) => string;
+}
+
+interface Task {
+  readonly scenario: ScenarioTally;
+  readonly kind: ViolationKind;
+}
+
+/** A finding without a rule is an event that never ended: each smaller run might lose another worker. */
+export function canShrink({ told }: ViolationKind): boolean {
+  return told.finding.rule !== undefined;
+}
+
+/**
+ * Adds the smallest run to each kind of violation for which one is found. Returns what came of each search,
+ * in the order of the kinds.
+ */
+export async function shrinkKinds(
+  tally: CampaignTally,
+  options: ShrinkKindsOptions,
+  acquire: AcquireWorker,
+  signal: AbortSignal,
+): Promise<ReadonlyMap<ViolationKind, Search>> {
+  const tasks = tally.scenarios.flatMap((scenario) =>
+    scenario.kinds.filter(canShrink).map((kind) => ({ scenario, kind })),
+  );
+  const searches = new Map<ViolationKind, Search>();
+  const lanes = Math.min(options.workers, tasks.length);
+  const began = process.cpuUsage();
+  const cpuLeftMs = (): number => {
+    const { user, system } = process.cpuUsage(began);
+    return options.cpuMs - (user + system) / 1_000;
+  };
+  const smallest = new Map<Task, ShrunkRun>();
+  let ended = 0;
+  await inLanes(tasks, lanes, async (task) => {
+    if (signal.aborted || cpuLeftMs() <= 0) return;
+    const cpuMs = cpuLeftMs() / (tasks.length - ended);
+    const { search, shrunk } = await shrinkKind(task, { ...options, cpuMs }, acquire, signal);
+    searches.set(task.kind, search);
+    if (shrunk !== undefined) smallest.set(task, shrunk);
+    ended += 1;
+  });
+  await inLanes([...smallest], lanes, async ([task, shrunk]) => {
+    const { refs, experiments: runsMax, watchdogMs, onKnown } = options;
+    const ref = refs.get(task.scenario.about.name)!;
+    const asked = { ref, runsMax, watchdogMs, onKnown: (known: Explained) => onKnown?.(task.kind, known) };
+    const explained = await explainShrunk(shrunk, asked, acquire, signal);
+    if (explained !== shrunk) addSmallest(task, explained, options);
+  });
+  const untried: Search = { ended: signal.aborted ? 'interrupted' : 'time', runs: 0 };
+  return new Map(tasks.map(({ kind }) => [kind, searches.get(kind) ?? untried]));
+}
+
+async function inLanes<T>(
+  items: readonly T[],
+  lanes: number,
+  work: (item: T) => Promise<void>,
+): Promise<void> {
+  const queue = [...items];
+  const lane = async (): Promise<void> => {
+    while (queue.length > 0) await work(queue.shift()!);
+  };
+  await Promise.all(Array.from({ length: lanes }, lane));
+}
+
+async function shrinkKind(
+  task: Task,
+  options: ShrinkKindsOptions,
+  acquire: AcquireWorker,
+  signal: AbortSignal,
+): Promise<{ readonly search: Search; readonly shrunk?: ShrunkRun }> {
+  const { scenario, kind } = task;
+  const { refs, watchdogMs, cpuMs, onSmaller } = options;
+  const { told } = kind;
+  const ref = refs.get(scenario.about.name)!;
+  const planner = acquire();
+  const planned = await orLost(
+    planner.ask({ type: 'plan', ref, seed: told.seed }, watchdogMs * loadingFactor),
+  );
+  // The violation is still told, as it was found.
+  if (planned instanceof WorkerLost) return { search: { ended: 'lost' } };
+  planner.release();
+  if (planned.type !== 'planned') throw unexpected(planned);
+  const outcome = await shrinkViolation(
+    {
+      ref,
+      pinned: { plan: planned.plan, decisions: [], resolutions: [] },
+      found: told.finding,
+      eventsMax: standardEventsMax,
+      cpuMs,
+      isNew: true,
+      calls: told.calls,
+      watchdogMs,
+      onSmaller: (smaller) => onSmaller(kind, smaller),
+    },
+    acquire,
+    signal,
+  );
+  if (outcome.answer === 'none') return { search: { ended: outcome.reason } };
+  if (outcome.answer !== 'shrunk') return { search: { ended: 'not-shown' } };
+  const { stopped, limit, runs } = outcome;
+  const search: Search = stopped === undefined ? { ended: limit ?? 'complete', runs } : { ended: stopped };
+  // A limit was reached before a smaller run was found.
+  if (isWhole(outcome.smallest) && !outcome.isSmallest)
+    kind.told = { ...told, isolation: outcome.result.isolation };
+  else addSmallest(task, outcome, options);
+  return { search, shrunk: outcome };
+}
+
+function addSmallest({ scenario, kind }: Task, shrunk: ShrunkRun, { refs, keep }: ShrinkKindsOptions): void {
+  const { told } = kind;
+  const found = { seed: told.seed, repro: told.repro };
+  const path = keptAt(() => keep(shrunkRepro(refs.get(scenario.about.name)!, shrunk, found), told.seed));
+  kind.smallest = shrunkViolation(told, shrunk, found, path);
+}
+
+/** Null if the file cannot be written: the violation is told all the same. */
+function keptAt(keep: () => string): string | null {
+  try {
+    return keep();
+  } catch (error) {
+    if (error instanceof InputError) return null;
+    throw error;
+  }
+}

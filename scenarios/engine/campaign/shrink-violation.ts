@@ -1,0 +1,113 @@
+/**
+ * Shrinks a failing run in a worker, with limits of time. The smallest run so far is kept whole, whatever
+ * happens to the worker.
+ */
+import type { StoryCalls } from '../../../reports/story/programs/calls-of-story.ts';
+import type { SeedCount } from '../shrink/other-seeds.ts';
+import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
+import { loadingFactor, orLost, unexpected } from './campaign.ts';
+import { askOtherSeeds } from './other-seeds.ts';
+import type { FoundRun } from './worker-messages.ts';
+import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
+
+interface ShrinkTask extends FoundRun {
+  /** Most events of all runs together: the same on every machine. */
+  readonly eventsMax: number;
+  /** Most wall time. If it ends the search, the result depends on the machine. */
+  readonly timeMs?: number | undefined;
+  /** Most processor time: on a busy machine, wall time says little. */
+  readonly cpuMs?: number | undefined;
+  /** The violation has just been found by a campaign. */
+  readonly isNew?: boolean;
+  /** The operations of clients that its story is about. */
+  readonly calls?: StoryCalls | undefined;
+  readonly watchdogMs: number;
+  readonly onSmaller?: (smaller: SmallerRun) => void;
+}
+
+/** Why a search ended without an answer of its worker. */
+type Stopped = 'time' | 'interrupted' | 'lost';
+
+/**
+ * `none`: the worker was stopped before it had found a smaller run. `stopped`: after that. How many runs it
+ * had tried is then not known.
+ */
+export type ShrinkOutcome =
+  | (ShrinkAnswer & { readonly otherSeeds?: SeedCount; readonly stopped?: Stopped })
+  | { readonly answer: 'none'; readonly reason: Stopped; readonly lost?: WorkerLost };
+
+/**
+ * @throws InputError if the scenario cannot run the plan; Error if a run failed outside the simulated world
+ */
+export async function shrinkViolation(
+  task: ShrinkTask,
+  acquire: AcquireWorker,
+  signal?: AbortSignal,
+): Promise<ShrinkOutcome> {
+  const { ref, pinned, found, eventsMax, timeMs, cpuMs, isNew, calls, watchdogMs, onSmaller } = task;
+  const isInterrupted = (): boolean => signal?.aborted === true;
+  if (isInterrupted()) return { answer: 'none', reason: 'interrupted' };
+  const worker = acquire();
+  let smallest: SmallerRun | null = null;
+  let isLate = false;
+  let isIdle = false;
+  const stop = (): void => void worker.stop();
+  const end = (): void => {
+    isLate = true;
+    stop();
+  };
+  const limit = timeMs === undefined ? undefined : setTimeout(end, timeMs);
+  signal?.addEventListener('abort', stop, { once: true });
+  try {
+    const request = { type: 'shrink', ref, pinned, found, eventsMax, cpuMs, isNew, calls } as const;
+    const reply = await orLost(
+      worker.ask(request, watchdogMs, (part) => {
+        if (part.type !== 'smaller') return;
+        smallest = part;
+        onSmaller?.(part);
+      }),
+    );
+    if (reply instanceof WorkerLost) {
+      const reason = isInterrupted() ? 'interrupted' : isLate ? 'time' : 'lost';
+      if (smallest === null) return { answer: 'none', reason, lost: reply };
+      const outcome = await reported(task, smallest, acquire);
+      return outcome.answer === 'shrunk' ? { ...outcome, stopped: reason } : outcome;
+    }
+    if (reply.type !== 'shrunk') throw unexpected(reply);
+    const { outcome } = reply;
+    isIdle = true;
+    if (outcome.answer !== 'shrunk') return outcome;
+    const others = { ref, pinned: outcome.smallest.run, found, watchdogMs };
+    const { tried, unfinished } = await askOtherSeeds(worker, others);
+    isIdle = unfinished === null;
+    // A count that the clock cut short would differ from machine to machine.
+    if (!isIdle) return outcome;
+    return { ...outcome, otherSeeds: { runs: tried.runs, violated: tried.violated } };
+  } finally {
+    clearTimeout(limit);
+    signal?.removeEventListener('abort', stop);
+    if (isIdle) worker.release();
+    else await worker.stop();
+  }
+}
+
+/** The smallest run so far, run once more in a new worker for its story. */
+async function reported(
+  task: ShrinkTask,
+  smallest: SmallerRun,
+  acquire: AcquireWorker,
+): Promise<ShrinkOutcome> {
+  const worker = acquire();
+  const { ref, found, watchdogMs } = task;
+  try {
+    // No events are left for shrinking: the answer is this run itself.
+    const request = { type: 'shrink', ref, pinned: smallest.run, found, eventsMax: 0 } as const;
+    const reply = await orLost(worker.ask(request, watchdogMs * loadingFactor));
+    if (reply instanceof WorkerLost) return { answer: 'none', reason: 'lost', lost: reply };
+    if (reply.type !== 'shrunk') throw unexpected(reply);
+    const { outcome } = reply;
+    return outcome.answer === 'shrunk' ? { ...outcome, smallest, isSmallest: false } : outcome;
+  } finally {
+    await worker.stop();
+  }
+}

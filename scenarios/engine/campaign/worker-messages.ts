@@ -1,0 +1,204 @@
+/**
+ * Requests of the main thread and replies of a worker, as plain data. Functions cannot be sent to a worker,
+ * so scenarios are sent as references: by name for the catalogue, by file and export for a user's scenario.
+ */
+import type { Finding } from '../../../properties/finding.ts';
+import type { RecordedOperation } from '../../../properties/history/history.ts';
+import type { RunPage } from '../../../reports/page/run-page.ts';
+import type { Explained } from '../../../reports/story/explanation.ts';
+import type { StoryCalls } from '../../../reports/story/programs/calls-of-story.ts';
+import type { Deviation } from '../../../sim/explore/schedule.ts';
+import type { ScenarioPlan } from '../author/scenario.ts';
+import type { Bounds } from '../explore/bounds.ts';
+import type { Explored, Violating } from '../explore/explorer.ts';
+import type { FoundSchedule } from '../explore/search.ts';
+import type { InputProblem } from '../input/input-error.ts';
+import type { ScenarioDescription, ScenarioRef, Source } from '../project/scenario-ref.ts';
+import type { ExactTest } from '../replay/exact-test-text.ts';
+import type { ExportFormat } from '../replay/export-run.ts';
+import type { PageRequest } from '../replay/page-of-run.ts';
+import type { PrintPoint } from '../replay/print/print-point.ts';
+import type { Pinned } from '../replay/repro-fit.ts';
+import type { TraceLine } from '../replay/trace-lines.ts';
+import type { WhatIfOutcome, WhatIfQuestion, WhatIfRun, WhatIfSubject } from '../replay/what-if.ts';
+import type { DataPattern } from '../run/dump-data.ts';
+import type { SeedResult } from '../run/run-contract.ts';
+import type { FoundViolation } from '../run/same-violation.ts';
+import type { LedTo } from '../run/what-led-to.ts';
+import type { OtherSeeds } from '../shrink/other-seeds.ts';
+import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
+
+/** The operations of clients in a run. */
+export interface RecordedHistory {
+  readonly operations: readonly RecordedOperation[];
+  /** Observed ends of sessions, as operations without a client. */
+  readonly sessionEnds: readonly RecordedOperation[];
+  /**
+   * The models by which the scenario judges the history. `builtIn`: exactly the built-in model of that name,
+   * not a variant and not a user's.
+   */
+  readonly judgedBy: readonly { readonly name: string; readonly builtIn: boolean }[];
+}
+
+export type RunExports = { readonly [F in ExportFormat]?: string };
+
+/** A run, and the violation that it shows. */
+export interface FoundRun {
+  readonly ref: ScenarioRef;
+  readonly pinned: Pinned;
+  readonly found: FoundViolation;
+}
+
+export type Request =
+  | { readonly type: 'describe'; readonly sources: readonly Source[] }
+  /**
+   * Without a story. `verify`: run the seed twice more in lockstep. `locate`: report each event, to find one
+   * that does not end; slower.
+   */
+  | {
+      readonly type: 'run';
+      readonly ref: ScenarioRef;
+      readonly seed: number;
+      readonly verify: boolean;
+      readonly locate?: boolean;
+    }
+  /** Run a seed again, and tell what led to its first finding. */
+  | {
+      readonly type: 'tell-seed';
+      readonly ref: ScenarioRef;
+      readonly seed: number;
+      readonly finding: Finding;
+      readonly findIsolation: boolean;
+    }
+  | { readonly type: 'plan'; readonly ref: ScenarioRef; readonly seed: number }
+  /** With `trace`, events come in `traced` messages before the answer. */
+  | {
+      readonly type: 'replay';
+      readonly ref: ScenarioRef;
+      readonly seed: number;
+      readonly pinned: Pinned | null;
+      readonly trace: boolean;
+      /** Stop after this event, and return the state of the `dump` hosts. */
+      readonly until?: number | undefined;
+      readonly dump?: readonly number[] | undefined;
+      readonly dumpData?: readonly DataPattern[] | undefined;
+      /** Record the operations of clients. */
+      readonly history?: boolean | undefined;
+      /** Record the whole run and convert it to these formats. */
+      readonly exports?: readonly ExportFormat[] | undefined;
+      /** Record the whole run and make the data of its page. */
+      readonly page?: PageRequest | undefined;
+      /** With `trace`: also report the values of these expressions, as events of the kind `value`. */
+      readonly print?: readonly PrintPoint[] | undefined;
+      /** What experiments have shown about the run with this hash. */
+      readonly explained?: (Explained & { readonly hash: string | null }) | undefined;
+      /** As in `run`. */
+      readonly locate?: boolean;
+    }
+  /** Find the smallest run that shows this violation. `smaller` messages come before the answer. */
+  | (FoundRun & {
+      readonly type: 'shrink';
+      readonly eventsMax: number;
+      /** Most processor time of the worker. */
+      readonly cpuMs?: number | undefined;
+      /** The violation has just been found. */
+      readonly isNew?: boolean | undefined;
+      /** The operations of clients that its story is about, if it has been told. */
+      readonly calls?: StoryCalls | undefined;
+    })
+  /** Explains the violation by runs with one change each. A `known` message comes before each run. */
+  | (FoundRun & { readonly type: 'experiment'; readonly runsMax: number | undefined })
+  /** Runs the same faults and operations with other seeds. A `seed-begins` message comes before each run. */
+  | (FoundRun & { readonly type: 'other-seeds'; readonly runsMax: number; readonly eventsMax: number })
+  /**
+   * Write the run as a test that shows this violation. `eventsMax`: of all runs that look for a simple form.
+   */
+  | (FoundRun & { readonly type: 'write-test'; readonly eventsMax: number })
+  /** Runs schedules of a small world. Without any, it completes the bounds. */
+  | {
+      readonly type: 'explore';
+      readonly ref: ScenarioRef;
+      readonly bounds: Partial<Bounds>;
+      readonly schedules: readonly (readonly Deviation[])[];
+    }
+  /** Runs one of them again for its story. */
+  | {
+      readonly type: 'explain';
+      readonly ref: ScenarioRef;
+      readonly bounds: Partial<Bounds>;
+      readonly violation: FoundSchedule;
+    }
+  | {
+      readonly type: 'what-if';
+      readonly ref: ScenarioRef;
+      readonly subject: WhatIfSubject;
+      readonly run: WhatIfRun;
+    };
+
+export type Reply =
+  | { readonly type: 'described'; readonly scenarios: readonly ScenarioDescription[] }
+  /** `plan`: only after a violation or a suspicion. `difference`: between two runs in lockstep, in words. */
+  | {
+      readonly type: 'ran';
+      readonly result: SeedResult;
+      readonly plan: ScenarioPlan | null;
+      readonly seedEpoch: number;
+      readonly difference: string | null;
+      /** Present if requested. */
+      readonly history?: RecordedHistory | undefined;
+      readonly exports?: RunExports | undefined;
+      readonly page?: RunPage | undefined;
+      /** The runs that the what-if of the page needs. */
+      readonly whatIf?: WhatIfQuestion | undefined;
+      /** Sentences about expressions of `print` that have no value. */
+      readonly notPrinted?: readonly string[] | undefined;
+      /** Of a replay: what led to each of its first suspicions. */
+      readonly suspected?: readonly LedTo[] | undefined;
+      /** The `atEnd()` functions that the plan does not call. */
+      readonly uncalled?: readonly string[] | undefined;
+    }
+  | { readonly type: 'seed-told'; readonly ledTo: LedTo }
+  | { readonly type: 'explored'; readonly bounds: Bounds; readonly runs: readonly (Explored | null)[] }
+  | { readonly type: 'told'; readonly violation: Violating; readonly seedEpoch: number }
+  | { readonly type: 'answered'; readonly outcome: WhatIfOutcome }
+  | { readonly type: 'shrunk'; readonly outcome: ShrinkAnswer }
+  | { readonly type: 'experimented'; readonly explained: Explained | null }
+  | { readonly type: 'tried-seeds'; readonly tried: OtherSeeds }
+  /** `test`: null if no test shows the violation. `rule`: what must hold, as a sentence. */
+  | { readonly type: 'test-written'; readonly test: ExactTest | null; readonly rule: string }
+  | { readonly type: 'planned'; readonly plan: ScenarioPlan; readonly seedEpoch: number }
+  /** Bad input: a file that does not load. */
+  | { readonly type: 'refused'; readonly problem: InputProblem }
+  /** An error outside the simulated world. */
+  | { readonly type: 'failed'; readonly message: string; readonly trace: string };
+
+/**
+ * Messages of a worker before its reply: a part of a trace; the smallest run so far; what experiments have
+ * shown; the counts so far, and the seed that runs next.
+ */
+export type Part =
+  | { readonly type: 'traced'; readonly events: readonly TraceLine[] }
+  | (SmallerRun & { readonly type: 'smaller' })
+  | { readonly type: 'known'; readonly known: Explained }
+  | { readonly type: 'seed-begins'; readonly tried: OtherSeeds; readonly seed: number };
+
+/** `busy`: a process left work in this thread; comes before the reply. `rested`: that work has ended. */
+export type ThreadState = { readonly type: 'busy' } | { readonly type: 'rested' };
+
+/**
+ * Slots of the shared life signs of a worker: a count that rises while it runs, and the virtual time reached,
+ * in ms. With `locate` also the number of the current event (0: none yet), its host, and the part of its time
+ * below one ms. `reporting` is 1 when the run is over and its reports are being made. `thread` is the
+ * worker's thread, as the system knows it. `ownWork` is 1 while a program's file is compiled.
+ */
+export const heartbeats = {
+  beats: 0,
+  virtualMs: 1,
+  event: 2,
+  host: 3,
+  microseconds: 4,
+  reporting: 5,
+  thread: 6,
+  ownWork: 7,
+  slots: 8,
+} as const;

@@ -1,0 +1,67 @@
+/** When runs prove a condition, and how that is said. */
+import { inOrderOfRun } from '../../../reports/story/programs/log/line.ts';
+import type { Letters } from '../../../reports/story/programs/steps.ts';
+import { exact } from '../../../reports/words/figures.ts';
+import type { Trial } from './lab.ts';
+import type { Setup } from './setup.ts';
+
+/** The number of sets of delays under which a change is repeated, with the original one. */
+export const variants = 8;
+/** Any change shifts the timing, so fewer runs than this on one side prove nothing. */
+export const runsMin = 3;
+
+export interface Count {
+  readonly failed: number;
+  readonly runs: number;
+}
+
+/** The runs in which a condition is met, and those in which it is not. */
+export interface Evidence {
+  readonly inside: Count;
+  readonly outside: Count;
+}
+
+/** The result of an experiment. Its sentences need the letters of the story, which is built from it. */
+export interface Result {
+  readonly outcome: 'condition' | 'no-race' | 'none';
+  readonly sentences: (letters: Letters) => readonly string[];
+  /** Ids of lines: those that the sentences name, and the one that the experiment moved or removed. */
+  readonly named: readonly string[];
+  readonly decides: string | null;
+  readonly nearest: { readonly change: (letters: Letters) => string; readonly trial: Trial } | null;
+  /** Setups that fail, each under other delays. Further changes are tried on them. */
+  readonly failing: readonly Setup[];
+}
+
+export function countOf(trials: readonly Trial[]): Count {
+  const valid = [...new Set(trials)].filter(({ verdict }) => verdict !== 'void');
+  return { failed: valid.filter(({ verdict }) => verdict === 'failed').length, runs: valid.length };
+}
+
+export function isProved({ inside, outside }: Evidence): boolean {
+  const failsInside = inside.failed >= runsMin && 2 * inside.failed >= inside.runs;
+  return failsInside && outside.runs >= runsMin && variants * outside.failed <= outside.runs;
+}
+
+/** Whether more runs cannot prove it any more. */
+export function isRefuted({ inside, outside }: Evidence): boolean {
+  return outside.failed > (outside.runs < variants / 2 ? 0 : 1) || inside.runs - inside.failed > variants / 2;
+}
+
+export function formatEvidence({ inside, outside }: Evidence, when: string, otherwise: string): string {
+  return `It failed in ${formatCount(inside)} runs in which ${when}, and in ${formatCount(outside)} ${otherwise}.`;
+}
+
+export function formatCount({ failed, runs }: Count): string {
+  return `${exact(failed)} of ${exact(runs)}`;
+}
+
+/**
+ * Whether one moment came before another. One that did not happen counts as the later one: a crash or the
+ * violation may have prevented it. Null: neither happened.
+ */
+export function comesBefore({ moments }: Trial, first: string, second: string): boolean | null {
+  const [a, b] = [moments.get(first), moments.get(second)];
+  if (a === undefined || b === undefined) return a === b ? null : b === undefined;
+  return inOrderOfRun(a, b) < 0;
+}

@@ -1,0 +1,117 @@
+/** Explains the violation of a run of programs by repeating the run with one thing changed. */
+import type { Explained, Explanation, Wait } from '../../../reports/story/explanation.ts';
+import { besideOf } from '../../../reports/story/programs/beside.ts';
+import type { Line } from '../../../reports/story/programs/log/line.ts';
+import { programStory } from '../../../reports/story/programs/program-story.ts';
+import { counted, exact } from '../../../reports/words/figures.ts';
+import type { Scenario } from '../author/scenario.ts';
+import type { Pinned } from '../replay/repro-fit.ts';
+import { recordedSought, type FoundViolation } from '../run/same-violation.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import type { Result } from './evidence.ts';
+import { Lab, OutOfRuns } from './lab.ts';
+import { search } from './search.ts';
+import { alsoNeeded, faultSwitches, onlyDelays, stubSwitches, type Switch } from './switches.ts';
+import { findWaits } from './waits/find-waits.ts';
+
+export interface ExplainOptions {
+  /** The most runs. Undefined: a number that suits the size of the run. */
+  readonly runsMax?: number | undefined;
+  /** Called now and then, so that a worker can show that it is alive. */
+  readonly onProgress: () => void;
+  /** Called before each run with what is known so far, because that run may be the last. */
+  readonly onKnown?: (known: Explained) => void;
+}
+
+/** The share of the budget that the search for what waits may take. */
+const waitsShare = 0.2;
+
+/** What the experiments have shown so far. */
+interface Known {
+  waits: readonly Wait[];
+  added: readonly Line[];
+  result: Result | null;
+  readonly also: string[];
+  isSearched: boolean;
+  isComplete: boolean;
+}
+
+/** Null if the system runs no programs, or the run does not show the violation. */
+export function explainRun(
+  scenario: Scenario,
+  run: Pinned,
+  found: FoundViolation,
+  { runsMax, onProgress, onKnown }: ExplainOptions,
+): Explained | null {
+  if (!runtimeOf(scenario.system).tracesRequests) return null;
+  const known: Known = { waits: [], added: [], result: null, also: [], isSearched: false, isComplete: false };
+  const onRun = (): void => onKnown?.(explained(lab!, known));
+  const lab: Lab | null = Lab.open(scenario, run, recordedSought(found), { runsMax, onProgress, onRun });
+  if (lab === null) return null;
+  try {
+    onRun();
+    const forWaits = Math.ceil(lab.runsLeft * waitsShare);
+    const waiting = findWaits(scenario, run, lab.finding, { runsMax: forWaits, onProgress });
+    lab.spend(waiting.runs);
+    known.waits = waiting.waits;
+    known.added = waiting.steps;
+    known.result = search(lab);
+    known.isSearched = true;
+    addFurtherNeeds(lab, known);
+    known.isComplete = waiting.isComplete;
+  } catch (error) {
+    if (!(error instanceof OutOfRuns)) throw error;
+  }
+  return explained(lab, known);
+}
+
+function addFurtherNeeds(lab: Lab, { result, also }: Known): void {
+  if (result?.outcome !== 'condition') return;
+  for (const one of [...faultSwitches(lab).filter((fault) => meetsCalls(lab, fault)), ...stubSwitches(lab)]) {
+    const sentence = one.line?.id === result.decides ? null : alsoNeeded(lab, result.failing, one);
+    if (sentence !== null) also.push(sentence);
+  }
+}
+
+/** A delay that was over before the first call can only have shifted the timing. */
+function meetsCalls({ base: { record, log } }: Lab, { line }: Switch): boolean {
+  const fault = record.faults.find(({ seq }) => seq === line?.seq)!;
+  return !onlyDelays(fault) || fault.toUs >= (log.find(({ kind }) => kind === 'call')?.at ?? 0);
+}
+
+function explained(lab: Lab, known: Known): Explained {
+  const { result, waits, added, isComplete } = known;
+  const { record, log } = lab.base;
+  const { named = [], decides = null, nearest = null } = result ?? {};
+  const told = programStory(record, log, lab.finding, {
+    named,
+    decides,
+    added,
+    holding: nearest?.trial.log ?? null,
+  });
+  const [condition = withoutResult(lab, known), ...also] = result?.sentences(told.letters) ?? [];
+  const explanation: Explanation = {
+    outcome: result?.outcome ?? (known.isSearched ? 'none' : 'open'),
+    condition,
+    also: [...also, ...known.also],
+    ...(nearest !== null && {
+      beside: besideOf(
+        nearest.change(told.letters),
+        { failing: log, holding: nearest.trial.log },
+        named,
+        told,
+      ),
+    }),
+    waits,
+    runs: lab.runs,
+    isComplete,
+  };
+  return { story: told.story, explanation };
+}
+
+function withoutResult({ runs, held }: Lab, { isSearched }: Known): string {
+  if (isSearched) return `No small change removed the violation reliably, in ${counted(runs, 'run')}.`;
+  if (runs === 0) return 'The experiments ended before their first run.';
+  const soFar = held === 0 ? '' : ` ${exact(held)} of them held, which is no proof yet.`;
+  return `No condition is proved after ${counted(runs, 'run')}.${soFar}`;
+}

@@ -1,0 +1,151 @@
+/** Runs the changed setups of experiments within a budget, and decides whether each failed or held. */
+import type { Finding } from '../../../properties/finding.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { focusOf, type Focus } from '../../../reports/story/programs/focus.ts';
+import type { Line } from '../../../reports/story/programs/log/line.ts';
+import { logOf } from '../../../reports/story/programs/log/log.ts';
+import { momentsOf, type Moment } from '../../../reports/story/programs/moments.ts';
+import { CannotRun } from '../../../sim/cannot-run.ts';
+import { inTrial } from '../../../sim/servers/index.ts';
+import type { Scenario } from '../author/scenario.ts';
+import type { Pinned } from '../replay/repro-fit.ts';
+import type { SeedResult } from '../run/run-contract.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { isSameViolation, soughtOf, type Sought } from '../run/same-violation.ts';
+import { recorderOf } from '../run/what-led-to.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { standardRuns } from './budget.ts';
+import { setupOf, type Setup } from './setup.ts';
+
+export interface Trial {
+  /**
+   * `void`: it proves nothing, because it violated something else, or because the failing call did not
+   * succeed in it.
+   */
+  readonly verdict: 'failed' | 'held' | 'void';
+  readonly record: RunRecord;
+  readonly log: readonly Line[];
+  /** By id, in the order of the run. */
+  readonly moments: ReadonlyMap<string, Moment>;
+}
+
+/** The budget has ended. */
+export class OutOfRuns extends Error {}
+
+export interface LabOptions {
+  /** Undefined: a number that suits the size of the run. */
+  readonly runsMax: number | undefined;
+  /** Called now and then, so that a worker can show that it is alive. */
+  readonly onProgress: () => void;
+  /** Called before each run. */
+  readonly onRun: () => void;
+}
+
+export class Lab {
+  /** The failing run as it was given. */
+  readonly base: Trial;
+  readonly setup: Setup;
+  readonly finding: Finding;
+  readonly focus: Focus;
+  #runs = 0;
+  readonly #runsMax: number;
+  readonly #scenario: Scenario;
+  readonly #options: LabOptions;
+  readonly #trials = new Map<string, Trial>();
+
+  /** Null if the run does not show the violation. */
+  static open(scenario: Scenario, run: Pinned, sought: Sought, options: LabOptions): Lab | null {
+    const { result, record } = recorded(scenario, run, options.onProgress);
+    const finding = result.findings.find((one) => isSameViolation(soughtOf(one), sought));
+    return finding === undefined ? null : new Lab(scenario, run, record, finding, options);
+  }
+
+  private constructor(
+    scenario: Scenario,
+    run: Pinned,
+    record: RunRecord,
+    finding: Finding,
+    options: LabOptions,
+  ) {
+    this.#scenario = scenario;
+    this.#options = options;
+    const work = runtimeOf(scenario.system).workOf(record.hosts, record.events);
+    this.#runsMax = options.runsMax ?? standardRuns(work);
+    this.finding = finding;
+    this.base = trialOf('failed', record, logOf(record, finding));
+    this.focus = focusOf(record, this.base.log, finding);
+    this.setup = setupOf(run.plan, run.decisions, record);
+    this.#trials.set(JSON.stringify(this.setup), this.base);
+  }
+
+  get runs(): number {
+    return this.#runs;
+  }
+  get runsLeft(): number {
+    return this.#runsMax - this.#runs;
+  }
+  /** The number of runs that held. */
+  get held(): number {
+    return [...this.#trials.values()].filter(({ verdict }) => verdict === 'held').length;
+  }
+
+  /** Counts runs that were made elsewhere. */
+  spend(runs: number): void {
+    this.#runs += runs;
+  }
+
+  /** A setup that has run before costs nothing. @throws OutOfRuns */
+  run(setup: Setup): Trial {
+    const key = JSON.stringify(setup);
+    let trial = this.#trials.get(key);
+    if (trial !== undefined) return trial;
+    if (this.runsLeft < 1) throw new OutOfRuns();
+    this.#options.onRun();
+    this.#runs += 1;
+    this.#trials.set(key, (trial = this.#judged(setup)));
+    return trial;
+  }
+
+  #judged({ answersWell, ...run }: Setup): Trial {
+    try {
+      const { result, record } = inTrial(answersWell === undefined ? {} : { answersWell }, () =>
+        recorded(this.#scenario, run, this.#options.onProgress),
+      );
+      const same = result.findings.find((one) => isSameViolation(soughtOf(one), soughtOf(this.finding)));
+      const log = logOf(record, same ?? null);
+      if (same !== undefined) return trialOf('failed', record, log);
+      const isClean = result.findings.length === 0 && result.undecided.length === 0;
+      return trialOf(isClean && this.#hasFailingCall(log) ? 'held' : 'void', record, log);
+    } catch (error) {
+      // A changed run may lead a program to something that is not simulated.
+      if (error instanceof CannotRun) return trialOf('void', this.base.record, []);
+      throw error;
+    }
+  }
+
+  /** A run in which the failing call never gets to its assertion holds for no good reason. */
+  #hasFailingCall(log: readonly Line[]): boolean {
+    const { failing } = this.focus;
+    // Calls after the healing are only repeated while they fail.
+    if (this.finding.property === 'calls-recover') return true;
+    const key = this.base.log.find(({ kind, strand }) => kind === 'call' && strand?.call === failing)?.strand
+      ?.key;
+    if (key === undefined) return true;
+    return log.some(({ kind, strand, isBad }) => kind === 'result' && strand?.key === key && isBad !== true);
+  }
+}
+
+function trialOf(verdict: Trial['verdict'], record: RunRecord, log: readonly Line[]): Trial {
+  return { verdict, record, log, moments: new Map(momentsOf(record, log).map((one) => [one.id, one])) };
+}
+
+function recorded(
+  scenario: Scenario,
+  run: Omit<Setup, 'answersWell'> & Partial<Pinned>,
+  onProgress: () => void,
+): { readonly result: SeedResult; readonly record: RunRecord } {
+  const { world } = run.plan;
+  const recorder = recorderOf(scenario, run.plan);
+  const result = runSeed(scenario, world.seed, { ...run, recorder, tellStory: false, onProgress });
+  return { result, record: recorder.record(scenario.name, world.seed, world) };
+}

@@ -1,0 +1,106 @@
+/** Finds the two moments whose order tells failing runs from those that hold. */
+import type { Request } from '../../../properties/run/requests.ts';
+import { conflicts } from '../../../reports/story/programs/data.ts';
+import type { Line } from '../../../reports/story/programs/log/line.ts';
+import type { Moment } from '../../../reports/story/programs/moments.ts';
+import { comesBefore } from './evidence.ts';
+import type { Trial } from './lab.ts';
+
+/** Runs fail if `first` comes before `second`. */
+export interface Order {
+  readonly first: Moment;
+  readonly second: Moment;
+}
+
+/** Moments of each run that are compared, around the place where the runs part. */
+const momentsMax = 120;
+/** One run may fit a pair by chance, so what two moments have in common can outweigh it. */
+const pointsPerRun = 6;
+
+/**
+ * Of the pairs that swap places between two close runs, the one that fits all runs best. Of equal ones, the
+ * pair with the most in common, and then the earliest: later swaps follow from it.
+ */
+export function decidingOrder(failing: Trial, holding: Trial, all: readonly Trial[]): Order | null {
+  const trials = all.filter(({ verdict }) => verdict !== 'void');
+  let best: { readonly order: Order; readonly score: readonly number[] } | null = null;
+  for (const order of swapped(failing, holding)) {
+    const { first, second } = order;
+    const fits = trials.filter(
+      (trial) => comesBefore(trial, first.id, second.id) === (trial.verdict === 'failed'),
+    );
+    const doubt = failing.moments.has(second.id) ? 0 : pointsPerRun / 2;
+    const points = pointsPerRun * fits.length + kinshipOf(order, failing, holding) - doubt;
+    const score = [points, -first.seq, Number(first.phase === 'done'), -second.seq];
+    if (best === null || isGreater(score, best.score)) best = { order, score };
+  }
+  return best?.order ?? null;
+}
+
+function swapped(failing: Trial, holding: Trial): readonly Order[] {
+  const once = ({ moments }: Trial): readonly Moment[] =>
+    [...moments.values()].filter(({ isInLoop }) => !isInLoop);
+  const [inFailing, inHolding] = [once(failing), once(holding)];
+  const from = Math.max(
+    0,
+    inFailing.findIndex(({ id }, i) => id !== inHolding[i]?.id),
+  );
+  // Two statements race if one begins before the other ends, whichever begins first.
+  const seconds = inHolding
+    .slice(from, from + momentsMax)
+    .filter(({ line, phase }) => line.kind !== 'fault' && phase !== 'begun');
+  return inFailing
+    .slice(from, from + momentsMax)
+    .filter(({ id, line }) => holding.moments.has(id) && line.kind !== 'fault')
+    .flatMap((first) =>
+      seconds
+        .filter(({ id, line }) => line.id !== first.line.id && comesBefore(failing, first.id, id) === true)
+        .filter(({ id }) => comesBefore(holding, id, first.id) === true)
+        .map((second) => ({ first, second: failing.moments.get(second.id) ?? second })),
+    );
+}
+
+/** Order matters where two things meet: in the same data, or at least on the same host. */
+function kinshipOf({ first, second }: Order, failing: Trial, holding: Trial): number {
+  const both = [first, second];
+  const [ofFirst, ofSecond] = [
+    effectsOf(first, failing.log),
+    effectsOf(holding.moments.get(second.id)!, holding.log),
+  ];
+  const isOnData = ofFirst.some((a) => ofSecond.some((b) => conflicts(a, b)));
+  const points = (applies: (moment: Moment) => boolean): number => both.filter(applies).length / 2;
+  return (
+    (isOnData ? 9 : 0) +
+    (first.host === second.host ? 6 : 0) +
+    points(({ line }) => line.request !== undefined || line.kind === 'data' || line.kind === 'expiry') +
+    points(({ phase }) => phase !== 'heard') +
+    points(({ line }) => line.place !== undefined)
+  );
+}
+
+const knownEffects = new WeakMap<Moment, readonly Request[]>();
+
+function effectsOf(moment: Moment, log: readonly Line[]): readonly Request[] {
+  if (!knownEffects.has(moment)) knownEffects.set(moment, effectsIn(moment, log));
+  return knownEffects.get(moment)!;
+}
+
+/** The requests on data that take effect at a moment. A commit stands for its transaction. */
+function effectsIn(
+  { line: { kind, request, strand }, phase }: Moment,
+  log: readonly Line[],
+): readonly Request[] {
+  if (phase === 'sent' || phase === 'heard' || kind !== 'request' || request === undefined) return [];
+  // A service that asks nobody else has the data itself.
+  if (request.protocol === 'http')
+    return log.some((line) => line.request?.cause === request.id) ? [] : [request];
+  if (!/^\s*(commit|end)\b/i.test(request.text)) return [request];
+  return log.flatMap((line) =>
+    line.request?.inTransaction === true && line.strand?.key === strand?.key ? [line.request] : [],
+  );
+}
+
+function isGreater(a: readonly number[], b: readonly number[]): boolean {
+  const at = a.findIndex((value, i) => value !== b[i]);
+  return at >= 0 && a[at]! > b[at]!;
+}

@@ -1,0 +1,148 @@
+import { describe, expect, test } from 'vitest';
+import type { Ports, Process } from '../../../core/ports.ts';
+import { property, raftSafety } from '../../../properties/index.ts';
+import { scenario } from '../author/define.ts';
+import type { Scenario } from '../author/scenario.ts';
+import { plant } from '../../raft/bugs/bug.ts';
+import { voteNotPersisted } from '../../raft/bugs/elections.ts';
+import primaryBackup from '../../dev/examples/primary-backup.ts';
+import { replica } from '../../raft/replica/replica-system.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { boundsFor } from './bounds.ts';
+import { explore } from './explore.ts';
+import { Explorer } from './explorer.ts';
+import { search } from './search.ts';
+
+const once = property('added-once', {
+  scope: 'world',
+  start: () => 0,
+  on: { added: (times, _, fail) => (times === 1 ? fail('It was added twice.') : times + 1) },
+});
+
+/** Host 0 asks host 1 to add something, and asks again after 100 ms without an answer. */
+function adding(name: string, receiver: (ports: Ports) => Process): Scenario {
+  const sender = ({ clock, timers, transport }: Ports): Process => {
+    const ask = (): void => {
+      transport.send(1, 'add');
+      timers.set(0, clock.monotonicUs() + 100_000);
+    };
+    return { start: ask, wake: ask, receive: () => timers.cancel(0) };
+  };
+  const process = (ports: Ports): Process => (ports.node === 0 ? sender(ports) : receiver(ports));
+  return scenario({ name, nodes: 2, durationMs: 1_000, process, properties: [once] });
+}
+
+const forgetful = adding('forgetful', ({ emit, transport }) => ({
+  receive(from) {
+    emit({ kind: 'added' });
+    transport.send(from, 'added');
+  },
+  wake() {},
+}));
+
+const careful = adding('careful', ({ emit, transport }) => {
+  let isAdded = false;
+  return {
+    receive(from) {
+      if (!isAdded) emit({ kind: 'added' });
+      isAdded = true;
+      transport.send(from, 'added');
+    },
+    wake() {},
+  };
+});
+
+const bounds = { crashes: 0, deviations: 3, events: 10 };
+
+describe('two processes of a user', () => {
+  test('the fewest deviations that violate a property are found', async () => {
+    const { violation, complete } = await explore(forgetful, bounds);
+    expect(complete).toBe(false);
+    expect(violation?.deviations).toEqual([
+      { seq: 3, at: 0, text: 'A message from n1 to n0 is lost: "added".' },
+    ]);
+    expect(violation?.result.findings[0]).toMatchObject({ property: 'added-once', rule: 'added' });
+  });
+
+  test('its plan runs it again', async () => {
+    const { violation } = await explore(forgetful, bounds);
+    const { plan, result } = violation!;
+    const again = runSeed(forgetful, result.seed, { plan: JSON.parse(JSON.stringify(plan)) as typeof plan });
+    expect(again.findings).toEqual(result.findings);
+    expect(again.hash).toBe(result.hash);
+  });
+
+  test('the bounds say how many operations there were, not how many were allowed', async () => {
+    const { bounds: covered } = await explore(careful, { operations: 2, crashes: 0, deviations: 0 });
+    expect(covered.operations).toBe(0);
+  });
+
+  test('where nothing can go wrong, everything is covered', async () => {
+    const { runs, same, complete, violation } = await explore(careful, bounds);
+    expect({ runs, same, complete, violation }).toMatchInlineSnapshot(`
+      {
+        "complete": true,
+        "runs": 45,
+        "same": 0,
+        "violation": null,
+      }
+    `);
+  });
+
+  test('the number of workers changes nothing', async () => {
+    const whole = boundsFor(careful, bounds);
+    const worker = () => {
+      const explorer = new Explorer(careful, whole);
+      return async (schedules: readonly Parameters<Explorer['run']>[0][]) =>
+        schedules.map((one) => explorer.run(one));
+    };
+    const one = await search(whole, { workers: [worker()] });
+    expect(await search(whole, { workers: [worker(), worker(), worker()] })).toEqual(one);
+    expect(one.complete).toBe(true);
+  });
+
+  test('a process that is not deterministic is refused, with the first event that differs', async () => {
+    let outside = 0;
+    const leaky = adding('leaky', ({ transport }) => ({
+      receive: (from) => transport.send(from, (outside += 1)),
+      wake() {},
+    }));
+    const { difference, violation } = await explore(leaky, bounds);
+    expect(difference).toMatch(/^event 4: deliver on node 0/);
+    expect(violation).toBe(null);
+  });
+});
+
+test('a lost copy and a crash lose a write of a primary without a quorum', async () => {
+  const found = await explore(primaryBackup, { operations: 3, seed: 2, events: 40 });
+  expect(found.violation?.deviations.map(({ text }) => text)).toMatchInlineSnapshot(`
+    [
+      "A message from n0 to n1 is lost: {"type":"copy","value":1}.",
+      "n0 loses power, and what it has just sent is lost.",
+    ]
+  `);
+});
+
+test('a vote that leaves before it is durable is found', async () => {
+  const group = scenario({
+    name: 'group',
+    nodes: 3,
+    durationMs: 10_000,
+    process: replica(),
+    properties: raftSafety,
+  });
+  const { violation } = await explore(plant(group, voteNotPersisted), {
+    crashes: 2,
+    deviations: 0,
+    events: 26,
+  });
+  expect(voteNotPersisted.breaks).toContain(violation?.result.findings[0]?.property);
+});
+
+test.each([
+  [{ servers: 4 }, 'exploring "careful": it has 2 servers, not 4.'],
+  [{ crashes: -1 }, 'exploring "careful": crashes takes a whole number from 0 to 9; got -1.'],
+  [{ crash: 1 } as object, /crash/],
+])('bounds %j are refused', async (given, message) => {
+  await expect(explore(careful, given)).rejects.toThrow(message);
+});

@@ -1,0 +1,143 @@
+/**
+ * Tries all schedules within the bounds: first the calm one, then all with one deviation, with two, and so
+ * on. So the first violation has the fewest deviations. The result does not depend on the number of workers.
+ *
+ * Each run begins at the start of the world. Going back instead would mean to rebuild hosts from their
+ * inputs, and a run moves all hosts, so it would handle the same events again. One core makes some 3,000 runs
+ * of 75 events a second.
+ */
+import type { Deviation } from '../../../sim/explore/schedule.ts';
+import type { Bounds } from './bounds.ts';
+import type { Explored } from './explorer.ts';
+
+/** Schedules that a worker runs between two answers. */
+const BATCH = 64;
+
+/** Runs schedules. Answers in their order; null: the same as an earlier one. */
+export type Ask = (schedules: readonly (readonly Deviation[])[]) => Promise<readonly (Explored | null)[]>;
+
+export interface SearchOptions {
+  /** Each runs schedules on its own. */
+  readonly workers: readonly Ask[];
+  readonly isOver?: () => boolean;
+  readonly onProgress?: (found: Found) => void;
+}
+
+export interface Found {
+  /** Different runs that were tried. */
+  readonly runs: number;
+  /** Schedules left out, because no host could tell them apart from another one. */
+  readonly same: number;
+  /** All schedules with fewer deviations than this were tried. */
+  readonly level: number;
+  /** Whether all schedules within the bounds were tried. */
+  readonly complete: boolean;
+  readonly violation: FoundSchedule | null;
+  /** A schedule that did not run the same again: the first event that differs. */
+  readonly difference: string | null;
+  /** Properties that are not judged, or not in the end. */
+  readonly switchedOff: readonly string[];
+}
+
+/** The first schedule that violates a property, and when it does: in virtual microseconds. */
+export interface FoundSchedule {
+  readonly deviations: readonly Deviation[];
+  readonly untilUs: number;
+}
+
+interface Parent {
+  readonly deviations: readonly Deviation[];
+  readonly possible: readonly Deviation[];
+}
+
+function* childrenOf(parents: readonly Parent[]): Generator<readonly Deviation[]> {
+  for (const { deviations, possible } of parents) for (const one of possible) yield [...deviations, one];
+}
+
+export async function search(bounds: Bounds, { workers, isOver, onProgress }: SearchOptions): Promise<Found> {
+  let found: Found = {
+    runs: 0,
+    same: 0,
+    level: 0,
+    complete: false,
+    violation: null,
+    difference: null,
+    switchedOff: [],
+  };
+  const isDecided = (): boolean => found.violation !== null || found.difference !== null;
+  let parents: Parent[] = [];
+  for (let level = 0; level <= bounds.crashes + bounds.deviations; level += 1) {
+    const schedules = level === 0 ? [[]].values() : childrenOf(parents);
+    const next: Parent[] = [];
+    const known = new Set<number>();
+    const take = (deviations: readonly Deviation[], explored: Explored | null): void => {
+      if (isDecided()) return;
+      if (explored === null || known.has(explored.digest)) {
+        found = { ...found, same: found.same + 1 };
+        return;
+      }
+      known.add(explored.digest);
+      const { possible, violatedUs, difference, switchedOff } = explored;
+      if (possible.length > 0) next.push({ deviations, possible });
+      found = {
+        ...found,
+        runs: found.runs + 1,
+        violation: violatedUs === null ? null : { deviations, untilUs: violatedUs },
+        difference,
+        ...(level === 0 && { switchedOff }),
+      };
+    };
+    const isCut = await runInOrder(schedules, workers, take, () => {
+      onProgress?.(found);
+      return isDecided() || isOver?.() === true;
+    });
+    if (isCut || isDecided()) return found;
+    found = { ...found, level: level + 1 };
+    parents = next;
+  }
+  return { ...found, complete: true };
+}
+
+/**
+ * Spreads schedules over workers, and takes their answers in the order of the schedules.
+ * @returns whether it was stopped
+ */
+async function runInOrder(
+  schedules: Iterator<readonly Deviation[]>,
+  workers: readonly Ask[],
+  take: (deviations: readonly Deviation[], explored: Explored | null) => void,
+  isOver: () => boolean,
+): Promise<boolean> {
+  const answers = new Map<number, () => void>();
+  let asked = 0;
+  let taken = 0;
+  let isCut = false;
+  const work = async (ask: Ask): Promise<void> => {
+    for (;;) {
+      const batch = nextOf(schedules);
+      if (batch.length === 0) return;
+      isCut ||= isOver();
+      if (isCut) return;
+      const place = asked;
+      asked += 1;
+      const explored = await ask(batch);
+      answers.set(place, () => batch.forEach((deviations, i) => take(deviations, explored[i]!)));
+      for (; answers.has(taken); taken += 1) {
+        answers.get(taken)!();
+        answers.delete(taken);
+      }
+    }
+  };
+  await Promise.all(workers.map(work));
+  return isCut;
+}
+
+function nextOf(schedules: Iterator<readonly Deviation[]>): (readonly Deviation[])[] {
+  const batch: (readonly Deviation[])[] = [];
+  while (batch.length < BATCH) {
+    const { value, done } = schedules.next();
+    if (done === true) break;
+    batch.push(value as readonly Deviation[]);
+  }
+  return batch;
+}

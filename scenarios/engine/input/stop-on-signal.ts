@@ -1,0 +1,30 @@
+/** Lets a signal interrupt a long command. */
+import { exitCodes } from '../../../reports/result/verdict.ts';
+
+/**
+ * npm forwards a signal that the terminal has already sent to this process. Two signals within this time
+ * count as one.
+ */
+const oneSignalMs = 500;
+
+/** Sent by Ctrl-C, by a supervisor, and by a terminal that closes. */
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/**
+ * The returned signal is aborted by the first of these signals, with its name as the reason. A second one
+ * ends the process at once. The handlers stay until the process ends.
+ */
+export function stopOnSignal(): AbortSignal {
+  const stop = new AbortController();
+  let firstAt = 0;
+  const interrupt = (signal: NodeJS.Signals): void => {
+    if (stop.signal.aborted) {
+      if (performance.now() - firstAt > oneSignalMs) process.exit(exitCodes.interrupted);
+      return;
+    }
+    firstAt = performance.now();
+    stop.abort(signal);
+  };
+  for (const signal of signals) process.on(signal, interrupt);
+  return stop.signal;
+}

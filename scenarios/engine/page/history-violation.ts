@@ -1,0 +1,116 @@
+/** Selects the part of a history that a page shows for a violation. Its size is bounded for any history. */
+import { writeHistory } from '../../../properties/history/formats/write-history.ts';
+import type { Operation } from '../../../properties/history/history.ts';
+import { keyOfOperation } from '../../../properties/history/linearizability/bad-model.ts';
+import type { NotLinearizable } from '../../../properties/history/linearizability/check.ts';
+import { interval } from '../../../properties/history/linearizability/explain.ts';
+import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
+import { describeOperation, describeState } from '../../../properties/history/linearizability/model.ts';
+import { timesFor } from '../../../properties/history/linearizability/times.ts';
+import type { HistoryViolation, ShownOperation } from '../../../reports/page/history/history-page.ts';
+
+/** Most operations shown: the last ones invoked before the wrong answer, and the first ones after it. */
+const beforeMax = 36;
+const afterMax = 4;
+const smallestMax = 40;
+const textMax = 20_000;
+
+/** @param operations the history, or the part that was kept */
+export function historyViolation(
+  model: AnyModel,
+  operations: readonly Operation[],
+  result: NotLinearizable,
+): HistoryViolation {
+  const { operation: odd, key, history, prefix, possible } = result;
+  const around = aroundOf(model, operations, result);
+  const smallest = inOrder(history).filter(
+    (one, i) => i >= history.length - smallestMax || one.id === odd.id,
+  );
+  const shown = [...around.shown, ...smallest, odd];
+  const order = placesOf(model, prefix?.operations ?? [], new Set(shown.map((one) => one.id)));
+  const times = timesFor(
+    shown.flatMap((one) => [one.invokedUs, one.completedUs].filter((us) => us !== undefined)),
+  );
+  const report = (one: Operation): ShownOperation => {
+    const { id, process, outcome, invokedAt, completedAt } = one;
+    const isOk = outcome === 'ok';
+    const text = describeOperation(model, one.op, isOk ? one.value : undefined);
+    const { place = 0, state = '' } = id === odd.id ? {} : (order.get(id) ?? {});
+    return {
+      id,
+      process,
+      host: -1,
+      when: interval(one, times),
+      place,
+      state,
+      text: isOk ? text : `${text} → ${outcome === 'fail' ? 'failed' : 'unknown'}`,
+      outcome: isOk ? 'ok' : outcome === 'fail' ? 'failed' : 'unknown',
+      fromUs: invokedAt,
+      toUs: Number.isFinite(completedAt) && outcome !== 'info' ? completedAt : -1,
+    };
+  };
+  return {
+    key: key === null ? null : String(key),
+    odd: report(odd),
+    possible,
+    smallest: smallest.map(report),
+    smallestSize: history.length,
+    smallestText: textOf(model, history),
+    around: around.shown.map(report),
+    leftOut: around.leftOut,
+  };
+}
+
+function inOrder(operations: readonly Operation[]): readonly Operation[] {
+  return operations.toSorted((a, b) => a.invokedAt - b.invokedAt || a.id - b.id);
+}
+
+/** The last operations on the same object before the wrong answer, and a few after it. */
+function aroundOf(
+  model: AnyModel,
+  operations: readonly Operation[],
+  { operation: odd, key }: NotLinearizable,
+): { readonly shown: readonly Operation[]; readonly leftOut: HistoryViolation['leftOut'] } {
+  const onKey = inOrder(
+    (model.prepare?.(operations) ?? operations).filter(
+      ({ op }) => model.handles?.(op) !== false && keyOfOperation(model, op) === key,
+    ),
+  );
+  const before = onKey.filter((one) => one.invokedAt <= odd.completedAt);
+  const shown = before.filter((one, i) => i >= before.length - beforeMax || one.id === odd.id);
+  const after = onKey.slice(before.length, before.length + afterMax);
+  return {
+    shown: [...shown, ...after],
+    leftOut: { before: before.length - shown.length, after: onKey.length - before.length - after.length },
+  };
+}
+
+/** Position of the shown operations in the order that explains them, and the state after each. */
+function placesOf(
+  model: AnyModel,
+  order: readonly Operation[],
+  shown: ReadonlySet<number>,
+): ReadonlyMap<number, { readonly place: number; readonly state: string }> {
+  const places = new Map<number, { readonly place: number; readonly state: string }>();
+  let state: unknown = model.init();
+  for (const [i, { id, op, value }] of order.entries()) {
+    if (state !== null) state = model.step(state, op, value);
+    if (!shown.has(id)) continue;
+    places.set(id, { place: i + 1, state: state === null ? '' : describeState(model, state, op) });
+  }
+  return places;
+}
+
+/**
+ * The smallest history as text; null if it is too long, or if no format can express an operation of a user's
+ * model.
+ */
+function textOf(model: AnyModel, history: readonly Operation[]): string | null {
+  if (history.length > smallestMax) return null;
+  try {
+    const text = writeHistory(history, 'json-lines', { model: model.name });
+    return text.length > textMax ? null : text;
+  } catch {
+    return null;
+  }
+}

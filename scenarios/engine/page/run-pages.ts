@@ -1,0 +1,193 @@
+/**
+ * Makes pages for the violations of a campaign. Each kind of violation that the campaign's page shows gets
+ * one page: its smallest run, or else its lowest seed, runs again with a recorder, in a worker with the same
+ * time limits as in the campaign. If a page cannot be made, the reason is reported and the others are still
+ * made.
+ */
+import { join } from 'node:path';
+import { goOnCommand, replayCommand, seedCommand } from '../../../reports/words/commands.ts';
+import { kindsOf } from '../../../reports/page/campaign/campaign-kinds.ts';
+import type { ShownKind } from '../../../reports/page/campaign/campaign-page.ts';
+import { embeddedRepro } from '../../../reports/page/embedded-repro.ts';
+import type { Repro } from '../../../reports/result/repro.ts';
+import { smallestOf, type CampaignTally } from '../../../reports/result/tally.ts';
+import type { RunWorker, AcquireWorker } from '../campaign/worker-thread.ts';
+import { replayRun } from '../campaign/replay-run.ts';
+import { openRepro } from '../replay/open-repro.ts';
+import { makeRepro } from '../replay/repro-file.ts';
+import type { ScenarioRef } from '../project/scenario-ref.ts';
+import { reportName, runPageName, runPagesFolder, type PagedViolation } from './page-names.ts';
+import { withWhatIf } from '../campaign/what-if-runs.ts';
+import { withShrunkRun } from './shrunk-page.ts';
+import { writeRunPage } from './write-page.ts';
+
+/** Only this many pages get a what-if, because each costs some hundred runs. */
+const whatIfsMax = 3;
+
+export interface RunPagesPlan {
+  /** The scenarios of the campaign by name. */
+  readonly refs: ReadonlyMap<string, ScenarioRef>;
+  readonly out: string;
+  readonly workers: number;
+  readonly watchdogMs: number;
+  readonly whatIf: boolean;
+  /** Called before each page, with its number and the total. */
+  readonly onPage?: (violation: PagedViolation, number: number, of: number) => void;
+}
+
+export interface LinkedPage extends PagedViolation {
+  /** Relative to the folder of the campaign's page, with slashes. */
+  readonly href: string;
+}
+
+export interface MissingPage extends PagedViolation {
+  readonly problem: string;
+}
+
+export interface RunPages {
+  readonly links: readonly LinkedPage[];
+  readonly missing: readonly MissingPage[];
+  readonly interrupted: boolean;
+}
+
+/** Makes the pages. The signal stops it after the current run. */
+export async function writeRunPages(
+  tally: CampaignTally,
+  plan: RunPagesPlan,
+  acquire: AcquireWorker,
+  signal: AbortSignal,
+): Promise<RunPages> {
+  const asked = kindsOf(tally, new Map()).violations;
+  const done = new Map<ShownKind, LinkedPage | MissingPage>();
+  const acquired = new Set<RunWorker>();
+  const watched: AcquireWorker = () => {
+    // After an interruption no new worker may examine the lost run.
+    if (signal.aborted) throw new Error('interrupted');
+    const worker = acquire();
+    acquired.add(worker);
+    return worker;
+  };
+  const leave = (): void => {
+    for (const worker of acquired) void worker.stop();
+  };
+  signal.addEventListener('abort', leave, { once: true });
+  const lanes = Math.min(plan.workers, asked.length);
+  const workers = Math.max(1, Math.floor(plan.workers / Math.max(1, lanes)));
+  let next = 0;
+  const work = async (): Promise<void> => {
+    while (next < asked.length && !signal.aborted) {
+      const number = (next += 1);
+      const kind = asked[number - 1]!;
+      plan.onPage?.(pagedOf(kind), number, asked.length);
+      const whatIf = plan.whatIf && number <= whatIfsMax;
+      const page = await makePage(kind, foundIn(tally, kind), { ...plan, whatIf, workers }, watched);
+      if (!signal.aborted) done.set(kind, page);
+    }
+  };
+  try {
+    await Promise.all(Array.from({ length: lanes }, work));
+  } finally {
+    signal.removeEventListener('abort', leave);
+  }
+  const all = asked.flatMap((kind) => done.get(kind) ?? []);
+  return {
+    links: all.filter((page) => 'href' in page),
+    missing: all.filter((page) => 'problem' in page),
+    interrupted: signal.aborted,
+  };
+}
+
+/** What the campaign knows of a violation. */
+interface Found {
+  /** The user's file that holds the scenario; null for the catalogue's. */
+  readonly file: string | null;
+  /** Path of the repro of the smallest run; null if the violation was not shrunk. */
+  readonly smallest: string | null;
+  /** Path of the repro of the seed; null if it was not kept. */
+  readonly repro: string | null;
+}
+
+function foundIn({ scenarios }: CampaignTally, { scenario, seed, property }: ShownKind): Found {
+  const tally = scenarios.find(({ about }) => about.name === scenario);
+  const smallest = tally === undefined ? undefined : smallestOf(tally, seed, property);
+  const found = tally?.violations.find((one) => one.seed === seed && one.property === property);
+  return {
+    file: tally?.about.file ?? null,
+    smallest: smallest?.repro ?? null,
+    repro: found?.repro ?? null,
+  };
+}
+
+function pagedOf({ scenario, seed, property }: ShownKind): PagedViolation {
+  return { scenario, seed, property };
+}
+
+async function makePage(
+  kind: ShownKind,
+  found: Found,
+  plan: RunPagesPlan,
+  acquire: AcquireWorker,
+): Promise<LinkedPage | MissingPage> {
+  const violation = pagedOf(kind);
+  try {
+    return { ...violation, href: await makeAndWrite(kind, found, plan, acquire) };
+  } catch (error) {
+    // The scenario no longer loads, the disk is full, or the worker died: the campaign's page lists the
+    // violation without a link.
+    return { ...violation, problem: error instanceof Error ? error.message : String(error) };
+  }
+}
+
+async function makeAndWrite(
+  kind: ShownKind,
+  { file, smallest, repro: path }: Found,
+  { refs, out, watchdogMs, whatIf, workers }: RunPagesPlan,
+  acquire: AcquireWorker,
+): Promise<string> {
+  const { property, scenario, seed, scenarios } = kind;
+  // One kind of violation may occur in several scenarios, but a seed belongs to one.
+  const alike = scenarios.find((one) => one.scenario === scenario)?.count ?? 0;
+  const ref = refs.get(scenario);
+  if (ref === undefined) throw new Error(`no scenario "${scenario}" is known`);
+  const shrunk = smallest === null ? null : openRepro(smallest);
+  const known = shrunk ?? endlessRun(path);
+  const page = {
+    property,
+    whatIf,
+    finding: null,
+    failingSeeds: alike > 1 ? alike : null,
+    command:
+      smallest === null
+        ? `${seedCommand('replay', scenario, file)} --seed ${seed}`
+        : replayCommand({ scenario, seed, repro: smallest, file }),
+    goOn: goOnCommand({ scenario, seed, repro: smallest, file }, shrunk?.explained?.explanation),
+  };
+  const isEndless = known?.hash === null;
+  const what = { ref, seed: known?.seed ?? seed, repro: known, isEndless, watchdogMs, page };
+  const replayed = await replayRun(what, acquire);
+  const { result, ended, drawn } = replayed;
+  const finding = result.findings.find((one) => one.property === property);
+  if (finding === undefined || drawn === null)
+    throw new Error('the seed held when it ran again for its page');
+  if (replayed.page === undefined)
+    throw new Error(
+      ended ? 'its worker had no time to make it' : 'the run left no record: its event never ended',
+    );
+  const repro =
+    known ?? makeRepro(ref, { ...result, findings: [finding] }, drawn.plan, drawn.seedEpoch, ended);
+  const made = await withShrunkRun(replayed.page, repro, { ref, watchdogMs }, acquire);
+  const answered = await withWhatIf(made, replayed, { ref, workers, watchdogMs }, acquire);
+  const name = runPageName(kind);
+  const extras = { repro: embeddedRepro(repro), campaign: `../${reportName}` };
+  writeRunPage(join(out, runPagesFolder), name, answered, extras);
+  return `${runPagesFolder}/${name}`;
+}
+
+/**
+ * The repro if its run reached an event that never ends. Then the campaign knows that event, and need not
+ * wait for it again.
+ */
+function endlessRun(path: string | null): Repro | null {
+  const repro = path === null ? null : openRepro(path);
+  return repro?.hash === null && repro.event > 0 ? repro : null;
+}

@@ -1,0 +1,39 @@
+/**
+ * The page of a shrunk run says how much of the whole run is left, how to replay that one, and has a test of
+ * what is left.
+ */
+import { replayCommand } from '../../../reports/words/commands.ts';
+import { shareOf, shrunkSentence } from '../../../reports/words/shrunk-words.ts';
+import type { RunPage } from '../../../reports/page/run-page.ts';
+import type { Repro } from '../../../reports/result/repro.ts';
+import { WorkerLost, type AcquireWorker } from '../campaign/worker-thread.ts';
+import { orLost } from '../campaign/campaign.ts';
+import { writeTest } from '../campaign/write-test.ts';
+import { shownPath } from '../input/shown-path.ts';
+import type { ScenarioRef } from '../project/scenario-ref.ts';
+import { pinnedOf } from '../replay/repro-file.ts';
+import { vitestText } from '../replay/vitest-text.ts';
+
+/** For the test on the page: some hundred short runs. */
+const eventsMax = 200_000;
+
+/** Returns the page unchanged if its run was not shrunk. */
+export async function withShrunkRun(
+  page: RunPage,
+  repro: Repro | null,
+  { ref, watchdogMs }: { readonly ref: ScenarioRef; readonly watchdogMs: number },
+  acquire: AcquireWorker,
+): Promise<RunPage> {
+  const from = repro?.shrunkFrom;
+  if (repro === null || from === undefined) return page;
+  const { seed } = from;
+  const file = ref.from === 'file' ? shownPath(ref.file) : null;
+  const command = replayCommand({ scenario: ref.name, seed, repro: from.repro, file });
+  const run = { ref, pinned: pinnedOf(repro), found: repro.violation, eventsMax, share: shareOf(from) };
+  const test = await orLost(writeTest(run, process.cwd(), watchdogMs, acquire));
+  // The seed of the shrunk run draws another plan, so the page and its test name the seed in which the
+  // violation was found.
+  const vitestTest = test === null || test instanceof WorkerLost ? vitestText(ref, seed, true) : test;
+  const about = { ...page.about, seed, vitestTest };
+  return { ...page, about: { ...about, shrunk: { sentence: shrunkSentence(from), command } } };
+}

@@ -1,0 +1,136 @@
+/**
+ * Identifies the running code: version, commit, Node, and a digest of all built files that can influence a
+ * trace hash. Equal digests with different hashes mean nondeterminism, so the digest also covers a user's
+ * scenario and the files that it imports.
+ */
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import type { Hash } from 'node:crypto';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { withLf } from '../../../sim/platform/line-ends.ts';
+
+/** Folders whose code takes part in a run. The last one holds the code that the files of a build share. */
+const rooms = ['core', 'sim', 'properties', 'scenarios', 'chunks'];
+
+export interface BuildIdentity {
+  readonly version: string;
+  /** Seven hex digits, or `unknown` outside a checkout. */
+  readonly commit: string;
+  /** Without the leading v. */
+  readonly node: string;
+}
+
+let known: BuildIdentity | undefined;
+
+/** Identity of the running code. Git is called only once. */
+export function buildIdentity(): BuildIdentity {
+  known ??= { version: packageVersion(), commit: currentCommit(), node: process.versions.node };
+  return known;
+}
+
+/** The folder that contains `core`, `sim` …: `dist`, or the sources in tests. */
+function root(): string {
+  return fileURLToPath(new URL('../../..', import.meta.url));
+}
+
+/** From `package.json`; `unknown` if it is missing. */
+export function packageVersion(): string {
+  for (const folder of [root(), join(root(), '..')]) {
+    const file = join(folder, 'package.json');
+    if (existsSync(file)) return (JSON.parse(readFileSync(file, 'utf8')) as { version: string }).version;
+  }
+  return 'unknown';
+}
+
+/** The commit of the user's project, or that of the package if the project is not in Git. */
+function currentCommit(): string {
+  for (const cwd of [process.cwd(), root()]) {
+    const git = spawnSync('git', ['rev-parse', '--short=7', 'HEAD'], {
+      cwd,
+      encoding: 'utf8',
+      timeout: 60_000,
+    });
+    if (git.status === 0) return git.stdout.trim();
+  }
+  return 'unknown';
+}
+
+/**
+ * SHA-256 over the built files. For a scenario in a file, also over that file and all files that it names by
+ * relative path: imports, and programs that it runs. The lock file identifies the installed packages. 32 hex
+ * digits.
+ */
+export function digestOfBuild(scenarioFile: string | null): string {
+  // Reading the built files takes longer than many runs.
+  built ??= hashOfBuiltFiles();
+  const hash = built.copy();
+  if (scenarioFile !== null) {
+    addScenario(hash, scenarioFile);
+    const lock = lockFileAbove(dirname(scenarioFile));
+    if (lock !== null) add(hash, 'packages', lock);
+  }
+  return hash.digest('hex').slice(0, 32);
+}
+
+/** The parts of that digest, so that a replay can say what has changed. */
+export function digestsOfParts(scenarioFile: string | null): { stormglass: string; own: string } {
+  // Without the lock file, which changes with each new Stormglass.
+  const own = createHash('sha256');
+  if (scenarioFile !== null) addScenario(own, scenarioFile);
+  return { stormglass: digestOfBuild(null), own: own.digest('hex').slice(0, 32) };
+}
+
+function addScenario(hash: Hash, scenarioFile: string): void {
+  importedFiles(scenarioFile).forEach((file, i) => add(hash, `scenario/${i}`, file));
+}
+
+let built: Hash | undefined;
+
+function hashOfBuiltFiles(): Hash {
+  const hash = createHash('sha256');
+  for (const room of rooms) {
+    const folder = join(root(), room);
+    if (!existsSync(folder)) continue;
+    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .map((name) => name.replaceAll('\\', '/'))
+      .filter((name) => /(?<!\.test|\.d)\.(js|ts)$/.test(name))
+      .sort((a, b) => (a < b ? -1 : 1));
+    for (const name of files) add(hash, `${room}/${name}`, join(folder, name));
+  }
+  return hash;
+}
+
+function add(hash: Hash, name: string, file: string): void {
+  hash.update(`${name}\0`);
+  // The line ends of a checkout are no change of its code.
+  hash.update(withLf(readFileSync(file, 'latin1')), 'latin1');
+  hash.update('\0');
+}
+
+const lockFiles = ['package-lock.json', 'pnpm-lock.yaml', 'yarn.lock', 'bun.lock'];
+
+function lockFileAbove(folder: string): string | null {
+  const found = lockFiles.map((name) => join(folder, name)).find((file) => existsSync(file));
+  if (found !== undefined) return found;
+  return folder === dirname(folder) ? null : lockFileAbove(dirname(folder));
+}
+
+/**
+ * Returns a file and, depth first, all files that it names by relative path. It reads the source and does not
+ * run it. Any string may be a path, because services are run, not imported.
+ */
+export function importedFiles(file: string, seen = new Set<string>()): string[] {
+  if (seen.has(file)) return [...seen];
+  seen.add(file);
+  const text = readFileSync(file, 'utf8');
+  for (const match of text.matchAll(/['"`](\.{1,2}\/[^'"`\n]+|[\w./-]+\.(?:[cm]?[jt]s|sql))['"`]/g)) {
+    const base = resolve(dirname(file), match[1]!);
+    const found = [base, `${base}.ts`, `${base}.js`, base.replace(/\.js$/, '.ts')].find(
+      (path) => /\.([cm]?[jt]s|sql)$/.test(path) && existsSync(path),
+    );
+    if (found !== undefined) importedFiles(found, seen);
+  }
+  return [...seen];
+}

@@ -1,0 +1,188 @@
+/**
+ * Loads scenarios: from the catalogue, from a file (`--scenario FILE`), or from the files of
+ * `stormglass.config`. It runs inside workers, so that a file that never finishes loading can be stopped.
+ */
+import { existsSync, statSync } from 'node:fs';
+import { extname } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { slashed } from '../../../sim/platform/real-paths.ts';
+import type { Scenario } from '../author/scenario.ts';
+import { InputError } from '../input/input-error.ts';
+import { shownPath } from '../input/shown-path.ts';
+import { importTypeScript } from './import-typescript.ts';
+import type { ScenarioDescription, ScenarioRef, Source } from './scenario-ref.ts';
+
+const endings = ['.js', '.mjs', '.cjs', '.ts', '.mts', '.cts'];
+
+export interface LoadedScenario {
+  readonly ref: ScenarioRef;
+  readonly scenario: Scenario;
+}
+
+/**
+ * Loads the scenarios of a source, in order.
+ * @throws InputError SCENARIO_FILE_NOT_FOUND, SCENARIO_FILE_KIND, SCENARIO_FILE_THREW, SCENARIO_FILE_EMPTY
+ */
+export async function loadSource(source: Source): Promise<LoadedScenario[]> {
+  return source.from === 'catalogue' ? loadCatalogue() : loadFile(source.file);
+}
+
+/**
+ * Loads the scenario of a reference.
+ * @throws InputError as `loadSource`, and SCENARIO_GONE if it is no longer there
+ */
+export async function loadRef(ref: ScenarioRef): Promise<Scenario> {
+  const source: Source = ref.from === 'catalogue' ? { from: 'catalogue' } : { from: 'file', file: ref.file };
+  const all = await loadSource(source);
+  const found =
+    all.find((s) => s.ref.name === ref.name && s.ref.exportName === ref.exportName) ??
+    all.find((s) => s.ref.name === ref.name);
+  if (found !== undefined) return found.scenario;
+  const where = ref.from === 'catalogue' ? 'the catalogue' : shownPath(ref.file);
+  throw new InputError('SCENARIO_GONE', `there is no scenario "${ref.name}" in ${where} any more.`, [
+    ref.from === 'catalogue'
+      ? 'try: npx stormglass list'
+      : 'try: … --scenario FILE, with the file that defines it now',
+  ]);
+}
+
+/** Describes a scenario without running it. */
+export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 'ref'> {
+  const { name, summary, minSeeds, properties, faults, reach, progressBoundUs } = scenario;
+  const { optional = [] } = scenario.mixed ?? {};
+  return {
+    name,
+    summary,
+    minSeeds,
+    properties: properties.map(({ id }) => id),
+    assumptions: properties.flatMap(({ id, assumes }) =>
+      assumes.length === 0 ? [] : [{ property: id, assumes: [...assumes] }],
+    ),
+    families: properties.flatMap(({ id, family }) =>
+      family === undefined ? [] : [{ property: id, family }],
+    ),
+    faults: [...new Set(faults.map(({ id }) => id))],
+    ...(optional.length > 0 && { optionalFaults: [...optional] }),
+    reach: reach.map(({ name, sentence }) => ({ name, sentence })),
+    progressBoundUs: properties.some(({ id }) => id === 'progress') ? progressBoundUs : null,
+    ...(scenario.system.hostNames !== undefined && { ofPrograms: true }),
+  };
+}
+
+async function loadCatalogue(): Promise<LoadedScenario[]> {
+  // eslint-disable-next-line import-x/no-restricted-paths -- a worker loads the catalogue by name
+  const { catalogue } = await import('../../raft/catalogue/index.ts');
+  return catalogue.map((entry) => ({
+    ref: {
+      from: 'catalogue',
+      name: entry.name,
+      file: withinPackage(entry.file),
+      exportName: entry.exportName,
+    },
+    scenario: entry.scenario,
+  }));
+}
+
+/** The path of a module within the package, which is the same on every machine. */
+function withinPackage(url: string): string {
+  const root = new URL('../../..', import.meta.url).href;
+  return url.startsWith(root) ? url.slice(root.length) : url;
+}
+
+async function loadFile(file: string): Promise<LoadedScenario[]> {
+  const exports = await importFile(file, 'SCENARIO_FILE', 'scenario file');
+  const loaded: LoadedScenario[] = [];
+  // For CommonJS in TypeScript, `default` exists but is not enumerable.
+  for (const [exportName, value] of Object.entries({ ...exports, default: exports['default'] })) {
+    if (!isScenario(value) || loaded.some((s) => s.scenario === value)) continue;
+    loaded.push({ ref: { from: 'file', name: value.name, file, exportName }, scenario: value });
+  }
+  if (loaded.length === 0) {
+    throw new InputError('SCENARIO_FILE_EMPTY', `${shownPath(file)} exports no scenario.`, [
+      "try: export default scenario({ name: '…', nodes: 3, … }) in it",
+    ]);
+  }
+  return loaded;
+}
+
+function isScenario(value: unknown): value is Scenario {
+  if (typeof value !== 'object' || value === null) return false;
+  const { name, plan, system, properties } = value as Partial<Scenario>;
+  return (
+    typeof name === 'string' &&
+    typeof plan === 'function' &&
+    system !== undefined &&
+    Array.isArray(properties)
+  );
+}
+
+/**
+ * Imports a user's JavaScript or TypeScript file.
+ * @param code prefix of the error codes: `SCENARIO_FILE`
+ * @throws InputError `…_NOT_FOUND`, `…_KIND`, `…_THREW`
+ */
+export async function importFile(
+  file: string,
+  code: string,
+  what: string,
+): Promise<{ [name: string]: unknown }> {
+  if (!existsSync(file) || !statSync(file).isFile()) {
+    throw new InputError(`${code}_NOT_FOUND`, `there is no ${what} ${shownPath(file)}.`, [
+      'try: check the path; it is relative to the folder in which the command runs',
+    ]);
+  }
+  if (!endings.includes(extname(file))) {
+    throw new InputError(`${code}_KIND`, `a ${what} ends in ${endings.join(', ')}; got ${shownPath(file)}.`, [
+      'try: a file with one of these endings',
+    ]);
+  }
+  try {
+    return (
+      extname(file).endsWith('ts') ? await importTypeScript(file) : await import(pathToFileURL(file).href)
+    ) as {
+      [name: string]: unknown;
+    };
+  } catch (error) {
+    // Not a mistake in the file.
+    if ((error as { code?: unknown } | null)?.code === 'CANNOT_RUN') throw error;
+    if (error instanceof Error && 'code' in error && error.code === 'BAD_SCENARIO') {
+      const next = 'next' in error ? String(error.next) : 'see the scenario';
+      throw new InputError(
+        'BAD_SCENARIO',
+        `${shownPath(file)}: ${error.message}`,
+        [`try: ${next}`],
+        error.stack,
+      );
+    }
+    const text = error instanceof Error ? error.message : String(error);
+    const firstLine = (text.split('\n')[0] ?? '').trim().replace(/\.$/, '');
+    const stack = error instanceof Error ? (error.stack ?? '') : '';
+    throw new InputError(
+      `${code}_THREW`,
+      `${shownPath(file)} threw an error while it was loaded: ${firstLine}${placeIn(file, `${text}\n${stack}`)}.`,
+      [`try: ${nextStep(text)}`],
+      error instanceof Error ? (error.stack ?? text) : text,
+    );
+  }
+}
+
+/** Advice for an error of loading. Node's own message often only says that something was not found. */
+function nextStep(text: string): string {
+  if (/Cannot use import statement outside a module|Unexpected token 'export'/.test(text)) {
+    return 'rename it to .mjs: its package.json declares .js files as CommonJS';
+  }
+  if (/Cannot find (package|module) 'stormglass'/.test(text)) {
+    return 'install stormglass in the project of that file, or use a .ts file, which does not need it installed';
+  }
+  return 'fix the file; --debug prints the stack trace';
+}
+
+/** Line and column in the file, if the error contains them: ` (line 3, column 7)`. */
+function placeIn(file: string, text: string): string {
+  for (const name of [file, slashed(file), pathToFileURL(file).href]) {
+    const from = text.indexOf(`${name}:`);
+    const [, line, column] = from < 0 ? [] : (/^:(\d+):(\d+)/.exec(text.slice(from + name.length)) ?? []);
+    if (line !== undefined) return ` (line ${line}, column ${column!})`;
+  }
+  return '';
+}

@@ -1,0 +1,130 @@
+/** Collects the data for the page of a run, in the worker that made the run and has its scenario loaded. */
+import type { Finding } from '../../../properties/finding.ts';
+import { hostsOf } from '../../../properties/run/hosts.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { runPageOf } from '../../../reports/page/data/run-page-of.ts';
+import type { PlacedHistory, RunAbout, RunPage } from '../../../reports/page/run-page.ts';
+import type { Story } from '../../../reports/story/step.ts';
+import { buildStory } from '../../../reports/story/story.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { buildIdentity } from '../project/build-identity.ts';
+import type { ScenarioRef } from '../project/scenario-ref.ts';
+import type { SeedResult } from '../run/run-contract.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { placedHistory } from './placed-history.ts';
+import type { Pinned } from './repro-fit.ts';
+import { vitestText } from './vitest-text.ts';
+import { askWhatIf, type WhatIfQuestion } from './what-if.ts';
+
+/** Data for the page that the run itself does not have. */
+export interface PageRequest {
+  /** The property whose violation the page explains; null: the first one violated, if any. */
+  readonly property: string | null;
+  /** The violation, if the run has to stop before it: an event that never ends. */
+  readonly finding: Finding | null;
+  /**
+   * If this is the lowest of several seeds of a campaign with the same kind of violation: the number of those
+   * seeds.
+   */
+  readonly failingSeeds: number | null;
+  readonly command: string;
+  /** The command that goes on with the experiments, if their budget ended. */
+  readonly goOn?: string | null;
+  /** Also run the seed without each fault, and with other random numbers. */
+  readonly whatIf: boolean;
+}
+
+/** A run recorded to its end, or as far as it can go. */
+export interface RecordedRun {
+  readonly scenario: Scenario;
+  readonly ref: ScenarioRef;
+  readonly seed: number;
+  /** From a repro; null: the plan was drawn from the seed. */
+  readonly pinned: Pinned | null;
+  readonly plan: ScenarioPlan;
+  readonly result: SeedResult;
+  readonly record: RunRecord;
+  /** Called now and then with the virtual time, so that a worker can show that it is alive. */
+  readonly onProgress: (virtualUs: number) => void;
+}
+
+export interface MadePage {
+  readonly page: RunPage;
+  readonly whatIf?: WhatIfQuestion;
+}
+
+/** Makes the page, except for parts that need more runs. */
+export function pageOfRun(run: RecordedRun, request: PageRequest): MadePage {
+  const { scenario, plan, pinned, result, record } = run;
+  const finding = findingToShow(result, request);
+  const story = finding === null ? [] : storyOf(run, finding);
+  const [open] = result.undecided;
+  const property = finding?.property ?? open?.property;
+  const rule = scenario.properties.find(({ id }) => id === property)?.sentence ?? null;
+  const page = runPageOf({
+    record,
+    finding,
+    story,
+    ...(finding === result.findings[0] && { isolation: result.isolation, explanation: result.explanation }),
+    goOn: request.goOn,
+    rule,
+    undecided: finding === null ? (open ?? null) : null,
+    judged: { properties: scenario.properties.length, switchedOff: result.switchedOff },
+    about: aboutRun(run, request),
+    linearizability: request.finding === null ? placed(run, finding) : null,
+    whatIf: null,
+  });
+  if (!request.whatIf || finding === null || request.finding !== null) return { page };
+  const { decisions = [] } = pinned ?? {};
+  const reported = { ...result, findings: [finding] };
+  const { progressBoundUs } = scenario;
+  const triesCalm = runtimeOf(scenario.system).isAsynchronous;
+  const facts = {
+    plan,
+    result: reported,
+    story,
+    steps: record.steps,
+    decisions,
+    progressBoundUs,
+    triesCalm,
+  };
+  return { page, whatIf: askWhatIf(facts) };
+}
+
+function storyOf({ result, record }: RecordedRun, finding: Finding): Story {
+  return finding === result.findings[0] && result.story !== undefined
+    ? result.story
+    : buildStory(record, finding);
+}
+
+/** The history of clients, judged again in a run that goes to its end. */
+function placed(run: RecordedRun, finding: Finding | null): PlacedHistory | null {
+  const { scenario, seed, plan, pinned, result, onProgress } = run;
+  return placedHistory(scenario, seed, finding, result.switchedOff, { ...pinned, plan, onProgress });
+}
+
+/** The requested violation, or another one if the run now has that instead, as after a change of the code. */
+function findingToShow({ findings }: SeedResult, { property, finding }: PageRequest): Finding | null {
+  return findings.find((one) => one.property === property) ?? findings[0] ?? finding;
+}
+
+function aboutRun(run: RecordedRun, request: PageRequest): RunAbout {
+  const { scenario, ref, seed, plan, pinned, result, record } = run;
+  const { servers, clients, absent } = plan.world;
+  const drawn = pinned === null || JSON.stringify(scenario.plan(seed)) === JSON.stringify(pinned.plan);
+  return {
+    scenario: scenario.name,
+    seed,
+    // If a run stopped before an event that never ends, its hash covers only the beginning.
+    hash: request.finding === null ? result.hash : null,
+    ...buildIdentity(),
+    ...hostsOf(plan.world),
+    hosts: servers + clients,
+    ...(absent !== undefined && { absent }),
+    events: record.events,
+    untilUs: record.untilUs,
+    failingSeeds: request.failingSeeds,
+    command: request.command,
+    vitestTest: vitestText(ref, seed, drawn),
+  };
+}

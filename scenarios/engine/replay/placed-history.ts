@@ -1,0 +1,223 @@
+/**
+ * Explains linearizability on the page of a run: the operations on one object, an order that explains as many
+ * as possible, and the operation that fits nowhere.
+ *
+ * A violation of another property ends a run at once. At that point the affected client may not have its
+ * answer yet, and a model must allow any result for an open operation. So the seed runs again to its end
+ * without that property.
+ */
+import { recordInto } from '../../../properties/history/history-handlers.ts';
+import {
+  HistoryRecorder,
+  type Operation,
+  type RecordedOperation,
+} from '../../../properties/history/history.ts';
+import {
+  checkLinearizable,
+  type NotLinearizable,
+} from '../../../properties/history/linearizability/check.ts';
+import { componentsOf, type Component } from '../../../properties/history/linearizability/components.ts';
+import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
+import { linearize } from '../../../properties/history/linearizability/linearize.ts';
+import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
+import { describeOperation, describeState } from '../../../properties/history/linearizability/model.ts';
+import { routed } from '../../../properties/per-group.ts';
+import type { Finding } from '../../../properties/finding.ts';
+import type { Handlers } from '../../../properties/property.ts';
+import type { PlacedHistory, PlacedOperation } from '../../../reports/page/run-page.ts';
+import type { RunOptions } from '../run/run-contract.ts';
+import { runSeed, STATES_MAX } from '../run/run-seed.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+
+/** Most operations that a page contains for one order, and for the smaller history. */
+const placedMax = 120;
+const historyMax = 60;
+/** Limits for finding an order if everything fits: a fraction of a second. */
+const orderedMax = 5_000;
+const orderStepsMax = 300_000;
+
+export type SameRun = Pick<RunOptions, 'plan' | 'decisions' | 'resolutions' | 'onProgress'>;
+
+/** The history of a group's clients: of the whole run, and up to the violation. */
+interface Heard {
+  readonly whole: HistoryRecorder;
+  readonly before: HistoryRecorder;
+}
+
+/**
+ * Runs a seed again and judges its history by the models of the scenario's properties.
+ *
+ * @param finding the violation; null if all held
+ * @param switchedOff properties that the plan switched off; their models are not used
+ * @param options those of the original run. Every event of the run must end.
+ * @returns null if the scenario has no such active property, or no client started an operation
+ */
+export function placedHistory(
+  scenario: Scenario,
+  seed: number,
+  finding: Finding | null,
+  switchedOff: readonly string[],
+  options: SameRun = {},
+): PlacedHistory | null {
+  const models = scenario.properties
+    .filter(isLinearizability)
+    .filter((property) => !switchedOff.includes(property.id))
+    .toSorted((a, b) => Number(b.id === finding?.property) - Number(a.id === finding?.property))
+    .map((property) => property.model);
+  if (models.length === 0) return null;
+  const plan = options.plan ?? scenario.plan(seed);
+  const heard = hear(scenario, seed, plan, finding?.seq ?? Infinity, options);
+  const judging = {
+    maxStates: STATES_MAX,
+    ...(options.onProgress && { onProgress: () => options.onProgress!(0) }),
+  };
+  let undecided: PlacedHistory | null = null;
+  for (const { whole } of heard) {
+    for (const model of models) {
+      const operations = historyFor(model, whole);
+      const result = checkLinearizable(model, operations, judging);
+      if (result.verdict === 'undecided' && `linearizable-${model.name}` === finding?.property)
+        undecided = openHistory(model, operations.length, result.message);
+      if (result.verdict !== 'violation') continue;
+      // Operations that started later are not part of this violation.
+      const { invokedUs = 0 } = result.operation;
+      if (finding === null || invokedUs <= finding.at) return violated(model, operations, result);
+    }
+  }
+  return undecided ?? explained(models, heard, finding);
+}
+
+/** Runs the seed to its end, recording only histories: one for each group. */
+function hear(
+  scenario: Scenario,
+  seed: number,
+  plan: ScenarioPlan,
+  lastSeq: number,
+  options: SameRun,
+): readonly Heard[] {
+  const heard: Heard[] = [];
+  const listen = (): Handlers => {
+    const whole = new HistoryRecorder();
+    const before = new HistoryRecorder();
+    heard.push({ whole, before });
+    return bothInto(recordInto(whole, false), recordInto(before, false), lastSeq);
+  };
+  const listener = plan.groups === undefined ? listen() : routed(plan.groups, listen);
+  runSeed({ ...scenario, properties: [], reach: [] }, seed, { ...options, plan, listener });
+  return heard;
+}
+
+/** Passes everything to `whole`, and to `before` only what happened up to an event. */
+function bothInto(whole: Handlers, before: Handlers, lastSeq: number): Handlers {
+  const both: { [kind: string]: NonNullable<Handlers[string]> } = {};
+  for (const kind of Object.keys(whole)) {
+    both[kind] = (observation, envelope) => {
+      whole[kind]?.(observation, envelope);
+      if (envelope.seq <= lastSeq) before[kind]?.(observation, envelope);
+    };
+  }
+  return both;
+}
+
+function historyFor(model: AnyModel, recorder: HistoryRecorder): readonly RecordedOperation[] {
+  return model.sessionEnds === true ? [...recorder.history(), ...recorder.sessionEnds()] : recorder.history();
+}
+
+function componentsFor(model: AnyModel, operations: readonly Operation[]): readonly Component[] {
+  return componentsOf(model, model.prepare?.(operations) ?? operations);
+}
+
+function violated(model: AnyModel, operations: readonly Operation[], result: NotLinearizable): PlacedHistory {
+  const { key, operation, history, prefix, possible, reason } = result;
+  const onKey = componentsFor(model, operations).find((one) => one.key === key);
+  const order = prefix?.operations ?? [];
+  return {
+    model: model.name,
+    key: key === null ? null : String(key),
+    verdict: 'not-linearizable',
+    operations: onKey?.operations.length ?? operations.length,
+    smaller: history.length,
+    fit: order.length,
+    placed: withStates(model, order).slice(-placedMax),
+    unplaced: [placedOperation(model, operation, '')],
+    history: lastWith(history, operation).map((one) => placedOperation(model, one, '')),
+    possible,
+    reason,
+  };
+}
+
+/** The last operations of a history, always including the one that it is about. */
+function lastWith(history: readonly Operation[], about: Operation): readonly Operation[] {
+  const sorted = history.toSorted((a, b) => a.invokedAt - b.invokedAt || a.id - b.id);
+  return sorted.filter((one, i) => i >= sorted.length - historyMax || one.id === about.id);
+}
+
+function openHistory(model: AnyModel, operations: number, message: string): PlacedHistory {
+  const nothing = { smaller: 0, fit: 0, placed: [], unplaced: [], history: [], possible: [] };
+  return { model: model.name, key: null, verdict: 'undecided', operations, ...nothing, reason: message };
+}
+
+/**
+ * The result if the history up to the violation is correct: the order for the object of the violation, or for
+ * the busiest one.
+ */
+function explained(
+  models: readonly AnyModel[],
+  heard: readonly Heard[],
+  finding: Finding | null,
+): PlacedHistory | null {
+  const { key, lock, barrier } = finding?.about ?? {};
+  const name = key ?? lock ?? barrier;
+  let best: { readonly model: AnyModel; readonly component: Component; readonly weight: number } | null =
+    null;
+  for (const { before } of heard) {
+    for (const model of models) {
+      for (const component of componentsFor(model, historyFor(model, before))) {
+        const isNamed = name !== undefined && String(component.key) === name;
+        const weight = component.operations.length + (isNamed ? 1e9 : 0);
+        if (best === null || weight > best.weight) best = { model, component, weight };
+      }
+    }
+  }
+  if (best === null) return null;
+  const { model, component } = best;
+  const { operations } = component;
+  const found = operations.length > orderedMax ? null : linearize(model, operations, orderStepsMax);
+  const placed = withStates(model, found?.order ?? []);
+  return {
+    model: model.name,
+    key: component.key === null ? null : String(component.key),
+    verdict: 'ok',
+    operations: operations.length,
+    smaller: 0,
+    fit: placed.length,
+    placed: placed.slice(-placedMax),
+    unplaced: [],
+    history: [],
+    possible: [],
+    reason: '',
+  };
+}
+
+/** Adds to each operation of an order the state of the model after it. */
+function withStates(model: AnyModel, order: readonly Operation[]): readonly PlacedOperation[] {
+  let state: unknown = model.init();
+  return order.map((operation) => {
+    if (state !== null) state = model.step(state, operation.op, operation.value);
+    return placedOperation(model, operation, state === null ? '' : describeState(model, state));
+  });
+}
+
+function placedOperation(model: AnyModel, operation: Operation, state: string): PlacedOperation {
+  const { id, process, outcome, invokedUs = 0, completedUs = Infinity } = operation;
+  const { node = -1 } = operation as Partial<RecordedOperation>;
+  return {
+    id,
+    process,
+    host: node,
+    text: describeOperation(model, operation.op, operation.value),
+    fromUs: invokedUs,
+    toUs: outcome === 'ok' && Number.isFinite(completedUs) ? completedUs : -1,
+    state,
+  };
+}

@@ -1,0 +1,99 @@
+/** Makes and writes repro files. `open-repro.ts` reads them. */
+import { resolve } from 'node:path';
+import type { Repro } from '../../../reports/result/repro.ts';
+import { reproSchemaVersion } from '../../../reports/result/schema-versions.ts';
+import { plainJson } from '../../../reports/words/visible-text.ts';
+import { buildIdentity, digestOfBuild, digestsOfParts } from '../project/build-identity.ts';
+import type { ScenarioPlan } from '../author/scenario.ts';
+import { shownPath } from '../input/shown-path.ts';
+import type { SeedResult } from '../run/run-contract.ts';
+import { writeWhole } from '../input/whole-file.ts';
+import type { Pinned } from './repro-fit.ts';
+import type { ScenarioRef } from '../project/scenario-ref.ts';
+
+/** Digests by scenario file, each computed only once. */
+const known = new Map<string | null, Pick<Repro, 'digest' | 'parts'>>();
+
+/** Digests of the code that a scenario runs on, and of its parts. */
+export function digestsOf(ref: ScenarioRef): Pick<Repro, 'digest' | 'parts'> {
+  const file = ref.from === 'file' ? ref.file : null;
+  const digests = known.get(file) ?? { digest: digestOfBuild(file), parts: digestsOfParts(file) };
+  known.set(file, digests);
+  return digests;
+}
+
+export function digestOf(ref: ScenarioRef): string {
+  return digestsOf(ref).digest;
+}
+
+/** Makes the repro of a run from its first finding. */
+export function makeRepro(
+  ref: ScenarioRef,
+  result: SeedResult,
+  plan: ScenarioPlan,
+  seedEpoch: number,
+  ended: boolean,
+): Repro {
+  const [violation] = result.findings;
+  if (violation === undefined) throw new Error(`seed ${result.seed} of ${ref.name} violated nothing`);
+  const repro = {
+    schema: reproSchemaVersion,
+    ...buildIdentity(),
+    seedEpoch,
+    scenario: { name: ref.name, from: ref.from, file: portablePath(ref), export: ref.exportName },
+    configuration: plan.configuration ?? null,
+    seed: result.seed,
+    plan: {
+      world: plan.world,
+      clients: plan.clients,
+      ...(plan.groups && { groups: plan.groups }),
+      ...(plan.habits && { habits: plan.habits }),
+      ...(plan.atEnd && { atEnd: plan.atEnd }),
+      ...(plan.ignore && { ignore: plan.ignore }),
+    },
+    decisions: plan.decisions ?? [],
+    resolutions: result.resolutions,
+    hash: ended ? result.hash : null,
+    checkpoints: result.checkpoints,
+    event: violation.seq,
+    ...digestsOf(ref),
+    violation,
+  };
+  // Through JSON, so that the object in memory equals the one read from the file.
+  return JSON.parse(JSON.stringify(repro)) as Repro;
+}
+
+/**
+ * Paths of users' files are relative to the current folder, so that repros can be committed to a repository.
+ */
+function portablePath(ref: ScenarioRef): string {
+  return ref.from === 'file' ? shownPath(ref.file) : ref.file;
+}
+
+/** Returns the scenario of a repro; `override` is the value of `--scenario FILE`. */
+export function refOf(repro: Repro, override: string | null): ScenarioRef {
+  const { name, from, file } = repro.scenario;
+  if (override !== null)
+    return { from: 'file', name, file: resolve(override), exportName: repro.scenario.export };
+  return { from, name, file: from === 'file' ? resolve(file) : file, exportName: repro.scenario.export };
+}
+
+/** The parts of a repro that a replay uses. */
+export function pinnedOf(repro: Repro): Pinned {
+  const plan = { ...repro.plan, configuration: repro.configuration };
+  // The schema has checked it. Extra fields of a scenario's own faults are kept.
+  return { plan, decisions: repro.decisions, resolutions: repro.resolutions } as unknown as Pinned;
+}
+
+export function reproName(scenario: string, seed: number): string {
+  return `${scenario.replaceAll(/[^A-Za-z0-9._-]+/g, '-')}-${seed}.json`;
+}
+
+/**
+ * Writes a repro completely or not at all. Returns the path relative to the current folder.
+ * @throws InputError OUT_NOT_WRITABLE
+ */
+export function writeRepro(folder: string, repro: Repro): string {
+  const name = reproName(repro.scenario.name, repro.seed);
+  return writeWhole(folder, name, `${plainJson(repro, 1)}\n`);
+}

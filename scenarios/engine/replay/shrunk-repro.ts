@@ -1,0 +1,81 @@
+/** The repro of a shrunk run, and what reports tell of it. */
+import { hostName, hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
+import type { Repro } from '../../../reports/result/repro.ts';
+import type { ExplainedViolation } from '../../../reports/result/tally.ts';
+import type { Explained } from '../../../reports/story/explanation.ts';
+import type { RunSize, ShrunkFrom } from '../../../reports/words/shrunk-words.ts';
+import { plainJson } from '../../../reports/words/visible-text.ts';
+import { seedEpoch } from '../author/draw-plan.ts';
+import { writeWhole } from '../input/whole-file.ts';
+import type { ScenarioRef } from '../project/scenario-ref.ts';
+import type { SeedResult } from '../run/run-contract.ts';
+import { makeRepro, reproName } from './repro-file.ts';
+import type { Pinned } from './repro-fit.ts';
+
+/** A smaller run that shows the violation of another one. */
+export interface ShrunkRun {
+  readonly smallest: { readonly run: Pinned; readonly before: RunSize; readonly after: RunSize };
+  readonly result: SeedResult;
+  readonly isSmallest: boolean;
+  /** What experiments have shown about it. */
+  readonly explained?: Explained | undefined;
+  /** How often it shows the violation with other seeds; missing if the search was stopped before. */
+  readonly otherSeeds?: { readonly runs: number; readonly violated: number };
+}
+
+/** Where the violation was found: its seed and its repro file. */
+export type FoundIn = Pick<ShrunkFrom, 'seed' | 'repro'>;
+
+export function shrunkFrom({ smallest, isSmallest }: ShrunkRun, { seed, repro }: FoundIn): ShrunkFrom {
+  const { before, after, run } = smallest;
+  const { absent = [], ...hosts } = run.plan.world;
+  const without = absent.map((host) => hostName(host, hosts));
+  return { seed, repro, before, after, isSmallest, ...(without.length > 0 && { without }) };
+}
+
+export function shrunkRepro(ref: ScenarioRef, shrunk: ShrunkRun, found: FoundIn): Repro {
+  const { smallest, result, otherSeeds, explained } = shrunk;
+  const { plan, decisions } = smallest.run;
+  const repro = makeRepro(ref, result, plan, seedEpoch, true);
+  // JSON leaves out what is undefined.
+  const more = { decisions, shrunkFrom: shrunkFrom(shrunk, found), otherSeeds, explained };
+  return JSON.parse(JSON.stringify({ ...repro, ...more })) as Repro;
+}
+
+/**
+ * Writes it beside the repro of the whole run: `crash-during-fsync-2.shrunk.json`.
+ * @param seed the one in which the violation was found
+ * @throws InputError OUT_NOT_WRITABLE
+ */
+export function writeShrunkRepro(folder: string, repro: Repro, seed: number): string {
+  const name = reproName(repro.scenario.name, seed).replace(/\.json$/, '.shrunk.json');
+  return writeWhole(folder, name, `${plainJson(repro, 1)}\n`);
+}
+
+export function shrunkViolation(
+  reported: Pick<ExplainedViolation, 'scenario' | 'file' | 'test'>,
+  shrunk: ShrunkRun,
+  found: FoundIn,
+  repro: string | null,
+): ExplainedViolation {
+  const { scenario, file, test } = reported;
+  return {
+    ...violationOf(shrunk.result, shrunk.smallest.run.plan.world),
+    ...shrunk.explained,
+    scenario,
+    repro,
+    file,
+    test,
+    shrunkFrom: shrunkFrom(shrunk, found),
+  };
+}
+
+/** What a run itself tells of a violation. The story is that of the first one. */
+export function violationOf(
+  { scenario, seed, findings, inForce, lastEvents, story, isolation, explanation }: SeedResult,
+  run: RunHosts,
+  finding = findings[0]!,
+): Omit<ExplainedViolation, 'repro' | 'file'> {
+  const reported = { scenario, seed, ...hostsOf(run), finding, inForce, lastEvents };
+  return finding === findings[0] ? { ...reported, story, isolation, explanation } : reported;
+}

@@ -1,0 +1,14 @@
+/** Programs for a test, written into a folder that is removed afterwards. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll } from 'vitest';
+
+/** The folder is inside the package, so that programs can import npm packages. */
+export function folderWith(files: { readonly [name: string]: string }): string {
+  const cache = join(import.meta.dirname, '../../../node_modules/.cache');
+  mkdirSync(cache, { recursive: true });
+  const folder = mkdtempSync(join(cache, 'programs-'));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  afterAll(() => rmSync(folder, { recursive: true }));
+  return folder;
+}

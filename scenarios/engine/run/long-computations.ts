@@ -1,0 +1,43 @@
+/**
+ * Counts the callbacks in which a program computed for a long real time. They take no simulated time, so the
+ * run hides what they cause: late timers, lost locks, failed health checks.
+ */
+import type { Count } from '../../../properties/counters.ts';
+import type { CallbackTimer } from '../../../sim/guest/index.ts';
+import { timeCallbacks } from '../../../sim/guest/index.ts';
+import type { WorldPlan } from '../../../sim/plan.ts';
+import { hostName } from '../../../sim/plan.ts';
+import { usedMs } from './thread-time.ts';
+
+/** Of processor time, because on a busy machine any callback may take long. */
+const LONG_MS = 500;
+/** Reading the processor time is dear, so a reading serves for this long. */
+const READING_MS = 50;
+
+/** @returns a function that stops it */
+export function countLongComputations(world: WorldPlan, count: Count): () => void {
+  timeCallbacks(
+    timerThat((host, ms) => {
+      count('computed', hostName(host, world));
+      count('computed-ms', hostName(host, world), Math.round(ms));
+    }),
+  );
+  return () => timeCallbacks(null);
+}
+
+function timerThat(reports: (host: number, ms: number) => void): CallbackTimer {
+  let beganAt = 0;
+  let reading = { at: -Infinity, usedMs: 0 };
+  return {
+    begin() {
+      beganAt = performance.now();
+      if (beganAt - reading.at > READING_MS) reading = { at: beganAt, usedMs: usedMs() };
+    },
+    end(host) {
+      const tookMs = performance.now() - beganAt;
+      if (tookMs < LONG_MS) return;
+      const ms = Math.min(tookMs, usedMs() - reading.usedMs - (beganAt - reading.at));
+      if (ms >= LONG_MS) reports(host, ms);
+    },
+  };
+}

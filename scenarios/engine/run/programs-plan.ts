@@ -1,0 +1,15 @@
+/** What properties may know of the plan of a run of programs. */
+import type { ProgramsPlan } from '../../../properties/property.ts';
+import type { ScenarioPlan, System } from '../author/scenario.ts';
+
+/** Undefined if the system runs no programs. */
+export function programsPlanOf({ services }: System, plan: ScenarioPlan): ProgramsPlan | undefined {
+  if (services === undefined) return undefined;
+  const { episodes, network, absent = [] } = plan.world;
+  // The calm run had all services, and a shrunk run may lack some.
+  const later = absent.length > 0 ? [] : plan.clients.flatMap(({ afterwards }) => afterwards ?? []);
+  const working = later.flatMap(({ functions }) =>
+    functions.filter(({ works }) => works).map(({ name }) => name),
+  );
+  return { services, episodes, network, working, rotations: later[0]?.rotations ?? [] };
+}

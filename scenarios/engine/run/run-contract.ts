@@ -1,0 +1,103 @@
+/** Options and result of running one seed. Campaigns, replays, the test runner and benchmarks share them. */
+import type { Envelope, Observation } from '../../../core/observe.ts';
+import type { Handlers } from '../../../properties/property.ts';
+import type { CountData, EventData, SeedOutcome } from '../../../reports/result/tally.ts';
+import type { Scout } from '../../../sim/explore/steered-order.ts';
+import type { HeldBack } from '../../../sim/held-back.ts';
+import type { HostView } from '../../../sim/inspect.ts';
+import type { Decision, Resolution } from '../../../sim/plan.ts';
+import type { DeliveredMessage, ReseedAt, SentMessage } from '../../../sim/world.ts';
+import type { DataPattern, FoundData } from './dump-data.ts';
+import type { RunRecorder } from './run-recorder.ts';
+import type { ScenarioPlan } from '../author/scenario.ts';
+
+/** All options are optional. By default the plan is drawn from the seed, and the run is judged. */
+export interface RunOptions {
+  /** A plan from a repro, instead of drawing one. */
+  readonly plan?: ScenarioPlan;
+  readonly decisions?: readonly Decision[];
+  /** One message, and its retransmissions, arrive later. All others keep their fate. @internal */
+  readonly heldBack?: HeldBack;
+  /** Recorded results of triggers and selectors, from a repro. */
+  readonly resolutions?: readonly Resolution[];
+  /**
+   * Continue with other random numbers after an event. The plan and the clients' operations stay the same.
+   */
+  readonly reseedAt?: ReseedAt;
+  /** Stop at this virtual time in microseconds, and judge what happened until then. */
+  readonly untilUs?: number;
+  /** Run a seed again after a violation, to tell what led to it; default true. */
+  readonly tellStory?: boolean;
+  /**
+   * With the story: run the seed up to three times more, to find out whether transactions that overlap are
+   * the cause; default true.
+   */
+  readonly findIsolation?: boolean;
+  /** Called with every message that is sent. */
+  readonly onSend?: (sent: SentMessage) => void;
+  /** Called with every observation at once, while `listener` may wait for the end of the event. @internal */
+  readonly onObservation?: (observation: Observation, envelope: Envelope) => void;
+  /** Called with the text of every event (replay --trace). */
+  readonly onEvent?: (event: TracedEvent, delivered: DeliveredMessage | null) => void;
+  /**
+   * Called once a virtual second, several times a second while the history is judged, and every few thousand
+   * events while a violation is replayed for its story. A worker uses it to show that it is alive.
+   */
+  readonly onProgress?: (virtualUs: number) => void;
+  /** Runs each virtual second by calling `run`, so that a caller can stop an endless one. */
+  readonly eachSecond?: (run: () => void) => void;
+  /**
+   * Called right before each event is passed to a process; 0: the run is over and judged. If an event never
+   * ends, it is the last one reported. Costs time.
+   */
+  readonly onEntering?: (seq: number, atUs: number, host: number) => void;
+  /** Receives the observations too, after the properties. */
+  readonly listener?: Handlers;
+  /** Records the run with its causality. Costs time and memory. */
+  readonly recorder?: RunRecorder;
+  /** Looks at a run that follows a schedule, and receives its observations. @internal */
+  readonly scout?: Scout & Pick<RunRecorder, 'observe'>;
+  /** Stop after this event, and do not judge the history. */
+  readonly until?: number;
+  /** With `until`: hosts whose state is returned. */
+  readonly dump?: readonly number[];
+  /** Data of built-in servers that is returned. @internal */
+  readonly dumpData?: readonly DataPattern[] | undefined;
+  /** With `until`: called right before that event is handled. */
+  readonly onBeforeLast?: () => void;
+  /** Judge the history after the run (linearizability); default true. */
+  readonly judgeHistory?: boolean;
+}
+
+/** One event of a trace, for reading and for `diff`. */
+export interface TracedEvent extends EventData {
+  /** Rolling hash after the event, hex. */
+  readonly hash: string;
+}
+
+/** The result of one seed: verdict, hash, counts, and what reports need for a violation. */
+export interface SeedResult extends SeedOutcome {
+  readonly scenario: string;
+  /** 12 hex digits. */
+  readonly hash: string;
+  /** Rolling hash every 1,000 events, hex. A replay must match all of them. */
+  readonly checkpoints: readonly string[];
+  /** Part of `elapsedMs`: judging the history. */
+  readonly judgeMs: number;
+  readonly counts: RunCounts;
+  readonly resolutions: readonly Resolution[];
+  readonly lastEvents: readonly TracedEvent[];
+  /** State of the hosts in `dump` after the last event. */
+  readonly views?: readonly HostView[];
+  /** For each pattern of `dumpData`. @internal */
+  readonly data?: readonly FoundData[];
+}
+
+/** Counts of one run. */
+export interface RunCounts extends CountData {
+  /** Sum over replicas of their last term. */
+  readonly finalTerm: number;
+  readonly snapshotsInstalled: number;
+  /** Bytes appended to all disks. */
+  readonly bytesWritten: number;
+}

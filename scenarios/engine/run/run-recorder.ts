@@ -1,0 +1,270 @@
+/**
+ * Records a run for reports as plain data: steps of hosts, messages with their causes, and observations. It
+ * listens to the observations, messages and events of a world.
+ */
+import type { Envelope, Observation } from '../../../core/observe.ts';
+import type { Codec } from '../../../core/ports.ts';
+import { hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
+import { LogRecorder } from '../../../properties/run/log-recorder.ts';
+import type { ObservedStep, RecordedFault, RunRecord } from '../../../properties/run/run-record.ts';
+import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/world.ts';
+
+/** Kinds that occur several times for every entry or fsync. */
+const frequent = new Set([
+  'fsyncStarted',
+  'fsynced',
+  'folderSynced',
+  'recordsWritten',
+  'journaled',
+  'entryAppended',
+  'applied',
+  'committed',
+  'readServed',
+  'refused',
+  'timerRan',
+]);
+/** How many of them are kept at least, the latest ones: minutes of a busy cluster. */
+const frequentKept = 400_000;
+/** Number of steps whose text is kept. */
+const textsKept = 65_536;
+/** Number of lost messages whose text is kept. */
+const lostTextsKept = 4_096;
+/** Observations about the whole run, which belong to no host. */
+const worldWide = new Set(['faultStarted', 'faultEnded', 'healed']);
+/** Kinds of events that are not a step of the host with their number. */
+const ofNobody = new Set(['fault', 'fault-end', 'fault-tick', 'heal']);
+
+/**
+ * A short label for a message: its type, the type of its content for group messages, or the first word of its
+ * description.
+ */
+function labelOf(message: unknown, describe: (message: unknown) => string): string {
+  if (typeof message === 'object' && message !== null) {
+    const { type, message: inner } = message as { type?: unknown; message?: unknown };
+    if (type === 'group' && inner !== undefined) return labelOf(inner, describe);
+    if (typeof type === 'string' && type.length <= labelMax) return type;
+  }
+  return /[A-Za-z][\w-]*/.exec(describe(message))?.[0].slice(0, labelMax) ?? 'message';
+}
+
+/** Longer types are not used as labels. */
+const labelMax = 32;
+
+/** The label of a message whose earlier copy had already arrived. */
+const repeated = 'repeat';
+
+/** Gathers the record of one run. */
+export class RunRecorder {
+  readonly #describe: (message: unknown) => string;
+  readonly #labelOf: (message: unknown) => string;
+  readonly #identityOf: (message: unknown) => string | null;
+  /**
+   * Messages that may be sent again: first copy by sender, receiver and identity; first copy by place; first
+   * copies that arrived.
+   */
+  readonly #firstCopies = new Map<string, number>();
+  readonly #copyOf = new Map<number, number>();
+  readonly #arrived = new Set<number>();
+  readonly #hosts: number;
+  readonly #ofPrograms: boolean;
+  readonly #steps = {
+    seq: [] as number[],
+    at: [] as number[],
+    host: [] as number[],
+    kind: [] as string[],
+    message: [] as number[],
+  };
+  readonly #messages = {
+    step: [] as number[],
+    to: [] as number[],
+    number: [] as number[],
+    copies: [] as number[],
+    label: [] as string[],
+  };
+  /** For each link, the places of its messages in order of their numbers. */
+  readonly #links: (number[] | undefined)[] = [];
+  readonly #labels = new Map<string, string>();
+  readonly #faults: { -readonly [K in keyof RecordedFault]: RecordedFault[K] }[] = [];
+  readonly #running = new Map<number, number>();
+  readonly #linksCut: (episode: number, targets: readonly number[]) => RecordedFault['cut'];
+  readonly #argsOf: (episode: number) => RecordedFault['args'];
+  readonly #texts = new Map<number, string>();
+  readonly #lostTexts = new Map<number, string>();
+  readonly #log = new LogRecorder();
+  #observations: ObservedStep[] = [];
+  #frequent = 0;
+  #events = 0;
+  #untilUs = 0;
+
+  /**
+   * @param hosts number of servers and clients
+   * @param words a codec, or only its `describe`: it describes a message in words that begin with its type
+   * @param linksCut the one-way links that an episode with these targets cuts; null: not known
+   * @param argsOf the amounts of an episode
+   */
+  constructor(
+    hosts: number,
+    words: Pick<Codec, 'describe' | 'label' | 'identity'> | ((message: unknown) => string) | undefined,
+    linksCut: (episode: number, targets: readonly number[]) => RecordedFault['cut'] = () => null,
+    ofPrograms = false,
+    argsOf: (episode: number) => RecordedFault['args'] = () => undefined,
+  ) {
+    const codec = typeof words === 'function' ? { describe: words } : (words ?? {});
+    this.#ofPrograms = ofPrograms;
+    this.#hosts = hosts;
+    this.#linksCut = linksCut;
+    this.#argsOf = argsOf;
+    this.#describe = (message) => codec.describe?.(message) ?? '';
+    this.#identityOf = (message) => codec.identity?.(message) ?? null;
+    this.#labelOf = (message) => codec.label?.(message) ?? labelOf(message, this.#describe);
+  }
+
+  /** For the `observe` option of a world. */
+  observe(observation: Observation, { seq, at, node, group }: Envelope): void {
+    if (worldWide.has(observation.kind)) {
+      this.#observeWorld(observation, seq, at);
+      return;
+    }
+    const step = this.#stepOf(seq, at, node);
+    this.#log.observe(step, node, group, observation);
+    this.#observations.push({ step, group, observation: { ...observation } as Observation });
+    if (!frequent.has(observation.kind)) return;
+    this.#frequent += 1;
+    if (this.#frequent > 2 * frequentKept) this.#leaveOut();
+  }
+
+  /** For the `onSend` option of a world. */
+  sent({
+    seq,
+    at,
+    from,
+    to,
+    number,
+    copies,
+    message,
+  }: Omit<SentMessage, 'delayUs'> & Partial<SentMessage>): void {
+    const { step, to: tos, number: numbers, copies: all, label: labels } = this.#messages;
+    (this.#links[from * this.#hosts + to] ??= []).push(step.length);
+    step.push(this.#stepOf(seq, at, from));
+    tos.push(to);
+    numbers.push(number);
+    all.push(copies);
+    const label = this.#labelOf(message);
+    const known = this.#labels.get(label);
+    if (known === undefined) this.#labels.set(label, label);
+    labels.push(known ?? label);
+    const place = labels.length - 1;
+    const identity = this.#identityOf(message);
+    if (identity !== null) {
+      const key = `${from} ${to} ${identity}`;
+      const first = this.#firstCopies.get(key) ?? place;
+      this.#firstCopies.set(key, first);
+      this.#copyOf.set(place, first);
+    }
+    if (copies === 0) this.#keepLost(place, message);
+  }
+
+  /** For the `onEvent` option of a world. */
+  event({ seq, at, host, kind, text }: RecordedEvent, delivered: DeliveredMessage | null): void {
+    this.#events = seq;
+    this.#untilUs = at;
+    const { seq: seqs, kind: kinds, message } = this.#steps;
+    if (ofNobody.has(kind)) {
+      for (let step = seqs.length - 1; step >= 0 && seqs[step] === seq; step -= 1) {
+        kinds[step] = kind;
+        this.#keep(step, text);
+      }
+      return;
+    }
+    const step = this.#stepOf(seq, at, host);
+    kinds[step] = kind;
+    this.#keep(step, text);
+    if (delivered === null) return;
+    const place = this.#links[delivered.from * this.#hosts + host]?.[delivered.number - 1] ?? -1;
+    message[step] = place;
+    const first = this.#copyOf.get(place);
+    if (first === undefined) return;
+    if (this.#arrived.has(first)) this.#messages.label[place] = repeated;
+    else this.#arrived.add(first);
+  }
+
+  /** @param run the hosts, or only the number of servers */
+  record(scenario: string, seed: number, run: RunHosts | number): RunRecord {
+    // One fault may cause steps of several hosts, with alternating observations.
+    this.#observations.sort((a, b) => a.step - b.step);
+    return {
+      scenario,
+      seed,
+      ...hostsOf(typeof run === 'number' ? { servers: run } : run),
+      ...(this.#ofPrograms && { ofPrograms: true }),
+      hosts: this.#hosts,
+      events: this.#events,
+      untilUs: this.#untilUs,
+      steps: this.#steps,
+      messages: this.#messages,
+      observations: this.#observations,
+      faults: this.#faults,
+      log: this.#log.columns,
+      texts: this.#texts,
+      lostTexts: this.#lostTexts,
+      firstCopies: this.#copyOf,
+    };
+  }
+
+  /** The step of a host during an event. Several observations and messages share it. */
+  #stepOf(seq: number, at: number, host: number): number {
+    const { seq: seqs, at: ats, host: hosts, kind, message } = this.#steps;
+    for (let step = seqs.length - 1; step >= 0 && seqs[step] === seq; step -= 1) {
+      if (hosts[step] === host) return step;
+    }
+    seqs.push(seq);
+    ats.push(at);
+    hosts.push(host);
+    kind.push('');
+    message.push(-1);
+    return seqs.length - 1;
+  }
+
+  #observeWorld(observation: Observation, seq: number, at: number): void {
+    const { kind, episode } = observation as { kind: string; episode: number };
+    if (kind === 'faultStarted') {
+      const { fault, targets } = observation as { fault: string; targets: readonly number[] };
+      this.#running.set(episode, this.#faults.length);
+      const cut = this.#linksCut(episode, targets);
+      const args = this.#argsOf(episode);
+      const planned = args !== undefined && { episode, args };
+      this.#faults.push({ fault, hosts: [...targets], seq, fromUs: at, toUs: Infinity, cut, ...planned });
+    }
+    if (kind === 'faultEnded') {
+      const fault = this.#faults[this.#running.get(episode) ?? -1];
+      if (fault === undefined) return;
+      fault.toUs = at;
+      if (fault.episode !== undefined) fault.endSeq = seq;
+    }
+  }
+
+  #keep(step: number, text: string): void {
+    this.#texts.set(step, text);
+    this.#texts.delete(step - textsKept);
+  }
+
+  #keepLost(place: number, message: unknown): void {
+    this.#lostTexts.set(place, this.#describe(message));
+    if (this.#lostTexts.size <= lostTextsKept) return;
+    for (const oldest of this.#lostTexts.keys()) {
+      this.#lostTexts.delete(oldest);
+      break;
+    }
+  }
+
+  /** Drops the older half of the frequent observations. */
+  #leaveOut(): void {
+    let spare = this.#frequent - frequentKept;
+    this.#observations = this.#observations.filter(({ observation }) => {
+      if (spare === 0 || !frequent.has(observation.kind)) return true;
+      spare -= 1;
+      return false;
+    });
+    this.#frequent = frequentKept;
+  }
+}

@@ -1,0 +1,231 @@
+/**
+ * Runs one seed from its plan to a verdict: builds the world, checks the scenario's properties, stops at the
+ * first violation, and counts.
+ */
+import type { Counter } from '../../../properties/counters.ts';
+import type { Finding } from '../../../properties/finding.ts';
+import { perGroup, routed } from '../../../properties/per-group.ts';
+import type { Handlers } from '../../../properties/property.ts';
+import { Watchers } from '../../../properties/watchers.ts';
+import { heartbeat } from '../../../sim/heartbeat.ts';
+import { planLengthUs } from '../../../sim/plan.ts';
+import { streamOf } from '../../../sim/random.ts';
+import type { World, WorldStats } from '../../../sim/world.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { settlesFromUs } from '../author/settle-plan.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { aroundPlan } from './around-plan.ts';
+import { findData } from './dump-data.ts';
+import { countLongComputations } from './long-computations.ts';
+import { makeWorldAndLoad } from './make-world.ts';
+import { noteCounter } from './note-counter.ts';
+import { programsPlanOf } from './programs-plan.ts';
+import { propertiesFor } from './properties-for.ts';
+import type { RunOptions, SeedResult } from './run-contract.ts';
+import { RunMeasures } from './run-measures.ts';
+import { countsOf, faultsAround, Tally } from './run-tally.ts';
+import { serviceCounters } from './service-counters.ts';
+import { Settling } from './settling.ts';
+import { describeThrown } from './thrown.ts';
+import { happenedAtUs, STEPS_PER_SIGN, whatLedTo, type LedTo } from './what-led-to.ts';
+
+/** Most states that a linearizability search visits: about two seconds. */
+export const STATES_MAX = 8_000_000;
+/** The default of the option `eachSecond`, for runs that report their progress. */
+export const eachSecondOfAllRuns: { guard?: RunOptions['eachSecond'] } = {};
+
+/**
+ * Runs one seed of a scenario and judges it.
+ * @param seed 1 … 2^53−1; with `options.plan`, the seed of the random streams
+ * @throws GuestError (`GUEST_IN_PROMISE`) if the system runs programs and the call is inside a promise: use
+ *   `await inMacrotask(() => runSeed(…))`. CannotRun if a program needs what is not simulated
+ *   (`UNSUPPORTED`), if this Node is not supported (`UNSUPPORTED_NODE`), or if Stormglass fails
+ *   (`CANNOT_RUN`). Errors of the scenario while it draws its plan are thrown too; errors of its processes
+ *   are violations of `process-alive`
+ */
+export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
+  // Drawing a plan may take a run of its own.
+  const plan = options.plan ?? scenario.plan(seed);
+  return aroundPlan(scenario, plan, () => runAndJudge(scenario, seed, plan, options));
+}
+
+/**
+ * Runs a seed again, and returns what led to its violation.
+ * @param finding the first one of `runSeed`
+ */
+export function explainSeed(
+  scenario: Scenario,
+  seed: number,
+  finding: Finding,
+  options: RunOptions = {},
+): LedTo {
+  const plan = options.plan ?? scenario.plan(seed);
+  return aroundPlan(scenario, plan, () => ledTo(scenario, plan, options, finding));
+}
+
+function ledTo(scenario: Scenario, plan: ScenarioPlan, options: RunOptions, finding: Finding): LedTo {
+  const { decisions = [], resolutions, reseedAt, untilUs = Infinity, eachSecond, onProgress } = options;
+  const { heldBack } = options;
+  const same: RunOptions = {
+    plan,
+    decisions,
+    untilUs,
+    ...(resolutions && { resolutions }),
+    ...(heldBack && { heldBack }),
+    ...(reseedAt && { reseedAt }),
+    ...(eachSecond && { eachSecond }),
+    ...(onProgress && { onProgress }),
+    tellStory: false,
+  };
+  return whatLedTo(scenario, plan, options, finding, (recorder) => {
+    const { findings, undecided } = runAndJudge(scenario, plan.world.seed, plan, { ...same, recorder });
+    return [...findings, ...undecided].map(({ message }) => message);
+  });
+}
+
+function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, options: RunOptions): SeedResult {
+  const startedAt = performance.now();
+  const { world: worldPlan } = plan;
+  const hosts = worldPlan.servers + worldPlan.clients;
+  const { on, off } = propertiesFor(scenario, plan, options);
+  const tally = new Tally(worldPlan.clients > 0 ? worldPlan.servers : 0);
+  const measured = new RunMeasures();
+  const review = runtimeOf(scenario.system).beginWorld(options.listener);
+  const listeners: Handlers[] = [tally.on, measured.on(plan.groups)];
+  if (review.listener !== undefined) listeners.push(review.listener);
+  // A property may fail before there is a world to stop.
+  let running: World | null = null;
+  const { reach, handlers } = countReaches(scenario, plan, () => (running as World).stats);
+  listeners.push(...handlers);
+  const watchers = new Watchers(
+    plan.groups === undefined ? on : on.map(perGroup),
+    {
+      servers: [...Array(worldPlan.servers).keys()],
+      hosts,
+      firstClient: worldPlan.servers,
+      hostNames: worldPlan.hostNames,
+      ...(plan.groups === undefined ? {} : { groups: plan.groups }),
+      progressBoundUs: scenario.progressBoundUs,
+      rhoPpm: scenario.rhoPpm,
+      maxStates: STATES_MAX,
+      searchAnyway: streamOf(seed, 'judge/search').below(16) === 0,
+      onProgress: () => options.onProgress?.(running?.nowUs ?? 0),
+      thrown: () => describeThrown(running?.thrown),
+      programs: programsPlanOf(scenario.system, plan),
+      ignore: plan.ignore,
+    },
+    () => running?.stop(),
+  );
+  const { count } = watchers.counters;
+  for (const name of scenario.system.addons ?? []) count('addons', name);
+  const counting: readonly Counter[] = [
+    ...(scenario.mixed?.mixes ?? []).map((mix) => mix.counter(scenario, plan, count)),
+    ...serviceCounters(scenario.system.services, count),
+    noteCounter(count),
+  ];
+  watchers.alsoShow([...listeners, ...counting.map((one) => one.on)]);
+  const made = makeWorldAndLoad(scenario, plan, options, (observation, envelope, kind) =>
+    watchers.observe(observation, envelope, kind),
+  );
+  const { world } = made;
+  running = world;
+  if (watchers.findings.length > 0) world.stop();
+  const stopTiming = countLongComputations(worldPlan, watchers.counters.count);
+  const runner = settlesFromUs(plan) === null ? world : new Settling(made, plan, watchers, on);
+  advance(world, runner, Math.min(planLengthUs(worldPlan), options.untilUs ?? Infinity), options);
+  stopTiming();
+  const judgedFrom = performance.now();
+  options.onEntering?.(0, world.nowUs, 0);
+  if (watchers.findings.length === 0 && options.until === undefined) {
+    watchers.end({ at: world.nowUs, node: 0, group: 0, boot: 0, seq: world.events });
+  }
+  const judgeMs = performance.now() - judgedFrom;
+  for (const one of counting) one.end?.(world.nowUs, watchers.findings.length > 0);
+  const succeeded = tally.counts.ok;
+  const { findings, undecided, unserved } = review.end({
+    world,
+    plan,
+    findings: watchers.findings,
+    succeeded,
+    count,
+  });
+  const counters = watchers.counters.taken();
+  const [first] = findings;
+  const led =
+    first === undefined || options.tellStory === false ? null : ledTo(scenario, plan, options, first);
+  const faults = Object.create(null) as Record<string, number>;
+  const touched = Object.create(null) as Record<string, number>;
+  for (const { id } of scenario.faults) {
+    faults[id] = world.fired[id] ?? 0;
+    touched[id] = world.touched[id] ?? 0;
+  }
+  return {
+    scenario: scenario.name,
+    seed,
+    hash: world.hash,
+    checkpoints: world.checkpoints,
+    events: world.events,
+    virtualUs: world.nowUs,
+    elapsedMs: performance.now() - startedAt,
+    judgeMs,
+    findings,
+    ...(watchers.suspicions.size > 0 && { suspicions: [...watchers.suspicions.values()] }),
+    ...(counters !== undefined && { counters }),
+    undecided: [...watchers.undecided, ...undecided],
+    switchedOff: off,
+    faults,
+    touched,
+    reach,
+    counts: countsOf(world, watchers, tally, faults),
+    measures: measured.taken(),
+    resolutions: world.resolutions,
+    ...(unserved !== null && { unserved }),
+    inForce: first === undefined ? [] : faultsAround(tally.inForce, happenedAtUs(first)),
+    lastEvents: led?.lastEvents ?? [],
+    ...(led !== null && { story: led.story, calls: led.calls }),
+    ...(led?.isolation !== undefined && { isolation: led.isolation }),
+    ...(options.dump !== undefined && { views: options.dump.map((host) => world.inspect(host)) }),
+    ...(options.dumpData !== undefined && { data: options.dumpData.map((one) => findData(one, world)) }),
+  };
+}
+
+/** @returns how often each reach has happened so far, and the handlers that count it */
+function countReaches(
+  scenario: Scenario,
+  { groups }: ScenarioPlan,
+  stats: () => WorldStats,
+): { readonly reach: Record<string, number>; readonly handlers: readonly Handlers[] } {
+  // No prototype, so that `__proto__` is an ordinary name.
+  const reach = Object.create(null) as Record<string, number>;
+  const handlers = scenario.reach.map((item) => {
+    reach[item.name] = 0;
+    const watch = (): Handlers => item.watch(() => void (reach[item.name]! += 1), stats).on as Handlers;
+    return groups !== undefined && item.acrossGroups !== true ? routed(groups, watch) : watch();
+  });
+  return { reach, handlers };
+}
+
+/** Runs the world until `lengthUs`, the first violation, or until it has settled. */
+function advance(world: World, runner: Pick<Settling, 'run'>, lengthUs: number, options: RunOptions): void {
+  if (options.until !== undefined) runUntil(world, options.until, options);
+  else if (options.onProgress === undefined && options.eachSecond === undefined) runner.run(lengthUs);
+  else {
+    const { eachSecond = eachSecondOfAllRuns.guard ?? ((run) => run()) } = options;
+    for (let untilUs = 1_000_000; ; untilUs += 1_000_000) {
+      eachSecond(() => runner.run(Math.min(untilUs, lengthUs)));
+      options.onProgress?.(world.nowUs);
+      if (untilUs >= lengthUs || world.isStopped) break;
+    }
+  }
+}
+
+/** Steps to event `until` or to the end of the run. A violation ends the run. */
+function runUntil(world: World, until: number, { onProgress, onBeforeLast }: RunOptions): void {
+  while (world.events < until - 1 && world.step()) {
+    heartbeat();
+    if (world.events % STEPS_PER_SIGN === 0) onProgress?.(world.nowUs);
+  }
+  if (world.isStopped || world.events >= until) return;
+  onBeforeLast?.();
+  world.step();
+}

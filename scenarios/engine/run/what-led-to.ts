@@ -1,0 +1,110 @@
+/**
+ * Finds what led to a violation by repeating the run with a recorder. Recording costs more than running, and
+ * most runs hold.
+ */
+import type { Finding } from '../../../properties/finding.ts';
+import { callsOfStory, type StoryCalls } from '../../../reports/story/programs/calls-of-story.ts';
+import type { Story } from '../../../reports/story/step.ts';
+import { buildStory } from '../../../reports/story/story.ts';
+import { plainCodec } from '../../../sim/digest.ts';
+import { heartbeat } from '../../../sim/heartbeat.ts';
+import { linksCut } from '../../../sim/nemesis/partitions.ts';
+import type { World } from '../../../sim/world.ts';
+import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { isolationOf } from './isolation.ts';
+import { makeWorld } from './make-world.ts';
+import type { RunOptions, TracedEvent } from './run-contract.ts';
+import { RunRecorder } from './run-recorder.ts';
+import { logOf } from '../../../reports/story/programs/log/log.ts';
+import { programStory } from '../../../reports/story/programs/program-story.ts';
+
+/** Number of last events shown for each host involved. */
+const LAST_EVENTS = 6;
+const ignore = (): void => {};
+/** Steps between two progress reports. */
+export const STEPS_PER_SIGN = 4_096;
+
+export interface LedTo {
+  /** Of each host involved. */
+  readonly lastEvents: readonly TracedEvent[];
+  readonly story: Story;
+  /** Of programs: the operations of clients that the story is about. */
+  readonly calls?: StoryCalls | undefined;
+  /** Advice, if transactions that overlap are the cause. */
+  readonly isolation?: string;
+}
+
+export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunRecorder {
+  const codec = scenario.system.codec ?? plainCodec;
+  const hosts = world.servers + world.clients;
+  const episodes = new Map(world.episodes.map((episode) => [episode.id, episode]));
+  const faults = new Map(scenario.faults.map((fault) => [fault.id, fault]));
+  const { tracesRequests } = runtimeOf(scenario.system);
+  return new RunRecorder(
+    hosts,
+    codec,
+    (id, targets) => {
+      const episode = episodes.get(id);
+      const fault = faults.get(episode?.fault ?? '');
+      return episode === undefined || fault === undefined ? null : linksCut(fault, targets, episode, hosts);
+    },
+    tracesRequests,
+    (id) => (tracesRequests ? episodes.get(id)?.args : undefined),
+  );
+}
+
+/**
+ * Runs the plan again, and returns the last events of each host involved and the story.
+ * @param judge runs it once more with this recorder, and returns the messages of all violations
+ */
+export function whatLedTo(
+  scenario: Scenario,
+  plan: ScenarioPlan,
+  options: RunOptions,
+  finding: Finding,
+  judge: (recorder: RunRecorder) => readonly string[],
+): LedTo {
+  const { servers } = plan.world;
+  const { nodes, seq } = finding;
+  const untilUs = happenedAtUs(finding);
+  const involved = nodes.length > 0 ? nodes : [...Array(servers).keys()];
+  const kept = new Map<number, TracedEvent[]>(involved.map((node) => [node, []]));
+  const recorder = recorderOf(scenario, plan);
+  let reached = false;
+  const world = makeWorld(scenario, plan, options, ignore, recorder, (event) => {
+    if (event.seq >= seq || event.at > untilUs) reached = true;
+    const events = kept.get(event.host);
+    if (events === undefined || event.seq > seq || event.at > untilUs) return;
+    events.push(event);
+    if (events.length > LAST_EVENTS) events.shift();
+  });
+  const onStep = ({ events, nowUs }: World): void => {
+    heartbeat();
+    if (events % STEPS_PER_SIGN === 0) options.onProgress?.(nowUs);
+  };
+  while (!reached && world.step()) onStep(world);
+  const record = recorder.record(scenario.name, plan.world.seed, plan.world);
+  const log = record.ofPrograms === true ? logOf(record, finding) : null;
+  const story = log === null ? buildStory(record, finding) : programStory(record, log, finding).story;
+  const runAgainUntil = (isOver: () => boolean): void => {
+    const again = makeWorld(scenario, plan, options, ignore, recorderOf(scenario, plan), ignore);
+    while (!isOver() && again.nowUs <= untilUs && again.step()) onStep(again);
+  };
+  const judgeAgain = (): readonly string[] => judge(recorderOf(scenario, plan));
+  const isolation =
+    options.findIsolation === false
+      ? null
+      : isolationOf(record, story, finding, { runUntil: runAgainUntil, judge: judgeAgain });
+  return {
+    lastEvents: [...kept.values()].flat().sort((a, b) => a.seq - b.seq),
+    story,
+    calls: log === null ? undefined : callsOfStory(record, log, finding),
+    ...(isolation !== null && { isolation }),
+  };
+}
+
+/** When the finding happened. For a finding made after the run, that is its last evidence. */
+export function happenedAtUs(finding: Finding): number {
+  return finding.evidence.at(-1)?.at ?? finding.at;
+}

@@ -1,0 +1,80 @@
+/** The runtime of ordinary programs, which `services()` runs. */
+import type { Handlers } from '../../../properties/property.ts';
+import {
+  caughtRefusals,
+  inUtc,
+  outside,
+  takeSimulatorError,
+  undoLatePatches,
+  withPrograms,
+} from '../../../sim/guest/index.ts';
+import { withDatabases } from '../../../sim/servers/index.ts';
+import { checkBlame } from './blame.ts';
+import { checkNode } from './check-node.ts';
+import { doubtsOf } from './doubts.ts';
+import { collectEndedWorlds } from './ended-worlds.ts';
+import { LaterListener } from './later-listener.ts';
+import type { EndedRun, Reviewed, SystemRuntime, WorldReview } from './system-runtime.ts';
+import { soughtInVain, statesOf, whyUnserved, withDetails, withReason } from './unserved.ts';
+import { withValueInSentence } from './value-in-sentence.ts';
+
+/** Programs load their packages on each host, and handle an event in about a quarter of a millisecond. */
+const WORK_PER_HOST = 15_000;
+const WORK_PER_EVENT = 300;
+
+export const programRuntime: SystemRuntime = {
+  // Their timeouts are right in a data centre whose clocks follow NTP. Only faults may break what they rely
+  // on.
+  conditions: {
+    ratePpm: 100,
+    offsetUs: 2_000,
+    driftPpm: 1,
+    disk: { tears: 'ends', writeBackUs: 30_000_000, freesSpace: true },
+  },
+  isAsynchronous: true,
+  tracesRequests: true,
+  isSlow: true,
+  workOf: (hosts, events) => WORK_PER_HOST * hosts + WORK_PER_EVENT * events,
+  aroundRun: (work) =>
+    inUtc(() => {
+      checkNode();
+      collectEndedWorlds();
+      return withDatabases(() => withPrograms(work));
+    }),
+  observer: outside,
+  beginWorld,
+  reset: () => undoLatePatches().length > 0,
+};
+
+function beginWorld(listener: Handlers | undefined): WorldReview {
+  // Those of an earlier world do not count.
+  takeSimulatorError();
+  const later = listener === undefined ? null : new LaterListener(listener);
+  return {
+    listener: later?.on,
+    end(run) {
+      later?.end();
+      return review(run);
+    },
+  };
+}
+
+function review({ world, plan, findings, succeeded, count }: EndedRun): Reviewed {
+  const refusals = caughtRefusals();
+  checkBlame(findings, world.thrown);
+  const hosts = plan.world.servers + plan.world.clients;
+  const states = statesOf(world, hosts);
+  const unserved = succeeded === 0 ? whyUnserved(states) : null;
+  if (findings.length === 0)
+    for (const text of soughtInVain(states.slice(0, plan.world.servers))) count('in-vain', text);
+  if (findings.length === 0 && unserved === null)
+    for (const state of states)
+      if (state?.noLogin !== undefined)
+        count('in-vain', `a client was locked out at the end: ${state.noLogin}`);
+  const undecided = doubtsOf(findings, hosts, undoLatePatches());
+  if (undecided.length > 0) return { findings: [], undecided, unserved };
+  const explained = findings.map((found) =>
+    withDetails(unserved === null ? found : withReason(found, unserved), refusals),
+  );
+  return { findings: explained.map((found) => withValueInSentence(found, plan)), undecided, unserved };
+}

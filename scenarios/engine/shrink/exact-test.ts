@@ -1,0 +1,310 @@
+/**
+ * Writes a shrunk run as an `ExactRun`, for a test that people read and keep. The test leaves random choices
+ * to seeds, so that it survives changes of the code. So each simpler form is tried with several seeds, and
+ * kept if enough of them show the violation.
+ */
+import { hostName } from '../../../properties/run/hosts.ts';
+import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
+import type { Episode } from '../../../sim/plan.ts';
+import { selectorOf } from '../../../sim/targets.ts';
+import { calmNetwork, constant, exactly, type ExactFault, type ExactRun } from '../author/exactly.ts';
+import { faultsOf, startOf } from '../author/plan-parts.ts';
+import type { Scenario } from '../author/scenario.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
+import type { ExactTest } from '../replay/exact-test-text.ts';
+import type { Pinned } from '../replay/repro-fit.ts';
+import type { FoundViolation, Sought } from '../run/same-violation.ts';
+import { soughtOf } from '../run/same-violation.ts';
+import { operationsOf } from './smaller-plans.ts';
+import type { Shown } from './try-run.ts';
+import { isShown, tryRun, worldEvents } from './try-run.ts';
+import type { Pattern } from '../../../sim/plan.ts';
+
+/** How many seeds a test runs: the first of these in which enough seeds show the violation. */
+const seedCounts = [20, 50, 100, 200, 500];
+const enough = 5;
+/** Times are rounded to one of these, in ms, the coarsest first. */
+const grainsMs = [1_000, 100, 10, 1];
+/** Tried as the duration of every message or fsync. */
+const constantsMs = [1, 5, 20];
+/** Arguments of built-in faults that list hosts. */
+const hostLists = ['spared', 'left', 'right'];
+const faultIds = Object.values(builtInFaults).flatMap((classes) => classes.map(({ id }) => id));
+
+/**
+ * Returns null if no run that can be written down shows the violation.
+ * @param eventsMax most events of all runs together; with few, the test stays longer than it need be
+ */
+export function exactTest(
+  scenario: Scenario,
+  pinned: Pinned,
+  found: FoundViolation,
+  eventsMax: number,
+  onProgress: () => void,
+): ExactTest | null {
+  const sought = soughtOf(found);
+  const shown = tryRun(scenario, sought, pinned, onProgress);
+  return isShown(shown) ? new Writing(scenario, sought, eventsMax, onProgress).test(shown) : null;
+}
+
+class Writing {
+  readonly #scenario: Scenario;
+  readonly #sought: Sought;
+  readonly #onProgress: () => void;
+  #eventsLeft: number;
+  #best!: ExactRun;
+  #first = 1;
+  #seeds = 0;
+  #enough = enough;
+
+  constructor(scenario: Scenario, sought: Sought, eventsMax: number, onProgress: () => void) {
+    this.#eventsLeft = eventsMax;
+    this.#scenario = scenario;
+    this.#sought = sought;
+    this.#onProgress = onProgress;
+  }
+
+  test(shown: Shown): ExactTest | null {
+    const whole = wholeRun(this.#scenario, shown);
+    // With other random choices it may take longer until the violation occurs.
+    const longer = [0, 500, 2_000].map((ms) => ({ ...whole, untilMs: Math.ceil(whole.untilMs) + ms }));
+    const counted = [whole, ...longer].map((run) => ({ run, seeds: this.#seedsFor(run) }));
+    const [best] = counted.sort((a, b) => a.seeds - b.seeds);
+    this.#best = best!.run;
+    this.#seeds = best!.seeds;
+    if (this.#seeds === Infinity) {
+      // Only few random choices show it, so the test names one.
+      this.#best = whole;
+      [this.#first, this.#seeds, this.#enough] = [shown.run.plan.world.seed, 1, 1];
+      if (this.#shownIn(whole) < 1) return null;
+    }
+    this.#simplify();
+    if (this.#first === 1 && this.#seeds > 1) this.#seeds = Math.min(this.#seeds, this.#seedsFor(this.#best));
+    return { run: this.#best, seeds: this.#seeds, first: this.#first };
+  }
+
+  #seedsFor(run: ExactRun): number {
+    let shown = 0;
+    let seed = 1;
+    for (const count of seedCounts) {
+      for (; seed <= count && this.#eventsLeft > 0; seed += 1) {
+        if (this.#shows(run, seed)) shown += 1;
+        if (shown >= enough) return count;
+      }
+    }
+    return Infinity;
+  }
+
+  /** How many seeds of the test show the violation; stops counting at enough. */
+  #shownIn(run: ExactRun): number {
+    let shown = 0;
+    for (let seed = this.#first; seed < this.#first + this.#seeds && shown < this.#enough; seed += 1) {
+      if (this.#shows(run, seed)) shown += 1;
+    }
+    return shown;
+  }
+
+  #shows(run: ExactRun, seed: number): boolean {
+    const scenario = written(this.#scenario, run);
+    if (scenario === null) return false;
+    const pinned = { plan: scenario.plan(seed), decisions: [], resolutions: [] };
+    const tried = tryRun(scenario, this.#sought, pinned, this.#onProgress);
+    this.#eventsLeft -= worldEvents + (isShown(tried) ? tried.result.events : tried.events);
+    return isShown(tried);
+  }
+
+  #keeps(run: ExactRun): boolean {
+    if (this.#eventsLeft <= 0 || this.#shownIn(run) < this.#enough) return false;
+    this.#best = run;
+    return true;
+  }
+
+  #simplify(): void {
+    for (const field of optional) {
+      if (this.#best[field] === undefined || this.#keeps(without(this.#best, field))) continue;
+      if (field === 'configuration' || field === 'driftPpm') this.#fewerFields(field);
+    }
+    (this.#best.faults ?? []).forEach((_, i) => this.#simplerFault(i));
+    this.#constantTimes();
+    this.#rounderTimes();
+    const { faults } = this.#best;
+    if (faults !== undefined) this.#keeps({ ...this.#best, faults: [...faults].sort(byTime) });
+  }
+
+  /** One duration for all messages, or for all fsyncs, in place of random ones. */
+  #constantTimes(): void {
+    for (const ms of constantsMs) {
+      const { network, fsync } = this.#best;
+      if (network !== undefined) this.#keeps({ ...without(this.#best, 'network'), messageMs: ms });
+      if (fsync !== undefined) this.#keeps({ ...without(this.#best, 'fsync'), fsyncMs: ms });
+    }
+  }
+
+  #fewerFields(field: 'configuration' | 'driftPpm'): void {
+    for (const name of Object.keys(this.#best[field]!)) {
+      this.#keeps({ ...this.#best, [field]: without(this.#best[field] as Record<string, unknown>, name) });
+    }
+  }
+
+  #simplerFault(i: number): void {
+    const fault = (): ExactFault => this.#best.faults![i]!;
+    const keeps = (simpler: ExactFault): boolean =>
+      this.#keeps({ ...this.#best, faults: this.#best.faults!.with(i, simpler) });
+    // `power-cut` in place of `power-cut-in-vote`: the same effect, aimed differently.
+    const plainer = faultIds.filter((id) => id !== fault().fault && fault().fault.includes(id));
+    plainer.some((id) => keeps({ ...fault(), fault: id }));
+    if (fault().args !== undefined && !keeps(without(fault(), 'args'))) {
+      for (const name of Object.keys(fault().args!)) {
+        keeps({ ...fault(), args: without(fault().args!, name) });
+      }
+    }
+    keeps(without(fault(), 'forMs'));
+  }
+
+  #rounderTimes(): void {
+    const { faults = [], operations = [] } = this.#best;
+    const times: readonly ((run: ExactRun, change: (ms: number) => number) => ExactRun)[] = [
+      (run, change) => ({ ...run, untilMs: change(run.untilMs) }),
+      ...faults.flatMap((fault, i) => [
+        changing('faults', i, 'atMs'),
+        ...(fault.forMs === undefined ? [] : [changing('faults', i, 'forMs')]),
+      ]),
+      ...operations.map((_, i) => changing('operations', i, 'atMs')),
+    ];
+    for (const time of times) {
+      grainsMs.some((grain) =>
+        [Math.round, Math.ceil, Math.floor].some((round) => {
+          const rounder = time(this.#best, (ms) => round(ms / grain) * grain);
+          return rounder.untilMs > 0 && this.#keeps(rounder);
+        }),
+      );
+    }
+  }
+}
+
+/** Fields that may be left out, the hardest to read first. */
+const optional = [
+  ...(['configuration', 'network', 'fsync', 'driftPpm', 'groups', 'messages', 'clients'] as const),
+  ...(['quorum', 'healMs'] as const),
+];
+
+function changing(list: 'faults' | 'operations', i: number, field: 'atMs' | 'forMs') {
+  return (run: ExactRun, change: (ms: number) => number): ExactRun => {
+    const entries = run[list] as readonly ExactFault[];
+    const entry = entries[i]!;
+    return { ...run, [list]: entries.with(i, { ...entry, [field]: change(entry[field]!) }) };
+  };
+}
+
+function byTime(a: ExactFault, b: ExactFault): number {
+  return a.atMs - b.atMs;
+}
+
+/** Null if `exactly()` refuses it. A simpler form may end before its last operation begins. */
+function written(scenario: Scenario, run: ExactRun): Scenario | null {
+  try {
+    return exactly(scenario, run);
+  } catch (error) {
+    if (error instanceof ScenarioError) return null;
+    throw error;
+  }
+}
+
+function without<T extends object>(object: T, field: keyof T): T {
+  return Object.fromEntries(Object.entries(object).filter(([name]) => name !== field)) as T;
+}
+
+/** All that the plan says, in the words of `exactly()`. */
+function wholeRun(scenario: Scenario, shown: Shown): ExactRun {
+  const { plan, decisions } = shown.run;
+  const { world } = plan;
+  const { phases, servers, clients } = world;
+  const nameOf = (host: number): string => hostName(host, world);
+  const untilMs = phases.weatherUs / 1_000;
+  const usual = scenario.plan(1).world;
+  const drifting = world.clocks.flatMap(({ driftPpm }, host) =>
+    driftPpm === 0 ? [] : [[nameOf(host), driftPpm] as const],
+  );
+  const faults = faultsOf(plan)
+    .map((episode) => faultOf(episode, nameOf))
+    .filter(({ atMs }) => atMs < untilMs);
+  const operations = operationsOf(shown).map(({ client, position, fromUs }) => {
+    const { op, ifHeld, group } = plan.clients[client]!.operations[position]!;
+    const more = { ...(ifHeld !== undefined && { ifHeld }), ...(group !== undefined && { group }) };
+    return { atMs: fromUs / 1_000, client: nameOf(servers + client), op, ...more };
+  });
+  const messages = decisions.map(({ link, n, drop, delayUs, copies }) => {
+    const [from, to] = link.split('>').map((host) => nameOf(Number(host))) as [string, string];
+    return {
+      from,
+      to,
+      nth: n,
+      ...(drop !== undefined && { lost: drop }),
+      ...(delayUs !== undefined && { delayMs: delayUs / 1_000 }),
+      ...(copies !== undefined && { copies }),
+    };
+  });
+  const heals = phases.quorumUs + phases.allUs > 0;
+  return {
+    servers,
+    clients,
+    ...(plan.configuration !== null && { configuration: plan.configuration as object }),
+    ...(plan.groups !== undefined && {
+      groups: plan.groups.map(({ id, voters }) => ({ id, voters: voters.map(nameOf) })),
+    }),
+    ...(!isSame(world.network, calmNetwork(usual.network)) && { network: world.network }),
+    ...(!isSame(world.disk.fsync, constant(usual.disk.fsync)) && { fsync: world.disk.fsync }),
+    ...(drifting.length > 0 && { driftPpm: Object.fromEntries(drifting) }),
+    ...(faults.length > 0 && { faults }),
+    ...(operations.length > 0 && { operations }),
+    ...(messages.length > 0 && { messages }),
+    untilMs,
+    ...(heals && {
+      healMs: {
+        quorum: phases.quorumUs / 1_000,
+        all: Math.max(phases.settlesAfterUs ?? phases.allUs, Math.min(phases.allUs, 1_000)) / 1_000,
+      },
+      quorum: phases.quorum.map(nameOf),
+    }),
+  };
+}
+
+function faultOf(episode: Episode, nameOf: (host: number) => string): ExactFault {
+  const { fault, when, target, durationUs, args } = episode;
+  const selector = selectorOf(target);
+  const named = Object.entries(args).map(([name, value]) => [
+    name,
+    typeof value !== 'number' && hostLists.includes(name) ? value.map(nameOf) : value,
+  ]);
+  return {
+    atMs: startOf(episode) / 1_000,
+    fault,
+    ...('match' in when && {
+      on: {
+        ...eventOf(when.match),
+        ...(when.match.host !== undefined && { host: nameOf(when.match.host) }),
+        ...(when.nth > 1 && { nth: when.nth }),
+        ...(when.delayUs > 0 && { afterMs: when.delayUs / 1_000 }),
+      },
+    }),
+    ...('hosts' in target && { hosts: target.hosts.map(nameOf) }),
+    ...(selector !== null && { hosts: selector }),
+    forMs: durationUs / 1_000,
+    ...(named.length > 0 && { args: Object.fromEntries(named) as NonNullable<ExactFault['args']> }),
+  };
+}
+
+function eventOf({ on, kind, step, text, row }: Pattern): NonNullable<ExactFault['on']> {
+  if (on !== 'request' && on !== 'statement') return { event: kind ?? on };
+  return {
+    event: on,
+    ...(step !== undefined && { step }),
+    ...(text !== undefined && { text }),
+    ...(kind !== undefined && { kind }),
+    ...(row !== undefined && { row }),
+  };
+}
+
+function isSame(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
+}

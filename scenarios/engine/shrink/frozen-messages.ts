@@ -1,0 +1,33 @@
+/**
+ * Freezes what each message of a run did, so that a calm network can repeat it. Then single messages can be
+ * calmed, one by one: those that are left are the ones that the violation needs.
+ */
+import type { Decision } from '../../../sim/plan.ts';
+import { calmNetwork } from '../author/exactly.ts';
+import { withWorld } from '../author/plan-parts.ts';
+import type { Scenario } from '../author/scenario.ts';
+import type { Pinned } from '../replay/repro-fit.ts';
+import { runSeed } from '../run/run-seed.ts';
+
+/**
+ * The same run on a calm network, with a decision for each message that did not just arrive after the usual
+ * time.
+ */
+export function frozen(scenario: Scenario, { plan, decisions, resolutions }: Pinned): Pinned {
+  const network = calmNetwork(plan.world.network);
+  const usualUs = network.delay.minUs;
+  const frozen: Decision[] = [];
+  runSeed(scenario, plan.world.seed, {
+    plan,
+    decisions,
+    tellStory: false,
+    ...(resolutions.length > 0 && { resolutions }),
+    onSend: ({ from, to, number: n, copies, delayUs }) => {
+      const link = `${from}>${to}`;
+      if (copies === 0) frozen.push({ link, n, drop: true });
+      else if (copies > 1 || delayUs !== usualUs)
+        frozen.push({ link, n, ...(copies > 1 && { copies }), ...(delayUs !== usualUs && { delayUs }) });
+    },
+  });
+  return { plan: withWorld(plan, { network }), decisions: frozen, resolutions };
+}

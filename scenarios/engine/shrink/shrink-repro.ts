@@ -1,0 +1,89 @@
+/** Shrinks the run of a repro, after checking that it still shows its violation. */
+import type { StoryCalls } from '../../../reports/story/programs/calls-of-story.ts';
+import type { RunSize } from '../../../reports/words/shrunk-words.ts';
+import type { Scenario } from '../author/scenario.ts';
+import type { Pinned } from '../replay/repro-fit.ts';
+import type { SeedResult } from '../run/run-contract.ts';
+import { explainSeed, runSeed } from '../run/run-seed.ts';
+import type { FoundViolation } from '../run/same-violation.ts';
+import { recordedSought, soughtOf } from '../run/same-violation.ts';
+import { verifyRun } from '../run/verify-run.ts';
+import { runtimeOf } from '../runtimes/runtime-of.ts';
+import { runSize } from './run-size.ts';
+import { shrinkRun, type ShrinkLimit, type ShrinkOptions } from './shrink-run.ts';
+import { isShown, tryRun, watching } from './try-run.ts';
+
+/** A smaller run with the same violation. */
+export interface SmallerRun {
+  readonly run: Pinned;
+  readonly before: RunSize;
+  readonly after: RunSize;
+}
+
+export type ShrinkAnswer =
+  | {
+      readonly answer: 'shrunk';
+      readonly smallest: SmallerRun;
+      /** Of the smallest run, with its story. */
+      readonly result: SeedResult;
+      /** Nothing more can be removed; else a limit ended the search. */
+      readonly isSmallest: boolean;
+      readonly limit: ShrinkLimit | null;
+      readonly runs: number;
+    }
+  /** The violation no longer occurs: the run holds, or it violates something else first. */
+  | { readonly answer: 'not-shown'; readonly result: SeedResult }
+  /** Two runs of the same plan differ; `message` names the first event. */
+  | { readonly answer: 'nondeterministic'; readonly message: string };
+
+export interface ShrinkReproOptions extends Pick<ShrinkOptions, 'isLate'> {
+  readonly eventsMax: number;
+  /**
+   * The run has just been found, and need not be compared with itself first: for programs, that takes long.
+   */
+  readonly isNew?: boolean;
+  /** The operations of clients that the story of the violation is about; undefined: not known yet. */
+  readonly calls?: StoryCalls | undefined;
+  readonly onSmaller: (smaller: SmallerRun) => void;
+  readonly onProgress: () => void;
+}
+
+/** @param found the violation to keep */
+export function shrinkRepro(
+  scenario: Scenario,
+  run: Pinned,
+  found: FoundViolation,
+  { eventsMax, isNew, calls, isLate, onSmaller, onProgress }: ShrinkReproOptions,
+): ShrinkAnswer {
+  const { seed } = run.plan.world;
+  const runtime = runtimeOf(scenario.system);
+  const isTrusted = isNew === true && runtime.isSlow;
+  const same = isTrusted ? ({ same: true } as const) : verifyRun(scenario, run, onProgress);
+  if (!same.same) return { answer: 'nondeterministic', message: same.message };
+  const shown = tryRun(scenario, recordedSought(found), run, onProgress);
+  if (!isShown(shown)) {
+    return { answer: 'not-shown', result: runSeed(scenario, seed, { ...run, onProgress }) };
+  }
+  const sought = soughtOf(shown.finding);
+  const before = runSize(shown);
+  const needed = (): StoryCalls | undefined =>
+    runtime.tracesRequests && eventsMax > 0
+      ? explainSeed(scenario, seed, shown.finding, { ...run, findIsolation: false, onProgress }).calls
+      : undefined;
+  const shrunk = shrinkRun(scenario, sought, shown, {
+    eventsMax,
+    calls: calls ?? needed(),
+    ...(isLate !== undefined && { isLate }),
+    onProgress,
+    onSmaller: (smaller) => onSmaller({ run: smaller.run, before, after: runSize(smaller) }),
+  });
+  const smallest = { run: shrunk.shown.run, before, after: runSize(shrunk.shown) };
+  const { isSmallest, limit, runs } = shrunk;
+  // One event may break several properties, and a run tells the story of the first.
+  const alone = watching(scenario, sought.property);
+  const result = runSeed(alone, smallest.run.plan.world.seed, { ...smallest.run, onProgress });
+  if (result.findings.length === 0) {
+    return { answer: 'nondeterministic', message: 'A smaller run showed the violation once, and then held.' };
+  }
+  return { answer: 'shrunk', smallest, result, isSmallest, limit, runs };
+}

@@ -1,0 +1,34 @@
+/** These tests take too long for `shrink-run.test.ts`. */
+import { describe, expect, test } from 'vitest';
+import { plant } from '../../raft/bugs/bug.ts';
+import { catalogued } from '../../raft/bugs/catch.ts';
+import { voteNotPersisted } from '../../raft/bugs/elections.ts';
+import { dotReused } from '../../raft/bugs/siblings.ts';
+import conflictingWrites from '../../raft/catalogue/conflicting-writes.ts';
+import { sizeOf } from '../replay/reduce.ts';
+import { runSeed } from '../run/run-seed.ts';
+import { shrink } from './shrink-run.test-support.ts';
+
+const crashDuringFsync = catalogued('crash-during-fsync');
+
+describe('shrinkRun', () => {
+  test('reduces a lost vote to two faults in three servers, and no operation', () => {
+    const planted = plant(crashDuringFsync, voteNotPersisted);
+    const { shown } = shrink(planted, 2, 3_000_000);
+    const { servers, episodes, operations } = sizeOf(shown.run.plan);
+    expect([servers, operations]).toEqual([3, 0]);
+    expect(episodes).toBeLessThanOrEqual(3);
+    // Anybody who runs the smaller plan sees the same violation.
+    const { plan } = shown.run;
+    const [finding] = runSeed(planted, plan.world.seed, { plan, tellStory: false }).findings;
+    expect(finding).toMatchObject({ property: 'vote-once', rule: 'forgotten-vote' });
+  });
+
+  test('gives the same run each time, also if a limit ends the search', () => {
+    const planted = plant(conflictingWrites, dotReused);
+    const [once, again] = [shrink(planted, 1, 200_000), shrink(planted, 1, 200_000)];
+    expect(once.isSmallest).toBe(false);
+    expect(again.shown.run).toEqual(once.shown.run);
+    expect(sizeOf(once.shown.run.plan).operations).toBeLessThan(sizeOf(planted.plan(1)).operations);
+  });
+});

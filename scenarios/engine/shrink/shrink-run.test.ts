@@ -1,0 +1,34 @@
+import { describe, expect, test } from 'vitest';
+import { plant } from '../../raft/bugs/bug.ts';
+import { catalogued } from '../../raft/bugs/catch.ts';
+import { truncateOnMatch } from '../../raft/bugs/replication.ts';
+import { sizeOf } from '../replay/reduce.ts';
+import { fewest } from './fewest.ts';
+import { shrink } from './shrink-run.test-support.ts';
+
+const duplicatedAndReordered = catalogued('duplicated-and-reordered');
+
+describe('fewest', () => {
+  const numbers = [...Array(1_000).keys()];
+
+  test('keeps exactly the items that matter', () => {
+    const matter = [3, 500, 501, 999];
+    const keepsAll = (rest: readonly number[]): boolean => matter.every((one) => rest.includes(one));
+    expect(fewest(numbers, keepsAll)).toEqual(matter);
+  });
+
+  test('removes everything if nothing matters, and nothing if everything does', () => {
+    expect(fewest(numbers, () => true)).toEqual([]);
+    expect(fewest(numbers, () => false)).toEqual(numbers);
+  });
+});
+
+describe('shrinkRun', () => {
+  test('finds the one message that matters', () => {
+    const planted = plant(duplicatedAndReordered, truncateOnMatch);
+    const { plan, decisions } = shrink(planted, 2).shown.run;
+    expect(plan.world.network).toMatchObject({ lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 });
+    expect(decisions).toHaveLength(1);
+    expect(sizeOf(plan)).toMatchObject({ servers: 3, episodes: 0, operations: 0 });
+  });
+});
