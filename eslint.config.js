@@ -110,6 +110,7 @@ const layers = {
   scenarios: [['engine'], ['backend', 'raft'], ['testing', 'dev'], ['cli']],
   'scenarios/engine': [
     ['input'],
+    ['secrets'],
     ['runtimes'],
     ['author'],
     ['run', 'recording'],

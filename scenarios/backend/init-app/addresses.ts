@@ -18,9 +18,9 @@ export interface Pointed {
   readonly described: ReadonlyMap<string, Server>;
 }
 
-const local = /^(localhost|127\.0\.0\.1|0\.0\.0\.0|\[?::1?\]?|host\.docker\.internal)$/i;
-const hostVariable = /(HOST(NAME)?|_SERVER|_ADDR(ESS)?|_ENDPOINT)$/i;
-const urlVariable = /(URL|URI|DSN|CONNECTION_?STRING)$/i;
+export const local = /^(localhost|127\.0\.0\.1|0\.0\.0\.0|\[?::1?\]?|host\.docker\.internal)$/i;
+export const hostVariable = /(HOST(NAME)?|_SERVER|_ADDR(ESS)?|_ENDPOINT)$/i;
+export const urlVariable = /(URL|URI|DSN|CONNECTION_?STRING)$/i;
 export const listenVariable = /^((APP|API|SERVER|HTTP|LISTEN|BIND|FASTIFY)_)?(HOST|ADDRESS|IP)$/;
 const tlsSwitch = /(SSL|TLS|SECURE|ENCRYPT(ION)?)(_?(ENABLED?|MODE|REQUIRED?))?$/i;
 

@@ -1,9 +1,9 @@
 /** What the image of a Dockerfile starts, and with which variables. */
 import { Arg, DockerfileParser, Env, From, JSONInstruction, type Instruction } from 'dockerfile-ast';
 import type { CommandLine } from './compose.ts';
+import { isSecretName } from '../../engine/secrets/signs.ts';
 import { interpolate, type Variables } from './env-files.ts';
 import { badFile, type Project } from './project.ts';
-import { isSecretName } from './secrets.ts';
 
 export interface Image {
   readonly env: Variables;

@@ -25,12 +25,7 @@ export function namesOnly(variables: Variables): Variables {
 /** @throws InputError BAD_PROJECT_FILE */
 export function readEnvFile(project: Project, path: string): Variables {
   const text = project.read(path);
-  const given = new Map(Object.entries(parse(withoutBlanks(text))));
-  checkCount(path, given.size);
-  // dotenv takes the last line of an unquoted key, which ends in "=", for a name.
-  const blocks = text.match(/-----BEGIN [^]*?-----END /g) ?? [];
-  for (const name of given.keys())
-    if (blocks.some((block) => block.includes(`\n${name}=`))) given.delete(name);
+  const given = parsed(path, text);
   if (project.isPrivate(path)) return namesOnly(given);
   // dotenv would skip such a line without a word.
   const slip = /^[A-Z][A-Z\d]*_\w+[ \t]+[^=:#\s]+$/m.exec(text);
@@ -50,6 +45,17 @@ export function readEnvFile(project: Project, path: string): Variables {
     variables.set(name, budget.take(isLiteral ? value : interpolate(value, valueOf, refuse), refuse));
   }
   return variables;
+}
+
+/** The values as they are written, also those of a private file. @throws InputError BAD_PROJECT_FILE */
+export function parsed(path: string, text: string): ReadonlyMap<string, string> {
+  const given = new Map(Object.entries(parse(withoutBlanks(text))));
+  checkCount(path, given.size);
+  // dotenv takes the last line of an unquoted key, which ends in "=", for a name.
+  const blocks = text.match(/-----BEGIN [^]*?-----END /g) ?? [];
+  for (const name of given.keys())
+    if (blocks.some((block) => block.includes(`\n${name}=`))) given.delete(name);
+  return given;
 }
 
 /** dotenv takes quadratic time for long runs of them. */
@@ -120,6 +126,12 @@ export function exampleFile(project: Project): string | undefined {
     .filter((path) => !project.isPrivate(path))
     .sort((a, b) => rank(a) - rank(b) || a.length - b.length);
   return best;
+}
+
+/** The variables of committed files that loaders read by themselves. The scenario hides those files, too. */
+export function committedVariables(project: Project, mode: string): Variables {
+  const path = `.env.${mode}`;
+  return project.files.includes(path) && project.has(path) ? readEnvFile(project, path) : new Map();
 }
 
 /** The user's own files, which give names only. */

@@ -1,7 +1,9 @@
 /** Gives the variables their values for a run: the addresses of its hosts, and no secret. */
-import { isAddress, pointAtHosts, urlOf, urlParts, type Self } from './addresses.ts';
+import { isSecretName } from '../../engine/secrets/signs.ts';
+import { isAddress, pointAtHosts, urlOf, urlParts, urlVariable, type Self } from './addresses.ts';
 import type { Variables } from './env-files.ts';
-import { isSecretName, type Secrets } from './secrets.ts';
+import { madeUpUrl } from './private-values.ts';
+import type { Secrets } from './secrets.ts';
 import { serverOfUrl, serverOfVariable } from './server-kinds.ts';
 import type { Server } from './servers.ts';
 
@@ -19,11 +21,13 @@ export interface Environment {
 
 const password = /(PASS(WORD)?|PWD|AUTH)$/i;
 
+/** @param standIns see `madeUpFor` */
 export function environmentOf(
   given: Variables,
   servers: readonly Server[],
   self: Self,
   secrets: Secrets,
+  standIns: Variables,
 ): Environment {
   const { variables, described } = pointAtHosts(given, servers, self);
   const namesOf = (server: Server): string[] =>
@@ -43,7 +47,9 @@ export function environmentOf(
     // Without a password, a client of Redis or SMTP does not log in. A key of a database is one for TLS.
     const staysEmpty =
       kind !== undefined && !/API_?KEY|SECRET/i.test(name) && !(kind === 'postgres' && password.test(name));
+    const standIn = described.has(name) ? null : standInOf(name, value, standIns);
     if (value) values.set(name, secrets.concealed(name, value));
+    else if (standIn !== null) values.set(name, standIn);
     else if (isSecretName(name)) values.set(name, staysEmpty ? '' : secrets.concealed(name, ''));
     else if (value === '') values.set(name, '');
   }
@@ -62,6 +68,13 @@ export function environmentOf(
     passwords,
     reached,
   };
+}
+
+/** Secrets that their names show are left to `Secrets`. A URL that no file gives counts as an outside one. */
+function standInOf(name: string, value: string | null, standIns: Variables): string | null {
+  const standIn = standIns.get(name);
+  if (standIn === undefined) return value === null && urlVariable.test(name) ? madeUpUrl(name) : null;
+  return isSecretName(name) && !isAddress(name, standIn) ? null : standIn;
 }
 
 function usersIn(names: readonly string[], values: ReadonlyMap<string, string>): { [user: string]: string } {

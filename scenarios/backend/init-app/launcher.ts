@@ -7,6 +7,7 @@ import { environmentOf, type Environment } from './environment.ts';
 import { neededByCode } from './given-variables.ts';
 import { findLocalhost, forwardedPorts, localhostFile } from './localhost.ts';
 import { packagesOf, type Manifest } from './manifest.ts';
+import { isMadeUpAddress } from './private-values.ts';
 import { fileOfTool, plainTool, sourceOf } from './program-files.ts';
 import type { Programs } from './programs.ts';
 import type { Project } from './project.ts';
@@ -24,6 +25,8 @@ export interface Found {
   readonly containers: readonly Container[];
   readonly servers: readonly Server[];
   readonly given: Variables;
+  /** Made-up values for those of the user's own files. */
+  readonly standIns: Variables;
   /** Where the scenario will be. */
   readonly folder: string;
 }
@@ -92,7 +95,8 @@ export class Launcher {
 
   /** Call it after all programs are made. */
   notes(): string[] {
-    const { open } = this.environment;
+    const { open, values } = this.environment;
+    const outside = [...values.keys()].filter((name) => isMadeUpAddress(values.get(name)!));
     return [
       ...(this.#whyLocalhost === undefined
         ? []
@@ -103,16 +107,21 @@ export class Launcher {
         (tool) =>
           `The command ${tool} is not installed. Install the project's packages, and check its path in the scenario.`,
       ),
+      ...(outside.length === 0
+        ? []
+        : [
+            `These addresses are made up, so calls to them fail: ${outside.join(', ')}. To answer one, add a stub() with the name of its host.`,
+          ]),
       ...(open.length === 0
         ? []
         : [
-            `These variables have no known value: ${open.join(', ')}. Give those that the application needs in env. If it loads .env itself, it takes them from there.`,
+            `These variables have no known value: ${open.join(', ')}. Give those that the application needs in env. The scenario hides .env from it.`,
           ]),
     ];
   }
 
   #environmentOf(variables: Variables): Environment {
-    return environmentOf(variables, this.#found.servers, this.#self, this.#secrets);
+    return environmentOf(variables, this.#found.servers, this.#self, this.#secrets, this.#found.standIns);
   }
 
   #nodeOptions(more: readonly string[]): string {

@@ -1,9 +1,6 @@
 /** Values that pass the usual checks of keys and passwords. They are the same in every project. */
 import { checkPrimeSync, createHash, createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
-
-/** What the keys of well-known services begin with. */
-export const keyPrefix =
-  /^([spr]k_(test|live)_|whsec_|re_|SG\.|sk-(ant-|proj-)?|gh[pousr]_|github_pat_|glpat-|npm_|xox[abp]-|A[KS]IA|AIza|GOCSPX-|base64:|eyJ)/;
+import { keyPrefix } from '../../engine/secrets/signs.ts';
 
 const usualLength = 32;
 

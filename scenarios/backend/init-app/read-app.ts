@@ -5,12 +5,13 @@ import { findAddons } from './addons.ts';
 import { findApiDocument } from './api-document.ts';
 import type { App, AppServer } from './app.ts';
 import { chooseCompose } from './choose-compose.ts';
-import { exampleFile, merged, privateFiles, readEnvFile } from './env-files.ts';
+import { committedVariables, exampleFile, merged, privateFiles, readEnvFile } from './env-files.ts';
 import { givenVariables } from './given-variables.ts';
 import { Launcher } from './launcher.ts';
 import { installed, packageManagerOf, packagesOf, readManifest, type Manifest } from './manifest.ts';
 import { findMigrations, jobsOfMongodb } from './migrations.ts';
 import { notesOnBuild, notesOnCode, notesOnDocument, notesOnNode, notesOnServers } from './notes.ts';
+import { madeUpFor } from './private-values.ts';
 import { findPrograms, isNext, type Programs } from './programs.ts';
 import type { Project } from './project.ts';
 import { checkedPath, healthPath } from './routes.ts';
@@ -39,17 +40,26 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const finder = new StepFinder(project, manifest, examples);
   const programs = findPrograms(project, manifest, containers, finder, choices.entry);
   const sources = new Sources(project);
-  const given = givenVariables(
-    examples,
-    programs,
-    personal.map((file) => readEnvFile(project, file)),
-  );
+  const names = personal.map((file) => readEnvFile(project, file));
+  const mode = givenVariables(examples, programs, names).get('NODE_ENV')!;
+  const given = givenVariables(merged(committedVariables(project, mode), examples), programs, names);
+  const standIns = madeUpFor(project, personal);
 
   const hosts = new Set(['localhost', 'client', 'api']);
   const clients = sources.first(/provider\s*=\s*"postgres/) ? [...packages, 'pg'] : packages;
   const servers = findServers(containers, clients, merged(sources.variables, given), hosts);
   const document = findApiDocument(project, sources, given);
-  const launcher = new Launcher({ project, manifest, sources, programs, containers, servers, given, folder });
+  const launcher = new Launcher({
+    project,
+    manifest,
+    sources,
+    programs,
+    containers,
+    servers,
+    given,
+    standIns,
+    folder,
+  });
   const database = servers.find(({ kind }) => kind === 'postgres');
   const reading = { project, manifest, sources, finder };
   const migrations = database && findMigrations(reading, programs.steps, database.container);

@@ -37,6 +37,8 @@ export function scenarioText(app: App, folder: string): string {
     ...(app.document ? ["login: 'login',"] : []),
     ...(jobs.length > 0 ? ['// These jobs run once, before all seeds.', `setup: ${list(jobs)},`] : []),
     `node: ${app.node},`,
+    '// Programs do not find .env, so its secrets reach no run and no report.',
+    'hideEnvFiles: true,',
   ];
   const { document } = app;
   const workload =
@@ -82,7 +84,7 @@ function constants({ env, open, modules, addons }: App): string[] {
     ...open.map((name) => `// ${key(name)}: '',`),
   ];
   return [
-    `// Keys and passwords are made up. Addresses name the hosts below.\nconst env = {\n${indented(variables.join('\n'))}\n};`,
+    `// Keys, passwords and outside addresses are made up. Other addresses name the hosts below.\nconst env = {\n${indented(variables.join('\n'))}\n};`,
     ...(modules.size > 0
       ? [
           `// Stand-ins for packages that cannot run here, or are too slow.\nconst modules = ${object(fields(modules))};`,

@@ -231,6 +231,38 @@ describe('secrets', () => {
   });
 });
 
+describe('the scenario hides .env', () => {
+  const real = `HOOK_URL=https://hooks.chat.com/services/REAL1
+PAY_URL=https://REAL2.pay.com
+BROKER=amqp://me:REAL3@localhost
+SEARCH_HOST=REAL4.search.com:9200
+BILLING=sk_live_REAL5REAL5REAL5
+API_TOKEN=REAL6
+FRONTEND_URL=http://localhost:5173
+TITLE=REAL7`;
+
+  test('and makes up its secrets and outside addresses', () => {
+    const app = appOf({ '.env': real, '.env.example': 'PAY_URL=' });
+    expect(Object.fromEntries(app.env)).toMatchObject({
+      HOOK_URL: 'http://made-up-hook',
+      PAY_URL: 'http://made-up-pay',
+      BROKER: 'amqp://made-up-broker',
+      SEARCH_HOST: 'made-up-search',
+      BILLING: expect.stringMatching(/^madeUp/),
+      API_TOKEN: expect.stringMatching(/^madeUp/),
+    });
+    expect(app.open).toEqual(['FRONTEND_URL', 'TITLE']);
+    expect(everything(app)).toContain('hideEnvFiles: true,');
+    expect(everything(app)).toContain('calls to them fail: PAY_URL, HOOK_URL, BROKER, SEARCH_HOST.');
+    expect(everything(app)).not.toContain('REAL');
+  });
+
+  test('and takes the values of a committed file that a program would have loaded', () => {
+    const env = envOf({ '.env.example': 'A=1', '.env.development': 'A=2\nB=2', '.env.production': 'C=3' });
+    expect([env['A'], env['B'], env['C']]).toEqual(['1', '2', undefined]);
+  });
+});
+
 test('values and names stay text in the scenario', () => {
   const texts = [
     "'); ran(); ('",

@@ -33,12 +33,12 @@ export function clientsOf(
   const code = file === null ? { entry: resolve(from, 'client'), entryModule: EMPTY } : { entry: file };
   const common = {
     ...code,
+    ...hosts.common,
     names,
     env: {},
     argv: [],
     restartMs: null,
     staysAlive: true,
-    node: programs[0]!.node,
   };
   const client: System['client'] = (ports, _configuration, done) => {
     const number = ports.node - programs.length;

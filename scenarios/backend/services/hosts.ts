@@ -1,7 +1,7 @@
 /** The hosts of a system of services: the program of each, and the names by which programs find them. */
 import { basename, dirname } from 'node:path';
 import type { Ports } from '../../../core/ports.ts';
-import type { Program, SeenNode } from '../../../sim/guest/index.ts';
+import type { Program } from '../../../sim/guest/index.ts';
 import { isOwnCode } from '../../../sim/guest/index.ts';
 import { attachServer } from '../../../sim/servers/index.ts';
 import { problemOfBalancer } from './balancer.ts';
@@ -12,14 +12,18 @@ import { checkZone, EXAMPLE, filesOf, HOSTS_MAX, refuse } from './service.ts';
 
 export type NamedService = Service & { readonly name: string };
 
+/** The settings that all programs of a system share, also its clients and jobs. */
+type CommonSettings = Pick<Program, 'node' | 'hideEnvFiles'>;
+
 export interface Hosts {
+  readonly common: CommonSettings;
   /** By host. */
   readonly programs: readonly Program[];
   readonly names: Program['names'];
 }
 
 /** @throws ScenarioError if the services do not fit together */
-export function hostsOf(all: readonly NamedService[], from: string, node: SeenNode | undefined): Hosts {
+export function hostsOf(all: readonly NamedService[], from: string, common: CommonSettings): Hosts {
   const names = new Map<string, readonly number[]>();
   const programs: Program[] = [];
   for (const service of all) {
@@ -35,7 +39,7 @@ export function hostsOf(all: readonly NamedService[], from: string, node: SeenNo
       names.set(own, [host]);
       const environment = typeof env === 'function' ? env(replica) : env;
       checkZone(own, environment);
-      programs.push({ ...files, name: own, names, env: environment, restartMs, node, prepare });
+      programs.push({ ...files, ...common, name: own, names, env: environment, restartMs, prepare });
     }
     names.set(name, hosts);
   }
@@ -47,7 +51,7 @@ export function hostsOf(all: readonly NamedService[], from: string, node: SeenNo
   if (programs.length > HOSTS_MAX) {
     refuse(`it has ${programs.length} hosts; the limit is ${HOSTS_MAX}`, 'Run fewer replicas.');
   }
-  return { programs, names };
+  return { common, programs, names };
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { inspect } from 'node:util';
 import type { Program } from '../../../sim/guest/index.ts';
 import { Kernel, machineCodec } from '../../../sim/guest/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
@@ -14,7 +15,7 @@ import { clientsOf } from './client-hosts.ts';
 import { hostsOf, kindOf, knowing } from './hosts.ts';
 import { nodeOption } from './node-option.ts';
 import type { Service, SetupJob } from './service.ts';
-import { checkService } from './service.ts';
+import { checkService, refuse } from './service.ts';
 import { setUpOf } from './set-up-order.ts';
 
 export type { Environment, Service, SetupJob } from './service.ts';
@@ -43,6 +44,11 @@ export interface ServicesOptions {
    * Default: 20.19.
    */
   readonly node?: number | string;
+  /**
+   * Programs, clients and jobs do not find `.env` and its kind, so no real secret reaches a run. Examples
+   * such as `.env.example` stay. Default: false.
+   */
+  readonly hideEnvFiles?: boolean;
 }
 
 /**
@@ -61,11 +67,15 @@ export function services(
     setup: true,
     from: true,
     node: true,
+    hideEnvFiles: true,
   });
   const from = options.from === undefined ? callerFolder(services) : folderAt(options.from);
+  const { hideEnvFiles = false } = options;
+  if (typeof hideEnvFiles !== 'boolean')
+    refuse(`hideEnvFiles must be true or false; got ${inspect(hideEnvFiles)}`, 'Write hideEnvFiles: true.');
   const node = nodeOption(options.node);
   const all = Object.entries(given).map(([name, one]) => ({ ...checkService(name, one), name }));
-  const hosts = hostsOf(all, from, node);
+  const hosts = hostsOf(all, from, { node, hideEnvFiles });
   const { programs, names } = hosts;
   const setUp = setUpOf(options.setup, hosts, from);
   return {

@@ -9,19 +9,18 @@ import { SetUp } from './set-up.ts';
 /** @returns null without jobs. @throws ScenarioError for invalid ones */
 export function setUpOf(
   given: readonly (string | SetupJob)[] = [],
-  { programs, names }: Hosts,
+  { common, programs, names }: Hosts,
   from: string,
 ): SetUp | null {
   if (!Array.isArray(given))
     refuse(`setup must be a list of jobs; got ${inspect(given)}`, "Write setup: ['./migrate.ts'].");
   if (given.length === 0) return null;
-  const { node } = programs[0]!;
   const jobs = given.map((one, i) => {
     const name = `setup-${i + 1}`;
     const { env = {}, ...job } = checkJob(name, one);
     checkZone(name, env);
     const command = [job.run, ...(job.args ?? [])].join(' ');
-    return { ...filesOf(name, job, from), command, name, env, restartMs: null, node };
+    return { ...filesOf(name, job, from), ...common, command, name, env, restartMs: null };
   });
   const servers = programs.flatMap((program, host) => {
     const { entry, name, env, argv, restartMs } = program;
@@ -29,7 +28,7 @@ export function setUpOf(
     const service = [...names].findLast(([, hosts]) => hosts.includes(host))![0];
     return kind === 'program' || kind === 'balancer'
       ? []
-      : [{ entry, name, env, argv, restartMs, node, kind, service }];
+      : [{ ...common, entry, name, env, argv, restartMs, kind, service }];
   });
   return new SetUp({ servers, jobs });
 }

@@ -281,6 +281,7 @@ export class Kernel implements Process, ProgramHost {
     return {
       project: projectOf(main),
       main,
+      hideEnvFiles: this.#program.hideEnvFiles === true,
       processes: new ProcessTable(process, () => PIDS * (ports.boot + 1) + (this.#children += 1)),
       setbacks: new Setbacks(),
       printed: [],

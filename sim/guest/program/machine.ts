@@ -11,6 +11,8 @@ export interface Machine {
   readonly project: Project;
   /** The real path of the service's first file. */
   readonly main: string;
+  /** Whether `.env` and its kind are missing from the project. */
+  readonly hideEnvFiles: boolean;
   readonly processes: ProcessTable;
   readonly setbacks: Setbacks;
   /** The last lines of all its programs. A logger may print from a thread. */

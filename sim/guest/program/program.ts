@@ -23,6 +23,8 @@ export interface Program {
   readonly modules?: readonly StandIn[] | undefined;
   /** The packages whose native addons it may load. */
   readonly addons?: readonly string[] | undefined;
+  /** Its machine lacks the env files of the project. */
+  readonly hideEnvFiles?: boolean | undefined;
   /** The child process that it is, or is a thread of. Default: the process of the service. */
   readonly process?: OsProcess | undefined;
   /** The version of Node that it sees. Default: `unnamedNode`. */

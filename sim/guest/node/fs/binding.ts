@@ -56,7 +56,7 @@ export function makeFileBindings(guest: Guest, streams: Surroundings, real: Bind
   const { newAsyncId } = streams;
   const process = (): NodeJS.Process => guest.globals['process'] as NodeJS.Process;
   const watches = new HostWatches(guest);
-  const image = new Image(guest.machine.project, guest.machine.main, program.name);
+  const image = new Image(guest.machine, program.name);
   const volume = new Volume(ports, image, watches, () => process().umask());
   const trace = FileTrace.of(guest, volume);
   const files = new OpenFiles(

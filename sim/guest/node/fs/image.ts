@@ -8,10 +8,12 @@ import type { Stats } from 'node:fs';
 import { lstatSync, readdirSync, readlinkSync } from 'node:fs';
 import * as system from 'node:path';
 import { dirname, relative } from 'node:path/posix';
+import { isEnvFile, noteEnvFile } from '../../../platform/env-files.ts';
 import { isIn, realPath, slashed } from '../../../platform/real-paths.ts';
 import type { Project } from '../../checkout/project.ts';
 import { readPart, realFile } from '../../checkout/real-files.ts';
 import { isListed } from '../../checkout/spelling.ts';
+import type { Machine } from '../../program/machine.ts';
 import type { Notes } from './notes.ts';
 import { newNotes } from './notes.ts';
 
@@ -44,17 +46,18 @@ const FIRST_ID = 2 ** 40;
 export class Image {
   readonly #project: Project;
   readonly #main: string;
+  readonly #hideEnvFiles: boolean;
+  /** The env files that are links, by the real path of their target. */
+  readonly #envLinks = new Map<string, string>();
   readonly #folders = new Set(usual);
   /** A cache for one boot, during which files do not change. */
   readonly #known = new Map<string, ImageEntry | null>();
   /** Files that are not as on the real disk. */
   readonly #contents = new Map<string, Uint8Array>();
 
-  /**
-   * @param main the real path of the service's first file
-   * @param host the name of the machine
-   */
-  constructor(project: Project, main: string, host: string) {
+  /** @param host the name of the machine */
+  constructor({ project, main, hideEnvFiles }: Machine, host: string) {
+    this.#hideEnvFiles = hideEnvFiles;
     this.#project = project;
     this.#main = main;
     for (const path of ofHost) this.#contents.set(path, new TextEncoder().encode(`${host}\n`));
@@ -81,7 +84,10 @@ export class Image {
   /** In one order on every system, because the order of first looks decides the ids. */
   list(folder: string): readonly string[] {
     const real = this.#project.mounts.real(folder);
-    if (real !== null) return readdirSync(real).sort();
+    if (real !== null)
+      return readdirSync(real)
+        .filter((name) => !this.#isHidden(`${real}/${name}`))
+        .sort();
     const prefix = folder === '/' ? '/' : `${folder}/`;
     return [...this.#folders, ...devices, ...ofHost]
       .filter((path) => path.startsWith(prefix) && path !== folder && !path.includes('/', prefix.length))
@@ -95,10 +101,11 @@ export class Image {
   read(path: string, offset: number, length: number, into?: Uint8Array): Uint8Array {
     const bytes = Math.min(length, (this.entry(path)?.size ?? 0) - offset);
     if (bytes <= 0) return new Uint8Array();
+    const real = this.#project.mounts.real(path);
+    if (real !== null) this.#noteIfEnvFile(this.#envLinks.get(real) ?? real);
     const content = this.#contents.get(path);
     if (content !== undefined) return content.slice(offset, offset + bytes);
-    const real = this.#project.mounts.real(path)!;
-    return readPart(real, offset, into?.subarray(0, bytes) ?? new Uint8Array(bytes));
+    return readPart(real!, offset, into?.subarray(0, bytes) ?? new Uint8Array(bytes));
   }
 
   #look(path: string): ImageEntry | null {
@@ -116,14 +123,25 @@ export class Image {
     if (ofHost.includes(path))
       return { size: this.#contents.get(path)!.length, id, notes: newNotes('file', 0o644, MADE_MS) };
     const real = this.#project.mounts.real(path);
-    const found = real === null ? null : statsOf(real);
+    const found = real === null || this.#isHidden(real) ? null : statsOf(real);
     if (real === null || found === null) return null;
     if (found.isDirectory()) return folder();
-    if (found.isSymbolicLink()) return link(this.#targetOf(path, real));
+    if (found.isSymbolicLink()) {
+      if (isEnvFile(real)) this.#envLinks.set(withoutLinks(real), real);
+      return link(this.#targetOf(path, real));
+    }
     if (!found.isFile()) return null;
     const { size, isExecutable, converted } = realFile(real, found, this.#main);
     if (converted !== null) this.#contents.set(path, converted);
     return { size, id, notes: newNotes('file', isExecutable ? 0o755 : 0o644, MADE_MS) };
+  }
+
+  #noteIfEnvFile(real: string): void {
+    if (isEnvFile(real)) noteEnvFile(real);
+  }
+
+  #isHidden(real: string): boolean {
+    return this.#hideEnvFiles && isEnvFile(real);
   }
 
   /** A link to a mounted file is relative. On Windows, npm writes the whole real path into it. */

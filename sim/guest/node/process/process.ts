@@ -4,6 +4,7 @@ import real from 'node:process';
 import type { Writable } from 'node:stream';
 import { Readable } from 'node:stream';
 import { parseEnv } from 'node:util';
+import { isEnvFile } from '../../../platform/env-files.ts';
 import { httpParserOf } from '../../engine/private-modules.ts';
 import { nodeError, unsupported } from '../../errors/errors.ts';
 import { admit } from '../../names/exports.ts';
@@ -168,7 +169,9 @@ export function makeProcess(guest: Guest): object {
     hasUncaughtExceptionCaptureCallback: () => captures.has(own),
     loadEnvFile(path: string | URL = '.env') {
       const { env } = own as unknown as NodeJS.Process;
-      const { readFileSync } = guest.builtin('fs');
+      const { existsSync, readFileSync } = guest.builtin('fs');
+      // Node throws if the file is missing. A program must not die because its scenario hides the file.
+      if (guest.machine.hideEnvFiles && isEnvFile(String(path)) && !existsSync(path)) return;
       for (const [name, value] of Object.entries(parseEnv(readFileSync(path, 'utf8'))))
         if (!(name in env)) env[name] = value;
     },

@@ -1,0 +1,64 @@
+/** Decides whether the name or the value of a variable looks secret. */
+
+/** The keys of well-known services begin with one of these. */
+export const keyPrefix =
+  /^([spr]k_(test|live)_|whsec_|re_|SG\.|sk-(ant-|proj-)?|gh[pousr]_|github_pat_|glpat-|npm_|xox[abp]-|A[KS]IA|AIza|GOCSPX-|base64:|eyJ)/;
+
+const secretWord =
+  /^(\w*(SECRET|PASSWORD|PASSWD|PASSPHRASE|TOKEN|(API|APP|SECRET|PRIVATE|ACCESS|MASTER|SIGNING|LICENSE|JWT|ENCRYPTION|SESSION|COOKIE|AUTH|HMAC)KEY)S?\d*|JWT|(DB|PG|REQUIRE)?PASS|PWD?|KEYS?|SALT|PEPPER|CREDENTIALS?|CREDS|AUTH|AUTHORIZATION|IV|PIN|SIG|SIGNATURE|HASH)$/;
+const settingWord =
+  /^(EXP\w*|TTL|TIME\w*|AGE|LIFE\w*|DURATION|LENGTH|LEN|SIZE|ROUNDS?|COST|MIN|MAX|LIMIT|NAME|HEADER|PREFIX|ALG\w*|TYPE|MODE|METHOD|STRATEGY|PROVIDERS?|DRIVER|ISSUER|AUDIENCE|DOMAIN|HOST|PORT|URL|URI|ENDPOINT|ROUTE|PATH|FILE|DIR|ENABLED?|DISABLED?|REQUIRED|USER(NAME)?|EMAIL|SUBJECT|REGEX|FIELD)$/;
+const switchWord = /^(USE|ENABLE|DISABLE|REQUIRE|ALLOW|SKIP|SHOW|HIDE|IS)$/;
+const booleanOrTime =
+  /^(true|false|yes|no|on|off|none|bcrypt|argon2\w{0,2}|0|1|\d{1,6} ?(ms|s|m|h|d|w|y|seconds?|mins?|minutes?|hours?|days?|weeks?))$/i;
+const path = /^(\.{1,2}\/|\/(run|etc|var|app|usr)\/)[\w./-]+$|^[\w./-]+\.(pem|crt|json|p8)$/;
+
+/** `token=a`, `"password": "a"` and `--key a`. */
+export const pair =
+  /(?<![\w-]|:\/\/)(?=[\w-]{0,60}?(?:secret|pass|pwd|token|key|auth|sig|salt|cred))([\w-]{1,80})(["']? ?[=:] ?|(?<=--[\w-]{1,80}) )("[^"]+"|'[^']+'|(?:Bearer |Basic )?[^\s"'&;,}]+)/gi;
+
+export function isSecretName(name: string): boolean {
+  const words = name
+    .replace(/([a-z])([A-Z])/g, '$1_$2')
+    .toUpperCase()
+    .split(/[^A-Z\d]+/);
+  if (/BASIC_?AUTH_?USERS|AUTH_BASIC$|(KEY|TOKEN|SECRET)_\w*VALUE$/i.test(name)) return true;
+  if (/^(PARTITION|SORT|PRIMARY|FOREIGN|ROUTING)_KEY$/i.test(name)) return false;
+  // These also begin the names of whole groups of settings, as in AUTH_LOGIN_PAGE.
+  const isGroup = (word: string, at: number): boolean =>
+    /^(AUTH|HASH|AUTHORIZATION|JWT)$/.test(word) && at < words.length - 1;
+  const last = words.findLastIndex((word, at) => secretWord.test(word) && !isGroup(word, at));
+  return (
+    last >= 0 && !switchWord.test(words[0]!) && !words.slice(last + 1).some((word) => settingWord.test(word))
+  );
+}
+
+/** A number is a setting in TOKEN_VALIDITY or SALT, but not in PASSWORD. */
+export function isSecret(name: string, value: string): boolean {
+  const isAmount =
+    /^\d{1,10}$/.test(value) && !/(SECRET|PASS\w*|PWD?|TOKEN|KEY|PIN|AUTH|ID)(_?\d+)?$/i.test(name);
+  return isSecretName(name) && !isAmount && !booleanOrTime.test(value) && !path.test(value);
+}
+
+/** A long run of letters and digits in which they change often, as they do in no name. */
+export function looksRandom(word: string): boolean {
+  if (keyPrefix.test(word) && word.length >= 16) return true;
+  if (/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(word)) return true;
+  return (
+    word.split(/[-_/]/).some((part) => {
+      const changes = part.match(/\d[a-z]|[a-z]\d/gi)?.length ?? 0;
+      const humps = part.match(/[a-z][A-Z]/g)?.length ?? 0;
+      return part.length >= 16 && (2 * changes + humps) * 4 >= part.length;
+    }) ||
+    (word.length >= 32 && [/\d/, /[a-z]/, /[A-Z]/].every((kind) => kind.test(word)))
+  );
+}
+
+/** A part of a URL, whose `%` may be no escape. */
+export function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}

@@ -1,0 +1,23 @@
+/** Env files are `.env` and its kind: files in which developers keep their real keys and passwords. */
+import { readFileSync } from 'node:fs';
+import { SharedMap } from './shared-map.ts';
+
+const envName =
+  /^\.env(rc)?([._-].+)?$|\.env(\.[\w-]+)*$|^env\.(local|dev\w*|prod\w*|stag\w*|test)$|^\.dev\.vars/i;
+const example = /(^|[._-])(example|sample|template|tmpl|tpl|dist|defaults?|schema)([._-]|$)/i;
+const code = /\.([cm]?[jt]sx?|json|ya?ml|md|map|sql|html)$/i;
+
+/** Only the name decides, so that the answer is the same on every machine. */
+export function isEnvFile(path: string): boolean {
+  const name = path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+  return (
+    envName.test(name) && !example.test(name) && !code.test(name) && !/[\\/]node_modules[\\/]/.test(path)
+  );
+}
+
+/** The texts of the env files that programs have read, by real path. Reports mask their secrets. */
+export const envFilesRead = new SharedMap<string>('env files');
+
+export function noteEnvFile(real: string, text: string = readFileSync(real, 'utf8')): void {
+  if (envFilesRead.all.get(real) !== text) envFilesRead.set(real, text);
+}
