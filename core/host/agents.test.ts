@@ -16,8 +16,7 @@ async function started(replicas: number, options: Partial<HostOptions> = {}) {
   return client();
 }
 
-/** It waits for a busy machine. */
-const client = () => group.client({ giveUpUs: 60_000_000 });
+const client = () => group.client();
 
 async function take<T>(stream: GroupStream<T>, count: number): Promise<T[]> {
   const items: T[] = [];

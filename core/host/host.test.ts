@@ -119,7 +119,7 @@ describe('a group on real files and sockets', () => {
     for (const lock of ['red', 'blue']) {
       expect(await next.withLock(lock, () => Promise.resolve('mine'), { waitMs })).toBe('mine');
     }
-    expect(group.observed).toContain('n0: lockFreed');
+    await group.observes(group.running[0]!, 'lockFreed');
   });
 
   test.each(['stays', 'is closed'])(
@@ -242,6 +242,7 @@ describe('a start', () => {
     async (lost) => {
       const all = await group.startAll();
       await group.client().put('a', 1);
+      await group.caughtUp();
       for (const replica of all) await group.stop(replica);
       const log = join(group.root, 'n1', '0');
       if (lost.startsWith('the folder')) rmSync(log, { recursive: true });

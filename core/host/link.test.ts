@@ -2,7 +2,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { levels } from '../level.ts';
 import { FrameReader } from './frames.ts';
@@ -47,6 +46,5 @@ test('a link that gets no answer to its pings is made anew, but an older release
   await expect.poll(() => older.link.isUp).toBe(true);
   const { events } = await linkToSilence(levels.fleets);
   await expect.poll(() => events.join()).toMatch(/up,(ping,)+down: timeout,up/);
-  await sleep(100);
   expect(older.events.slice(older.events.indexOf('up'))).toEqual(['up']);
 });

@@ -96,7 +96,8 @@ describe('containers that share a volume', () => {
     expect((await taker(container)).said).toMatch(refused);
     expect(() => LockFile.take(folder)).toThrow(refused);
     await killed(first.child);
-    expect((await taker(container)).said).toBe('taken');
+    // The process in the container ends a moment after `unshare`.
+    await expect.poll(async () => (await taker(container)).said).toBe('taken');
   });
 
   const refused = `FOLDER_IN_USE: process 1 of another container or machine ("${hostname()}") holds`;

@@ -23,10 +23,10 @@ const idsOf = ({
 describe('the members of a real group', () => {
   test('are told to clients, with their addresses', async () => {
     await group.startAll();
-    const { members } = await group.client().members();
-    expect(members).toEqual(
-      group.peers.map((address, id) => ({ id, address, role: 'voter', hasStarted: true })),
-    );
+    const client = group.client();
+    await expect
+      .poll(async () => (await client.members()).members)
+      .toEqual(group.peers.map((address, id) => ({ id, address, role: 'voter', hasStarted: true })));
   });
 
   test('change: a lost replica is replaced by a new one, and clients find it', async () => {

@@ -24,6 +24,14 @@ export async function freePorts(count: number): Promise<number[]> {
   return [...found];
 }
 
+/** Clients wait this long for a busy machine. */
+const giveUpUs = 60_000_000;
+
+/** The indexes of a replica's log. Its entries up to `base` are compacted. */
+export function logOf(replica: RunningReplica) {
+  return (replica.describe() as { log: { base: number; last: number; durable: number } }).log;
+}
+
 export class RealGroup {
   readonly root = mkdtempSync(join(tmpdir(), 'stormglass-host-'));
   /** A free port may be given to another test, too. Replicas of two tests must not form a group then. */
@@ -84,6 +92,12 @@ export class RealGroup {
     return vi.waitUntil(() => this.running.find(({ id, leader }) => leader === id), { timeout: 60_000 });
   }
 
+  /** Waits until all running replicas have the same log on their disks. A write waits only for a majority. */
+  async caughtUp(): Promise<void> {
+    const ends = () => this.running.map(logOf).flatMap(({ last, durable }) => [last, durable]);
+    await expect.poll(() => new Set(ends()).size).toBe(1);
+  }
+
   async start(id: number, options: Partial<HostOptions> = {}): Promise<RunningReplica> {
     const replica = await startReplica({
       id,
@@ -108,7 +122,7 @@ export class RealGroup {
   }
 
   client(options: Partial<ConnectOptions> = {}): GroupClient {
-    const client = new GroupClient({ peers: this.peers, cluster: this.cluster, ...options });
+    const client = new GroupClient({ peers: this.peers, cluster: this.cluster, giveUpUs, ...options });
     this.#clients.push(client);
     return client;
   }

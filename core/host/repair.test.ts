@@ -16,6 +16,8 @@ async function working(size: number): Promise<{ leader: RunningReplica; follower
   const all = await group.startAll({ replica });
   const client = group.client();
   for (let i = 0; i < 50; i += 1) await client.put(`k${i}`, i);
+  await group.caughtUp();
+  for (const one of all) await group.observes(one, 'snapshotTaken');
   const leader = await group.leader();
   return { leader, followers: all.filter((one) => one !== leader) };
 }
@@ -24,7 +26,9 @@ async function working(size: number): Promise<{ leader: RunningReplica; follower
 async function damaged(victim: RunningReplica, file: 'segment' | 'snapshot'): Promise<RunningReplica> {
   await group.stop(victim);
   const folder = join(group.root, `n${victim.id}`, '0');
-  const newest = readdirSync(folder).findLast((name) => name.startsWith(`${file}-`))!;
+  const newest = readdirSync(folder).findLast(
+    (name) => name.startsWith(`${file}-`) && !name.endsWith('.tmp'),
+  )!;
   const path = join(folder, newest);
   const descriptor = openSync(path, 'r+');
   const byte = new Uint8Array(1);
@@ -46,7 +50,8 @@ describe.each(['segment', 'snapshot'] as const)('a replica with a flipped bit in
     const client = group.client();
     await client.put('after', 1);
     expect((await client.get('k49')).value).toBe(49);
-    expect(group.notices).toEqual([
+    // On a busy machine, elections take long enough for a notice.
+    expect(group.notices.filter((line) => !/^n\d: (no )?quorum/.test(line))).toEqual([
       expect.stringMatching(/^n\d: (LOG|SNAPSHOT)_CORRUPT: .* until its peers have repaired it/),
       expect.stringMatching(/^n\d: repaired: this replica votes again$/),
     ]);

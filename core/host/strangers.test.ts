@@ -55,7 +55,7 @@ function header(bytes: number): Buffer {
 /** Nothing commits until the second replica has got through to the first one. */
 async function expectGroupToWork(): Promise<void> {
   await group.start(1, { tls: authority.files('replica', 1) });
-  await group.client({ tls, giveUpUs: 60_000_000 }).put('a', 1);
+  await group.client({ tls }).put('a', 1);
 }
 
 test('a frame past its limit is refused at its first bytes: a small limit before the greeting', async () => {

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { createMachine } from '../../machine/machine.ts';
 import { machineRules } from '../../machine/rules.ts';
 import type { HostOptions, RunningReplica } from '../index.ts';
-import { freePorts, RealGroup } from '../real-group.test-support.ts';
+import { freePorts, logOf, RealGroup } from '../real-group.test-support.ts';
 import { groupStatus } from './group-status.ts';
 import { decodeAdmin, encodeAdmin } from './messages.ts';
 import type { AdminMessage } from './messages.ts';
@@ -91,12 +91,20 @@ describe('a state that differs', () => {
     const write = (from: number) =>
       Promise.all(Array.from({ length: 40 }, (_, i) => client.put(`k${i}`, from + i)));
     await write(0);
+    await group.observes(all[2]!, 'snapshotTaken');
     await group.stop(all[2]!);
-    await write(100);
-    await group.start(2, often);
+    // A log is compacted some time after its writes were acknowledged. Until then, a leader sends entries.
+    const missed = logOf(all[2]!).last + 1;
+    do await write(100);
+    while (group.running.some((replica) => logOf(replica).base <= missed));
+    const restoredFrom: unknown[] = [];
+    await group.start(2, {
+      ...often,
+      onObservation: (seen) => seen.kind === 'snapshotRestored' && restoredFrom.push(seen.from),
+    });
     const joining = group.join(spare);
     await Promise.all([client.changeMembers({ add: [spare] }), joining, write(200)]);
-    await group.observes(all[2]!, 'snapshotRestored');
+    await expect.poll(() => restoredFrom.slice(0, 2)).toEqual(['disk', 'leader']);
     // The removal takes several rounds of comparisons.
     await client.changeMembers({ remove: [0] });
     expect((await all[0]!.stopped).code).toBe('REMOVED');
@@ -121,11 +129,17 @@ test('status and the log follow a group that loses its quorum and regains it', a
       quorum: true,
       voters: { all: 3, reachable: 2, needed: 2 },
     });
-  const { replicas } = await statusFrom(second.address);
-  expect(replicas[first.id]).toMatchObject({ role: 'unreachable', address: first.address, digest: null });
-  expect(replicas[second.id]!.digest).toBe(replicas[leader.id]!.digest);
+  const replicas = async () => (await statusFrom(second.address)).replicas;
+  expect((await replicas())[first.id]).toMatchObject({
+    role: 'unreachable',
+    address: first.address,
+    digest: null,
+  });
+  await expect.poll(replicas).toSatisfy((all) => all[second.id].digest === all[leader.id].digest);
 
   await group.stop(second);
+  // A busy machine may have cost the group its quorum before.
+  levels.clear();
   await expect.poll(() => levels.get('quorum lost')).toBe('warn');
   expect(await statusFrom(leader.address)).toMatchObject({ health: 'unavailable', leader: null });
   expect(await leader.whyNotReady()).toMatch('no quorum');
