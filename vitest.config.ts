@@ -1,6 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
+import type { TestUserConfig } from 'vitest/config';
 import { compiledSources } from './build/compiled-sources.ts';
+import { isQuick, testFiles } from './build/test-areas.mjs';
+import { fewThreads, forShortTests, forSweeps } from './build/v8-flags.ts';
 
 /** Tests that change their process: its working directory, its standard output, or the library of Node. */
 const changeProcess = [
@@ -24,65 +27,55 @@ const runPrograms = [
   'scenarios/engine/{run/final-calls,shrink/programs}.test.ts',
 ];
 
-const folders = '{core,sim,properties,reports,scenarios}';
+const folders = '{core,sim,properties,reports,scenarios,build}';
+const all = `${folders}/**/*.test.ts`;
 /** Sweeps that `npm run test:long` runs, and `npm test` does not (.ci/README.md). */
 const long = `${folders}/**/*.long.test.ts`;
+/** These get no global set-up. */
+const quick = testFiles().filter(isQuick);
 
 const globalSetup = [
   'scenarios/engine/page/browser-folder.test-support.ts',
   'scenarios/cli/installed-copy.test-support.ts',
 ];
-const fewThreads = '--v8-pool-size=1';
+
+/**
+ * The files of a project share their processes: modules keep only caches, which change no result. Loading and
+ * optimizing them again for each file takes as long as the tests.
+ */
+function project(name: string, include: string[], exclude: string[], more: TestUserConfig = {}) {
+  return {
+    plugins: [compiledSources()],
+    test: {
+      name,
+      include,
+      exclude: [...configDefaults.exclude, ...exclude],
+      // Seeds are deterministic, so a slow machine only needs more time. These limits end tests and hooks
+      // that hang.
+      testTimeout: 240_000,
+      hookTimeout: 240_000,
+      expect: { poll: { timeout: 60_000, interval: 10 } },
+      pool: 'forks',
+      isolate: false,
+      server: { deps: { external: [/\/dist-test\//] } },
+      execArgv: forShortTests,
+      env: { NODE_OPTIONS: fewThreads },
+      ...more,
+    },
+  };
+}
 
 export default defineConfig({
-  plugins: [compiledSources()],
   test: {
-    // Seeds are deterministic, so a slow machine only needs more time. These limits end tests and hooks that
-    // hang.
-    testTimeout: 240_000,
-    hookTimeout: 240_000,
-    expect: { poll: { timeout: 60_000, interval: 10 } },
-    pool: 'forks',
-    server: { deps: { external: [/\/dist-test\//] } },
-    // Node has four threads a process for garbage collection and compilation. Where all cores are busy, they
-    // cost more than they save: 15 % of a campaign.
-    execArgv: [fewThreads],
-    env: { NODE_OPTIONS: fewThreads },
     // Many tests wait for a process, a browser or an election. One more worker than cores fills these gaps.
+    // The projects do not inherit this, because then `--maxWorkers` would not reach them.
     maxWorkers: availableParallelism() + 1,
     projects: [
-      {
-        extends: true,
-        test: {
-          name: 'apart',
-          include: changeProcess,
-          exclude: [...configDefaults.exclude, long],
-          globalSetup,
-        },
-      },
-      { extends: true, test: { name: 'long', include: [long], globalSetup } },
-      {
-        extends: true,
-        test: {
-          name: 'programs',
-          include: runPrograms,
-          exclude: [...configDefaults.exclude, ...changeProcess, long],
-          // Node's library, npm packages and PostgreSQL are then compiled once in each process.
-          isolate: false,
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'together',
-          include: [`${folders}/**/*.test.ts`],
-          exclude: [...configDefaults.exclude, ...changeProcess, ...runPrograms, long],
-          // Modules keep only caches, which change no result. Loading them again for each file took as long
-          // as the tests.
-          isolate: false,
-          globalSetup,
-        },
-      },
+      project('apart', changeProcess, [long], { globalSetup, isolate: true }),
+      project('long', [long], [], { globalSetup, isolate: true, execArgv: forSweeps }),
+      project('plain', quick, runPrograms),
+      project('programs', runPrograms, [long, ...changeProcess]),
+      project('together', [all], [long, ...changeProcess, ...runPrograms, ...quick], { globalSetup }),
     ],
   },
 });
