@@ -108,6 +108,21 @@ const violation = z.looseObject({
 
 const runSize = z.looseObject({ faults: count, operations: count, servers: count });
 
+/**
+ * The source of the value for which a text has `${NAME}` at the offset `at`. `from` and `to` are set if the
+ * text had only a piece of it.
+ */
+const maskedSecret = z.looseObject({
+  at: count,
+  file: z.string(),
+  name: z.string(),
+  form: z.string(),
+  from: count.optional(),
+  to: count.optional(),
+});
+
+export type MaskedSecret = z.infer<typeof maskedSecret>;
+
 export const repro = z.looseObject({
   schema: z.literal(reproSchemaVersion),
   version: z.string(),
@@ -133,6 +148,8 @@ export const repro = z.looseObject({
     /** Texts of findings that the run went on past. */
     ignore: z.array(z.string()).optional(),
   }),
+  /** The secrets that are masked in the plan and the configuration, by the JSON pointer of each text. */
+  masks: z.record(z.string(), z.array(maskedSecret)).optional(),
   decisions: z.array(
     z.looseObject({
       link: z.string(),

@@ -7,11 +7,13 @@ import { hideBin } from 'yargs/helpers';
 import yargs from 'yargs';
 import type { PositionalOptions } from 'yargs';
 import { printed, style, wantsColour } from '../../reports/words/style.ts';
+import { hanging, label } from '../../reports/words/figures.ts';
 import { formatBadInput } from '../../reports/terminal/terminal.ts';
 import type { CannotRun } from '../../sim/cannot-run.ts';
 import { checkRuntime } from '../../sim/platform/supported-nodes.ts';
 import { packageVersion } from '../engine/project/build-identity.ts';
 import { InputError, type InputProblem } from '../engine/input/input-error.ts';
+import { takeEnvWarning } from '../engine/secrets/mask.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { oneSeed } from './arguments.ts';
 import { commands, commonOptions, type ArgumentsOf, type CommandName } from './commands.ts';
@@ -217,3 +219,5 @@ try {
   const isInput = error instanceof InputError && problem.code !== 'CANNOT_RUN';
   process.exitCode = isInput ? badInput : internalError;
 }
+const warning = takeEnvWarning();
+if (warning !== null) new Outlet(false, true).say(hanging(label('warning'), warning));

@@ -17,6 +17,7 @@ import { hostName } from '../../properties/run/hosts.ts';
 import { whyIdle } from '../../reports/result/tally.ts';
 import { reduce, sizeOf } from '../engine/replay/reduce.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
+import { masked } from '../engine/secrets/mask.ts';
 import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
 import { asShrinks, type Shrinks } from './fast-check-versions.ts';
 
@@ -106,7 +107,7 @@ export function planArbitrary(scenario: Scenario): fc.Arbitrary<PlannedRun> {
  */
 export function holds(scenario: Scenario, run: PlannedRun): true {
   const { seed, plan } = run;
-  const { findings, undecided, counts } = runSeed(scenario, seed, { plan });
+  const { findings, undecided, counts } = masked(runSeed(scenario, seed, { plan }));
   // If the author runs a counterexample again, perhaps after a fix, any violation is reported.
   const sought = run instanceof Planned && run.tried.violated === undefined ? run.larger.violated : undefined;
   const finding = findings.find(({ property }) => property === sought) ?? findings[0];

@@ -10,6 +10,7 @@ import type { Scenario } from '../engine/author/scenario.ts';
 import { shrunkViolation, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 import type { SeedResult } from '../engine/run/run-contract.ts';
 import { runtimeOf } from '../engine/runtimes/runtime-of.ts';
+import { masked } from '../engine/secrets/mask.ts';
 import { shrinkTime } from './shrink-time.ts';
 import type { CallEnd } from './vitest-hand-over.ts';
 import { testPage } from './vitest-page.ts';
@@ -59,7 +60,7 @@ function examine(
   const leftMs = deadline === null ? null : deadline - began;
   const time = shrinkTime({ shrinkMs, environment: process.env, leftMs, isSlow });
   if (time === null) return unexamined;
-  const { shrunk, problem } = shrinkInTest(scenario, violation, time);
+  const { shrunk, problem } = masked(shrinkInTest(scenario, violation, time));
   if (problem !== null) return { shrunk, notes: hanging(label('search'), `ended with an error: ${problem}`) };
   if (!tracesRequests || shrunk?.explained?.explanation.isComplete === true) return { shrunk, notes: [] };
   const command = longerTestCommand(test, violation.seed, performance.now() - began);
@@ -72,7 +73,7 @@ function pageOf(...run: Parameters<typeof testPage>): Pick<CallEnd, 'page' | 'pa
     const page = testPage(...run);
     return { page, pageProblem: page === null ? 'the run held when it was run again for its page' : null };
   } catch (error) {
-    return { page: null, pageProblem: error instanceof Error ? error.message : String(error) };
+    return { page: null, pageProblem: masked(error instanceof Error ? error.message : String(error)) };
   }
 }
 

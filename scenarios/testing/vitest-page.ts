@@ -9,6 +9,7 @@ import { reportName } from '../engine/page/page-names.ts';
 import { runPageText } from '../engine/page/write-page.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { recorderOf } from '../engine/run/what-led-to.ts';
+import { masked } from '../engine/secrets/mask.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 
 /**
@@ -38,7 +39,10 @@ export function testPage(
     requestOfTest(test, seed, property, shrunk),
   );
   const about = { ...aboutTest(page, seed, shrunk), vitestTest: testText(scenario.name, seed, test) };
-  return runPageText({ ...page, about, whatIfLeftOut }, { repro: null, campaign: `../${reportName}` });
+  return runPageText(masked({ ...page, about, whatIfLeftOut }), {
+    repro: null,
+    campaign: `../${reportName}`,
+  });
 }
 
 /** It asks for no what-if. */

@@ -98,8 +98,11 @@ async function pageFrom(
   );
   const isSame = result.hash === (known?.hash ?? hash);
   if (finding === undefined || drawn === null || made === undefined || !isSame) return null;
+  // It is made again, because only the replay has shown this process which secrets to mask.
   const repro =
-    known ?? makeRepro(ref, { ...result, findings: [finding] }, drawn.plan, drawn.seedEpoch, ended);
+    shrunk === undefined
+      ? makeRepro(ref, { ...result, findings: [finding] }, drawn.plan, drawn.seedEpoch, ended)
+      : shrunkRepro(ref, shrunk, { seed, repro: null });
   const page = {
     ...made,
     about: { ...aboutTest(made, seed, shrunk), vitestTest: vitestText(ref, seed, true) },

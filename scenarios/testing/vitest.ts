@@ -7,7 +7,7 @@ import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/res
 import { warningLines } from '../../reports/terminal/counter-lines.ts';
 import { formatSuspicions } from '../../reports/terminal/suspicions.ts';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
-import { counted } from '../../reports/words/figures.ts';
+import { counted, hanging, label } from '../../reports/words/figures.ts';
 import { style } from '../../reports/words/style.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
@@ -20,6 +20,7 @@ import { inMacrotask } from '../engine/run/macrotask.ts';
 import type { SeedResult } from '../engine/run/run-contract.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { runtimeOf } from '../engine/runtimes/runtime-of.ts';
+import { masked, maskedError, takeEnvWarning } from '../engine/secrets/mask.ts';
 import { currentTest, testDeadline } from './current-test.ts';
 import { HandingOver, handOverFolder } from './vitest-hand-over.ts';
 
@@ -48,6 +49,17 @@ export interface ExpectHoldsOptions {
  *   and the command that replays it
  */
 export async function expectHolds(given: Scenario, options: ExpectHoldsOptions): Promise<void> {
+  try {
+    await runSeeds(given, options);
+  } catch (error) {
+    throw maskedError(error);
+  } finally {
+    const warning = takeEnvWarning();
+    if (warning !== null) process.stderr.write(`${hanging(label('warning'), warning).join('\n')}\n`);
+  }
+}
+
+async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<void> {
   const { shrinkMs, ignore = [] } = options;
   if (!Array.isArray(ignore) || ignore.some((text) => typeof text !== 'string' || text.trim() === ''))
     throw new RangeError(`ignore takes a list of texts that are not empty; got ${JSON.stringify(ignore)}`);
@@ -65,7 +77,7 @@ export async function expectHolds(given: Scenario, options: ExpectHoldsOptions):
   const campaign = (): CampaignTally => campaignOf(tally, first, seeds);
   handing?.report(campaign());
   for (let seed = first; seed < first + seeds; seed += 1) {
-    const result = await inMacrotask(() => runGuarded(scenario, seed));
+    const result = masked(await inMacrotask(() => runGuarded(scenario, seed)));
     const failed = result.findings.length + result.undecided.length > 0;
     const isTold = failed || result.suspicions !== undefined;
     addSeed(tally, result, isTold ? scenario.plan(seed).world : { servers: 0 }, null);

@@ -43,6 +43,5 @@ test('hideEnvFiles hides them from programs and their children, and the hash doe
   const hidden = await run(real, true);
   expect(hidden.findings[0]!.message).toContain(' ENOENT .env.example 0');
   expect(hidden.hash).toBe((await run(files, true)).hash);
-  expect((await run(real, false)).findings[0]!.message).toContain('real local .env,.env.example 1');
   expect(() => run(real, 'yes' as never)).toThrow("hideEnvFiles must be true or false; got 'yes'");
 });

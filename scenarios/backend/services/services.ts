@@ -10,6 +10,7 @@ import { Kernel, machineCodec } from '../../../sim/guest/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { programRuntime } from '../../engine/runtimes/programs.ts';
+import { noteGivenSecrets } from '../../engine/secrets/given.ts';
 import { callerFolder } from './caller-folder.ts';
 import { clientsOf } from './client-hosts.ts';
 import { hostsOf, kindOf, knowing } from './hosts.ts';
@@ -77,6 +78,7 @@ export function services(
   const all = Object.entries(given).map(([name, one]) => ({ ...checkService(name, one), name }));
   const hosts = hostsOf(all, from, { node, hideEnvFiles });
   const { programs, names } = hosts;
+  noteGivenSecrets(programs);
   const setUp = setUpOf(options.setup, hosts, from);
   return {
     name: 'services',

@@ -1,5 +1,6 @@
 /** Turns the option `setup` into plain data, which another process can run. */
 import { inspect } from 'node:util';
+import { noteGivenSecrets } from '../../engine/secrets/given.ts';
 import type { Hosts } from './hosts.ts';
 import { kindOf } from './hosts.ts';
 import type { SetupJob } from './service.ts';
@@ -30,5 +31,5 @@ export function setUpOf(
       ? []
       : [{ ...common, entry, name, env, argv, restartMs, kind, service }];
   });
-  return new SetUp({ servers, jobs });
+  return new SetUp({ servers, jobs, hasSecrets: noteGivenSecrets([...servers, ...jobs]) });
 }

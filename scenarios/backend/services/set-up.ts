@@ -1,25 +1,28 @@
 /**
  * The set-up of a system: jobs, such as migrations, that run once before all seeds. They run in a process of
  * their own (`scenarios/backend/set-up/`), whose reads no cache of this thread can hide. Runs always start from the
- * file that it writes, so a cached and a fresh set-up give the same hash.
+ * bytes that it returns, so a cached and a fresh set-up give the same hash. A set-up that got the values of an
+ * env file stays in memory.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { deserialize, serialize } from 'node:v8';
 import { gunzipSync } from 'node:zlib';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Program, SetUpData } from '../../../sim/guest/index.ts';
 import { cacheFolder } from '../../../sim/guest/index.ts';
+import { isEnvFile, noteEnvFile } from '../../../sim/platform/env-files.ts';
 import { withLock } from '../../../sim/platform/once.ts';
 import { realFolder } from '../../../sim/platform/real-paths.ts';
 import type { Read } from '../../../sim/platform/real-reads.ts';
 import { isUnchanged } from '../../../sim/platform/real-reads.ts';
+import { SharedMap } from '../../../sim/platform/shared-map.ts';
 import { packageUrl } from '../../engine/input/source-place.ts';
-import { checkWritable } from '../../engine/input/whole-file.ts';
+import { checkWritable, remove } from '../../engine/input/whole-file.ts';
 
 /** A program as plain data. Its hosts have other numbers in the set-up. */
 export type PlainProgram = Omit<Program, 'names' | 'prepare' | 'setUp'>;
@@ -31,14 +34,27 @@ export interface SetUpOrder {
   /** The built-in servers. `kind` names their program, and `service` stands for all its replicas. */
   readonly servers: readonly (PlainProgram & { readonly kind: string; readonly service: string })[];
   readonly jobs: readonly Job[];
+  /** Whether their settings hold a secret of an env file. */
+  readonly hasSecrets: boolean;
 }
 
-/** The content of a cache file. */
-export type SetUpResult =
+export type SetUpOutcome =
   | { readonly problem: Pick<CannotRun, 'code' | 'message' | 'next'> }
   /** `data`: by the name of a host, serialized and compressed. */
-  | { readonly reads: readonly Read[]; readonly data: ReadonlyMap<string, Uint8Array> };
+  | { readonly data: ReadonlyMap<string, Uint8Array> };
 
+/** The content of a cache file. */
+export type SetUpResult = SetUpOutcome & {
+  readonly reads: readonly Read[];
+  /** The texts of the env files that jobs have read, by path. Older releases did not note them. */
+  readonly envFiles?: ReadonlyMap<string, string>;
+};
+
+/** The descriptor on which the process returns a result that must not reach the disk. */
+export const PRIVATE_OUTPUT = 3;
+
+/** Such results, by the file that would have cached them. */
+const inMemory = new SharedMap<Uint8Array>('set-ups');
 const main = fileURLToPath(new URL('dist/scenarios/backend/set-up/main.js', packageUrl));
 
 export class SetUp {
@@ -65,14 +81,14 @@ export class SetUp {
   }
 }
 
-function dataIn(result: SetUpResult): ReadonlyMap<string, SetUpData> | CannotRun {
+function dataIn(result: SetUpOutcome): ReadonlyMap<string, SetUpData> | CannotRun {
   if ('problem' in result)
     return new CannotRun(result.problem.code, result.problem.message, result.problem.next);
   const read = (bytes: Uint8Array) => (): unknown => deserialize(gunzipSync(bytes));
   return new Map([...result.data].map(([host, bytes]) => [host, { id: digest(bytes), read: read(bytes) }]));
 }
 
-function resultOf(order: SetUpOrder): SetUpResult {
+function resultOf(order: SetUpOrder): SetUpOutcome {
   // The main file names all other files of this build by their hashes.
   const key = JSON.stringify([order, realFolder(), process.version, readFileSync(main, 'utf8')]);
   const file = join(writableCache(), `setup-${digest(key)}`);
@@ -81,29 +97,53 @@ function resultOf(order: SetUpOrder): SetUpResult {
 
 function cached(file: string): SetUpResult | null {
   try {
-    const result = deserialize(readFileSync(file)) as SetUpResult;
-    return 'reads' in result && result.reads.every(isUnchanged) ? result : null;
+    const result = deserialize(inMemory.all.get(file) ?? readFileSync(file)) as SetUpResult;
+    return 'data' in result && result.reads.every(isUnchanged) ? result : null;
   } catch {
     // It is missing or damaged.
     return null;
   }
 }
 
-function made(order: SetUpOrder, file: string): SetUpResult {
+function made(order: SetUpOrder, file: string): SetUpOutcome {
+  removeOldSecrets(dirname(file));
   // Not on its standard input: after a stat of a socket, Node's `realpathSync` does not follow links.
   const ordered = `${file}.${randomUUID()}`;
-  writeFileSync(ordered, serialize(order));
+  writeFileSync(ordered, serialize(order), { mode: 0o600 });
   // Without a time limit: the process stops a job that loops for ever.
-  const { status, signal, stderr, error } = spawnSync(process.execPath, [main, ordered, file], {
+  const { status, signal, stderr, output, error } = spawnSync(process.execPath, [main, ordered, file], {
     cwd: realFolder(),
-    stdio: ['ignore', 'ignore', 'pipe'],
+    stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
+    maxBuffer: Infinity,
   });
   rmSync(ordered, { force: true });
-  if (status === 0) return deserialize(readFileSync(file)) as SetUpResult;
+  if (status === 0) return returned(file, output[PRIVATE_OUTPUT]!);
   const printed = /^.*Error\b.*/m.exec(String(stderr))?.[0];
   const reason = error?.message ?? printed ?? `it ended with ${signal ?? `code ${status}`}`;
   const next = 'See that the machine has free memory and room on its disk, and run the command again.';
   return { problem: { code: 'CANNOT_RUN', message: `The process of the set-up failed: ${reason}.`, next } };
+}
+
+function returned(file: string, privateBytes: Uint8Array): SetUpResult {
+  if (privateBytes.length === 0) return deserialize(readFileSync(file)) as SetUpResult;
+  const result = deserialize(privateBytes) as SetUpResult;
+  for (const [path, text] of result.envFiles ?? []) noteEnvFile(path, text);
+  inMemory.set(file, privateBytes);
+  remove(file);
+  return result;
+}
+
+/** Older releases cached set-ups that had read an env file. Their failures do not say what they read. */
+function removeOldSecrets(folder: string): void {
+  for (const name of readdirSync(folder).filter((one) => /^setup-[\da-f]+$/.test(one))) {
+    try {
+      const { reads, envFiles } = deserialize(readFileSync(join(folder, name))) as Partial<SetUpResult>;
+      const mayHaveRead = reads?.some(([look, path]) => look === 'content' && isEnvFile(path)) ?? true;
+      if (envFiles === undefined && mayHaveRead) remove(join(folder, name));
+    } catch {
+      // Another process has removed it, or it is damaged.
+    }
+  }
 }
 
 function writableCache(): string {

@@ -1,4 +1,7 @@
-/** Takes two files: it reads a `SetUpOrder` from the first, and writes the `SetUpResult` to the second. */
+/**
+ * Takes two files: it reads a `SetUpOrder` from the first, and writes the `SetUpResult` to the second. A result
+ * that may hold secrets goes to `PRIVATE_OUTPUT` instead.
+ */
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
@@ -14,12 +17,17 @@ const reads = recordReads(
   (path) => path.startsWith(dirname(file)) || /^\/proc\/|[\\/]\.cache[\\/]stormglass\b/.test(path),
 );
 const { runJobs } = await import('./run-jobs.ts');
+const { envFilesRead } = await import('../../../sim/platform/env-files.ts');
+const { PRIVATE_OUTPUT } = await import('../services/set-up.ts');
 // Programs cannot run inside a promise.
 setImmediate(() => {
   const outcome = runJobs(order);
-  const result: SetUpResult = 'problem' in outcome ? outcome : { reads: reads(), data: outcome.data };
-  const draft = `${file}.${process.pid}`;
-  writeFileSync(draft, serialize(result));
-  renameSync(draft, file);
+  const result: SetUpResult = { ...outcome, reads: reads(), envFiles: envFilesRead.all };
+  if (order.hasSecrets || envFilesRead.all.size > 0) writeFileSync(PRIVATE_OUTPUT, serialize(result));
+  else {
+    const draft = `${file}.${process.pid}`;
+    writeFileSync(draft, serialize(result));
+    renameSync(draft, file);
+  }
   process.exit(0);
 });

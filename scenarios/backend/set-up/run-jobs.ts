@@ -7,7 +7,7 @@ import { prepare } from '../../../sim/servers/index.ts';
 import { scenario } from '../../engine/author/define.ts';
 import { EndlessError, orSayWhere } from '../../engine/run/endless.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import type { SetUpOrder, SetUpResult } from '../services/set-up.ts';
+import type { SetUpOrder, SetUpOutcome } from '../services/set-up.ts';
 import { JobHosts } from './job-hosts.ts';
 
 /** No campaign reaches it. With a seed of the runs, a job and a service would draw the same UUIDs. */
@@ -18,10 +18,7 @@ const LENGTH_MS = 600_000;
 const PATIENCE_MS = 300_000;
 const MEND = 'Correct the job, or its entry in `setup`.';
 
-type Outcome =
-  Extract<SetUpResult, { problem: unknown }> | { readonly data: ReadonlyMap<string, Uint8Array> };
-
-export function runJobs(order: SetUpOrder): Outcome {
+export function runJobs(order: SetUpOrder): SetUpOutcome {
   try {
     if (order.servers.some(({ kind }) => kind === 'postgres')) prepare();
     const data = orSayWhere((eachSecond) => dataAfter(order, eachSecond), PATIENCE_MS);

@@ -4,6 +4,7 @@
  */
 import type { AcquireWorker } from './worker-thread.ts';
 import { loadRef } from '../project/load-scenario.ts';
+import { masking } from './masking.ts';
 import { heartbeats, type Part } from './worker-messages.ts';
 import { WorkerService } from './worker-service.ts';
 
@@ -17,13 +18,13 @@ export function workerInThisThread(onBeforeLast: () => void): AcquireWorker {
     let onPart: ((part: Part) => void) | undefined;
     const life = new Int32Array(heartbeats.slots);
     const service = new WorkerService(life, (part) => onPart?.(part), loadRef, onBeforeLast);
-    return {
+    return masking({
       ask(request, _watchdogMs, given) {
         onPart = given;
         return service.answer(request);
       },
       stop: () => Promise.resolve(),
       release: () => {},
-    };
+    });
   };
 }

@@ -3,7 +3,10 @@
  * be stopped only from outside, so a worker that shows no sign of life for too long is terminated.
  */
 import { Worker } from 'node:worker_threads';
+import { joinThreads } from '../../../sim/platform/shared-map.ts';
 import { whereBusy } from '../run/where-busy.ts';
+import { masked } from '../secrets/mask.ts';
+import { masking } from './masking.ts';
 import { Watchdog, WorkerTime } from './watchdog.ts';
 import { heartbeats, type Part, type Reply, type Request, type ThreadState } from './worker-messages.ts';
 
@@ -65,7 +68,7 @@ const released = new Set<WorkerThread>();
 export const acquireWorker: AcquireWorker = () => {
   const [worker = new WorkerThread()] = released;
   released.delete(worker);
-  return worker;
+  return masking(worker);
 };
 
 /**
@@ -90,13 +93,16 @@ class WorkerThread implements RunWorker {
   #thread = this.#begin();
 
   #begin(): Worker {
+    joinThreads();
     const worker = new Worker(new URL(entry(), import.meta.url), {
       workerData: { life: this.#life.buffer },
       // Reports go to standard output, so the output of processes under test must not.
       stdout: true,
+      stderr: true,
       resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMb },
     });
-    worker.stdout.on('data', (chunk: Uint8Array) => process.stderr.write(chunk));
+    for (const output of [worker.stdout, worker.stderr])
+      output.setEncoding('utf8').on('data', (text: string) => process.stderr.write(masked(text)));
     worker.on('message', (message: Reply | Part | ThreadState) => {
       if (isPart(message)) this.#onPart?.(message);
       else if (message.type === 'busy') this.#isBusy = true;
@@ -104,7 +110,7 @@ class WorkerThread implements RunWorker {
       else this.#take()?.resolve(message);
     });
     const lost = (message: string): void => {
-      if (worker === this.#thread) this.#lost('died', message);
+      if (worker === this.#thread) this.#lost('died', masked(message));
     };
     worker.on('error', (error: unknown) => lost(error instanceof Error ? error.message : String(error)));
     worker.on('exit', (code) => lost(`its thread ended with code ${code}`));

@@ -3,6 +3,7 @@
  * does nothing useful.
  */
 import { parentPort, workerData } from 'node:worker_threads';
+import { joinThreads } from '../../../sim/platform/shared-map.ts';
 import { ownThread } from '../run/thread-time.ts';
 import { leakDetector } from '../runtimes/leak-detector.ts';
 import type { Request, ThreadState } from './worker-messages.ts';
@@ -11,6 +12,7 @@ import { WorkerService } from './worker-service.ts';
 
 const port = parentPort;
 if (port === null) throw new Error('worker.ts is the entry of a worker thread');
+joinThreads();
 const { life } = workerData as { life: SharedArrayBuffer };
 const signs = new Int32Array(life);
 Atomics.store(signs, heartbeats.thread, ownThread());

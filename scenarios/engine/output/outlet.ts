@@ -7,6 +7,7 @@ import type { InputProblem } from '../input/input-error.ts';
 import { printed, style, wantsColour, type Style } from '../../../reports/words/style.ts';
 import { exitCodes } from '../../../reports/result/verdict.ts';
 import { plainJson } from '../../../reports/words/visible-text.ts';
+import { masked } from '../secrets/mask.ts';
 
 /** Default folder for repros, results and reports. */
 export const standardOut = 'stormglass-out';
@@ -47,7 +48,7 @@ export class Outlet {
   #print(lines: readonly string[], text: (lines: readonly string[]) => string): void {
     if (this.#mute) return;
     this.redraw('');
-    if (lines.length > 0) this.#report.write(`${text(lines)}\n`);
+    if (lines.length > 0) this.#report.write(`${text(masked(lines))}\n`);
   }
 
   /** Replaces the last line of a terminal; an empty text removes it. */

@@ -8,6 +8,7 @@ import type { ScenarioPlan } from '../author/scenario.ts';
 import { shownPath } from '../input/shown-path.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { writeWhole } from '../input/whole-file.ts';
+import { maskForStoring, restored } from '../secrets/stored.ts';
 import type { Pinned } from './repro-fit.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 
@@ -36,21 +37,20 @@ export function makeRepro(
 ): Repro {
   const [violation] = result.findings;
   if (violation === undefined) throw new Error(`seed ${result.seed} of ${ref.name} violated nothing`);
+  const { world, clients, groups, habits, atEnd, ignore, configuration = null } = plan;
+  const { data, masks } = maskForStoring({
+    configuration,
+    plan: { world, clients, groups, habits, atEnd, ignore },
+  });
   const repro = {
     schema: reproSchemaVersion,
     ...buildIdentity(),
     seedEpoch,
     scenario: { name: ref.name, from: ref.from, file: portablePath(ref), export: ref.exportName },
-    configuration: plan.configuration ?? null,
+    configuration: data.configuration,
     seed: result.seed,
-    plan: {
-      world: plan.world,
-      clients: plan.clients,
-      ...(plan.groups && { groups: plan.groups }),
-      ...(plan.habits && { habits: plan.habits }),
-      ...(plan.atEnd && { atEnd: plan.atEnd }),
-      ...(plan.ignore && { ignore: plan.ignore }),
-    },
+    plan: data.plan,
+    masks,
     decisions: plan.decisions ?? [],
     resolutions: result.resolutions,
     hash: ended ? result.hash : null,
@@ -80,7 +80,8 @@ export function refOf(repro: Repro, override: string | null): ScenarioRef {
 
 /** The parts of a repro that a replay uses. */
 export function pinnedOf(repro: Repro): Pinned {
-  const plan = { ...repro.plan, configuration: repro.configuration };
+  const stored = restored({ plan: repro.plan, configuration: repro.configuration }, repro.masks);
+  const plan = { ...stored.plan, configuration: stored.configuration };
   // The schema has checked it. Extra fields of a scenario's own faults are kept.
   return { plan, decisions: repro.decisions, resolutions: repro.resolutions } as unknown as Pinned;
 }

@@ -1,0 +1,32 @@
+/** Masks the secrets in all that a worker sends, so that no report gets one. */
+import type { Finding } from '../../../properties/finding.ts';
+import { masked } from '../secrets/mask.ts';
+import type { Reply, Request } from './worker-messages.ts';
+import type { RunWorker } from './worker-thread.ts';
+
+/** The findings as the workers sent them. A story needs the real values to find its steps. */
+const originals = new WeakMap<Finding, Finding>();
+
+export function masking(worker: RunWorker): RunWorker {
+  return {
+    ask: (request, watchdogMs, onPart) =>
+      worker
+        .ask(withOriginal(request), watchdogMs, onPart && ((part) => onPart(masked(part))))
+        .then(maskReply),
+    stop: () => worker.stop(),
+    release: () => worker.release(),
+  };
+}
+
+function maskReply(reply: Reply): Reply {
+  const copy = masked(reply);
+  if (copy !== reply && copy.type === 'ran' && reply.type === 'ran')
+    for (const [i, finding] of reply.result.findings.entries())
+      originals.set(copy.result.findings[i]!, finding);
+  return copy;
+}
+
+function withOriginal(request: Request): Request {
+  if (request.type !== 'tell-seed') return request;
+  return { ...request, finding: originals.get(request.finding) ?? request.finding };
+}

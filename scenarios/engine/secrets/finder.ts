@@ -1,0 +1,106 @@
+/** Finds secrets in texts. A text may have only a piece of one, because logs and stories cut long values. */
+import type { SecretForm } from './forms.ts';
+import { isPlainWords } from './parts.ts';
+
+/** At `at`, the text has the characters `from` … `to` − 1 of the secret. */
+export interface Found {
+  readonly secret: SecretForm;
+  readonly at: number;
+  readonly from: number;
+  readonly to: number;
+}
+
+type Start = Pick<Found, 'secret' | 'from'>;
+
+/** The shortest piece that counts. It must be the first or last one of its secret, and stand at a cut. */
+const PIECE_MIN = 4;
+/** From this length on, a piece counts anywhere, unless it is plain words. */
+const RANDOM_PIECE_MIN = 8;
+const WORDS_PIECE_MIN = 20;
+/** A secret that repeats itself would make the search quadratic. */
+const STARTS_MAX = 64;
+const mask = /\$\{[\w.-]+\}/y;
+
+export class SecretFinder {
+  /** The places in secrets, by the `PIECE_MIN` characters that begin there. */
+  readonly #starts = new Map<string, Start[]>();
+
+  /** Of two secrets with the same text, the first gives its name. */
+  constructor(secrets: readonly SecretForm[]) {
+    const seen = new Set<string>();
+    for (const secret of secrets) {
+      const key = `${secret.isDivisible} ${secret.text}`;
+      if (seen.has(key)) continue;
+      seen.add(key);
+      const last = secret.isDivisible ? secret.text.length - PIECE_MIN : 0;
+      for (let from = 0; from <= last; from += 1) this.#add({ secret, from });
+    }
+  }
+
+  /** From left to right, without overlaps. Masks that the text has already are passed over. */
+  findIn(text: string): readonly Found[] {
+    const all: Found[] = [];
+    for (let at = 0; at <= text.length - PIECE_MIN;) {
+      const found = this.#longestAt(text, at);
+      if (found !== null) all.push(found);
+      at = found === null ? after(text, at) : at + lengthOf(found);
+    }
+    return all;
+  }
+
+  #add(start: Start): void {
+    const key = start.secret.text.slice(start.from, start.from + PIECE_MIN);
+    const starts = this.#starts.get(key) ?? [];
+    if (start.from === 0 || starts.length < STARTS_MAX) starts.push(start);
+    this.#starts.set(key, starts);
+  }
+
+  #longestAt(text: string, at: number): Found | null {
+    let best: Found | null = null;
+    for (const { secret, from } of this.#starts.get(text.slice(at, at + PIECE_MIN)) ?? []) {
+      let to = from + PIECE_MIN;
+      while (to < secret.text.length && secret.text[to] === text[at + to - from]) to += 1;
+      const found = { secret, at, from, to };
+      if ((best === null || isBetter(found, best)) && counts(found, text)) best = found;
+    }
+    return best;
+  }
+}
+
+export function lengthOf({ from, to }: Found): number {
+  return to - from;
+}
+
+export function isWhole(found: Found): boolean {
+  return lengthOf(found) === found.secret.text.length;
+}
+
+function isBetter(found: Found, other: Found): boolean {
+  return lengthOf(found) === lengthOf(other)
+    ? isWhole(found) && !isWhole(other)
+    : lengthOf(found) > lengthOf(other);
+}
+
+function after(text: string, at: number): number {
+  if (text[at] !== '$') return at + 1;
+  mask.lastIndex = at;
+  return mask.test(text) ? mask.lastIndex : at + 1;
+}
+
+/** Whether the match is more than chance. */
+function counts(found: Found, text: string): boolean {
+  const { secret, at, from, to } = found;
+  const piece = secret.text.slice(from, to);
+  const end = at + piece.length;
+  const [before, behind] = [text.slice(Math.max(0, at - PIECE_MIN), at), text.slice(end, end + PIECE_MIN)];
+  const isRandom = !isPlainWords(piece) && /\D/.test(piece);
+  if (isWhole(found))
+    return (
+      isRandom || piece.length >= RANDOM_PIECE_MIN || !(/[a-z\d]$/i.test(before) || /^[a-z\d]/i.test(behind))
+    );
+  if (!secret.isDivisible) return false;
+  if (piece.length >= (isRandom ? RANDOM_PIECE_MIN : WORDS_PIECE_MIN)) return true;
+  const isCutBehind = /^ ?(…|\.\.\.)/.test(behind) || (isRandom && /^(\r?\n|$)/.test(behind));
+  const isCutBefore = /(…|\.\.\.) ?$/.test(before) || (isRandom && /(^|\n)$/.test(before));
+  return (from === 0 && isCutBehind) || (to === secret.text.length && isCutBefore);
+}

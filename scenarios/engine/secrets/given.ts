@@ -1,0 +1,35 @@
+/** A scenario may load an env file itself, and pass its values to programs that never read it. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Program } from '../../../sim/guest/index.ts';
+import { isEnvFile, noteEnvFile } from '../../../sim/platform/env-files.ts';
+import { realFolder, slashed } from '../../../sim/platform/real-paths.ts';
+import { formsIn } from './forms.ts';
+
+/**
+ * Notes each env file in the current folder that has a secret of the variables or arguments of these programs.
+ * @returns whether there is one
+ */
+export function noteGivenSecrets(programs: readonly Pick<Program, 'env' | 'argv'>[]): boolean {
+  const given = programs.flatMap(({ env, argv }) => [...Object.values(env), ...argv].map(String));
+  const files = envFilesHere().filter(([file, content]) =>
+    formsIn(file, content).some(
+      ({ text, isDivisible }) =>
+        given.includes(text) || (isDivisible && given.some((one) => one.includes(text))),
+    ),
+  );
+  for (const [file, content] of files) noteEnvFile(file, content);
+  return files.length > 0;
+}
+
+function envFilesHere(): (readonly [file: string, content: string])[] {
+  const files = readdirSync(realFolder()).map((name) => slashed(join(realFolder(), name)));
+  return files.filter(isEnvFile).flatMap((file) => {
+    try {
+      return [[file, readFileSync(file, 'utf8')] as const];
+    } catch {
+      // It is a folder, or belongs to another user.
+      return [];
+    }
+  });
+}

@@ -1,0 +1,112 @@
+/** Finds the secret parts of the variables in an env file. */
+import { decoded, isSecret, looksRandom, pair } from './signs.ts';
+
+export interface SecretPart {
+  /** Repro files store it: `value`, `password`, `segment 2`. */
+  readonly part: string;
+  readonly text: string;
+  /** Whether a piece of it is secret, too. Pieces of a URL, such as `postgres://`, are not. */
+  readonly isDivisible: boolean;
+}
+
+/** Shorter values stand in every report by chance. */
+const SECRET_MIN = 4;
+const WORD_MIN = 6;
+const usualWord =
+  /^(postgres(ql)?|mongo(db)?|localhost|password|secret|default|example|testing|development|production|changeme|disabled|undefined)$/i;
+const url = /^[\w+:.-]+:\/\/(?:([^/?#]*|[^/?#:]*:[^?]*)@)?([^/?#]*)([^?#]*)(?:\?([^#]*))?/s;
+const localHost = /^(localhost|127\.[\d.]+|0\.0\.0\.0|host\.docker\.internal|[^.]*)$/i;
+/** Whoever knows such an address can use it. */
+const secretAddress = /HOOK|SECRET|DSN/i;
+
+/** By the name of the variable. */
+export function secretPartsOf(
+  variables: Readonly<Record<string, string>>,
+): ReadonlyMap<string, readonly SecretPart[]> {
+  const all = Object.entries(variables);
+  // A password such as `shop` is also the name of the user, the database or the service.
+  const known = new Set(all.flatMap(([name, value]) => publicWordsOf(name, value)));
+  const isOrdinary = (text: string): boolean =>
+    text.length < SECRET_MIN ||
+    usualWord.test(text) ||
+    known.has(text) ||
+    (text.length < WORD_MIN && isPlainWords(text));
+  return new Map(
+    all.map(([name, value]) => [name, partsOf(name, value).filter(({ text }) => !isOrdinary(text))]),
+  );
+}
+
+/** Words as people write them: without digits, without capitals inside, and not too long. */
+export function isPlainWords(text: string): boolean {
+  return !/\d|[A-Za-z][A-Z]|[a-z]{15}/.test(text);
+}
+
+function publicWordsOf(name: string, value: string): readonly string[] {
+  const [isUrl, login = '', address = '', path = ''] = url.exec(value) ?? [];
+  if (isUrl === undefined)
+    return partsOf(name, value).length === 0 && !/\d\D|\D\d/.test(value) ? [value] : [];
+  const user = login.includes(':') ? login.split(':')[0]! : '';
+  return [user, address.split(':')[0]!, path.slice(1)].filter(isPlainWords);
+}
+
+function partsOf(name: string, value: string): readonly SecretPart[] {
+  if (url.test(value)) return partsOfUrl(name, value);
+  if (value.includes('-----BEGIN ')) return [whole('value', value), ...numbered('key', linesOfKey(value))];
+  if (isSecret(name, value)) return [divisible('value', value)];
+  return [...numbered('setting', secretSettingsIn(value)), ...numbered('word', randomWordsIn(value))];
+}
+
+function partsOfUrl(name: string, value: string): readonly SecretPart[] {
+  const [, login = '', address = '', path = '', query = ''] = url.exec(value)!;
+  const [user = '', password = ''] = login.split(/:(.*)/s);
+  const host = address.replace(/:\d*$/, '');
+  const segments = path.split('/').filter((one) => one.length >= WORD_MIN && !isPlainWords(one));
+  const keys = [...secretSettingsIn(query), ...randomWordsIn(query)];
+  const isGuarded = secretAddress.test(`${name} ${value}`) || isSecret(name, value);
+  const hasKey = password !== '' || !isPlainWords(user) || keys.length > 0 || segments.some(looksRandom);
+  if (!hasKey && !(isGuarded && (segments.length > 0 || !localHost.test(host)))) return [];
+  // The name of a database, or a short route, says nothing.
+  const hasOwnPath = segments.length > 0 || /\w\/\w/.test(path);
+  return [
+    whole('value', value),
+    ...(localHost.test(host) ? [] : [whole('host', host)]),
+    ...(hasOwnPath ? [whole('path', path)] : []),
+    ...(keys.length > 0 ? [whole('query', query)] : []),
+    ...(password === '' ? [] : [whole('login', decoded(login))]),
+    ...(isPlainWords(user) ? [] : [divisible('user', user)]),
+    divisible('password', decoded(password)),
+    divisible('written password', password),
+    ...numbered('segment', segments),
+    ...numbered('parameter', keys.map(decoded)),
+    ...numbered('written parameter', keys),
+  ];
+}
+
+/** The first and the last line of a key in PEM are the same in all keys. */
+function linesOfKey(value: string): readonly string[] {
+  return value.replaceAll('\\n', '\n').match(/[A-Za-z\d+/]{16,}={0,2}/g) ?? [];
+}
+
+/** The values of `token=a` and `"password": "a"`, and the passwords of URLs. */
+function secretSettingsIn(text: string): readonly string[] {
+  const settings = [...text.matchAll(pair)]
+    .map(([, name, , value]) => [name!, value!.replace(/^(["']|Bearer |Basic )|["']$/g, '')] as const)
+    .filter(([name, value]) => isSecret(name, value));
+  return [...settings.map(([, value]) => value), ...(text.match(/(?<=:\/\/[^:/\s]*:)[^@\s]+(?=@)/g) ?? [])];
+}
+
+function randomWordsIn(text: string): readonly string[] {
+  return (text.match(/[\w+/-]{16,}={0,2}/g) ?? []).filter(looksRandom);
+}
+
+function numbered(part: string, texts: readonly string[]): SecretPart[] {
+  return texts.map((text, i) => divisible(`${part} ${i + 1}`, text));
+}
+
+function whole(part: string, text: string): SecretPart {
+  return { part, text, isDivisible: false };
+}
+
+function divisible(part: string, text: string): SecretPart {
+  return { part, text, isDivisible: true };
+}
