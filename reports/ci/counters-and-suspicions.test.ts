@@ -123,3 +123,20 @@ test('suspicions are in all reports, and fail none', () => {
     expect.stringMatching(/^::warning .*Mail 3 has two rows/),
   ]);
 });
+
+test('all reports show the most frequent error of calls that never succeeded', () => {
+  const counts = { ...noCounts, activeRuns: 1, operationsInfo: 1 };
+  const failing = Array.from({ length: 50 }, (_, i) => ({
+    seed: i + 1,
+    counts,
+    counters: { calls: { 'info order': 1 }, errors: { 'order\ndenied': 2, [`order\nno order ${i}`]: 1 } },
+  }));
+  const campaign = campaignOf(failing);
+  const warning = 'order() never succeeded, so what it does was not tested. It failed with denied';
+  expect(textOf(campaign)).toContain(warning);
+  expect(formatMarkdown(campaign).replaceAll(/\s+/g, ' ')).toContain(warning);
+  for (const report of [formatJunit(campaign), formatAnnotations(campaign, (file) => file).join()])
+    expect(report).toContain('order() failed with denied');
+  expect(Object.keys(campaign.scenarios[0]!.counters!['errors']!)).toHaveLength(20);
+  expect(toRunDocument(campaignOf(failing.toReversed()))).toEqual(toRunDocument(campaign));
+});

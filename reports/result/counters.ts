@@ -1,4 +1,5 @@
 /** What runs have counted, by section and key. `../terminal/counter-lines.ts` puts them into words. */
+import { withFewErrors } from './call-errors.ts';
 
 /** The counts of one section, by key. */
 export interface Counts {
@@ -19,7 +20,8 @@ export function ignoredIn(counters: Counters | undefined): { readonly ignore?: r
 /** The sum. Keys with 0 stay. Names are sorted, so the order of seeds and shards does not show. */
 export function addCounters(a: Counters | undefined, b: Counters | undefined): Counters | undefined {
   if (b === undefined) return a;
-  return merged(a ?? {}, b, (x = {}, y = {}) => merged(x, y, (m = 0, n = 0) => m + n));
+  const sum = merged(a ?? {}, b, (x = {}, y = {}) => merged(x, y, (m = 0, n = 0) => m + n));
+  return sum['errors'] === undefined ? sum : { ...sum, errors: withFewErrors(sum['errors']) };
 }
 
 function merged<T>(

@@ -12,6 +12,7 @@ import type { FailingRun, ScenarioTest } from '../words/commands.ts';
 import { counted } from '../words/figures.ts';
 import type { ShrunkFrom } from '../words/shrunk-words.ts';
 import { addHashes, emptyHash } from './campaign-hash.ts';
+import { whyCallsFailed } from './call-errors.ts';
 import { addCounters, ignoredIn, type Counters } from './counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './measures.ts';
 import { addSuspicions, type SuspicionKind } from './suspicions.ts';
@@ -447,8 +448,8 @@ export function coverageJudged(tally: ScenarioTally): boolean {
  * Why the runs of a scenario say nothing of what clients were answered; null where they do, or a violation
  * says enough.
  */
-export function idleIn({ seeds, kinds, counts, unserved }: ScenarioTally): string | null {
-  return seeds === 0 || kinds.length > 0 ? null : whyIdle(counts, unserved?.why);
+export function idleIn({ seeds, kinds, counts, unserved, counters }: ScenarioTally): string | null {
+  return seeds === 0 || kinds.length > 0 ? null : whyIdle(counts, unserved?.why ?? whyCallsFailed(counters));
 }
 
 /** Why no client was served, if they waited in vain for a service or a login. */

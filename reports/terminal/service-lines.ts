@@ -1,5 +1,6 @@
 /** The lines of the summary about calls, hidden crashes, grace times and ignored findings. */
 import { isRoute, shownCall } from '../../core/text/call-names.ts';
+import { usualError } from '../result/call-errors.ts';
 import type { Counts } from '../result/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { counted, exact } from '../words/figures.ts';
@@ -9,16 +10,16 @@ type Lines = readonly (readonly [label: string, text: string])[];
 
 const namedMax = 20;
 const nameMax = 120;
-const SEE_ERRORS = '. To see the errors of calls, replay a seed with --trace --grep Error';
 
 /** @param counts by outcome and function: `ok pay` */
-export function callLines(counts: Counts): Lines {
+export function callLines(counts: Counts, { counters }: ScenarioTally): Lines {
   const names = [...new Set(Object.keys(counts).map((key) => key.slice(key.indexOf(' ') + 1)))].sort();
   const functions = names.map((name) => {
     const [ok = 0, fail = 0, info = 0, open = 0] = ['ok', 'fail', 'info', 'open'].map(
       (how) => counts[`${how} ${name}`],
     );
-    return { name: `${shownCall(oneLine(name, nameMax))}`, ok, fail, info, open };
+    const error = usualError(counters, name)?.error;
+    return { name: shownCall(oneLine(name, nameMax)), ok, fail, info, open, error };
   });
   const figures = functions.map(
     ({ name, ok, fail, info }) => `${name} ${exact(ok)} done, ${exact(fail)} failed, ${exact(info)} unknown`,
@@ -30,8 +31,8 @@ export function callLines(counts: Counts): Lines {
       functions
         .filter(({ ok }) => ok === 0)
         .map(
-          ({ name }, i) =>
-            `${name} never succeeded, so what it does was not tested${i === 0 ? SEE_ERRORS : ''}`,
+          ({ name, error }) =>
+            `${name} never succeeded, so what it does was not tested${error === undefined ? '' : `. It failed with ${error}`}`,
         ),
     ),
     ...warnings(

@@ -4,6 +4,7 @@ import { hostsOf } from '../../properties/run/hosts.ts';
 import { goOnCommand, replayCommand } from '../../reports/words/commands.ts';
 import { columns, counted, duration, wrap } from '../../reports/words/figures.ts';
 import { replayAnswer, formatReplay } from '../../reports/terminal/replay-answer.ts';
+import { whyCallsFailed } from '../../reports/result/call-errors.ts';
 import { whyIdle } from '../../reports/result/tally.ts';
 import { exitCodes } from '../../reports/result/verdict.ts';
 import { formatSuspicion } from '../../reports/terminal/suspicions.ts';
@@ -150,7 +151,7 @@ function printSeed(replayed: Replayed, ref: ScenarioRef, repro: string | null, o
     return exitCodes.undecided;
   }
   // This is not a verdict: other seeds of the scenario may have answers, and `run` judges that.
-  const idle = whyIdle(result.counts, result.unserved);
+  const idle = whyIdle(result.counts, result.unserved ?? whyCallsFailed(result.counters));
   const uncalled = replayed.uncalled ?? [];
   outlet.say([
     uncalled.length === 0

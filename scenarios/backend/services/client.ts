@@ -50,6 +50,8 @@ export function clientOf(
     client.print('warn', `${called}: ${name}: ${message}`);
   };
   const callee = new Callee(client, settings, warn);
+  /** By function: its last error, or null once it has succeeded. */
+  const errors = new Map<string, string | null>();
   const [start, describe] = [kernel.start.bind(kernel), kernel.describe.bind(kernel)];
   return Object.assign(kernel, {
     start() {
@@ -57,13 +59,16 @@ export function clientOf(
       if (callee.isWaiting) kernel.call(() => void callee.begin());
     },
     isWaiting: () => callee.isWaiting,
-    describe: (): ClientState => Object.assign(describe(), callee.obstacles),
+    describe: (): ClientState => Object.assign(describe(), callee.obstacles, failingIn(errors)),
     invoke(id: number, operation: unknown) {
       const { f, function: called = f, ...fields } = operation as { f: string; function?: string };
       const { sentData } = kernel.endpoints;
       kernel.call(() => {
         void workOn(client, `call ${id}`, () => callee.call(called, fields)).then(
-          (value) => done(id, 'ok', value ?? null),
+          (value) => {
+ errors.set(called, null);
+ done(id, 'ok', value ?? null);
+},
           (error: unknown) => {
             if (isAssertion(error)) {
               client.life.failAssertion(error);
@@ -72,6 +77,7 @@ export function clientOf(
             blameSimulatorFor(client, error);
             const hasSent = kernel.endpoints.sentData > sentData || kernel.endpoints.hasUnsent;
             ports.note?.({ kind: 'callRejected', id, error: errorText(error), sign: signOf(error) });
+            if (errors.get(called) !== null) errors.set(called, errorText(error));
             warn(called, error);
             done(id, callee.isOfLogin(error) ? 'fail' : outcomeOf(error, hasSent), null);
           },
@@ -103,6 +109,11 @@ export function clientOf(
       });
     },
   });
+}
+
+function failingIn(errors: ReadonlyMap<string, string | null>): Pick<ClientState, 'failing'> {
+  const failing = [...errors].filter((entry): entry is [string, string] => entry[1] !== null);
+  return failing.length === 0 ? {} : { failing: Object.fromEntries(failing) };
 }
 
 /** The replicas of a service share its name, and have a longer one each. */

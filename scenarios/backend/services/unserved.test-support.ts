@@ -18,6 +18,7 @@ const programs = {
   'ends.mjs': `${server}process.exit(0);`,
   'late.mjs': `${server}setTimeout(() => server.listen(8080), 2_500);`,
   'wrong-answers.mjs': `${server.replace("end('paid')", 'destroy()')}setTimeout(() => server.listen(8080), 500);`,
+  'drops.mjs': `${server.replace("end('paid')", 'destroy()')}server.listen(8080);`,
   'right.mjs': `${server}server.listen(8080);`,
   'client.mjs': `export const pay = async () => (await fetch('http://shop:8080')).text();`,
 };

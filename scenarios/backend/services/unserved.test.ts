@@ -27,3 +27,10 @@ test.each([
   const [finding] = (await inMacrotask(() => runSeed(judged, 1))).findings;
   expect(finding!.details).toContain(`${why}.`);
 });
+
+test('the error of calls that all fail is the reason, if the service takes them', async () => {
+  await expect(expectHolds(shop('drops.mjs'), { seeds: 2 })).rejects.toThrow(
+    /operations succeeded: pay\(\) failed with TypeError: fetch failed \(UND_ERR_SOCKET\)/,
+  );
+  expect((await inMacrotask(() => runSeed(shop('late.mjs'), 1))).counters).not.toHaveProperty('errors');
+});

@@ -1,5 +1,6 @@
 /** The runtime of ordinary programs, which `services()` runs. */
 import type { Handlers } from '../../../properties/property.ts';
+import { errorKey } from '../../../reports/result/call-errors.ts';
 import {
   caughtRefusals,
   inUtc,
@@ -65,6 +66,8 @@ function review({ world, plan, findings, succeeded, count }: EndedRun): Reviewed
   const hosts = plan.world.servers + plan.world.clients;
   const states = statesOf(world, hosts);
   const unserved = succeeded === 0 ? whyUnserved(states) : null;
+  for (const [name, error] of states.flatMap((state) => Object.entries(state?.failing ?? {})))
+    count('errors', errorKey(name, error));
   if (findings.length === 0)
     for (const text of soughtInVain(states.slice(0, plan.world.servers))) count('in-vain', text);
   if (findings.length === 0 && unserved === null)

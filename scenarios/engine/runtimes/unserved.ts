@@ -15,7 +15,10 @@ export interface ClientObstacles {
   readonly noLogin?: string;
 }
 
-export type ClientState = MachineState & ClientObstacles;
+export interface ClientState extends MachineState, ClientObstacles {
+  /** The last error of each function that has never succeeded for this client. */
+  readonly failing?: { readonly [name: string]: string };
+}
 
 export function statesOf(world: World, hosts: number): readonly (ClientState | null)[] {
   return Array.from({ length: hosts }, (_, host) => world.describe(host) as ClientState | null);
