@@ -66,9 +66,9 @@ export function clientOf(
       kernel.call(() => {
         void workOn(client, `call ${id}`, () => callee.call(called, fields)).then(
           (value) => {
- errors.set(called, null);
- done(id, 'ok', value ?? null);
-},
+            errors.set(called, null);
+            done(id, 'ok', value ?? null);
+          },
           (error: unknown) => {
             if (isAssertion(error)) {
               client.life.failAssertion(error);

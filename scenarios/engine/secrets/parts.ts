@@ -1,5 +1,5 @@
 /** Finds the secret parts of the variables in an env file. */
-import { decoded, isSecret, looksRandom, pair } from './signs.ts';
+import { decoded, isSecret, keyPrefix, looksRandom, pair } from './signs.ts';
 
 export interface SecretPart {
   /** Repro files store it: `value`, `password`, `segment 2`. */
@@ -14,6 +14,7 @@ const SECRET_MIN = 4;
 const WORD_MIN = 6;
 const usualWord =
   /^(postgres(ql)?|mongo(db)?|localhost|password|secret|default|example|testing|development|production|changeme|disabled|undefined)$/i;
+const nameOrPort = /^([a-z]{1,14}([_-][a-z]{1,14})*|\d{1,5})$/;
 const url = /^[\w+:.-]+:\/\/(?:([^/?#]*|[^/?#:]*:[^?]*)@)?([^/?#]*)([^?#]*)(?:\?([^#]*))?/s;
 const localHost = /^(localhost|127\.[\d.]+|0\.0\.0\.0|host\.docker\.internal|[^.]*)$/i;
 /** Whoever knows such an address can use it. */
@@ -43,16 +44,17 @@ export function isPlainWords(text: string): boolean {
 
 function publicWordsOf(name: string, value: string): readonly string[] {
   const [isUrl, login = '', address = '', path = ''] = url.exec(value) ?? [];
-  if (isUrl === undefined)
-    return partsOf(name, value).length === 0 && !/\d\D|\D\d/.test(value) ? [value] : [];
   const user = login.includes(':') ? login.split(':')[0]! : '';
-  return [user, address.split(':')[0]!, path.slice(1)].filter(isPlainWords);
+  const inUrl = [user, address.split(':')[0]!, path.slice(1)];
+  const words = isUrl !== undefined ? inUrl : isSecret(name, value) ? [] : [value];
+  return words.filter((word) => nameOrPort.test(word));
 }
 
 function partsOf(name: string, value: string): readonly SecretPart[] {
   if (url.test(value)) return partsOfUrl(name, value);
   if (value.includes('-----BEGIN ')) return [whole('value', value), ...numbered('key', linesOfKey(value))];
-  if (isSecret(name, value)) return [divisible('value', value)];
+  if (isSecret(name, value) || (keyPrefix.test(value) && looksRandom(value)))
+    return [divisible('value', value)];
   return [...numbered('setting', secretSettingsIn(value)), ...numbered('word', randomWordsIn(value))];
 }
 

@@ -1,0 +1,71 @@
+import { describe, expect, test } from 'vitest';
+import { SecretFinder } from './finder.ts';
+import { formsIn } from './forms.ts';
+import { withMasks } from './mask.ts';
+
+const key = 'sk9Zq4LmX27vTb8Rw3Yc';
+const password = 'p@ss "w/rd" & <9>';
+const hook = 'https://hooks.chat.com/services/T0AB12CD/Xk29fLq8Zp31?team=7&token=u81Hs72k';
+const content = `PORT=3000
+DEBUG=true
+POSTGRES_USER=orders
+POSTGRES_PASSWORD=orders
+DATABASE_URL=postgres://postgres:postgres@localhost:5432/app
+CACHE_URL=redis://me:${encodeURIComponent('c4che/word')}@cache.example.com:6379
+PUBLIC_URL=https://shop.example.com/api/v1
+USE_TOKEN=true
+SESSION_SECRET=secret
+JWT_SECRET=my-development-secret-password
+SHORT_PASSWORD=monkey
+API_KEY=${key}
+ADMIN_PASSWORD='${password}'
+ALERT_WEBHOOK=${hook}
+BILLING=sk_live_4eC39HqLyjWDarjt
+SETTINGS={"user":"me","password":"hunter2"}
+SIGNER="-----BEGIN PRIVATE KEY-----\nMIIEvQIBADANBgkqhkiG9w0BAQEFAASC\nq81Lm0Zx72Kd9Fh3Tt5Ww6Yy\n-----END PRIVATE KEY-----"`;
+const finder = new SecretFinder(formsIn('.env', content));
+const mask = (text: string): string => withMasks(text, finder.findIn(text));
+const base64 = (text: string): string => Buffer.from(text).toString('base64');
+
+test.each([
+  [`Bearer ${key}`, 'Bearer ${API_KEY}'],
+  ['pay with sk_live_4eC39HqLyjWDarjt.', 'pay with ${BILLING}.'],
+  ['login hunter2, monkey', 'login ${SETTINGS}, ${SHORT_PASSWORD}'],
+  ['sign my-development-secret-password', 'sign ${JWT_SECRET}'],
+  ['line q81Lm0Zx72Kd9Fh3Tt5Ww6Yy', 'line ${SIGNER}'],
+  [`fetch ${hook}`, 'fetch ${ALERT_WEBHOOK}'],
+  ['ENOTFOUND hooks.chat.com', 'ENOTFOUND ${ALERT_WEBHOOK}'],
+  ['POST /services/T0AB12CD/Xk29fLq8Zp31?team=7&token=u81Hs72k', 'POST ${ALERT_WEBHOOK}?${ALERT_WEBHOOK}'],
+  ['POST /services/*/Xk29fLq8Zp31 u81Hs72k', 'POST /services/*/${ALERT_WEBHOOK} ${ALERT_WEBHOOK}'],
+  ['AUTH me c4che/word', 'AUTH me ${CACHE_URL}'],
+  ['to postgres://postgres:postgres@localhost:5432/app', 'to ${DATABASE_URL}'],
+  [`SET a ${key.slice(0, 5)}… 1`, 'SET a ${API_KEY}… 1'],
+  [`${key.slice(0, 6)} … ${key.slice(-4)})`, '${API_KEY} … ${API_KEY})'],
+  [`(${key.slice(5, 15)})`, '(${API_KEY})'],
+  [`a ${key.slice(0, 15)}\n${key.slice(15)} b`, 'a ${API_KEY}\n${API_KEY} b'],
+  ['my-dev…', '${JWT_SECRET}…'],
+  [JSON.stringify({ password }), '{"password":"${ADMIN_PASSWORD}"}'],
+  [`?p=${encodeURIComponent(password)}`, '?p=${ADMIN_PASSWORD}'],
+  [String(new URLSearchParams({ password })), 'password=${ADMIN_PASSWORD}'],
+  ['<b>p@ss &quot;w/rd&quot; &amp; &lt;9&gt;</b>', '<b>${ADMIN_PASSWORD}</b>'],
+  [base64(key), '${API_KEY}'],
+])('masks %s', (text, expected) => {
+  expect(mask(text)).toBe(expected);
+  expect(mask(expected)).toBe(expected);
+});
+
+describe.each(['a:', 'ab:', 'abc:'])('base64 after %s', (user) => {
+  test.each(['', '!', '!!!'])('and before "%s"', (rest) => {
+    expect(mask(`Basic ${base64(user + key + rest)}`)).toMatch(/^Basic \w{3,6}\$\{API_KEY\}[\w=]{0,8}$/);
+  });
+});
+
+test.each([
+  'listen on 3000: true',
+  'postgres at localhost:5432 refused the password of orders; postgres://app@db/app',
+  'a secret for development; monkeys',
+  'GET https://shop.example.com/api/v1/services/7',
+  '-----BEGIN PRIVATE KEY-----',
+])('leaves alone: %s', (text) => {
+  expect(mask(text)).toBe(text);
+});
