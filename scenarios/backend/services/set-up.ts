@@ -1,8 +1,8 @@
 /**
  * The set-up of a system: jobs, such as migrations, that run once before all seeds. They run in a process of
- * their own (`scenarios/backend/set-up/`), whose reads no cache of this thread can hide. Runs always start from the
- * bytes that it returns, so a cached and a fresh set-up give the same hash. A set-up that got the values of an
- * env file stays in memory.
+ * their own (`../set-up/`), whose reads no cache of this thread can hide. Runs always start from the bytes
+ * that it returns, so a cached and a fresh set-up give the same hash. A set-up that got the values of an env
+ * file stays in memory.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash, randomUUID } from 'node:crypto';

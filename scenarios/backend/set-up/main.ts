@@ -1,6 +1,6 @@
 /**
- * Takes two files: it reads a `SetUpOrder` from the first, and writes the `SetUpResult` to the second. A result
- * that may hold secrets goes to `PRIVATE_OUTPUT` instead.
+ * Takes two files: it reads a `SetUpOrder` from the first, and writes the `SetUpResult` to the second. A
+ * result that may hold secrets goes to `PRIVATE_OUTPUT` instead.
  */
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';

@@ -7,7 +7,7 @@ import { realFolder, slashed } from '../../../sim/platform/real-paths.ts';
 import { formsIn } from './forms.ts';
 
 /**
- * Notes each env file in the current folder that has a secret of the variables or arguments of these programs.
+ * Notes each env file in the current folder from which these programs get a secret in `env` or `argv`.
  * @returns whether there is one
  */
 export function noteGivenSecrets(programs: readonly Pick<Program, 'env' | 'argv'>[]): boolean {
