@@ -50,6 +50,8 @@ import { notSynchronous, ProcessFailure } from './runtime.ts';
 import type { Runtime } from './runtime.ts';
 import { Scheduler } from './scheduler.ts';
 import type { Entry } from './scheduler.ts';
+import { withRefusals } from './store.ts';
+import type { Store } from './store.ts';
 import { Fleet } from './supervisor.ts';
 import { Lan } from './streams/lan.ts';
 import { HostTimers } from './timers.ts';
@@ -450,6 +452,14 @@ export class World {
   /** See `Process.listData`; null also if the host is down. @internal */
   listData(host: number, isWanted?: (name: string) => boolean): readonly string[] | null {
     return this.hosts[host]?.process?.listData?.(isWanted) ?? null;
+  }
+
+  /** The store of a built-in server; null if it has none, has not opened it yet, or is down. @internal */
+  storeOf(host: number): Store | null {
+    const offered = (): Store | undefined => (this.hosts[host]?.process as { store?: Store } | null)?.store;
+    const store = offered();
+    if (store === undefined) return null;
+    return withRefusals(store, hostName(host, this.plan), () => offered() === store);
   }
 
   /** A host as it is now, as plain data. @throws RangeError for an unknown host */

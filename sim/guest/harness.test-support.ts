@@ -51,6 +51,8 @@ export interface RunOptions {
   readonly mayFail?: boolean;
   /** Called during the event in which a program prints. */
   readonly onPrint?: () => void;
+  /** Called first. It may take steps of the world, and act between them. */
+  readonly drive?: (world: World) => void;
 }
 
 export interface Run {
@@ -157,6 +159,7 @@ function runWorld(programs: readonly Program[], options: RunOptions): Run {
     faults: [...new Set(options.faults?.map(({ fault }) => fault))],
     observe: (observation, { node }) => observe(observation, hosts[node]!),
   });
+  options.drive?.(world);
   world.run();
   // A kernel reports the errors of its programs as `ProcessFailure`, so any other is its own.
   if (thrown !== null && !(thrown instanceof ProcessFailure)) throw thrown;

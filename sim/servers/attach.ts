@@ -7,6 +7,7 @@ import { makeTracer, noteSimulatorError } from '../guest/index.ts';
 import { HeldStatements } from '../held-statements.ts';
 import type { HostPorts } from '../host.ts';
 import { makeBalancerHost } from './balancer/host.ts';
+import type { Store } from '../store.ts';
 import { supervisorOf } from '../supervisor.ts';
 import { makePostgresHost } from './postgres/host.ts';
 import type { Simulator } from './simulator.ts';
@@ -32,6 +33,8 @@ export function attachServer(guest: Guest): void {
     postgres: makePostgresHost(guest),
     stub: makeStubHost(guest),
     showData: (list) => void (guest.machine.listData = list),
+    offerStore: (store) => void (guest.machine.store = restoringAsProgram(store, guest)),
+    wallMs: () => Math.floor(guest.ports.clock.wallUs() / 1_000),
     held,
     below: (bound) => random.below(bound),
     kept<T extends object>(make: () => T): T {
@@ -47,4 +50,34 @@ export function attachServer(guest: Guest): void {
     },
   };
   Object.defineProperty(guest.globals['process'], SIMULATOR, { value });
+}
+
+/** To put data back, a server may have to write its files and to answer clients that wait. */
+function restoringAsProgram(store: Store, { machine, program }: Guest): Store {
+  const asProgram = (restore: () => void): void => {
+    let problem: string | null = 'its server has stopped';
+    machine.betweenEvents(() => {
+      try {
+        restore();
+        problem = null;
+      } catch (error) {
+        problem = (error as Error).message;
+      }
+    });
+    if (problem === null) return;
+    const message = `The data of ${program.name} was not put back in full: ${problem}.`;
+    throw new CannotRun('CANNOT_RUN', message, 'Make a fresh run, without faults of its disk.');
+  };
+  return {
+    obstacle: () => store.obstacle(),
+    save() {
+      const state = store.save();
+      return {
+        changes: () => state.changes(),
+        obstacle: () => state.obstacle(),
+        restore: () => asProgram(() => state.restore()),
+        release: () => state.release(),
+      };
+    },
+  };
 }

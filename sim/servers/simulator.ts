@@ -2,6 +2,7 @@
 import process from 'node:process';
 import type { Tracer } from '../guest/index.ts';
 import type { HeldStatements } from '../held-statements.ts';
+import type { Store } from '../store.ts';
 import type { BalancerHost } from './balancer/host.ts';
 import type { Host } from './postgres/host.ts';
 import type { StubHost } from './stub/host.ts';
@@ -17,6 +18,13 @@ export interface Simulator {
    * keys, tables or paths by name.
    */
   showData(list: (isWanted?: (name: string) => boolean) => readonly string[]): void;
+  /**
+   * Lets the simulator save the server's data, list its changes and put it back. Only `restore` runs as the
+   * program, so the other methods must use no clock, timer, file or socket.
+   */
+  offerStore(store: Store): void;
+  /** The host's time in milliseconds since the epoch. Unlike `Date.now()`, it never changes the run. */
+  wallMs(): number;
   /** The statements that faults stop and hold. */
   readonly held: HeldStatements;
   /** A random number of the host, from 0. Such numbers decide timing, apart from the program's own. */

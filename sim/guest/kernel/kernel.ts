@@ -14,6 +14,7 @@ import type { DiskError, Ports, Process, Random } from '../../../core/ports.ts';
 import { CannotRun } from '../../cannot-run.ts';
 import { Hiccups } from '../../hiccups.ts';
 import type { HostPorts } from '../../host.ts';
+import type { Store } from '../../store.ts';
 import type { Alarm } from '../../streams/connection.ts';
 import type { Endpoints } from '../../streams/endpoints.ts';
 import { lanOf } from '../../streams/lan.ts';
@@ -200,6 +201,10 @@ export class Kernel implements Process, ProgramHost {
     return this.machine.listData?.(isWanted) ?? null;
   }
 
+  get store(): Store | undefined {
+    return this.machine.store;
+  }
+
   /** Runs a function of the service's program, as an event does. */
   call(work: () => void): void {
     this.service.run(work);
@@ -288,6 +293,10 @@ export class Kernel implements Process, ProgramHost {
       listData: null,
       socketPorts: new Map(),
       addresses: new Map(),
+      betweenEvents: (work) => {
+        service.run(work);
+        this.#arm(ports.clock.monotonicUs());
+      },
       later: (us, callback) => this.networkStack.alarm(us, () => stops === this.#stops && callback()),
     };
   }

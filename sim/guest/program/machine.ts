@@ -2,6 +2,7 @@
  * The state that all processes and threads of a machine share. As with a container, it is made anew when the
  * program of the service ends.
  */
+import type { Store } from '../../store.ts';
 import type { Alarm } from '../../streams/connection.ts';
 import type { Project } from '../checkout/project.ts';
 import type { ProcessTable } from './process-table.ts';
@@ -25,6 +26,10 @@ export interface Machine {
   listData: ((isWanted?: (name: string) => boolean) => readonly string[]) | null;
   /** The data of a built-in server, at the end of a set-up. It must be fit for `v8.serialize`. */
   saveData?: () => unknown;
+  /** The store of a built-in server. */
+  store?: Store;
+  /** Runs a function as the service's program, between events. All that follows from it is a later event. */
+  betweenEvents(work: () => void): void;
   /** Sets a deadline of the machine. Its callback runs as no program. */
   later(us: number, callback: () => void): Alarm;
 }

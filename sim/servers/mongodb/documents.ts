@@ -10,7 +10,7 @@ export function documentsIn({ collections }: Store, isWanted?: (name: string) =>
   const most = isWanted === undefined ? DOCS_MAX : WANTED_DOCS_MAX;
   return [...collections.keys()].sort().flatMap((name) => {
     if (isWanted !== undefined && ![name, name.slice(name.indexOf('.') + 1)].some(isWanted)) return [];
-    const docs = [...collections.get(name)!.docs.values()];
+    const docs = [...collections.get(name)!.docs].map(([, doc]) => doc);
     if (docs.length === 0 && isWanted !== undefined) return [`${name}: no documents`];
     const more = docs.length > most ? [`${name}: … and ${docs.length - most} older documents`] : [];
     return [

@@ -7,6 +7,7 @@ import process from 'node:process';
 import { simulator } from '../simulator.ts';
 import { Connection } from './connection.ts';
 import { documentsIn } from './documents.ts';
+import { SavedDocuments } from './saved-documents.ts';
 import type { Settings } from './server.ts';
 import { Server } from './server.ts';
 import { Journal } from './storage/journal.ts';
@@ -29,6 +30,7 @@ const sockets = new Set<Socket>();
 
 host?.saveData(() => journal.withoutReceipts());
 host?.showData((isWanted) => documentsIn(server.store, isWanted));
+host?.offerStore(new SavedDocuments(server));
 createServer((socket) => {
   if (isStopping) return socket.destroy();
   sockets.add(socket.on('close', () => sockets.delete(socket)));

@@ -23,6 +23,8 @@ export class Server {
   readonly sessions = new Sessions();
   readonly cursors = new Cursors();
   readonly store: Store;
+  /** The commands that have begun and not ended. A greeting that waits does not count. */
+  runningCommands = 0;
   #expiry: NodeJS.Timeout | undefined;
 
   constructor(settings: Settings, address: string, journal: Journal) {

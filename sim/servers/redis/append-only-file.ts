@@ -79,6 +79,20 @@ export class AppendOnlyFile implements Journal {
     else if (policy === 'everysec') this.#later();
   }
 
+  sync(): void {
+    if (this.#buffer === '' && !this.#unsynced && !this.#syncing) return;
+    try {
+      this.#size += fs.writeSync(this.#descriptor, this.#buffer, null, 'latin1');
+    } catch (error) {
+      this.#failed(error as Error);
+      throw error;
+    }
+    this.#buffer = '';
+    this.problem = null;
+    fs.fdatasyncSync(this.#descriptor);
+    this.#unsynced = false;
+  }
+
   /** Redis postpones writes for some time during an fsync, because they would block. */
   #isPostponed(): boolean {
     if (!this.#syncing) return false;

@@ -15,6 +15,11 @@ import { Listeners } from './listeners.ts';
 export type List = Sequence<string>;
 export type Value = string | List | Hash | Members | SortedSet | Stream;
 
+export interface Entry {
+  readonly value: Value;
+  readonly endsAtMs: number | null;
+}
+
 export interface KeyEvents {
   /** The time of the current command. */
   readonly nowMs: number;
@@ -33,6 +38,18 @@ export interface KeyEvents {
   expired(db: Keyspace, key: string): void;
   /** Only in recorded runs. */
   readonly trace: KeyTrace | null;
+  /** Only while a state is saved. */
+  readonly savedKeys: KeyKeeper | null;
+}
+
+/** Keeps keys as they were before a change. */
+export interface KeyKeeper {
+  /** Call it before a command runs. @param words null for a command that has waited */
+  runs(words: readonly string[] | null): void;
+  /** Call it before a command gets a value, which it may change in place. */
+  uses(db: Keyspace, key: string): void;
+  /** Call it before a key changes. */
+  keep(db: Keyspace, key: string): void;
 }
 
 /** Hears of keys before they are used. */
@@ -78,6 +95,7 @@ export class Keyspace {
   get(key: string): Value | undefined {
     const isHidden = this.#expiries.size > 0 && this.#expire(key);
     this.#uses(key);
+    this.#events.savedKeys?.uses(this, key);
     return isHidden ? undefined : this.#values.get(key);
   }
   /** The value as it is stored, even if its time has ended. */
@@ -86,6 +104,9 @@ export class Keyspace {
   }
   #uses(key: string): void {
     this.#events.trace?.uses(this, key, this.#values.get(key));
+  }
+  #keep(key: string): void {
+    this.#events.savedKeys?.keep(this, key);
   }
   has(key: string): boolean {
     return this.get(key) !== undefined;
@@ -125,6 +146,7 @@ export class Keyspace {
     return value;
   }
   #set(key: string, value: Value): void {
+    this.#keep(key);
     const before = this.#values.size;
     this.#values.set(key, value);
     if (this.#values.size > before) this.#events.created(this, key);
@@ -158,8 +180,17 @@ export class Keyspace {
   }
   remove(key: string): boolean {
     if (!this.has(key)) return false;
+    this.#keep(key);
     this.#expiries.delete(key);
     return this.#values.delete(key);
+  }
+  /** Sets or removes a key, and reports nothing. */
+  putBack(key: string, entry: Entry | null): void {
+    this.#keep(key);
+    if (entry === null) this.#values.delete(key);
+    else this.#values.set(key, entry.value);
+    if (entry?.endsAtMs == null) this.#expiries.delete(key);
+    else this.#expiries.set(key, entry.endsAtMs);
   }
   noted(key: string, event: string | null): void {
     this.#events.noted(this, key, event);
@@ -177,6 +208,7 @@ export class Keyspace {
     return this.#expiries.scoreOf(key) ?? null;
   }
   setExpiry(key: string, atMs: number | null): void {
+    this.#keep(key);
     if (atMs === null) {
       if (this.#expiries.size > 0) this.#expiries.delete(key);
       return;
@@ -198,6 +230,7 @@ export class Keyspace {
     if (atMs === undefined || atMs > this.#events.nowMs) return false;
     if (this.#events.hidesEnded) return true;
     this.#events.trace?.expires(this, key, this.#values.get(key), this.#events.nowMs - atMs);
+    this.#keep(key);
     this.#expiries.delete(key);
     this.#values.delete(key);
     this.#events.expired(this, key);
@@ -222,12 +255,20 @@ export class Keyspace {
     return [...this.#values].map(([key, value]) => [key, value, this.expiryOf(key)]);
   }
   clear(): void {
-    for (const key of this.#values.keys()) this.#uses(key);
+    for (const key of this.#values.keys()) {
+      this.#uses(key);
+      this.#keep(key);
+    }
     this.#values = new NamedMap();
     this.#expiries = new SortedSet();
   }
   /** Swaps the contents of two databases. */
   swap(other: Keyspace): void {
+    if (this.#events.savedKeys !== null)
+      for (const key of [...this.#values.keys(), ...other.#values.keys()]) {
+        this.#keep(key);
+        other.#keep(key);
+      }
     [this.#values, other.#values] = [other.#values, this.#values];
     [this.#expiries, other.#expiries] = [other.#expiries, this.#expiries];
   }

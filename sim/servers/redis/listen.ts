@@ -6,6 +6,7 @@ import { Client } from './client.ts';
 import { commands } from './commands/index.ts';
 import { Connections } from './connections.ts';
 import { commandsOf } from './rewriting.ts';
+import { SavedKeys } from './saved-keys.ts';
 import { Server } from './server.ts';
 import { installSetUp, setUpDataOf } from './set-up.ts';
 import { Settings } from './settings.ts';
@@ -26,8 +27,10 @@ export function listen(words: readonly string[], ready: () => void): NetServer {
   if (settings.get('appendonly') === 'yes') server.journal = new AppendOnlyFile(settings, replay);
   else snapshots.restore(replay);
   server.snapshots = snapshots;
-  simulator()?.saveData(() => setUpDataOf(server));
-  simulator()?.showData((isWanted) => keysIn(server, isWanted));
+  const host = simulator();
+  host?.saveData(() => setUpDataOf(server));
+  host?.showData((isWanted) => keysIn(server, isWanted));
+  host?.offerStore(new SavedKeys(server, host.wallMs));
 
   const net = connections.accept(server, () => {
     server.replication.start();

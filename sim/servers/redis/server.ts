@@ -5,7 +5,7 @@ import type { Command, Commands, Words } from './command.ts';
 import { fits } from './command.ts';
 import type { Limits } from './data/compact.ts';
 import { RedisError, wrongArguments } from './errors.ts';
-import type { KeyEvents, Value } from './keyspace.ts';
+import type { KeyEvents, KeyKeeper, Value } from './keyspace.ts';
 import { Keyspace } from './keyspace.ts';
 import { isNotified } from './notifications.ts';
 import { integer } from './numbers.ts';
@@ -27,6 +27,8 @@ export interface Journal {
   write(database: number, words: readonly string[]): void;
   /** Makes written data durable, as far as this must happen before the answer. */
   flush(): void;
+  /** Makes written data durable now, whatever the settings say. @throws Error */
+  sync(): void;
   /** Replaces all by these commands. */
   rewrite(commands: Iterable<readonly string[]>): void;
   /** Why it cannot be written; null: it can. */
@@ -69,6 +71,7 @@ export class Server implements KeyEvents {
   nowMs = Date.now();
   journal: Journal | null = null;
   snapshots: Snapshots | null = null;
+  savedKeys: KeyKeeper | null = null;
   /** Changes that the snapshots know of. */
   #counted = 0;
   /** While stored data is read, nobody hears of changes. */
@@ -274,6 +277,7 @@ export class Server implements KeyEvents {
     const outer = this.#records;
     const before = this.#changes;
     this.#records = null;
+    this.savedKeys?.runs(words);
     try {
       return run();
     } catch (error) {
@@ -355,6 +359,14 @@ export class Server implements KeyEvents {
     for (const client of db.watchers.of(key)) client.touched = true;
     this.waiting.changed(db, key);
     this.#notify(db, key, event);
+  }
+
+  /** A saved key is back. No command has done that, so no event is published. @param commands do the same */
+  replaced(db: Keyspace, key: string, commands: readonly (readonly string[])[]): void {
+    for (const client of db.watchers.of(key)) client.touched = true;
+    this.waiting.changed(db, key);
+    for (const words of commands) this.#write(db, words);
+    if (db.expiring > 0 && this.settings.get('notify-keyspace-events') !== '') this.#sweepSoon();
   }
 
   noted(db: Keyspace, key: string, event: string | null): void {

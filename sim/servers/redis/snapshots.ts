@@ -40,6 +40,8 @@ export class Snapshots {
   /** Since the last snapshot. */
   #changes = 0;
   #timer: { readonly handle: NodeJS.Timeout; readonly atMs: number } | null = null;
+  /** How many snapshots were begun. */
+  begun = 0;
   isSaving = false;
   hasFailed = false;
 
@@ -119,6 +121,7 @@ export class Snapshots {
   write(): void {
     if (this.isSaving) return;
     this.isSaving = true;
+    this.begun += 1;
     const { changes } = this;
     const done = (error: Error | null): void => {
       this.isSaving = false;
@@ -131,6 +134,7 @@ export class Snapshots {
 
   /** Writes a snapshot before anything else happens. @returns whether that was possible */
   writeNow(): boolean {
+    this.begun += 1;
     const failure = attempt(() => {
       fs.mkdirSync(this.#settings.get('dir'), { recursive: true });
       fs.writeFileSync(this.#newPath, this.#text(), options);

@@ -46,6 +46,8 @@ export function isGreeting(command: Doc): boolean {
 export async function replyTo(command: Doc, caller: Caller): Promise<Doc> {
   const fields = new Fields(command, nameOf(command));
   const { server } = caller;
+  const isCounted = !isGreeting(command);
+  if (isCounted) server.runningCommands += 1;
   try {
     checkFields(nameOf(command), command);
     const session = sessionOf(fields, server);
@@ -62,6 +64,8 @@ export async function replyTo(command: Doc, caller: Caller): Promise<Doc> {
       ...reply,
       ...timesOf(server),
     ]);
+  } finally {
+    if (isCounted) server.runningCommands -= 1;
   }
 }
 

@@ -2,6 +2,7 @@
 import { MongoError } from '../errors.ts';
 import { show } from '../values/text.ts';
 import type { Doc, Value } from '../values/value.ts';
+import { Documents } from './documents.ts';
 import type { Key } from './index-keys.ts';
 import { SortedIndex } from './sorted-index.ts';
 
@@ -16,8 +17,8 @@ export class Collection {
   /** With its database: `shop.orders`. */
   name: string;
   readonly options: Doc;
-  /** By ids that only the server knows, in the order of their insertion. */
-  readonly docs = new Map<number, Doc>();
+  /** By ids that only the server knows. */
+  readonly docs = new Documents();
   indexes: readonly SortedIndex[] = [];
   isDropped = false;
   /** No document has a higher id. */
@@ -40,11 +41,14 @@ export class Collection {
     );
   }
 
-  /** @param after null removes the document */
-  put(id: number, after: Doc | null): void {
+  /**
+   * @param after null removes the document
+   * @param mayReturn whether a removed document may be put back
+   */
+  put(id: number, after: Doc | null, mayReturn = false): void {
     const before = this.docs.get(id) ?? null;
     for (const index of this.indexes) index.change(id, before, after);
-    if (after === null) this.docs.delete(id);
+    if (after === null) this.docs.delete(id, mayReturn);
     else this.docs.set(id, after);
     this.lastId = Math.max(this.lastId, id);
   }

@@ -8,10 +8,19 @@ import type { Doc } from '../values/value.ts';
 /** `storage.journal.commitIntervalMs` */
 const FLUSH_MS = 100;
 
+/** The journal of a moment: its first entries are still the same, and `rest` has those that were cut off. */
+export interface Mark {
+  common: number;
+  rest: readonly Uint8Array[];
+}
+
 export class Journal {
   readonly #durable: Uint8Array[];
   readonly #sync: () => Promise<void>;
-  #pending: Doc[] = [];
+  readonly #pending: Doc[] = [];
+  /** The entries that wait for the disk. */
+  #writing: Doc[] = [];
+  readonly #marks = new Set<Mark>();
   #timer: NodeJS.Timeout | undefined;
   /** Resolves when all that has left `#pending` is durable. */
   #flushed = Promise.resolve();
@@ -41,13 +50,45 @@ export class Journal {
     return (this.#flushed = this.#flushed.then(() => this.#write()));
   }
 
+  mark(): Mark {
+    const mark = { common: this.#durable.length + this.#writing.length + this.#pending.length, rest: [] };
+    this.#marks.add(mark);
+    return mark;
+  }
+
+  forget(mark: Mark): void {
+    this.#marks.delete(mark);
+  }
+
+  /** Makes the journal what it was at the mark. All of that is durable at once. */
+  returnTo(mark: Mark): void {
+    this.#store([...this.#writing.splice(0), ...this.#takePending()]);
+    const { common, rest } = mark;
+    const cut = this.#durable.splice(common);
+    for (const other of this.#marks) {
+      if (other.common <= common) continue;
+      other.rest = [...cut.slice(0, other.common - common), ...other.rest];
+      other.common = common;
+    }
+    for (const bytes of rest) this.#durable.push(bytes);
+    mark.common = this.#durable.length;
+    mark.rest = [];
+  }
+
   async #write(): Promise<void> {
-    const entries = this.#pending;
-    if (entries.length === 0) return;
-    this.#pending = [];
+    if (this.#pending.length === 0) return;
+    this.#writing = this.#takePending();
+    await this.#sync();
+    this.#store(this.#writing.splice(0));
+  }
+
+  #takePending(): Doc[] {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    await this.#sync();
+    return this.#pending.splice(0);
+  }
+
+  #store(entries: readonly Doc[]): void {
     for (const entry of entries) this.#durable.push(encode(entry));
   }
 }

@@ -179,7 +179,7 @@ function directionFor({ paths, directions }: SortedIndex, fixed: number, sort: D
 /** The ids of the documents, as they are when each is asked for. */
 export function* idsOf({ docs }: Collection, plan: Plan): Generator<number> {
   if (plan.index === null && plan.branches === undefined)
-    return yield* plan.isBackwards ? [...docs.keys()].reverse() : docs.keys();
+    return yield* plan.isBackwards ? [...docs.ids()].reverse() : docs.ids();
   // Otherwise a document that moves ahead in the index comes again, as on the real server.
   const seen = plan.index?.isMultikey === false ? null : new Set<number>();
   for (const { index, ranges, isBackwards } of plan.branches ?? [plan])

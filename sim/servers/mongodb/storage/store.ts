@@ -22,6 +22,8 @@ export class Store {
   /** The number of changes so far. */
   version = 0;
   readonly journal: Journal;
+  /** Only while a state is saved. @returns whether a state has this document */
+  beforeWrite: ((collection: Collection, id: number, doc: Doc | null) => boolean) | null = null;
 
   /** @param onReceipt gets those of `commit` again */
   constructor(journal: Journal, onReceipt: (receipt: Doc) => void) {
@@ -58,6 +60,11 @@ export class Store {
     this.#change({ writes: writes.map(({ collection, id, doc }) => [collection.name, id, doc]), receipt });
   }
 
+  /** Writes a document without an entry in the journal. */
+  put(collection: Collection, id: number, doc: Doc | null): void {
+    collection.put(id, doc, this.beforeWrite?.(collection, id, doc));
+  }
+
   #change(fields: { readonly [name: string]: Value | undefined }): void {
     const entry = docOf(fields);
     this.#apply(entry);
@@ -70,7 +77,7 @@ export class Store {
     const indexes = entry.get('indexes') as readonly Doc[];
     if (kind === 'writes') {
       for (const [name, id, doc] of entry.get(kind) as [string, number, Doc | null][])
-        collections.get(name)!.put(id, doc);
+        this.put(collections.get(name)!, id, doc);
     } else if (kind === 'create')
       collections.set(subject, new Collection(subject, entry.get('options') as Doc, indexes));
     else if (kind === 'of') collections.get(subject)!.setIndexes(indexes);

@@ -30,6 +30,19 @@ export class Stream {
   copy(): Stream {
     const copy = new Stream();
     for (const { id, fields } of this.entries) copy.add(id, fields);
+    return this.#copyRestTo(copy);
+  }
+
+  /** Unlike COPY, this keeps the nodes, by which an approximate trim decides. */
+  copyWithNodes(): Stream {
+    const copy = new Stream();
+    for (const entry of this.entries) copy.entries.push(entry);
+    copy.#node = this.#node;
+    copy.#inNode = this.#inNode;
+    return this.#copyRestTo(copy);
+  }
+
+  #copyRestTo(copy: Stream): Stream {
     for (const [name, group] of this.groups) copy.groups.set(name, group.copy());
     const { lastId, maxDeletedId, entriesAdded } = this;
     return Object.assign(copy, { lastId, maxDeletedId, entriesAdded });

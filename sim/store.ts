@@ -1,0 +1,88 @@
+/**
+ * The store of a server can save its data, list what has changed since, and put the data back, while programs
+ * stay connected. The cost follows what has changed, not what is stored. Call all of it between events.
+ *
+ * Only data is put back. Clocks, connections and the memory of programs go on.
+ */
+import { CannotRun } from './cannot-run.ts';
+
+export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
+
+/** One row, document or key that differs. A number that JavaScript would round is text. */
+export interface Change {
+  /** The table, the collection, or the number of a database of keys. */
+  readonly place: string;
+  /** Absent if the table has no primary key. An update then counts as a delete and an insert. */
+  readonly key?: Json;
+  /** Absent after an insert. */
+  readonly before?: Json;
+  /** Absent after a delete. */
+  readonly after?: Json;
+}
+
+export interface Store {
+  /** Why the data cannot be saved now, such as "a transaction is open". Null: it can. */
+  obstacle(): string | null;
+  /** Saving does not change the run. @throws CannotRun if there is an obstacle */
+  save(): SavedState;
+}
+
+/**
+ * Many states may be saved at once, and put back in any order, again and again. A state lasts until it is
+ * released, or until the program of its server ends. After that its methods throw `CannotRun`.
+ */
+export interface SavedState {
+  /**
+   * How the committed data differs from this state, ordered by place and key. Listing does not change the
+   * run, and transactions may be open.
+   */
+  changes(): readonly Change[];
+  /** Why the data cannot be put back now. Null: it can. */
+  obstacle(): string | null;
+  /** No crash brings back a change that this has undone. @throws CannotRun if there is an obstacle */
+  restore(): void;
+  /** Until then, each write of the server also keeps what it replaces. */
+  release(): void;
+}
+
+/**
+ * Adds the refusals to the store of a server, which only has to name its obstacles.
+ * @param name of its host
+ * @param isRunning whether the program that offered the store still runs
+ */
+export function withRefusals(store: Store, name: string, isRunning: () => boolean): Store {
+  const ended = (): string | null => (isRunning() ? null : 'its server has stopped or restarted');
+  const refuse = (action: string, obstacle: string | null): void => {
+    if (obstacle === null) return;
+    const message = `The data of ${name} cannot be ${action}: ${obstacle}.`;
+    throw new CannotRun('UNSUPPORTED', message, 'Choose another moment of the run, or make a fresh run.');
+  };
+  const checked = (state: SavedState): SavedState => {
+    let isReleased = false;
+    const gone = (): string | null => (isReleased ? 'the saved state was released' : ended());
+    const obstacle = (): string | null => gone() ?? state.obstacle();
+    return {
+      obstacle,
+      changes() {
+        refuse('compared', gone());
+        return state.changes();
+      },
+      restore() {
+        refuse('put back', obstacle());
+        state.restore();
+      },
+      release() {
+        if (gone() === null) state.release();
+        isReleased = true;
+      },
+    };
+  };
+  const obstacle = (): string | null => ended() ?? store.obstacle();
+  return {
+    obstacle,
+    save() {
+      refuse('saved', obstacle());
+      return checked(store.save());
+    },
+  };
+}
