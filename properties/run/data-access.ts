@@ -3,7 +3,7 @@
  * tables, resources of HTTP services.
  */
 import { mongoCallIn } from '../data/mongodb.ts';
-import { readsAndWrites } from '../data/sql.ts';
+import { readsAndWrites } from '../../sim/servers/postgres/sql.ts';
 import type { Request } from './requests.ts';
 
 /** One access to data. */

@@ -4,8 +4,8 @@
  * the update that undoes them.
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
-import { readsAndWrites, rowOf, sum } from '../data/sql.ts';
-import type { Row, Statement } from '../data/sql.ts';
+import { readsAndWrites, rowOf, sum } from '../../sim/servers/postgres/sql.ts';
+import type { Row, Statement } from '../../sim/servers/postgres/sql.ts';
 import { stepOf } from './lost-update.ts';
 import type { LostUpdate, Step } from './lost-update.ts';
 import { isSame, isTime } from './parts.ts';

@@ -2,7 +2,7 @@
 export { attachServer, serverProgram } from './attach.ts';
 export type { BalancerSettings } from './balancer/settings.ts';
 export { prepare } from './postgres/package.ts';
-export { withDatabases } from './postgres/scope.ts';
+export { withDatabases } from './run-scope.ts';
 export { inTrial } from './trial.ts';
 export type { Trial } from './trial.ts';
 export { Settings } from './redis/settings.ts';

@@ -1,9 +1,9 @@
 /** Describes the data that programs send over connections, for traces and stories. */
 import { formatHttp } from './http.ts';
 import { formatHttp2 } from './http2.ts';
-import { formatMongodb } from './mongodb.ts';
-import { formatPostgres } from './postgres.ts';
-import { formatRedis } from './redis.ts';
+import { formatMongodb } from '../servers/mongodb/wire.ts';
+import { formatPostgres } from '../servers/postgres/wire.ts';
+import { formatRedis } from '../servers/redis/wire.ts';
 
 const TEXT_MAX = 160;
 /** The number of bytes to examine. */

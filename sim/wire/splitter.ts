@@ -3,10 +3,10 @@ import { joined } from './bytes.ts';
 import { formatChunk } from './format.ts';
 import type { Exchange } from './http-messages.ts';
 import { HttpMessages, isStartOfHttp } from './http-messages.ts';
-import { formatMongodb, isMongodb } from './mongodb.ts';
+import { formatMongodb, isMongodb } from '../servers/mongodb/wire.ts';
 import type { Part } from './part.ts';
-import { formatPostgres, isStartOfPostgres } from './postgres.ts';
-import { formatRedis } from './redis.ts';
+import { formatPostgres, isStartOfPostgres } from '../servers/postgres/wire.ts';
+import { formatRedis } from '../servers/redis/wire.ts';
 import { WebSocketMessages } from './websocket.ts';
 
 const TEXT_MAX = 2_000;

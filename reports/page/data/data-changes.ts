@@ -1,6 +1,6 @@
 /** Keys, files and rows that programs changed, with their values before and after. */
 import { accessesOf } from '../../../properties/run/data-access.ts';
-import { readsAndWrites, rowOf, sum, type Row } from '../../../properties/data/sql.ts';
+import { readsAndWrites, rowOf, sum, type Row } from '../../../sim/servers/postgres/sql.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';

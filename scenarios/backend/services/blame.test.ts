@@ -7,10 +7,10 @@ import { scenario } from '../../engine/author/define.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { calls } from './calls.ts';
-import { redis } from './redis.ts';
+import { redis } from '../servers/redis.ts';
 import { services } from './services.ts';
 import type { Service, ServicesOptions } from './services.ts';
-import { stub } from './stub.ts';
+import { stub } from '../servers/stub.ts';
 
 interface Case {
   readonly files?: { readonly [path: string]: string };

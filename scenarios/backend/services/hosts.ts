@@ -4,9 +4,9 @@ import type { Ports } from '../../../core/ports.ts';
 import type { Program } from '../../../sim/guest/index.ts';
 import { isOwnCode } from '../../../sim/guest/index.ts';
 import { attachServer } from '../../../sim/servers/index.ts';
-import { problemOfBalancer } from './balancer.ts';
+import { problemOfBalancer } from '../servers/balancer.ts';
 import { serveExports } from './exports.ts';
-import { problemOfMaster } from './masters.ts';
+import { problemOfMaster } from '../../../sim/servers/redis/masters.ts';
 import type { Service } from './service.ts';
 import { checkZone, EXAMPLE, filesOf, HOSTS_MAX, refuse } from './service.ts';
 

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { atEnd, calls, scenario } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { postgres } from './postgres.ts';
+import { postgres } from '../servers/postgres.ts';
 import { services } from './services.ts';
 
 let from = '';

@@ -14,7 +14,7 @@ import { scenario } from '../../engine/author/define.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { calls } from './calls.ts';
-import { redis } from './redis.ts';
+import { redis } from '../servers/redis.ts';
 import { services } from './services.ts';
 import type { Service } from './services.ts';
 

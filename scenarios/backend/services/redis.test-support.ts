@@ -8,8 +8,8 @@ import { crashes } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { calls } from './calls.ts';
-import type { RedisOptions } from './redis.ts';
-import { redis } from './redis.ts';
+import type { RedisOptions } from '../servers/redis.ts';
+import { redis } from '../servers/redis.ts';
 import { services } from './services.ts';
 
 export const from = mkdtempSync(join(tmpdir(), 'with-redis-'));

@@ -3,7 +3,7 @@ import { scenario } from '../../engine/author/define.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { verifySeed } from '../../engine/run/verify-run.ts';
-import { redis } from './redis.ts';
+import { redis } from '../servers/redis.ts';
 import { services } from './services.ts';
 import { from, CALLS_PER_SECOND, forgotten } from './redis.test-support.ts';
 

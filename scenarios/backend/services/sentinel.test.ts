@@ -7,8 +7,8 @@ import { exactly } from '../../engine/author/exactly.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { verifySeed } from '../../engine/run/verify-run.ts';
-import { redis } from './redis.ts';
-import { sentinel } from './sentinel.ts';
+import { redis } from '../servers/redis.ts';
+import { sentinel } from '../servers/sentinel.ts';
 import { services } from './services.ts';
 
 let from = '';

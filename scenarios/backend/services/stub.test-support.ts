@@ -8,7 +8,7 @@ import { atEnd, calls, crashes, scenario } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { services } from './services.ts';
-import { stub } from './stub.ts';
+import { stub } from '../servers/stub.ts';
 
 const from = mkdtempSync(join(tmpdir(), 'provider-'));
 beforeAll(() => {

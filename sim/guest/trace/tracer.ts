@@ -1,5 +1,5 @@
 /** What the program of a built-in server reports of its work in a recorded run. */
-import type { Result } from '../../wire/postgres.ts';
+import type { Result } from '../../servers/postgres/wire.ts';
 import type { Guest } from '../program/guest.ts';
 import type { Conversation } from './conversation.ts';
 import { openPromises } from './made.ts';

@@ -23,7 +23,7 @@ import { Signal } from './processes/process.ts';
 import { rowsIn } from './rows.ts';
 import type { Schema } from './schema.ts';
 import { checkSchema } from './schema.ts';
-import { endWithRun } from './scope.ts';
+import { endWithRun } from '../run-scope.ts';
 
 export type { Pause, Step };
 

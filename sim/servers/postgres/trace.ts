@@ -1,6 +1,6 @@
 /** In a recorded run: tells which statements a client sends, and what they return. */
 import type { Tracer } from '../../guest/index.ts';
-import { formatAnswer, formatNotification, resultIn, statementIn } from '../../wire/postgres.ts';
+import { formatAnswer, formatNotification, resultIn, statementIn } from './wire.ts';
 import { simulator } from '../simulator.ts';
 import type { Message } from './protocol.ts';
 import { messagesOf } from './protocol.ts';

@@ -1,6 +1,6 @@
 /** In a recorded run: tells which keys a command read and changed. */
 import type { Tracer } from '../../guest/index.ts';
-import { formatCommand, formatRedis } from '../../wire/redis.ts';
+import { formatCommand, formatRedis } from './wire.ts';
 import { simulator } from '../simulator.ts';
 import type { Client } from './client.ts';
 import { Hash } from './data/hash.ts';

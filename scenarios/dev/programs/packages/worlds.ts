@@ -7,8 +7,8 @@ import { resolve } from 'node:path';
 import { compareVersions, runningVersion } from '../../../../sim/platform/node-version.ts';
 import { scenario } from '../../../engine/author/define.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
-import { postgres } from '../../../backend/services/postgres.ts';
-import { redis } from '../../../backend/services/redis.ts';
+import { postgres } from '../../../backend/servers/postgres.ts';
+import { redis } from '../../../backend/servers/redis.ts';
 import { services } from '../../../backend/services/services.ts';
 
 type Services = Parameters<typeof services>[0];

@@ -5,8 +5,8 @@ import { prepare, serverProgram } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
-import { fileOfCaller } from './caller-folder.ts';
-import type { Service } from './services.ts';
+import { fileOfCaller } from '../services/caller-folder.ts';
+import type { Service } from '../services/services.ts';
 
 /** How a PostgreSQL server starts. */
 export interface PostgresOptions {

@@ -6,8 +6,8 @@ import { serverProgram } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { Range } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import { fileOfCaller } from './caller-folder.ts';
-import type { Service } from './services.ts';
+import { fileOfCaller } from '../services/caller-folder.ts';
+import type { Service } from '../services/services.ts';
 
 export type { Answers, StubAnswer, StubRequest } from '../../../sim/servers/index.ts';
 

@@ -5,8 +5,8 @@ import type { BalancerSettings } from '../../../sim/servers/index.ts';
 import { serverProgram } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { Problem } from './masters.ts';
-import type { Service } from './services.ts';
+import type { Problem } from '../../../sim/servers/redis/masters.ts';
+import type { Service } from '../services/services.ts';
 
 const DAY_MS = 86_400_000;
 

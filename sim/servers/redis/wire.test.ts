@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatRedis } from './redis.ts';
+import { formatRedis } from './wire.ts';
 
 test.each([
   ['$-1\r\n', 'nil'],

@@ -3,7 +3,7 @@ import { serverProgram } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { given, PORT, RESTART_MS, wordsOf } from './redis.ts';
-import type { Service } from './services.ts';
+import type { Service } from '../services/services.ts';
 
 /** With fewer, one that fails leaves no majority. */
 const REPLICAS = 3;

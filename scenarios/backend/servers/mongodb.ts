@@ -4,7 +4,7 @@ import { serverProgram } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { RESTART_MS } from './redis.ts';
-import type { Service } from './services.ts';
+import type { Service } from '../services/services.ts';
 
 /** Options of `mongodb()`. */
 export interface MongodbOptions {

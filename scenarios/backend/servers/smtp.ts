@@ -5,7 +5,7 @@ import { slashed } from '../../../sim/platform/real-paths.ts';
 import { serverProgram } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { Service } from './service.ts';
+import type { Service } from '../services/service.ts';
 
 export type { Mail } from '../../../sim/servers/index.ts';
 

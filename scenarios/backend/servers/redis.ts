@@ -2,7 +2,7 @@
 import { serverProgram, Settings } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { Service } from './services.ts';
+import type { Service } from '../services/services.ts';
 
 /** Delay before a server restarts after its disk failed. */
 export const RESTART_MS = 1_000;
