@@ -1,4 +1,6 @@
 /** The observations of Node programs. Checkers and reports import them from observe.ts. */
+import type { AnswerFacts, Cause, RequestFacts, ResultFacts } from './observe-requests.ts';
+import type { ReleasedProtocol } from './released-protocols.ts';
 
 /** Why a program did something, and where. */
 export type Origin = {
@@ -6,7 +8,7 @@ export type Origin = {
   cause: string;
   /** The line in its own files: `shop.ts:14`; empty: unknown. */
   place: string;
-  /** The line in a package: `ioredis/built/Redis.js:332`; empty: none. */
+  /** The line in a package: `undici/lib/core/request.js:332`; empty: none. */
   within: string;
   /** The lines of the same package that led to `within`, the innermost first. */
   callers?: readonly string[];
@@ -176,6 +178,8 @@ export type ProgramObservation =
       ms?: number;
       cause?: string;
       work?: string;
+      /** The driver of a built-in server has set it to watch that server. */
+      isRoutine?: true;
     }
   /**
    * A server took a request of the host `from`. `cause`: what that host was working on: another request,
@@ -190,9 +194,13 @@ export type ProgramObservation =
       from: number;
       /** The line of the program that sent it: `shop.ts:14`; empty: unknown. */
       place: string;
-      protocol: 'http' | 'redis' | 'postgres' | 'mongodb';
+      protocol: ReleasedProtocol;
+      /** For people. Its meaning is in `facts`. */
       text: string;
       values: readonly string[];
+      /** The next two are in every note of a simulated run. `causedBy` is `cause` with a type. */
+      facts?: RequestFacts;
+      causedBy?: Cause;
       /** The name of its connection, in every traced run. */
       via?: string;
       /** Of HTTP/1: the value of a header such as `Idempotency-Key`. */
@@ -209,9 +217,16 @@ export type ProgramObservation =
   | { kind: 'requestCancelled'; stream: string }
   /**
    * `text` is missing if the message says it. `to`: the byte of the server's stream at which it ends.
-   * `status`: of HTTP.
+   * `status`: of HTTP. `facts`: of a built-in server with a protocol of its own.
    */
-  | { kind: 'requestAnswered'; request: string; text?: string; to?: number; status?: number }
+  | {
+      kind: 'requestAnswered';
+      request: string;
+      text?: string;
+      to?: number;
+      status?: number;
+      facts?: AnswerFacts;
+    }
   /**
    * A client's call rejected. `sign`: what its error says; `server-error` is a status of gRPC that stands for
    * a 5xx. Without such a sign, it came from a `package`, or is the client's `own`.
@@ -246,11 +261,10 @@ export type ProgramObservation =
       from?: string;
     }
   /**
-   * A PostgreSQL server ran the statement of a request, on the connection `session`. `done`: `UPDATE 1`;
-   * empty if it failed. `rows`: of its result, as text. `inTransaction`: whether its transaction goes on.
-   * `touched`: how often it wrote or locked a row, also in functions; missing if that was not counted.
-   * Of MongoDB, `session` is the transaction, `done` is `FOUND`, `CHANGED 1`, `COMMIT` or `ROLLBACK`, and
-   * `touched` counts the places at which the command could give way.
+   * A server ran the statement of a request. `session` is the same for all statements of one transaction.
+   * `done`: in the server's words, such as `UPDATE 1`; empty if it failed. `rows`: of its result, as text.
+   * `inTransaction`: whether its transaction goes on. `touched`: the number of places at which it could pause,
+   * such as rows that it wrote or locked; missing if that was not counted.
    */
   | {
       kind: 'statementRan';
@@ -260,6 +274,8 @@ export type ProgramObservation =
       rows: readonly { readonly [column: string]: string }[];
       inTransaction: boolean;
       touched?: number;
+      /** In every note of a simulated run. */
+      facts?: ResultFacts;
     }
   /** A key was removed, `agoUs` after its time had ended. */
   | { kind: 'dataExpired'; key: string; value: string; agoUs: number }

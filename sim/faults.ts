@@ -22,8 +22,10 @@ export interface ServiceFacts {
   readonly name: string;
   /** Of its replicas, in order. */
   readonly hosts: readonly number[];
-  /** `program`: the user's own. Else the name of a built-in server: `postgres`, `redis`, `stub` … */
+  /** `program`: the user's own. Else the name of the function that made the built-in server: `stub` … */
   readonly kind: string;
+  /** Other servers know it by its address, so faults move it only if they are told to. */
+  readonly hasFixedAddress?: boolean;
   /** Its `run` and its `versions`, as the scenario spells them. */
   readonly versions?: readonly string[];
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { factsOf } from '../../sim/servers/notes.test-support.ts';
 import { accessesOf } from './data-access.ts';
 import type { Request } from './requests.ts';
 
@@ -13,7 +14,10 @@ const ask = (text: string, order: number): Request => ({
   answered: 0,
   heard: 0,
   rows: [],
-  protocol: 'postgres',
+  facts: factsOf('postgres', text),
+  causedBy: { kind: 'call', id: 1 },
+  root: { kind: 'call', id: 1 },
+  above: [],
   text,
   order,
   answer: '',

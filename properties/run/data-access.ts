@@ -1,9 +1,7 @@
 /**
- * What requests read and write, in the terms of the server that has the data: keys of Redis, files, rows of
+ * What requests read and write, in the terms of the server that has the data: keys, files, rows of
  * tables, resources of HTTP services.
  */
-import { mongoCallIn } from '../data/mongodb.ts';
-import { readsAndWrites } from '../../sim/servers/postgres/sql.ts';
 import type { Request } from './requests.ts';
 
 /** One access to data. */
@@ -25,10 +23,6 @@ export interface Access {
   readonly isTemporary?: boolean;
 }
 
-const replacing = /^(SET|GETSET|MSET|SETEX|PSETEX|HSET|HMSET|DEL|UNLINK|write)\b/i;
-const writing = /^(set|getset|mset|setex|psetex|hset|hmset|write)\b/i;
-const nowhere = {};
-
 /**
  * What a task reads and writes, in order. What it has rolled back is left out, and what it has not committed.
  * @param isLeaf whether a request led to no others, so that its server has the data itself
@@ -41,10 +35,11 @@ export function accessesOf(
   /** Where the open transaction began; null: there is none. */
   let open: number | null = null;
   for (const request of requests) {
-    if (request.protocol === 'postgres' && /^\s*(begin|start transaction)\b/i.test(request.text))
-      open = found.length;
-    else if (open !== null && /^\s*(commit|end|rollback)\s*;?$/i.test(request.text)) {
-      const isUndone = /^\s*rollback/i.test(request.text);
+    const { transaction, hasConnectionTransactions } = request.facts;
+    const part = hasConnectionTransactions === true ? transaction : undefined;
+    if (part === 'begin') open = found.length;
+    else if (open !== null && (part === 'commit' || part === 'rollback')) {
+      const isUndone = part === 'rollback';
       const own = found.splice(open).map((one) => ({ ...one, seen: request.order }));
       found.push(...(isUndone ? own.filter(({ writes }) => !writes) : own));
       open = null;
@@ -54,71 +49,46 @@ export function accessesOf(
 }
 
 function accessesIn(request: Request, isLeaf: boolean): readonly Access[] {
-  const { protocol, text, values, used } = request;
-  if (protocol === 'redis' || protocol === 'file')
-    return used.map(({ key, before, after, fields, isTemporary = false }) => ({
-      request,
-      name: key,
-      where: fields?.length === 1 ? { field: fields[0]! } : nowhere,
-      writes: before !== after || writing.test(text),
-      replaces: replacing.test(text),
-      seen: request.order,
-      before,
-      after,
-      isTemporary,
-    }));
-  if (protocol === 'postgres') return ofStatement(request, text, values);
-  if (protocol === 'mongodb') return ofDocuments(request);
-  if (!isLeaf) return [];
-  const [method = '', target = ''] = text.split(' ');
-  const writes = !/^(GET|HEAD|OPTIONS)$/.test(method);
-  const name = target.replace(/\?.*/, '').replace(/^\/-\/requests$/, '/');
-  return [{ request, name, where: nowhere, writes, replaces: method === 'PUT', seen: request.order }];
-}
-
-/** The writes of a transaction are noted at its commit, so those that were rolled back do not count. */
-function ofDocuments(request: Request): readonly Access[] {
-  const call = mongoCallIn(request.text);
-  if (call === null) return [];
-  const writes = request.used.some(({ before, after }) => before !== after);
-  const replaces = writes && /"\$set":|\.(replaceOne|findOneAndReplace)\(/.test(request.text);
-  return [{ request, name: call.collection, where: call.where, writes, replaces, seen: request.order }];
-}
-
-function ofStatement(request: Request, text: string, values: readonly string[]): readonly Access[] {
-  const read = readsAndWrites(text, values);
-  if (read !== null) {
-    const { kind, table, where, set } = read;
-    const inserted = Object.entries(set).filter((one): one is [string, string] => one[1] !== null);
-    return [
-      {
-        request,
-        name: table,
-        where: kind === 'insert' ? Object.fromEntries(inserted) : where,
-        writes: kind !== 'select' && !/^(UPDATE|DELETE|INSERT) (0 )?0$/.test(request.answer ?? ''),
-        replaces: kind === 'update' && inserted.length > 0,
-        seen: request.order,
-      },
-    ];
-  }
-  const writes = /^\s*(insert|update|delete|merge|with\b.*\b(insert|update|delete))\b/is.test(text);
-  const tables = new Set(
-    [...text.matchAll(/\b(?:from|join|update|into)\s+"?([a-z_][\w.]*)"?/gi)].map(([, table]) => table!),
-  );
-  return [...tables].map((name) => ({
+  const { facts, order: seen } = request;
+  if (facts.kind === 'command' || facts.kind === 'file') return accessesToKeys(request);
+  if (facts.kind === 'http' && !isLeaf) return [];
+  const writes = hasWritten(request);
+  return (facts.touches ?? []).map(({ name, where, replaces }) => ({
     request,
-    name,
-    where: nowhere,
+    // This path of a stub lists all requests that it has had.
+    name: facts.kind === 'http' && name === '/-/requests' ? '/' : name,
+    where,
     writes,
-    replaces: false,
-    seen: request.order,
+    replaces: replaces && writes,
+    seen,
   }));
+}
+
+function accessesToKeys(request: Request): readonly Access[] {
+  const { action } = request.facts;
+  return request.used.map(({ key, before, after, fields, isTemporary = false }) => ({
+    request,
+    name: key,
+    where: fields?.length === 1 ? { field: fields[0]! } : {},
+    writes: before !== after || action === 'sets',
+    replaces: action === 'sets' || action === 'removes',
+    seen: request.order,
+    before,
+    after,
+    isTemporary,
+  }));
+}
+
+function hasWritten({ facts, used, result }: Request): boolean {
+  if (facts.notesChanges === true) return used.some(({ before, after }) => before !== after);
+  // The result of a statement that is not simple may count other rows than those that it wrote.
+  return facts.effect === 'writes' && (facts.rows === undefined || result?.isEmpty !== true);
 }
 
 /** Whether two accesses may concern the same data. */
 export function overlap(a: Access, b: Access): boolean {
   if (a.request.server !== b.request.server) return false;
-  if (a.request.protocol === 'http') {
+  if (a.request.facts.kind === 'http') {
     const [short, long] = a.name.length < b.name.length ? [a.name, b.name] : [b.name, a.name];
     return long === short || long.startsWith(short.endsWith('/') ? short : `${short}/`);
   }

@@ -3,11 +3,21 @@
  * was, and which data was read and changed. Together they are trees: a client's call is the root, and all
  * that its services did for it hangs below.
  */
-import type { KnownObservation, ObservationOf, Origin } from '../../core/observe.ts';
-import { isChatter } from './chatter.ts';
+import type {
+  AnswerFacts,
+  Cause,
+  KnownObservation,
+  ObservationOf,
+  Origin,
+  RequestFacts,
+  ResultFacts,
+} from '../../core/observe.ts';
+import { causeWithId } from '../../core/text/causes.ts';
+import { factsOfRequest, factsOfResult } from '../data/facts.ts';
 import type { Connection, Noted } from './connections.ts';
 import { connectionsOf, firstAt, textOfMessage } from './connections.ts';
 import { Exchange } from './exchange.ts';
+import { fileRequest } from './file-requests.ts';
 import type { RunRecord } from './run-record.ts';
 
 /** A key that a request read, or changed if `before` and `after` differ. Null: it did not exist. */
@@ -23,17 +33,21 @@ export interface DataUse {
 
 export interface Request {
   readonly id: string;
-  /**
-   * Another request, `call 12` (an operation of a client), `check NAME`, or what a program does by itself:
-   * `timer 3.1.4`, `boot 3.1`.
-   */
+  /** The work that made the asker send it, as an id and with a type. */
   readonly cause: string;
+  readonly causedBy: Cause;
+  /** The ids of the requests that led to it, the nearest first. */
+  readonly above: readonly string[];
+  /** The cause of the first request of that chain. */
+  readonly root: Cause;
   readonly asker: number;
   readonly server: number;
   /** The line of the asker's program that sent it: `shop.ts:14`; empty: unknown. */
   readonly place: string;
-  /** `file`: the program uses a file of its own host. */
-  readonly protocol: 'http' | 'redis' | 'postgres' | 'mongodb' | 'file';
+  readonly facts: RequestFacts;
+  /** The facts of its result, if it is a statement that has run, and of its answer. */
+  readonly result?: ResultFacts;
+  readonly answerFacts?: AnswerFacts;
   readonly text: string;
   /** Of the parameters of an SQL statement. */
   readonly values: readonly string[];
@@ -59,7 +73,7 @@ export interface Request {
   };
   /** The same for its end. Others see its commit from then on, while its answer may wait for the disk. */
   readonly ran?: { readonly step: number; readonly observed: number };
-  /** The line of a package that sent it: `ioredis/built/Redis.js:332`. */
+  /** The line of a package that sent it: `undici/lib/core/request.js:332`. */
   readonly within?: string;
   /** As in `Origin`. */
   readonly callers?: readonly string[];
@@ -86,7 +100,10 @@ export interface Request {
   readonly rows: ObservationOf<'statementRan'>['rows'];
 }
 
-type Found = { -readonly [K in keyof Request]: Request[K] } & { used: DataUse[] };
+/** A request while its notes are read. Its cause may still be corrected. */
+export type Found = { -readonly [K in keyof Omit<Request, 'causedBy' | 'above' | 'root'>]: Request[K] } & {
+  used: DataUse[];
+};
 
 const known = new WeakMap<RunRecord, readonly Request[]>();
 
@@ -101,7 +118,29 @@ function findRequests(record: RunRecord): readonly Request[] {
   record.observations.forEach(({ step, observation }, observed) =>
     reader.read({ ...(observation as KnownObservation), step, observed }),
   );
-  return withRoutine(reader.requests());
+  const found = reader.requests();
+  const causes = new Map(found.map(({ id, cause }) => [id, cause]));
+  return found.map((one) => ({
+    ...one,
+    ...chainOf(one.cause, causes),
+    ...(isRoutine(one) && { isRoutine: true }),
+  }));
+}
+
+/** @param causes by request */
+function chainOf(
+  cause: string,
+  causes: ReadonlyMap<string, string>,
+): Pick<Request, 'causedBy' | 'above' | 'root'> {
+  const above: string[] = [];
+  let root = cause;
+  for (; causes.has(root); root = causes.get(root)!) above.push(root);
+  return { causedBy: causeWithId(cause), above, root: causeWithId(root) };
+}
+
+function isRoutine({ facts: { routine }, answer, answerFacts, heard }: Found): boolean {
+  if (routine === undefined || answer === null || heard < 0) return false;
+  return routine === 'optional' || answerFacts?.error === undefined;
 }
 
 /** Puts requests together from the observations about them. */
@@ -127,7 +166,7 @@ class Reader {
   }
 
   /** A statement that was only prepared has done nothing. It matters if that failed. */
-  requests(): readonly Request[] {
+  requests(): readonly Found[] {
     for (const [stream, step] of this.#cancels) {
       const request = this.#streams.get(stream);
       if (request !== undefined) request.cancelled = step;
@@ -158,7 +197,8 @@ class Reader {
   }
 
   #take(o: Noted<ObservationOf<'requestTaken'>>): void {
-    const { request: id, cause, from, place, protocol, text, values, step, observed } = o;
+    const { request: id, cause, from, place, text, values, step, observed } = o;
+    const facts = factsOfRequest(o);
     const { steps, messages } = this.#record;
     const server = steps.host[step]!;
     const request: Found = {
@@ -167,7 +207,7 @@ class Reader {
       asker: from,
       server,
       place,
-      protocol,
+      facts,
       text,
       values,
       order: this.#found.size,
@@ -186,10 +226,10 @@ class Reader {
     if (connection?.number !== undefined) request.connection = connection.number;
     if (o.stream !== undefined) this.#streams.set(o.stream, request);
     if (connection === undefined || o.stream !== undefined) return;
-    if (protocol === 'http') return this.#completeHttp(request, connection);
+    if (facts.kind === 'http') return this.#completeHttp(request, connection);
     this.#carriers.set(id, connection);
     request.sent = firstAt(connection.ofClient.sent, o.at! + 1)?.step ?? request.sent;
-    if (protocol === 'postgres') request.inTransaction = this.#inTransaction.has(connection);
+    if (facts.hasConnectionTransactions === true) request.inTransaction = this.#inTransaction.has(connection);
   }
 
   /** What both ends wrote says more than the server knew when it took the request. */
@@ -212,10 +252,14 @@ class Reader {
     if (answer.head.headers !== undefined) request.answerHeaders = answer.head.headers;
   }
 
-  #answer(request: Found, { text, to, step, observed }: Noted<ObservationOf<'requestAnswered'>>): void {
+  #answer(
+    request: Found,
+    { text, facts, to, step, observed }: Noted<ObservationOf<'requestAnswered'>>,
+  ): void {
     const connection = this.#carriers.get(request.id);
     if (connection !== undefined && to === undefined) return;
     const message = this.#exchange.sentIn(step, request.asker);
+    if (facts !== undefined) request.answerFacts = facts;
     request.answered = step;
     request.answerObserved = observed;
     request.heard =
@@ -228,20 +272,24 @@ class Reader {
       text ?? texts.get(request.heard)?.replace(/^\d+>\d+ #\d+ /, '') ?? lostTexts.get(message) ?? '';
   }
 
-  #ran(request: Found, { rows, inTransaction, step, observed }: Noted<ObservationOf<'statementRan'>>): void {
+  #ran(request: Found, ran: Noted<ObservationOf<'statementRan'>>): void {
+    const { rows, inTransaction, step, observed } = ran;
+    request.result = factsOfResult(ran);
     request.ran = { step, observed };
     request.rows = rows;
     const connection = this.#carriers.get(request.id);
-    // A transaction of MongoDB may use any connection.
-    if (request.protocol === 'mongodb') request.inTransaction = inTransaction;
-    if (connection === undefined || request.protocol === 'mongodb') return;
+    if (request.facts.hasConnectionTransactions !== true) {
+      request.inTransaction = inTransaction;
+      return;
+    }
+    if (connection === undefined) return;
     request.inTransaction = inTransaction || this.#inTransaction.has(connection);
     if (inTransaction) this.#inTransaction.add(connection);
     else this.#inTransaction.delete(connection);
   }
 
   #use(o: Noted<ObservationOf<'dataUsed'>>): void {
-    const { request, how, key, before, after, fields, isTemporary, step, observed } = o;
+    const { request, key, before, after, fields, isTemporary, step } = o;
     const used = {
       key,
       before,
@@ -250,14 +298,12 @@ class Reader {
       ...(isTemporary === true && { isTemporary }),
     };
     const asked = this.#found.get(request);
-    if (asked?.protocol === 'redis' || asked?.protocol === 'mongodb') asked.used.push(used);
+    if (asked?.facts.notesChanges === true) asked.used.push(used);
     else {
-      const file = useOfFile(used, how, request, this.#record.steps.host[step]!, step, this.#found.size);
-      const found = { ...file, observed, answerObserved: observed };
+      const file = fileRequest(o, used, this.#record.steps.host[step]!, this.#found.size);
       // The cause stays the one that properties hear, because their findings cite it.
-      if (o.origin !== undefined) setOrigin(found, { ...o.origin, cause: request });
-      if (o.from !== undefined) found.text = `rename ${o.from} to ${key}`;
-      this.#found.set(file.id, found);
+      if (o.origin !== undefined) setOrigin(file, { ...o.origin, cause: request });
+      this.#found.set(file.id, file);
     }
   }
 }
@@ -271,39 +317,9 @@ function setOrigin(request: Found, { cause, place, within, callers, wrapper }: O
   if (callers !== undefined) request.callers = callers;
 }
 
-function withRoutine(requests: readonly Request[]): readonly Request[] {
-  return requests.map((one) => (isChatter(one) ? { ...one, isRoutine: true } : one));
-}
-
-/** A program uses a file: a request to its own host, which is answered at once. */
-function useOfFile(
-  used: DataUse,
-  how: ObservationOf<'dataUsed'>['how'],
-  cause: string,
-  host: number,
-  step: number,
-  order: number,
-): Omit<Found, 'observed'> {
-  const { key, after } = used;
-  const what = how === 'read' ? 'read' : after === null ? 'remove' : how === 'replaced' ? 'write' : 'change';
-  return {
-    id: `file ${order}`,
-    cause,
-    asker: host,
-    server: host,
-    place: '',
-    protocol: 'file',
-    text: `${what} ${key}`,
-    values: [],
-    order,
-    sent: step,
-    taken: step,
-    answered: step,
-    heard: step,
-    answer: after,
-    used: [used],
-    rows: [],
-  };
+/** Whether it commits the transaction of its connection, and so stands for the statements before it. */
+export function commitsConnection({ facts }: Request): boolean {
+  return facts.hasConnectionTransactions === true && facts.transaction === 'commit';
 }
 
 /** The text with the values in place of the parameters: the numbers in `$1` and `$2` mean nothing. */

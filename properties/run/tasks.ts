@@ -2,7 +2,8 @@
  * Tasks: what a program did for one request that came from outside, or in one round of its own loop. Two
  * tasks that run at the same time can disturb each other; within one, things happen in the order of its code.
  */
-import type { ObservationOf } from '../../core/observe.ts';
+import type { Cause, ObservationOf } from '../../core/observe.ts';
+import { idOfCause } from '../../core/text/causes.ts';
 import { requestsOf, type Request } from './requests.ts';
 import type { RunRecord } from './run-record.ts';
 
@@ -32,21 +33,18 @@ export interface Task {
   readonly to: number;
 }
 
-/** Commands that fetch the next piece of work. */
-const fetches =
-  /^(X(READ|READGROUP|AUTOCLAIM)|B?[LR]POP|B?LMOVE|B?RPOPLPUSH|B?LMPOP|B?ZPOP(MIN|MAX)|SPOP|GET|SELECT|UPDATE\b.*\bRETURNING)\b/is;
-
 /** All tasks, in the order of their beginnings. */
 export function tasksOf(record: RunRecord): readonly Task[] {
   const requests = requestsOf(record);
   const byId = new Map(requests.map((one) => [one.id, one]));
   const ends = callEnds(record);
-  const tasks = new Map<string, { begunBy: Request | null; root: string; requests: Request[] }>();
+  const tasks = new Map<string, { begunBy: Request | null; root: Cause; requests: Request[] }>();
   const taskOf = new Map<string, string>();
   const rounds = new Rounds();
   for (const request of requests) {
-    const [root, top] = rootOf(byId, request);
-    const own = top === request ? rounds.of(root, request) : null;
+    const { root, above } = request;
+    const top = byId.get(above.at(-1) ?? request.id)!;
+    const own = top === request ? rounds.of(request) : null;
     const id = own ?? top.id;
     taskOf.set(request.id, id);
     let task = tasks.get(id);
@@ -57,8 +55,7 @@ export function tasksOf(record: RunRecord): readonly Task[] {
   const lines = linesOf(record, (id) => (tasks.has(id) ? id : (taskOf.get(id) ?? id)));
   return [...tasks]
     .map(([id, { begunBy, root, requests: own }]): Task => {
-      const [kind, name] = root.split(' ') as [string, string];
-      const call = kind === 'call' ? Number(name) : null;
+      const call = root.kind === 'call' ? root.id : null;
       const last = Math.max(...own.map((one) => Math.max(one.taken, one.answered, one.heard)));
       const end = begunBy === null ? (ends.get(call ?? -1) ?? last) : begunBy.answered;
       return {
@@ -66,7 +63,7 @@ export function tasksOf(record: RunRecord): readonly Task[] {
         host: begunBy?.server ?? own[0]!.asker,
         begunBy,
         call,
-        isCheck: kind === 'check',
+        isCheck: root.kind === 'check',
         requests: own,
         printed: lines.get(id) ?? [],
         from: sentOrTaken(begunBy ?? own[0]!),
@@ -74,13 +71,6 @@ export function tasksOf(record: RunRecord): readonly Task[] {
       };
     })
     .sort((a, b) => a.from - b.from);
-}
-
-/** The beginning of the chain of causes (`call 12`), and the first request after it. */
-function rootOf(byId: ReadonlyMap<string, Request>, request: Request): readonly [string, Request] {
-  let top = request;
-  for (let next = byId.get(top.cause); next !== undefined; next = byId.get(top.cause)) top = next;
-  return [top.cause, top];
 }
 
 /**
@@ -91,11 +81,12 @@ class Rounds {
   readonly #known = new Map<string, { round: number; readonly fetched: Set<string> }>();
 
   /** The name of the round to which a request belongs that the program made by itself. */
-  of(root: string, { text, values }: Request): string {
-    if (!root.startsWith('boot ')) return root;
+  of({ root: cause, facts, text, values }: Request): string {
+    const root = idOfCause(cause);
+    if (cause.kind !== 'boot') return root;
     let known = this.#known.get(root);
     if (known === undefined) this.#known.set(root, (known = { round: 1, fetched: new Set() }));
-    if (fetches.test(text)) {
+    if (facts.mayPoll === true) {
       const words = `${text} ${values.join(' ')}`;
       if (known.fetched.has(words)) {
         known.round += 1;

@@ -1,4 +1,4 @@
-/** The transactions of a recorded run in PostgreSQL that have several statements. */
+/** The transactions of a recorded run that have several statements. */
 import type { ObservationOf } from '../../core/observe.ts';
 import type { RunRecord } from './run-record.ts';
 

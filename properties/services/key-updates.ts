@@ -3,7 +3,7 @@ import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import type { LostUpdate, Step } from './lost-update.ts';
 import { stepOf } from './lost-update.ts';
 import { documentIn, isSame, isTime, partsOf } from './parts.ts';
-import type { Asked } from './tasks.ts';
+import type { DataRequest } from './tasks.ts';
 
 type DataUsed = ObservationOf<'dataUsed'>;
 
@@ -21,7 +21,7 @@ export class KeyUpdates {
   readonly #keys = new Map<string, Use[]>();
 
   /** @returns the updates that this use of a key undoes */
-  used(o: DataUsed, envelope: Envelope, { task, host, text }: Asked): readonly LostUpdate[] {
+  used(o: DataUsed, envelope: Envelope, { task, host, text }: DataRequest): readonly LostUpdate[] {
     const name = `${envelope.node} ${o.key}`;
     const uses = this.#keys.get(name) ?? [];
     if (uses.length === 0) this.#keys.set(name, uses);
@@ -72,7 +72,7 @@ function undone(data: string, use: Use, write: Step, uses: readonly Use[], isFil
     );
     const change = uses[changedAt];
     if (!change?.step || changedAt < uses.indexOf(reading) || isOwn(change)) return [];
-    // After a lost connection, clients of Redis send commands again, for no request.
+    // After a lost connection, some drivers send commands again, for no request.
     if (!isFile && !change.step.task.isAsked && change.host === host) return [];
     // The program knows the change. It may have got the value for this task, in the context of another one.
     const knows = (one: Use): boolean =>

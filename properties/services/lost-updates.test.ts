@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import type { Observation } from '../../core/observe.ts';
+import { statingFacts } from '../../sim/servers/notes.test-support.ts';
 import { ObservedRun } from '../observed-run.test-support.ts';
 import { lostUpdates } from './lost-updates.ts';
 
@@ -9,11 +11,16 @@ const [DATABASE, SHOP, OTHER_SHOP] = [0, 1, 2];
 /** Two clients, whose calls reach a database through two shops. */
 class Shops extends ObservedRun {
   #requests = 0;
+  readonly #withFacts = statingFacts();
 
   constructor(except: readonly string[] = []) {
     super([lostUpdates({ except })], 3, 2);
     for (const id of [1, 2])
       this.see(2 + id, { kind: 'invoked', process: id, id, op: { f: 'pay', amount: 10 * id } });
+  }
+
+  override see(node: number, observation: Observation): this {
+    return super.see(node, this.#withFacts(observation));
   }
 
   ask(

@@ -2,6 +2,7 @@
  * Finds a mistake that needs no knowledge of the program: it writes data that it had read before others
  * changed it, so their change is lost.
  */
+import { idOfCall } from '../../core/text/causes.ts';
 import { badProperty } from '../property.ts';
 import type { Property } from '../property.ts';
 import { KeyUpdates } from './key-updates.ts';
@@ -61,9 +62,9 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
           completed: ({ id: call, outcome }) => {
             // A service may still work on a call whose outcome is unknown.
             if (outcome === 'info') return;
-            rows.forget(`call ${call}`);
+            rows.forget(idOfCall(call));
           },
-          requestTaken: (o, e) => tasks.taken(o, e),
+          requestTaken: (o) => tasks.taken(o),
           dataUsed: (o, e) => judge(keys.used(o, e, tasks.request(o.request, e))),
           statementPaused: (o, e) => rows.paused(o, e),
           statementRan: (o, e) => judge(rows.ran(o, e, tasks.request(o.request, e))),

@@ -1,15 +1,15 @@
 /**
- * Finds lost updates of rows in PostgreSQL. Only the text of a statement says what it means, so this follows
- * rows by the values that simple statements name and return. Changes count from their commit on, and so does
- * the update that undoes them.
+ * Finds lost updates of rows in tables. It follows rows by the values that simple statements name and return.
+ * Changes count from their commit on, and so does the update that undoes them.
  */
-import type { Envelope, ObservationOf } from '../../core/observe.ts';
-import { readsAndWrites, rowOf, sum } from '../../sim/servers/postgres/sql.ts';
-import type { Row, Statement } from '../../sim/servers/postgres/sql.ts';
+import type { Envelope, ObservationOf, RequestFacts, RowFacts } from '../../core/observe.ts';
+import { factsOfResult } from '../data/facts.ts';
+import { rowOf, sum } from '../data/rows.ts';
+import type { Row } from '../data/rows.ts';
 import { stepOf } from './lost-update.ts';
 import type { LostUpdate, Step } from './lost-update.ts';
 import { isSame, isTime } from './parts.ts';
-import type { Asked } from './tasks.ts';
+import type { DataRequest } from './tasks.ts';
 
 /** A row as a task has read it. */
 interface Reading {
@@ -27,7 +27,7 @@ interface Change {
   /** Null: it is not known for whom. */
   readonly step: Step | null;
   readonly host: number;
-  readonly statement: Statement;
+  readonly statement: RowFacts;
   /** What its task had read. */
   readonly reading: Reading | undefined;
   /** The end of its transaction. Null: it had none. */
@@ -59,13 +59,6 @@ interface Transaction {
   readonly savepoints: Map<string, readonly [changes: number, lost: number]>;
 }
 
-const savepoint =
-  /^\s*(?<verb>savepoint|rollback\s+(?:(?:work|transaction)\s+)?to(?:\s+savepoint)?)\s+(?<name>[^\s;]+)/i;
-
-/** Statements that neither read nor change rows. */
-const control =
-  /^\s*(begin|start|commit|end|rollback|abort|savepoint|release|set|reset|show|discard|listen|unlisten|notify|deallocate)\b/i;
-
 export class RowUpdates {
   /** By connection. */
   readonly #transactions = new Map<string, Transaction>();
@@ -84,19 +77,21 @@ export class RowUpdates {
   }
 
   /** @returns the updates that are lost for good now */
-  ran(o: ObservationOf<'statementRan'>, envelope: Envelope, asked: Asked): readonly LostUpdate[] {
-    const { session, done, inTransaction } = o;
-    const isUndone = !inTransaction && (done === '' || done.includes('ROLLBACK'));
+  ran(o: ObservationOf<'statementRan'>, envelope: Envelope, asked: DataRequest): readonly LostUpdate[] {
+    const { session, inTransaction } = o;
+    const { status } = factsOfResult(o);
+    const isControl = asked.facts?.isControl === true;
+    const isUndone = !inTransaction && (status === 'failed' || status === 'rolled-back');
     const known = isUndone ? undefined : this.#transactions.get(session);
     const transaction: Transaction = known ?? { changes: [], lost: [], savepoints: new Map() };
     this.#transactions.set(session, transaction);
-    if (done !== '') mark(transaction, asked.text);
-    if (done !== '' && !control.test(asked.text)) this.#follow(o, envelope, asked, transaction);
+    if (status !== 'failed' && asked.facts !== null) mark(transaction, asked.facts);
+    if (status !== 'failed' && !isControl) this.#follow(o, envelope, asked, transaction);
     this.#snapshots.delete(o.request);
     if (inTransaction) return [];
     this.#transactions.delete(session);
     for (const change of transaction.changes) {
-      if (change.step !== null && control.test(asked.text))
+      if (change.step !== null && isControl)
         change.commit = stepOf(change.step.task, o, envelope, `committed for ${change.step.task.by}`);
       this.#committed.push(change);
     }
@@ -111,13 +106,15 @@ export class RowUpdates {
   #follow(
     o: ObservationOf<'statementRan'>,
     envelope: Envelope,
-    asked: Asked,
+    asked: DataRequest,
     { changes, lost }: Transaction,
   ): void {
-    const { task, host, text, values } = asked;
-    const statement = readsAndWrites(text, values);
+    const { task, host, text, facts } = asked;
+    const statement = facts?.rows ?? null;
     const mayRead = ({ table, row }: Reading): boolean =>
-      statement === null ? names(text, table) : table === statement.table && !this.#isOther(statement, row);
+      statement === null
+        ? mayName(facts, table)
+        : table === statement.table && !this.#isOther(statement, row);
     // A plain read returns the rows of its snapshot. One that locks them returns their latest versions.
     const early =
       statement?.kind === 'select' && statement.locks !== true ? this.#snapshots.get(o.request) : undefined;
@@ -126,7 +123,7 @@ export class RowUpdates {
         ? null
         : stepOf(task, early?.note ?? o, early?.envelope ?? envelope, `ran for ${task.by}: ${text}`);
     const known = (task !== null && this.#readings.get(task.id)) || [];
-    const hasRows = !o.done.endsWith(' 0');
+    const hasRows = !factsOfResult(o).isEmpty;
     if (statement?.kind === 'update' && hasRows) {
       const { table, set } = statement;
       for (const column of Object.keys(set)) this.#changing.add(`${table}.${column}`);
@@ -153,7 +150,7 @@ export class RowUpdates {
   }
 
   /** Whether a statement certainly means other rows: a column that never changes has another value there. */
-  #isOther({ table, where }: Statement, row: Row): boolean {
+  #isOther({ table, where }: RowFacts, row: Row): boolean {
     return Object.entries(where).some(
       ([column, value]) =>
         row.has(column) && !isSame(row.get(column), value) && !this.#changing.has(`${table}.${column}`),
@@ -161,7 +158,7 @@ export class RowUpdates {
   }
 
   /** The columns that others changed after the task had read it, and that it now overwrites. */
-  #undone({ table, where, set }: Statement, write: Step, reading: Reading): readonly LostUpdate[] {
+  #undone({ table, where, set }: RowFacts, write: Step, reading: Reading): readonly LostUpdate[] {
     const { row, step: read, since, written, host } = reading;
     const now = new Map(row);
     const changedBy = new Map<string, number>();
@@ -208,23 +205,19 @@ export class RowUpdates {
 }
 
 /** Follows savepoints. Going back to one undoes what came after it. */
-function mark({ changes, lost, savepoints }: Transaction, text: string): void {
-  const { verb, name } = savepoint.exec(text)?.groups ?? {};
-  if (verb === undefined || name === undefined) return;
-  if (/^savepoint/i.test(verb)) savepoints.set(name, [changes.length, lost.length]);
-  else [changes.length, lost.length] = savepoints.get(name) ?? [0, 0];
+function mark({ changes, lost, savepoints }: Transaction, { transaction, savepoint }: RequestFacts): void {
+  if (savepoint === undefined) return;
+  if (transaction === 'savepoint') savepoints.set(savepoint, [changes.length, lost.length]);
+  else [changes.length, lost.length] = savepoints.get(savepoint) ?? [0, 0];
 }
 
 /** Whether a row certainly meets these conditions. */
-function fits(where: Statement['where'], row: Row): boolean {
+function fits(where: RowFacts['where'], row: Row): boolean {
   return Object.entries(where).every(([column, value]) => row.has(column) && isSame(row.get(column), value));
 }
 
-/**
- * Whether a statement that is not simple may read this table. Without a table it may call a function that
- * does.
- */
-function names(text: string, table: string): boolean {
-  const words = text.toLowerCase();
-  return !/\b(from|into|update)\b/.test(words) || words.includes(table.toLowerCase().split('.').at(-1)!);
+/** Whether a statement that is not simple may read this table. The name of a view often contains its table's. */
+function mayName(facts: RequestFacts | null, table: string): boolean {
+  const name = table.toLowerCase().split('.').at(-1)!;
+  return facts?.identifiers?.some((identifier) => identifier.includes(name)) ?? true;
 }

@@ -2,9 +2,11 @@
  * Whose work a request is. All that follows from one call of a client is one task, over all hosts. So is what
  * follows from one timer of a program, and one job that a program takes from a queue.
  */
-import type { Envelope, ObservationOf } from '../../core/observe.ts';
+import type { Cause, Envelope, ObservationOf, RequestFacts } from '../../core/observe.ts';
+import { causeWithId, idOfCause } from '../../core/text/causes.ts';
 import type { WatchContext } from '../property.ts';
 import { namesOf } from '../words.ts';
+import { RequestIndex } from './request-index.ts';
 
 export interface Task {
   readonly id: string;
@@ -20,22 +22,21 @@ export interface Task {
 }
 
 /** A request to a database, or work of a program with its files. */
-export interface Asked {
+export interface DataRequest {
   /** Null: it is not known. */
   readonly task: Task | null;
   /** The host of the program. */
   readonly host: number;
   readonly text: string;
-  readonly values: readonly string[];
+  /** Null for a file. */
+  readonly facts: RequestFacts | null;
 }
-
-/** Commands by which a program takes its next job from Redis. */
-const nextJob =
-  /^(b?[lr]pop|b?lmove|b?rpoplpush|b?lmpop|b?zpop(min|max)|b?zmpop|xread(group)?|xautoclaim|evalsha|eval|fcall) /i;
 
 export class Tasks {
   readonly #nameOf: (host: number) => string;
-  readonly #requests = new Map<string, Asked>();
+  readonly #index: RequestIndex;
+  /** By request. A task is fixed when its first request is taken, because later jobs change the count. */
+  readonly #tasks = new Map<string, Task | null>();
   readonly #calls = new Map<number, { readonly host: number; readonly what: string }>();
   /** Hosts that take HTTP requests. */
   readonly #servers = new Set<number>();
@@ -44,6 +45,7 @@ export class Tasks {
 
   constructor(context: WatchContext) {
     this.#nameOf = namesOf(context);
+    this.#index = RequestIndex.of(context);
   }
 
   invoked({ id, op }: ObservationOf<'invoked'>, { node }: Envelope): void {
@@ -52,41 +54,37 @@ export class Tasks {
     this.#calls.set(id, { host: node, what: `${shown(called ?? f)} ${values.join(', ')}`.trim() });
   }
 
-  taken(
-    { request, cause, from, protocol, text, values }: ObservationOf<'requestTaken'>,
-    { node }: Envelope,
-  ): void {
-    if (protocol === 'http') this.#servers.add(node);
-    if (protocol === 'redis' && cause.startsWith('boot ') && nextJob.test(`${text} `))
+  taken({ request: id, cause }: ObservationOf<'requestTaken'>): void {
+    const { facts, server, parent, root, rootHost } = this.#index.get(id)!;
+    if (facts.kind === 'http') this.#servers.add(server);
+    if (parent === null && root.kind === 'boot' && facts.mayTakeJob === true)
       this.#jobs.set(cause, (this.#jobs.get(cause) ?? 0) + 1);
-    this.#requests.set(request, {
-      task: this.#taskOf(cause, from),
-      host: protocol === 'http' ? node : from,
-      text,
-      values,
-    });
+    this.#tasks.set(id, parent === null ? this.#begunBy(root, rootHost) : (this.#tasks.get(cause) ?? null));
   }
 
   /** @param id a request, or another cause of work */
-  request(id: string, { node }: Envelope): Asked {
-    return this.#requests.get(id) ?? { task: this.#taskOf(id, node), host: node, text: '', values: [] };
+  request(id: string, { node }: Envelope): DataRequest {
+    const request = this.#index.get(id);
+    if (request === undefined)
+      return { task: this.#begunBy(causeWithId(id), node), host: node, text: '', facts: null };
+    const { taken, facts, server } = request;
+    const host = facts.kind === 'http' ? server : taken.from;
+    return { task: this.#tasks.get(id) ?? null, host, text: taken.text, facts };
   }
 
-  #taskOf(cause: string, host: number): Task | null {
-    const request = this.#requests.get(cause);
-    if (request !== undefined) return request.task;
+  #begunBy(cause: Cause, host: number): Task | null {
+    const id = idOfCause(cause);
     const by = this.#nameOf(host);
-    const [kind, name = ''] = cause.split(' ');
-    if (kind === 'call') {
-      const call = this.#calls.get(Number(name));
-      return { id: cause, by: this.#nameOf(call?.host ?? host), what: call?.what ?? cause, isAsked: true };
+    if (cause.kind === 'call') {
+      const call = this.#calls.get(cause.id);
+      return { id, by: this.#nameOf(call?.host ?? host), what: call?.what ?? id, isAsked: true };
     }
-    if (kind === 'check') return { id: cause, by, what: `${name}()`, isAsked: true };
-    if (kind === 'timer') return { id: cause, by, what: 'work of a timer', isAsked: false };
-    // What a server does outside of requests may be work of one of them, whose context was lost.
-    const job = this.#jobs.get(cause);
+    if (cause.kind === 'check') return { id, by, what: `${cause.name}()`, isAsked: true };
+    if (cause.kind === 'timer') return { id, by, what: 'work of a timer', isAsked: false };
+    // A server's work outside of requests may belong to one of them, whose context was lost.
+    const job = this.#jobs.get(id);
     if (job === undefined || this.#servers.has(host)) return null;
-    return { id: `${cause} ${job}`, by, what: `job ${job}`, isAsked: false };
+    return { id: `${id} ${job}`, by, what: `job ${job}`, isAsked: false };
   }
 }
 

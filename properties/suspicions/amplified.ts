@@ -1,5 +1,4 @@
 /** One call causes ten times the requests that its function causes in a calm run. */
-import { shapeOf } from '../data/step.ts';
 import { side } from '../finding.ts';
 import { groupBy } from '../map-entries.ts';
 import type { Call, CallLog, Request } from './call-log.ts';
@@ -52,7 +51,7 @@ function repeatsOf(log: CallLog, call: Call): number {
     const before = attempts.get(`${taken.cause} ${asked}`);
     const count = (before?.count ?? 0) + 1;
     attempts.set(`${taken.cause} ${asked}`, { count, latest: request });
-    const mayBePool = taken.protocol !== 'http' && count <= rivals;
+    const mayBePool = request.facts.kind !== 'http' && count <= rivals;
     if (patient.has(parent) || (count > ATTEMPTS && (mayBePool || hasPaused(before!.latest, request))))
       patient.add(request);
     else if (seen.has(asked)) repeats += 1;
@@ -73,8 +72,8 @@ const STEPS_MAX = 4;
 
 function foundOf(log: CallLog, call: Call, most: number): Found {
   const nameOf = (host: number): string => log.serviceOf(host).name;
-  const stepOf = ({ taken, server }: Request): string =>
-    `${nameOf(taken.from)} → ${nameOf(server)}: ${shapeOf(taken.protocol, taken.text)}`;
+  const stepOf = ({ taken, facts, server }: Request): string =>
+    `${nameOf(taken.from)} → ${nameOf(server)}: ${facts.shape}`;
   const steps = [...groupBy(call.requests, stepOf)].sort(([, a], [, b]) => b.length - a.length);
   const [, commonest] = steps[0]!;
   const { length } = call.requests;

@@ -1,12 +1,15 @@
 /** Hears a run of programs, and keeps for each call the requests and the writes that it led to. */
 import { isRoute, shownCall } from '../../core/text/call-names.ts';
 import type { Envelope, ObservationOf, Outcome } from '../../core/observe.ts';
+import { factsOfResult } from '../data/facts.ts';
 import type { About, Evidence } from '../finding.ts';
 import { addAt } from '../map-entries.ts';
 import type { Handlers } from '../property.ts';
+import type { IndexedRequest } from '../services/request-index.ts';
+import { RequestIndex } from '../services/request-index.ts';
 import { CallIds } from './call-ids.ts';
 import type { Written } from './writes.ts';
-import { documentWrites, idempotencyKeyOf, keyWrite, outsideWrite, sqlWrites } from './writes.ts';
+import { idempotencyKeyOf, keyWrite, outsideWrite, statementWrites } from './writes.ts';
 
 export interface ServiceRole {
   readonly name: string;
@@ -31,13 +34,9 @@ export interface Call {
   open: number;
 }
 
-export interface Request {
-  readonly taken: ObservationOf<'requestTaken'>;
-  readonly at: number;
-  readonly server: number;
-  /** The request that its sender worked on. */
+export interface Request extends IndexedRequest {
   readonly parent: Request | null;
-  /** By its cause, and the id of the copy. */
+  /** The call that caused it, and the id of that copy of the call. */
   readonly call: Call | null;
   readonly copy: number | null;
   answeredAt: number | null;
@@ -75,7 +74,6 @@ interface Uncommitted {
   isSure: boolean;
 }
 
-const REDIS_ERROR = /^error (?!NOSCRIPT|BUSYGROUP)/;
 const MILD = ['slow', 'reordering', 'duplicating', 'split-writes'];
 const TEXT_MAX = 160;
 
@@ -87,13 +85,14 @@ export class CallLog {
   readonly #services: readonly ServiceRole[];
   readonly #byId = new Map<number, Call>();
   readonly #ids = new CallIds<Call>();
+  readonly #index = new RequestIndex();
   readonly #requests = new Map<string, Request>();
   /** By connection. */
   readonly #latest = new Map<string, Request>();
   readonly #posted = new WeakSet<Request>();
   /** By session. */
   readonly #transactions = new Map<string, Uncommitted[]>();
-  /** Keys of Redis that end by themselves, as locks and caches do. */
+  /** Keys that end by themselves, as locks and caches do. */
   readonly #temporary = new Set<string>();
   readonly #faults = new Map<number, Trouble>();
 
@@ -119,7 +118,7 @@ export class CallLog {
       // The note of a deletion does not say that the key would have ended by itself.
       if (this.#temporary.has(o.key)) return;
       const request = this.#requests.get(o.request);
-      const written = request?.taken.protocol === 'redis' ? keyWrite(request.taken, o) : null;
+      const written = request?.facts.kind === 'command' ? keyWrite(request, o) : null;
       if (written !== null) this.#commit([{ written, request: request!, isSure: true }], request!);
     },
     stubFailed: ({ request: id, how }) => {
@@ -194,38 +193,29 @@ export class CallLog {
     this.calls.push(call);
   }
 
-  #taken(taken: ObservationOf<'requestTaken'>, { at, node: server }: Envelope): void {
+  #taken(taken: ObservationOf<'requestTaken'>, envelope: Envelope): void {
+    const indexed = this.#index.add(taken, envelope);
     const parent = this.#requests.get(taken.cause) ?? null;
-    const copy = taken.cause.startsWith('call ') ? Number(taken.cause.slice(5)) : (parent?.copy ?? null);
+    const copy = this.#index.callOf(taken.request);
     const call = this.#byId.get(copy ?? -1) ?? null;
-    const request = {
-      taken,
-      at,
-      server,
-      parent,
-      call,
-      copy,
-      answeredAt: null,
-      status: null,
-      hasFailed: false,
-    };
+    const request = { ...indexed, parent, call, copy, answeredAt: null, status: null, hasFailed: false };
     this.#requests.set(taken.request, request);
     if (taken.via !== undefined) this.#latest.set(taken.via, request);
     if (taken.isPreparation !== true) call?.requests.push(request);
   }
 
-  #answered({ request: id, status, text = '' }: ObservationOf<'requestAnswered'>, { at }: Envelope): void {
+  #answered({ request: id, status, facts = {} }: ObservationOf<'requestAnswered'>, { at }: Envelope): void {
     const request = this.#requests.get(id);
     if (request === undefined || request.answeredAt !== null) return;
     request.answeredAt = at;
     request.status = status ?? null;
     const isError =
       status === undefined
-        ? request.taken.protocol === 'redis' && REDIS_ERROR.test(text)
+        ? request.facts.kind === 'command' && facts.error !== undefined && facts.isExpected !== true
         : status >= 500 || status === 429;
     if (isError) request.hasFailed = true;
     // A stub that has failed has said what it did.
-    else if (request.taken.protocol === 'http' && !this.#posted.has(request)) this.#carriedOut(request);
+    else if (request.facts.kind === 'http' && !this.#posted.has(request)) this.#carriedOut(request);
   }
 
   /** Only counts at an outside service. Of other services, the log has the writes that they make. */
@@ -234,7 +224,7 @@ export class CallLog {
     const [to, from] = [this.serviceOf(server), this.serviceOf(taken.from)];
     const isOutside =
       to.kind === 'stub' ? from.kind !== 'balancer' : to.kind === 'sink' && from.kind === 'program';
-    const written = isOutside ? outsideWrite(taken, to.name) : null;
+    const written = isOutside ? outsideWrite(request, to.name) : null;
     // A gateway only passes on what its own client has sent.
     if (written === null || (to.kind === 'sink' && parent?.taken.text === taken.text)) return;
     this.#posted.add(request);
@@ -243,16 +233,16 @@ export class CallLog {
     this.#commit([{ written: { ...written, hasChanged: (status ?? 0) < 300 }, request, isSure }], request);
   }
 
-  #ran({ request: id, session, done, inTransaction }: ObservationOf<'statementRan'>): void {
+  #ran(ran: ObservationOf<'statementRan'>): void {
+    const { request: id, session, inTransaction } = ran;
     const request = this.#requests.get(id);
     if (request === undefined || request.taken.isPreparation === true) return;
-    const writesOf = request.taken.protocol === 'mongodb' ? documentWrites : sqlWrites;
-    if (done === '') request.hasFailed = true;
-    else
-      for (const written of writesOf(request.taken, done, this.serviceOf(request.server).name))
-        addAt(this.#transactions, session, { written, request, isSure: true });
+    const result = factsOfResult(ran);
+    if (result.status === 'failed') request.hasFailed = true;
+    for (const written of statementWrites(request, result, this.serviceOf(request.server).name))
+      addAt(this.#transactions, session, { written, request, isSure: true });
     const made = this.#transactions.get(session) ?? [];
-    const isUndone = done === '' || done.includes('ROLLBACK');
+    const isUndone = result.status === 'failed' || result.status === 'rolled-back';
     // Which of them a savepoint keeps is not known.
     if (inTransaction) return made.forEach((one) => (one.isSure &&= !isUndone));
     this.#transactions.delete(session);

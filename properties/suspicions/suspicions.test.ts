@@ -1,6 +1,7 @@
 /** Runs written by hand. `scenarios/backend/services/suspicions.long.test.ts` has real programs. */
 import { describe, expect, test } from 'vitest';
 import type { Observation, Outcome } from '../../core/observe.ts';
+import { statingFacts } from '../../sim/servers/notes.test-support.ts';
 import { findAmplified } from './amplified.ts';
 import { CallLog } from './call-log.ts';
 import type { Observed } from './habits.ts';
@@ -19,9 +20,13 @@ class Run {
   readonly observed: Observed[] = [];
   at = 0;
   #ids = 0;
+  readonly #withFacts = statingFacts();
 
   see(node: number, observation: Observation): void {
-    this.observed.push([observation, { at: (this.at += 1_000), node, group: 0, boot: 1, seq: 0 }]);
+    this.observed.push([
+      this.#withFacts(observation),
+      { at: (this.at += 1_000), node, group: 0, boot: 1, seq: 0 },
+    ]);
   }
 
   /** @param work gets the cause of its requests */

@@ -1,7 +1,7 @@
-/** Finds the writes of a request: to rows, documents, keys of Redis, or an outside service. */
-import type { ObservationOf } from '../../core/observe.ts';
-import { mongoCallIn } from '../data/mongodb.ts';
-import { shapeOf } from '../data/step.ts';
+/** Finds the writes of a request: to rows, documents, keys, or an outside service. */
+import type { ObservationOf, ResultFacts } from '../../core/observe.ts';
+import { shapeOfKey, shortShape } from '../../core/text/shapes.ts';
+import type { IndexedRequest } from '../services/request-index.ts';
 
 export interface Written {
   /** `row`: it adds rows. `post`: each such request to an outside service has an effect of its own. */
@@ -20,64 +20,41 @@ export interface Written {
 
 type Taken = ObservationOf<'requestTaken'>;
 
-const NAME = String.raw`(?:"[^"]+"|\w+)`;
-const SQL_WRITE = new RegExp(
-  String.raw`(?<!\b(?:FOR|DO|KEY|ON|THEN) )\b(INSERT INTO|UPDATE|DELETE FROM|MERGE INTO) (?:ONLY )?(${NAME}(?:\.${NAME})?)`,
-  'gi',
-);
 /** Routes that take a POST, and only answer. */
 const QUESTION =
   /^(get|list|search|query|find|lookup|check|verify|validate|status|quote|graphql|token|introspect)$/;
 
-/** @param done as PostgreSQL says it: `INSERT 0 1`; for several statements, joined by commas */
-export function sqlWrites({ text, values }: Taken, done: string, service: string): readonly Written[] {
-  if (!/\b(insert|update|delete|merge)\b/i.test(text) || /^(CREATE|ALTER|DO)\b/.test(done)) return [];
-  const shape = shapeOf('postgres', text);
-  const code = text.replaceAll(/'(?:[^']|'')*'|--[^\n]*/g, ' ').replaceAll(/\s+/g, ' ');
-  const all = [...code.matchAll(SQL_WRITE)];
-  const hasChanged = / [1-9]\d*(,|$)/.test(done);
-  return all.map(([, words, name], i) => {
-    const [verb, target] = [words!.toUpperCase(), name!.replaceAll('"', '').replace(/^public\./, '')];
-    // Only of the main statement does the answer say how many rows it has added.
-    const adds = all.length === 1 && /\bINSERT 0 /.test(done) && !/\bDO UPDATE\b/i.test(code);
-    return {
-      kind: verb === 'DELETE FROM' ? 'removal' : adds ? 'row' : 'change',
-      step: `${service}: ${shape}${i === 0 ? '' : ` (${i + 1})`}`,
-      target,
-      label: `${verb} ${target}`,
-      text: [text, ...values].join('\n'),
-      hasChanged,
-    };
-  });
-}
-
-/** @param done as in `statementRan` */
-export function documentWrites({ text }: Taken, done: string, service: string): readonly Written[] {
-  const call = mongoCallIn(text);
-  if (call === null || !done.startsWith('CHANGED')) return [];
-  const { collection: target, method } = call;
-  const kind = /delete/i.test(method) ? 'removal' : method.startsWith('insert') ? 'row' : 'change';
-  const step = `${service}: ${shapeOf('mongodb', text)}`;
-  return [{ kind, step, target, label: `${target}.${method}`, text, hasChanged: done !== 'CHANGED 0' }];
+export function statementWrites(
+  { taken, facts }: IndexedRequest,
+  { writes }: ResultFacts,
+  service: string,
+): readonly Written[] {
+  return writes.map((write, i) => ({
+    ...write,
+    step: `${service}: ${facts.shape}${i === 0 ? '' : ` (${i + 1})`}`,
+    text: [taken.text, ...taken.values].join('\n'),
+  }));
 }
 
 /** Null: it only read the key. */
-export function keyWrite({ text }: Taken, use: ObservationOf<'dataUsed'>): Written | null {
+export function keyWrite(
+  { taken: { text }, facts }: IndexedRequest,
+  use: ObservationOf<'dataUsed'>,
+): Written | null {
   const { key, before, after, how } = use;
   if (how === 'read') return null;
-  const target = shapeOf('redis', `SET ${key.replaceAll(' ', '_')}`).slice('SET '.length);
+  const target = shortShape(shapeOfKey(key.replaceAll(' ', '_')));
   // A list that loses its last item is removed, too.
-  const isRemoval = after === null && /^(DEL|UNLINK|GETDEL) /.test(text);
+  const isRemoval = after === null && facts.action === 'removes';
   const label = `${isRemoval ? 'deletion' : 'write'} of ${target}`;
   const kind = isRemoval ? 'removal' : 'change';
   return { kind, step: label, target, label, text: `${text}\n${key}`, hasChanged: before !== after };
 }
 
 /** Null: it only reads. */
-export function outsideWrite({ text }: Taken, service: string): Written | null {
-  const method = /^(POST|PATCH|PUT|DELETE) /.exec(text)?.[1];
-  if (method === undefined) return null;
-  const route = shapeOf('http', text);
+export function outsideWrite({ taken: { text }, facts }: IndexedRequest, service: string): Written | null {
+  const { name: method, shape: route } = facts;
+  if (!['POST', 'PATCH', 'PUT', 'DELETE'].includes(method)) return null;
   const words = route.slice(method.length).split(/[^a-zA-Z]+|(?<=[a-z])(?=[A-Z])/);
   if (method === 'POST' && words.some((word) => QUESTION.test(word.toLowerCase()))) return null;
   const label = `${route} to ${service}`;

@@ -31,7 +31,7 @@ export interface StoryStep {
   readonly decides?: true;
   /** The line of a program that led to it: `shop.ts:14`. */
   readonly place?: string;
-  /** The line within a package that did it: `ioredis/built/Redis.js:332`. */
+  /** The line within a package that did it: `undici/lib/core/request.js:332`. */
   readonly within?: string;
   /** The line of a package that called the program's function: a queue, a cache, a retry. */
   readonly wrapper?: string;

@@ -30,7 +30,7 @@ export function unsweptLines(counts: Counts, { counters }: Pick<ScenarioTally, '
   const worked = Object.keys(counts).filter((name) => (counters?.['calls']?.[`ok ${name}`] ?? 0) > 0);
   return worked.map((name) => [
     'warning',
-    `the sweep knows no step of ${shownCall(oneLine(name))}. It follows a call only through answered requests of HTTP, gRPC, Redis, PostgreSQL and MongoDB`,
+    `the sweep knows no step of ${shownCall(oneLine(name))}. It follows a call only through answered requests of HTTP, gRPC and the built-in databases`,
   ]);
 }
 

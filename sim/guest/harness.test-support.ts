@@ -15,6 +15,7 @@ import type { Observation } from '../../core/ports.ts';
 import type { Fault } from '../faults.ts';
 import type { Episode, WorldPlan } from '../plan.ts';
 import { ProcessFailure } from '../runtime.ts';
+import { protocols } from '../servers/index.ts';
 import { World } from '../world.ts';
 import { inUtc, Kernel, machineCodec, takeSimulatorError, withPrograms } from './index.ts';
 import type { Program } from './index.ts';
@@ -95,7 +96,7 @@ export function runHosts(
   return new Promise((resolve, reject) => {
     setImmediate(() => {
       try {
-        resolve(inUtc(() => withPrograms(() => runWorld(programs, options))));
+        resolve(inUtc(() => withPrograms(() => runWorld(programs, options), protocols)));
       } catch (error) {
         reject(error as Error);
       }
@@ -155,7 +156,7 @@ function runWorld(programs: readonly Program[], options: RunOptions): Run {
   const world = new World({
     plan: planOf(hosts, options),
     factory: (ports) => new Kernel(ports, programs[ports.node]!),
-    codec: machineCodec,
+    codec: machineCodec(protocols),
     faults: [...new Set(options.faults?.map(({ fault }) => fault))],
     observe: (observation, { node }) => observe(observation, hosts[node]!),
   });

@@ -40,18 +40,15 @@ export const dnsSlow = disturbing(
   }),
 );
 
-/** Sentinels know their servers and each other by address, so these need fixed ones. */
 function movable(context: DrawContext): readonly number[] {
-  const { services = [] } = context;
-  const hasSentinels = services.some(({ kind }) => kind === 'sentinel');
-  const fixed = services.filter(({ kind }) => hasSentinels && (kind === 'sentinel' || kind === 'redis'));
+  const fixed = (context.services ?? []).filter(({ hasFixedAddress }) => hasFixedAddress === true);
   return serversNamed(context, undefined).filter((host) => !fixed.some((one) => one.hosts.includes(host)));
 }
 
 /**
  * Kills one replica at a time, and starts it again under another IP address, with its files. DNS does not
  * list it meanwhile. Connecting to the old address fails with `EHOSTUNREACH` after 3 s.
- * @param options.only the services that move (default: all, but for Redis with sentinels)
+ * @param options.only the services that move (default: all, but for servers that others know by address)
  * @param options.everyMs start to start (default 3–8 s)
  * @param options.downMs how long the replica is away (default 0.2–2 s)
  * @param options.dnsLateMs how much later DNS follows, which is so in half of the cases (default 0.5–5 s; 0:

@@ -1,11 +1,11 @@
 /**
- * Ends the databases of a run with it. Each has tens of megabytes, and the collector frees them late: the
+ * Frees the memory of a run's servers when the run ends. A database has tens of megabytes, and the collector frees them late: the
  * engine keeps closures of ended programs, and so their worlds.
  */
 let endings: (() => void)[] | null = null;
 
 /** The databases that are created during `work` cannot be used after it. */
-export function withDatabases<T>(work: () => T): T {
+export function withServers<T>(work: () => T): T {
   const outer = endings;
   const own: (() => void)[] = (endings = []);
   try {
@@ -16,7 +16,7 @@ export function withDatabases<T>(work: () => T): T {
   }
 }
 
-/** Outside of `withDatabases`, the collector decides. */
+/** Outside of `withServers`, the collector decides. */
 export function endWithRun(end: () => void): void {
   endings?.push(end);
 }

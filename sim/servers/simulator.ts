@@ -3,16 +3,12 @@ import process from 'node:process';
 import type { Tracer } from '../guest/index.ts';
 import type { HeldStatements } from '../held-statements.ts';
 import type { Store } from '../store.ts';
-import type { BalancerHost } from './balancer/host.ts';
-import type { Host } from './postgres/host.ts';
-import type { StubHost } from './stub/host.ts';
 
 export interface Simulator {
-  /** Null if the run is not recorded. */
+  /** Null if the run is not recorded, or the server's definition has no protocol. */
   readonly tracer: Tracer | null;
-  readonly balancer: BalancerHost;
-  readonly postgres: Host;
-  readonly stub: StubHost;
+  /** The result of `makeHost` in the server's definition. */
+  readonly host: unknown;
   /**
    * Lets people see the server's keys, rows or requests, when they look into a run. They may ask for some
    * keys, tables or paths by name.

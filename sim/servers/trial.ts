@@ -1,5 +1,5 @@
 /**
- * A trial runs a seed once more with a server that behaves better: PostgreSQL isolates transactions more than
+ * A trial runs a seed once more with a server that behaves better: a database isolates transactions more than
  * the programs ask for, or a stub answers well. So it shows whether a violation depends on that.
  */
 
@@ -8,7 +8,7 @@ export interface Trial {
   readonly serializable?: {
     /** The requests that begin them. */
     readonly begunBy: ReadonlySet<string>;
-    /** PostgreSQL refused the statement of this request: it could not serialize access (SQLSTATE 40001). */
+    /** The database refused the statement of this request: it could not serialize access (SQLSTATE 40001). */
     readonly onRefused: (request: string) => void;
   };
   /**

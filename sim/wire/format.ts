@@ -1,9 +1,7 @@
 /** Describes the data that programs send over connections, for traces and stories. */
 import { formatHttp } from './http.ts';
 import { formatHttp2 } from './http2.ts';
-import { formatMongodb } from '../servers/mongodb/wire.ts';
-import { formatPostgres } from '../servers/postgres/wire.ts';
-import { formatRedis } from '../servers/redis/wire.ts';
+import type { NamedProtocol } from './protocol.ts';
 
 const TEXT_MAX = 160;
 /** The number of bytes to examine. */
@@ -14,18 +12,19 @@ const decoder = new TextDecoder();
  * The beginning of the data in readable form: `POST /charge {"order":7}`, `200 OK {"ok":true}`,
  * `SET lock:7 4f1c… PX 500 NX`.
  * @param asks whether the client sent it
+ * @param protocols those that it knows beside HTTP
  * @param max longer texts are cut
  */
-export function formatBytes(data: Uint8Array, asks: boolean, max = TEXT_MAX): string {
+export function formatBytes(
+  data: Uint8Array,
+  asks: boolean,
+  protocols: readonly NamedProtocol[] = [],
+  max = TEXT_MAX,
+): string {
   const start = data.subarray(0, BYTES_MAX);
-  const text = decoder.decode(start);
-  const words =
-    formatHttp(text) ??
-    formatMongodb(start, asks) ??
-    formatRedis(text, asks) ??
-    formatPostgres(start, asks) ??
-    formatHttp2(data) ??
-    formatPayload(data);
+  let words = formatHttp(decoder.decode(start));
+  for (const { protocol } of protocols) words ??= protocol.format(start, asks);
+  words ??= formatHttp2(data) ?? formatPayload(data);
   const clean = words.replace(/[^\x20-\x7e\u00a0-\uffff]+/g, ' ').trim();
   return clean.length > max ? `${clean.slice(0, max - 1)}…` : clean;
 }

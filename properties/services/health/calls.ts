@@ -1,5 +1,7 @@
 /** Follows the calls of clients, and decides of each whether the system served it. */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
+import { causeWithId } from '../../../core/text/causes.ts';
+import { factsOfRequest } from '../../data/facts.ts';
 import type { Handlers, Watch, WatchContext } from '../../property.ts';
 
 export interface Call {
@@ -33,6 +35,8 @@ export interface Answer {
   readonly server: number;
   /** `POST /orders/7` */
   readonly line: string;
+  /** `POST /orders/*` */
+  readonly shape: string;
   readonly fromUs: number;
   /** Infinity: it has no answer. */
   toUs: number;
@@ -49,6 +53,11 @@ interface OpenCall extends Call {
 export function functionOf(op: unknown): string {
   const { f, function: name = f } = (op ?? {}) as { readonly f?: unknown; readonly function?: unknown };
   return String(name);
+}
+
+/** The method with its target, or the command with its key, for messages. */
+export function requestLine({ text }: ObservationOf<'requestTaken'>): string {
+  return text.split(' ', 2).join(' ');
 }
 
 export class Calls implements Watch {
@@ -72,13 +81,15 @@ export class Calls implements Watch {
   readonly on: Handlers = {
     invoked: ({ id, op }, { node: client, at: fromUs }) =>
       this.open.set(id, { id, client, name: functionOf(op), fromUs, answers: [], rejection: null }),
-    requestTaken: ({ request, cause, text }, { node: server, at: fromUs }) => {
-      const call = cause.startsWith('call ') ? this.open.get(Number(cause.slice('call '.length))) : undefined;
+    requestTaken: (taken, { node: server, at: fromUs }) => {
+      const { request, cause, causedBy = causeWithId(cause) } = taken;
+      const call = causedBy.kind === 'call' ? this.open.get(causedBy.id) : undefined;
       if (call === undefined) return;
       const answer = {
         request,
         server,
-        line: text.split(' ', 2).join(' '),
+        line: requestLine(taken),
+        shape: factsOfRequest(taken).shape,
         fromUs,
         toUs: Infinity,
         status: 0,

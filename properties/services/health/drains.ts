@@ -1,10 +1,11 @@
 /** Suspects a program that drops or fails the requests that it is working on when SIGTERM comes. */
 import type { Envelope } from '../../../core/observe.ts';
-import { shapeOf } from '../../data/step.ts';
+import { factsOfRequest } from '../../data/facts.ts';
 import { side } from '../../finding.ts';
 import type { Property } from '../../property.ts';
 import { reporter, type SuspicionRules } from '../../suspicion-rules.ts';
 import { namesOf } from '../../words.ts';
+import { requestLine } from './calls.ts';
 import { healthCheck, serviceOf } from './check.ts';
 import { Weather } from './weather.ts';
 
@@ -20,6 +21,7 @@ const SERVED_LEAST = 3;
 interface Open {
   readonly node: number;
   readonly line: string;
+  readonly shape: string;
   /** The service and the shape of the request. */
   readonly route: string;
   readonly fromUs: number;
@@ -39,7 +41,11 @@ export function drains(rules: SuspicionRules): Property {
       const open = new Map<string, Open>();
       /** By route: how many requests went well. A route that was once slow or failed counts no more. */
       const served = new Map<string, number>();
-      const judge = ({ node, line, route, fromUs, sigtermUs }: Open, { at }: Envelope, did: string): void => {
+      const judge = (
+        { node, line, shape, route, fromUs, sigtermUs }: Open,
+        { at }: Envelope,
+        did: string,
+      ): void => {
         const service = serviceOf(context, node);
         const hosts = context.programs?.services.find(({ name }) => name === service)?.hosts ?? [];
         const isUsual = (served.get(route) ?? 0) >= SERVED_LEAST && sigtermUs - fromUs < QUICK_US;
@@ -51,7 +57,7 @@ export function drains(rules: SuspicionRules): Property {
           return;
         suspect({
           subject: service,
-          names: [shapeOf('http', line)],
+          names: [shape],
           violation: {
             rule: 'dropped',
             message: `${namesOf(context)(node)} was working on ${line} when SIGTERM came, and ${did}.`,
@@ -72,11 +78,18 @@ export function drains(rules: SuspicionRules): Property {
         [...open].flatMap(([id, one]) => (one.node === node && open.delete(id) ? [one] : []));
       return {
         on: {
-          requestTaken({ request, protocol, text }, { node, at: fromUs }) {
-            if (protocol !== 'http') return;
-            const line = text.split(' ', 2).join(' ');
-            const route = `${serviceOf(context, node)} ${shapeOf('http', line)}`;
-            open.set(request, { node, line, route, fromUs, sigtermUs: Infinity });
+          requestTaken(taken, { node, at: fromUs }) {
+            const { kind, shape } = factsOfRequest(taken);
+            if (kind !== 'http') return;
+            const route = `${serviceOf(context, node)} ${shape}`;
+            open.set(taken.request, {
+              node,
+              line: requestLine(taken),
+              shape,
+              route,
+              fromUs,
+              sigtermUs: Infinity,
+            });
           },
           requestAnswered({ request, status = 0 }, e) {
             const one = open.get(request);

@@ -3,7 +3,6 @@
  * services, a retry may put it right.
  */
 import { shownCall } from '../../../core/text/call-names.ts';
-import { shapeOf } from '../../data/step.ts';
 import { side } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
@@ -73,7 +72,7 @@ export function noErrors(options: Exceptions): Property {
             const isMild = weather.isMildSince(call.fromUs);
             if (isMild) judged(1);
             if (trouble === null || trouble.kind === 'other') return;
-            if (answer !== null && isExcepted(shapeOf('http', answer.line), String(answer.status))) return;
+            if (answer !== null && isExcepted(answer.shape, String(answer.status))) return;
             if (isMild && !isByDelays(call, trouble)) report(context, call, trouble, weather);
             else weather.upset(call.toUs);
           },

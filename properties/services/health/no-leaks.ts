@@ -4,6 +4,7 @@ import type { OpenResources, ObservationOf } from '../../../core/observe.ts';
 import { side, type Violation } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
+import { RequestIndex } from '../request-index.ts';
 import { Calls, type Call } from './calls.ts';
 import {
   exceptedBy,
@@ -48,8 +49,9 @@ export function noLeaks(options: Exceptions): Property {
       );
       const calls = Calls.of(context);
       const rests: Rest[] = [];
-      /** Of the rounds. */
-      const callsByCause = new Map<string, Call | undefined>();
+      const requests = RequestIndex.of(context);
+      const callsOfRounds = new Map<number | null, Call | undefined>();
+      const callOf = (cause: string): Call | undefined => callsOfRounds.get(requests.callOf(cause));
       const isClient = ({ host }: OpenResources): boolean => host >= context.servers.length;
       const judge = (last: Rest): void => {
         const rounds = rests.filter((rest, i) => rest.calls !== rests[i - 1]?.calls);
@@ -70,16 +72,12 @@ export function noLeaks(options: Exceptions): Property {
             place,
             within,
           ];
-          if (!isExcepted(...names))
-            context.fail(reported(leak, rounds, last, (cause) => callsByCause.get(cause), context));
+          if (!isExcepted(...names)) context.fail(reported(leak, rounds, last, callOf, context));
         }
       };
       return {
         on: {
-          invoked: ({ id: call }) =>
-            rests.length > 0 && callsByCause.set(`call ${call}`, calls.open.get(call)),
-          requestTaken: ({ request, cause }) =>
-            rests.length > 0 && callsByCause.set(request, callsByCause.get(cause)),
+          invoked: ({ id: call }) => rests.length > 0 && callsOfRounds.set(call, calls.open.get(call)),
           rested(o, { at }) {
             // A client that was restarted begins again.
             if (o.calls === 0) rests.length = 0;

@@ -1,6 +1,6 @@
 /** Keys, files and rows that programs changed, with their values before and after. */
+import { rowOf, sum, type Row } from '../../../properties/data/rows.ts';
 import { accessesOf } from '../../../properties/run/data-access.ts';
-import { readsAndWrites, rowOf, sum, type Row } from '../../../sim/servers/postgres/sql.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
@@ -26,7 +26,7 @@ export function changesOf(
     .flatMap((task) => done(task).map((request) => ({ request, isTold: reported.has(task) })))
     .sort((a, b) => a.request.order - b.request.order)
     .flatMap(({ request, isTold }) => {
-      const changes = request.protocol === 'postgres' ? rows.changedBy(request) : request.used;
+      const changes = request.facts.rows === undefined ? request.used : rows.changedBy(request);
       return !isTold
         ? []
         : changes
@@ -46,17 +46,17 @@ export function changesOf(
 /** The requests of a task without the statements that it rolled back. */
 function done({ requests }: Task): readonly Request[] {
   const kept = new Set(accessesOf(requests, () => false).map(({ request }) => request));
-  return requests.filter((one) => one.protocol !== 'postgres' || kept.has(one));
+  return requests.filter((one) => one.facts.rows === undefined || kept.has(one));
 }
 
-/** Follows rows of PostgreSQL by the values that simple statements name and return. */
+/** Follows the rows of tables by the values that simple statements name and return. */
 class Rows {
   /** By the conditions with which statements select them. */
   readonly #known = new Map<string, Row>();
 
   changedBy(request: Request): readonly Change[] {
-    const statement = readsAndWrites(request.text, request.values);
-    if (statement === null || / 0$/.test(request.answer ?? ' 0')) return [];
+    const statement = request.facts.rows!;
+    if (request.answer === null || request.result?.isEmpty === true) return [];
     const { kind, table, where, set, adds } = statement;
     const conditions = Object.entries(where).map(([column, value]) => `${column} ${value}`);
     const key = [table, ...conditions].join(' ');

@@ -3,6 +3,7 @@
  * programs printed.
  */
 import type { ObservationOf } from '../../../core/observe.ts';
+import { idOfCall } from '../../../core/text/causes.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
@@ -13,9 +14,6 @@ import type { Story } from '../../story/step.ts';
 import { formatOperation } from '../../words/observation-words.ts';
 import type { ServiceCall, ServiceRequest, ServiceWork } from '../run-page.ts';
 import { changesOf } from './data-changes.ts';
-
-/** Commands with which packages prepare a new connection. */
-const setsUp = /^(CLIENT|HELLO|INFO|AUTH|PING|COMMAND|READONLY|XGROUP CREATE)\b/;
 
 const callsMax = 6;
 const requestsMax = 40;
@@ -30,7 +28,7 @@ export function serviceWork(record: RunRecord, story: Story): ServiceWork | null
   const tasks = all.filter(({ requests }) => requests.some(({ id }) => reported.has(id)));
   const roots = new Map<string, Task[]>();
   for (const task of tasks) {
-    const root = task.call === null ? task.id : `call ${task.call}`;
+    const root = task.call === null ? task.id : idOfCall(task.call);
     const same = roots.get(root);
     if (same === undefined) roots.set(root, [task]);
     else same.push(task);
@@ -60,14 +58,10 @@ function callOf(
       .flatMap((task) => [...(task.begunBy === null ? [] : [task.begunBy]), ...task.requests])
       .map((one) => [one.id, one]),
   );
-  const depthOf = ({ cause }: Request): number => {
-    const above = all.get(cause);
-    return above === undefined ? 0 : 1 + depthOf(above);
-  };
   const rows: ServiceRequest[] = [];
   for (const one of inTreeOrder([...all.values()])) {
-    if (setsUp.test(one.text)) continue;
-    const row = rowOf(record, one, depthOf(one), reported);
+    if (one.facts.preparesConnection === true) continue;
+    const row = rowOf(record, one, one.above.length, reported);
     const last = rows.at(-1);
     // A loop that waits for a lock says the same again and again.
     if (

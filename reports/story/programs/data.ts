@@ -1,6 +1,6 @@
 /** Which requests change data, and which concern the same data. */
 import { accessesOf, overlap, type Access } from '../../../properties/run/data-access.ts';
-import type { Request } from '../../../properties/run/requests.ts';
+import { commitsConnection, type Request } from '../../../properties/run/requests.ts';
 
 const known = new WeakMap<Request, readonly Access[]>();
 
@@ -12,8 +12,12 @@ export function dataOf(request: Request): readonly Access[] {
 }
 
 export function changesData(request: Request): boolean {
-  if (request.answer?.startsWith('error ') === true) return false;
-  return dataOf(request).some(({ writes }) => writes) || /^(S?PUBLISH|COMMIT|NOTIFY)\b/i.test(request.text);
+  if (request.answerFacts?.error !== undefined) return false;
+  return (
+    dataOf(request).some(({ writes }) => writes) ||
+    request.facts.action === 'publishes' ||
+    commitsConnection(request)
+  );
 }
 
 export function sharesData(a: Request, b: Request): boolean {

@@ -23,7 +23,7 @@ export function foldCheck(
   for (const row of rows) {
     const { strand, request, cause = '' } = row;
     if (strand?.kind !== 'check') continue;
-    if (request !== undefined && request.protocol !== 'file')
+    if (request !== undefined && request.facts.kind !== 'file')
       topOf.set(request.id, topOf.get(request.cause) ?? request.id);
     const top = topOf.get(cause);
     if (top === undefined) continue;
@@ -148,7 +148,8 @@ export function foldCalls(rows: readonly Row[], isPinned: IsPinned): readonly Ro
 /** `(order: 7) at 1.204 s on connection 3` */
 function callInShort(lines: readonly Row[]): string {
   const { text, at } = lines[0]!;
-  const connection = lines.find(({ request }) => request?.protocol === 'postgres')?.request?.connection;
+  const connection = lines.find(({ request }) => request?.facts.hasConnectionTransactions === true)?.request
+    ?.connection;
   const on = connection === undefined ? '' : ` on connection ${connection}`;
   return `${text.replace(/^[^(]*/, '')} at ${instant(at)}${on}`;
 }

@@ -63,7 +63,7 @@ export function joinCalls(rows: readonly Row[], isPinned: IsPinned): readonly Ro
     const end = lines.find((line) => line.kind === 'result' && line.isBad !== true && !isPinned(line));
     const result =
       end === undefined ? '' : `, which returned ${end.text.replace(/^[^)]*\)(: )?/, '') || 'no value'}`;
-    changed.set(first, withNote(first, `For the call ${call.text.replace(/^called /, '')}${result}`));
+    changed.set(first, withNote(first, `For the call ${call.called!.words}${result}`));
     for (const row of [call, ...(end === undefined ? [] : [end])]) changed.set(row, null);
   }
   return replaced(rows, changed);

@@ -6,7 +6,6 @@ import { hostName } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { fileAndLine } from '../step.ts';
 import { inOrderOfRun, loopMin, timeless, type Line } from './log/line.ts';
-import { readsThenWrites } from './log/statements.ts';
 import { saysNothing } from './program-story.ts';
 import { cut, requestWords } from './request-words.ts';
 import type { Letters } from './steps.ts';
@@ -53,7 +52,7 @@ function momentsIn(record: RunRecord, line: Line): readonly Placed[] {
   const { id, seq, at, order, host, request, kind, fault } = line;
   const name = host === null ? '' : `${hostName(host, record)} `;
   const done = (clause: string): Placed => ({ id, line, phase: 'done', seq, at, order, host, clause });
-  if (request === undefined || request.protocol === 'file')
+  if (request === undefined || request.facts.kind === 'file')
     return [done(fault?.clause ?? name + cut(line.text.replace(/\. [A-Z].*/, ''), wordsMax))];
   const words = cut(requestWords(request, wordsMax), 1.5 * wordsMax);
   if (kind === 'answer') return [done(`${name}answered ${words}`)];
@@ -79,15 +78,15 @@ function momentsIn(record: RunRecord, line: Line): readonly Placed[] {
   };
   return [
     ...ofAsker('sent', `${asker} sent ${words}`),
-    ...(readsThenWrites(request) ? [begun] : []),
+    ...(request.facts.readsThenWrites === true ? [begun] : []),
     done(
-      `${name}${request.protocol === 'http' ? 'got' : seq > record.steps.seq[request.taken]! ? 'answered' : 'ran'} ${words}`,
+      `${name}${request.facts.kind === 'http' ? 'got' : seq > record.steps.seq[request.taken]! ? 'answered' : 'ran'} ${words}`,
     ),
     ...ofAsker('heard', `${asker} got the answer to ${words}`),
   ];
 }
 
-/** `redis ran GET stock:7 for B (shop.ts:13)` */
+/** `cache ran GET stock:7 for B (shop.ts:13)` */
 export function formatMoment({ clause, line: { strand, place, within } }: Moment, letters: Letters): string {
   const letter = letters.get(strand?.key ?? '');
   const where = place === undefined ? within : fileAndLine(place);

@@ -30,10 +30,10 @@ export function overlappingIn(record: RunRecord, story: Story): readonly Transac
 
 /**
  * What to do about transactions that overlap.
- * @param refused PostgreSQL refuses its statement if they are SERIALIZABLE
+ * @param refused the database refuses its statement if they are SERIALIZABLE
  */
 export function isolationAdvice(record: RunRecord, refused: Request): string {
   const { asker, place } = refused;
   const at = place === '' ? '' : ` (${place.slice(place.lastIndexOf('/') + 1)})`;
-  return `Two transactions overlap; one after the other, they do no harm. Under SERIALIZABLE, PostgreSQL refuses this statement of ${hostName(asker, record)}${at}: ${requestWords(refused)}. Lock a row that both need with SELECT … FOR UPDATE, or use SERIALIZABLE and try again after error 40001.`;
+  return `Two transactions overlap; one after the other, they do no harm. Under SERIALIZABLE, the database refuses this statement of ${hostName(asker, record)}${at}: ${requestWords(refused)}. Lock a row that both need with SELECT … FOR UPDATE, or use SERIALIZABLE and try again after error 40001.`;
 }

@@ -4,6 +4,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import { evidence } from '../../../properties/finding.ts';
 import { RecordBuilder } from '../../../properties/run/run-record.test-support.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { statingFacts } from '../../../sim/servers/notes.test-support.ts';
 
 export interface Asked {
   /** The id of the request, call or check that led to it; default: the program's own loop. */
@@ -26,6 +27,7 @@ export class RecordedServices {
   readonly #boots = new Map<string, number>();
   #requests = 0;
   #calls = 0;
+  readonly #withFacts = statingFacts();
 
   /** @param names of the hosts, clients last. `redis`, `replica` and `db` are databases */
   constructor(...names: readonly string[]) {
@@ -72,8 +74,17 @@ export class RecordedServices {
       before,
       after,
     }));
-    const ran = { kind: 'statementRan', request, session: '', done: '', rows, inTransaction: false };
-    const observed = [taken, ...uses, ...(rows === undefined ? [] : [ran])];
+    const ran = {
+      kind: 'statementRan',
+      request,
+      session: '',
+      done: /[A-Z][A-Z \d]*$/.exec(answer ?? '')?.[0] ?? '',
+      rows: rows ?? [],
+      inTransaction: false,
+    };
+    const observed = [taken, ...uses, ...(protocol === 'postgres' && answer != null ? [ran] : [])].map(
+      this.#withFacts,
+    );
     this.#run.step(server, { message: sent, text, observed });
     if (answer !== null && answer !== undefined) this.answer(from, to, request, answer, ms);
     return request;
@@ -83,7 +94,10 @@ export class RecordedServices {
     const [asker, server] = [this.#names.indexOf(from), this.#names.indexOf(to)];
     const text = to === 'redis' || to === 'db' ? { text: answer } : {};
     const at = ms === 0 ? {} : { at: this.nowUs + ms * 1_000 };
-    const step = this.#run.step(server, { ...at, observed: [{ kind: 'requestAnswered', request, ...text }] });
+    const step = this.#run.step(server, {
+      ...at,
+      observed: [this.#withFacts({ kind: 'requestAnswered', request, ...text })],
+    });
     this.#run.step(asker, { message: this.#run.send(step, asker, 'answer'), text: answer });
   }
 

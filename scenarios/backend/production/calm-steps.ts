@@ -74,7 +74,7 @@ function seenIn(system: System, record: RunRecord): readonly Seen[] {
     const streaming =
       note.kind === 'dataSent' && note.form === 'body' ? lastOn.get(note.connection) : undefined;
     if (streaming?.taken.server === node) streaming.streamsUs = atUs - streaming.atUs;
-    const taken = steps.hear(note, { node });
+    const taken = steps.hear(note, { node, at: atUs });
     const request = requests.get(taken?.request ?? '');
     if (taken === null || request === undefined || isOfBuiltIn(system, taken)) continue;
     seen.push({ taken, request, atUs, streamsUs: 0 });
@@ -112,7 +112,8 @@ function generalSteps(seen: readonly Seen[]): ReadonlyMap<string, string> {
   const general = new Map<string, string>();
   const places = new Map(
     seen.flatMap(({ taken, request }) =>
-      request.protocol === 'postgres' ? [] : [[taken.step, request.place] as const],
+      // In SQL, a plain word is never a value.
+      request.facts.syntax === 'sql' ? [] : [[taken.step, request.place] as const],
     ),
   );
   const withoutOneWord = [...places].flatMap(([step, place]) => {

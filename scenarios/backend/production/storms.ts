@@ -16,6 +16,7 @@ import { pauses } from '../../../sim/nemesis/pauses.ts';
 import { repeatedCalls } from '../../../sim/nemesis/repeated-calls.ts';
 import { drawUs, drawWhole, startsAt, storm, type Span } from '../../../sim/nemesis/storm.ts';
 import type { Episode } from '../../../sim/plan.ts';
+import { definitionOf } from '../../../sim/servers/index.ts';
 import { hosts } from '../../../sim/targets.ts';
 
 export interface Storm {
@@ -27,12 +28,10 @@ export interface Storm {
 }
 
 const own = ({ kind }: ServiceFacts): boolean => kind === 'program';
-/** Others keep stubs and balancers running. */
-const operated = ({ kind }: ServiceFacts): boolean => !['stub', 'smtp', 'balancer'].includes(kind);
-const isDatabase = (service: ServiceFacts): boolean => operated(service) && !own(service);
-/** Sentinels know Redis and each other by address. */
-const movable: Storm['hits'] = (one, _, all) =>
-  operated(one) && !(/redis|sentinel/.test(one.kind) && all.some(({ kind }) => kind === 'sentinel'));
+/** Stubs, mail and balancers stand for third parties: never crash them. */
+const mayCrash = ({ kind }: ServiceFacts): boolean => definitionOf(kind)?.faults.role !== 'third-party';
+const isDatabase = ({ kind }: ServiceFacts): boolean => definitionOf(kind)?.faults.role === 'database';
+const movable = (service: ServiceFacts): boolean => mayCrash(service) && service.hasFixedAddress !== true;
 const any = (): boolean => true;
 
 /** One fault that outlasts limits of 5, 10, 30 or 60 s, or several short ones. */
@@ -112,19 +111,19 @@ export const storms = {
   },
   repeatedCalls: { hits: any, make: () => repeatedCalls() },
   crashes: {
-    hits: operated,
+    hits: mayCrash,
     make: (only, isLong) =>
       crashes({ only, everyMs: times(isLong).everyMs, downMs: times(isLong).lastMs, aimedAtFsync: 0 }),
   },
   outages: { hits: (one, _, all) => (all.some(isDatabase) ? isDatabase(one) : own(one)), make: longOutages },
-  pauses: { hits: operated, make: (only, isLong) => pauses({ only, ...times(isLong) }) },
-  partitions: { hits: operated, make: isolations },
+  pauses: { hits: mayCrash, make: (only, isLong) => pauses({ only, ...times(isLong) }) },
+  partitions: { hits: mayCrash, make: isolations },
   // Delays widen the few round trips of a reconnect, and jitter lets answers arrive together.
   slowLinks: steady(slow, [20_000, 60_000]),
   reorderingLinks: steady(reordering, 500_000),
   resets: { hits: any, make: (only) => resets({ only }) },
   silentConnections: {
-    hits: operated,
+    hits: mayCrash,
     // The clients of a test seldom set time limits. That their calls would hang says nothing of the system.
     make: (only) =>
       withArgs(silentConnections({ only, everyMs: [1_500, 5_000] }), () => ({ sparesClients: 1 })),

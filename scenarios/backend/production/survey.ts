@@ -1,6 +1,7 @@
 /** What `production()` needs to know of a scenario. It comes from the calm run. */
 import { group } from 'd3-array';
 import type { KnownObservation } from '../../../core/observe.ts';
+import { idOfCall } from '../../../core/text/causes.ts';
 import { requestsOf } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
@@ -41,7 +42,7 @@ export function surveyOf(context: AmendContext, hosts: readonly number[], repeat
     unswept: (workload?.functions ?? []).filter((name) => !calls.get(name)?.some((id) => withSteps.has(id))),
     idleLimitsUs: idleLimitsOf(record),
     writers: [
-      ...new Set(requestsOf(record).flatMap(({ protocol, asker }) => (protocol === 'file' ? [asker] : []))),
+      ...new Set(requestsOf(record).flatMap(({ facts, asker }) => (facts.kind === 'file' ? [asker] : []))),
     ],
     scripts: scriptsIn(record),
     mayRepeat,
@@ -65,8 +66,8 @@ function callsSpeakHttp(record: RunRecord, calls: CallIds): boolean {
   const ofClients = requestsOf(record).filter(({ asker }) => asker >= record.servers);
   const causes = new Set(ofClients.map(({ cause }) => cause));
   return (
-    ofClients.every(({ protocol }) => protocol === 'http') &&
-    [...calls.values()].every((ids) => 2 * ids.filter((id) => causes.has(`call ${id}`)).length > ids.length)
+    ofClients.every(({ facts }) => facts.kind === 'http') &&
+    [...calls.values()].every((ids) => 2 * ids.filter((id) => causes.has(idOfCall(id))).length > ids.length)
   );
 }
 

@@ -1,11 +1,9 @@
 /** An HTTP load balancer as a service. */
 import { inspect } from 'node:util';
-import type { Program } from '../../../sim/guest/index.ts';
-import type { BalancerSettings } from '../../../sim/servers/index.ts';
+import type { BalancerSettings } from '../../../sim/servers/balancer/settings.ts';
 import { serverProgram } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { Problem } from '../../../sim/servers/redis/masters.ts';
 import type { Service } from '../services/services.ts';
 
 const DAY_MS = 86_400_000;
@@ -71,22 +69,6 @@ export function balancer(options: BalancerOptions): Service {
     healthEveryMs: whole('healthEveryMs', 5_000),
   };
   return { run: serverProgram('balancer'), env: { BALANCER: JSON.stringify(settings) } };
-}
-
-/** @param programs by host. @returns null if the service is no balancer, or one with a service behind it */
-export function problemOfBalancer(name: string, programs: readonly Program[]): Problem | null {
-  const { names } = programs[0]!;
-  const own = names.get(name)!;
-  const { env, prepare } = programs[own[0]!]!;
-  if (prepare === undefined || env['BALANCER'] === undefined) return null;
-  const { to } = JSON.parse(env['BALANCER']) as BalancerSettings;
-  const isOther = (hosts: readonly number[] = own): boolean => !hosts.some((host) => own.includes(host));
-  if (isOther(names.get(to))) return null;
-  const others = [...names].flatMap(([other, hosts]) => (isOther(hosts) ? [other] : []));
-  return {
-    what: `the balancer "${name}" sends to "${to}", which is no other service`,
-    next: others.length === 0 ? 'Add that service.' : `Name one of ${others.join(', ')}.`,
-  };
 }
 
 function refuse(what: string, next: string): never {

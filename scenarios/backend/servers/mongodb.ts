@@ -3,7 +3,7 @@ import { inspect } from 'node:util';
 import { serverProgram } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import { RESTART_MS } from './redis.ts';
+import { RESTART_MS } from './restart.ts';
 import type { Service } from '../services/services.ts';
 
 /** Options of `mongodb()`. */
@@ -28,9 +28,10 @@ export function mongodb(options: MongodbOptions = {}): Service {
       "Write replicaSet: 'rs0'.",
     );
   if (
+    users === null ||
     typeof users !== 'object' ||
     Array.isArray(users) ||
-    Object.values(users ?? [0]).some((one) => typeof one !== 'string')
+    Object.values(users).some((one) => typeof one !== 'string')
   )
     throw new ScenarioError(
       'users of mongodb() must give a password for each user.',

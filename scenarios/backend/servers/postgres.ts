@@ -1,7 +1,8 @@
 /** A PostgreSQL server as a service. */
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { readSource } from '../../../sim/platform/line-ends.ts';
-import { prepare, serverProgram } from '../../../sim/servers/index.ts';
+import { serverProgram } from '../../../sim/servers/index.ts';
+import { prepare } from '../../../sim/servers/postgres/package.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';

@@ -1,13 +1,11 @@
 /** A Redis server as a service. */
-import { serverProgram, Settings } from '../../../sim/servers/index.ts';
+import { serverProgram } from '../../../sim/servers/index.ts';
+import { PORT, Settings } from '../../../sim/servers/redis/settings.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Service } from '../services/services.ts';
-
-/** Delay before a server restarts after its disk failed. */
-export const RESTART_MS = 1_000;
-/** Where it listens. */
-export const PORT = 6379;
+import { given, wordsOf } from './arguments.ts';
+import { RESTART_MS } from './restart.ts';
 
 /** The rules of the real server without a setting. */
 const SAVE = '3600 1 300 100 60 10000';
@@ -81,28 +79,10 @@ export function redis(options: RedisOptions = {}): Service {
     // All servers of a group have the same password, because each can become the master.
     ...(options.requirepass === undefined ? [] : ['--masterauth', options.requirepass]),
   ];
-  checkSettings('redis()', () => new Settings(args));
-  return { run: serverProgram('redis'), args, restartMs: RESTART_MS };
-}
-
-/** Without the options that are undefined. */
-export function given(options: object): { readonly [name: string]: unknown } {
-  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
-}
-
-/** Options as words of a command line: `appendonly: true` becomes `--appendonly yes`. */
-export function wordsOf(options: object): readonly string[] {
-  return Object.entries(given(options)).flatMap(([name, value]) => [
-    `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`,
-    typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value),
-  ]);
-}
-
-/** @throws ScenarioError for a value that the server would refuse */
-export function checkSettings(what: string, read: () => unknown): void {
   try {
-    read();
+    new Settings(args);
   } catch (error) {
-    throw new ScenarioError(`${what}: ${(error as Error).message}`, 'Correct it, or leave it out.');
+    throw new ScenarioError(`redis(): ${(error as Error).message}`, 'Correct it, or leave it out.');
   }
+  return { run: serverProgram('redis'), args, restartMs: RESTART_MS };
 }

@@ -1,9 +1,11 @@
 /** Redis Sentinels as a service. */
 import { serverProgram } from '../../../sim/servers/index.ts';
+import { PORT } from '../../../sim/servers/redis/settings.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import { given, PORT, RESTART_MS, wordsOf } from './redis.ts';
 import type { Service } from '../services/services.ts';
+import { given, wordsOf } from './arguments.ts';
+import { RESTART_MS } from './restart.ts';
 
 /** With fewer, one that fails leaves no majority. */
 const REPLICAS = 3;

@@ -7,7 +7,7 @@ import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Service } from '../services/service.ts';
 
-export type { Mail } from '../../../sim/servers/index.ts';
+export type { Mail } from '../../../sim/servers/smtp/mail.ts';
 
 /** Options of `smtp()`. */
 export interface SmtpOptions {

@@ -9,7 +9,7 @@ import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { fileOfCaller } from '../services/caller-folder.ts';
 import type { Service } from '../services/services.ts';
 
-export type { Answers, StubAnswer, StubRequest } from '../../../sim/servers/index.ts';
+export type { Answers, StubAnswer, StubRequest } from '../../../sim/servers/stub/routes.ts';
 
 /** Errors and delays of a stub. */
 export interface StubOptions {

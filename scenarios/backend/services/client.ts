@@ -14,6 +14,7 @@
  */
 import type { Outcome } from '../../../core/observe.ts';
 import type { Ports } from '../../../core/ports.ts';
+import { idOfCall, idOfCheck } from '../../../core/text/causes.ts';
 import type { Program } from '../../../sim/guest/index.ts';
 import {
   adviceForCauses,
@@ -64,7 +65,7 @@ export function clientOf(
       const { f, function: called = f, ...fields } = operation as { f: string; function?: string };
       const { sentData } = kernel.endpoints;
       kernel.call(() => {
-        void workOn(client, `call ${id}`, () => callee.call(called, fields)).then(
+        void workOn(client, idOfCall(id), () => callee.call(called, fields)).then(
           (value) => {
             errors.set(called, null);
             done(id, 'ok', value ?? null);
@@ -95,7 +96,7 @@ export function clientOf(
         else ended(null);
       };
       kernel.call(() => {
-        void workOn(client, `check ${name}`, () => callee.call(name, {})).then(
+        void workOn(client, idOfCheck(name), () => callee.call(name, {})).then(
           // Its last requests begin after this promise.
           () => client.immediate(() => endWithRequests(LOOKS_MAX)),
           (error: unknown) => {

@@ -1,12 +1,9 @@
 /** The hosts of a system of services: the program of each, and the names by which programs find them. */
-import { basename, dirname } from 'node:path';
 import type { Ports } from '../../../core/ports.ts';
 import type { Program } from '../../../sim/guest/index.ts';
 import { isOwnCode } from '../../../sim/guest/index.ts';
-import { attachServer } from '../../../sim/servers/index.ts';
-import { problemOfBalancer } from '../servers/balancer.ts';
+import { attachServer, definitionOf, kindOf } from '../../../sim/servers/index.ts';
 import { serveExports } from './exports.ts';
-import { problemOfMaster } from '../../../sim/servers/redis/masters.ts';
 import type { Service } from './service.ts';
 import { checkZone, EXAMPLE, filesOf, HOSTS_MAX, refuse } from './service.ts';
 
@@ -44,7 +41,8 @@ export function hostsOf(all: readonly NamedService[], from: string, common: Comm
     names.set(name, hosts);
   }
   for (const { name } of all) {
-    const problem = problemOfMaster(name, programs, names) ?? problemOfBalancer(name, programs);
+    const first = programs[names.get(name)![0]!]!;
+    const problem = definitionOf(kindOf(first))?.problemOf?.(name, programs) ?? null;
     if (problem !== null) refuse(problem.what, problem.next);
   }
   if (programs.length === 0) refuse('it has no service', EXAMPLE);
@@ -65,9 +63,4 @@ export function knowing({ servers }: Ports, program: Program): Program {
     if (left.length > 0) names.set(name, left);
   }
   return { ...program, names };
-}
-
-/** The program of a built-in server is in a folder with its name. */
-export function kindOf({ entry }: Program): string {
-  return isOwnCode(entry) ? basename(dirname(entry)) : 'program';
 }

@@ -7,13 +7,14 @@ import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import type { Program } from '../../../sim/guest/index.ts';
 import { Kernel, machineCodec } from '../../../sim/guest/index.ts';
+import { hasFixedAddress, kindOf, protocols } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { programRuntime } from '../../engine/runtimes/programs.ts';
 import { noteGivenSecrets } from '../../engine/secrets/given.ts';
 import { callerFolder } from './caller-folder.ts';
 import { clientsOf } from './client-hosts.ts';
-import { hostsOf, kindOf, knowing } from './hosts.ts';
+import { hostsOf, knowing } from './hosts.ts';
 import { nodeOption } from './node-option.ts';
 import type { Service, SetupJob } from './service.ts';
 import { checkService, refuse } from './service.ts';
@@ -32,7 +33,7 @@ export interface ServicesOptions {
   readonly login?: string;
   /**
    * Jobs that run one after another before the seeds, with only the built-in servers up: migrations and seed
-   * data. Each run begins with the data that they have left in PostgreSQL and Redis. That data is cached.
+   * data. Each run begins with the data that they have left in the databases. That data is cached.
    */
   readonly setup?: readonly (string | SetupJob)[];
   /**
@@ -79,6 +80,7 @@ export function services(
   const hosts = hostsOf(all, from, { node, hideEnvFiles });
   const { programs, names } = hosts;
   noteGivenSecrets(programs);
+  const kinds = programs.map(kindOf);
   const setUp = setUpOf(options.setup, hosts, from);
   return {
     name: 'services',
@@ -92,9 +94,11 @@ export function services(
     hostNames: programs.map((program) => program.name),
     services: all.map(({ name, run, versions = [] }) => {
       const own = names.get(name)!;
-      return { name, hosts: own, kind: kindOf(programs[own[0]!]!), versions: [run, ...versions] };
+      const kind = kinds[own[0]!]!;
+      const fixed = hasFixedAddress(kind, kinds) && { hasFixedAddress: true };
+      return { name, hosts: own, kind, versions: [run, ...versions], ...fixed };
     }),
-    codec: machineCodec,
+    codec: machineCodec(protocols),
     process(ports, configuration) {
       const program = configured(programs[ports.node]!, configuration);
       return new Kernel(ports, knowing(ports, { ...program, setUp: setUp?.dataOf(program.name) }));

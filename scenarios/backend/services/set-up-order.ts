@@ -1,8 +1,8 @@
 /** Turns the option `setup` into plain data, which another process can run. */
 import { inspect } from 'node:util';
 import { noteGivenSecrets } from '../../engine/secrets/given.ts';
+import { kindOf } from '../../../sim/servers/index.ts';
 import type { Hosts } from './hosts.ts';
-import { kindOf } from './hosts.ts';
 import type { SetupJob } from './service.ts';
 import { checkJob, checkZone, filesOf, refuse } from './service.ts';
 import { SetUp } from './set-up.ts';

@@ -2,7 +2,7 @@
 import type { Ports, Process } from '../../../core/ports.ts';
 import type { Program } from '../../../sim/guest/index.ts';
 import { Kernel, machineCodec, whyNotUp } from '../../../sim/guest/index.ts';
-import { attachServer, serverProgram } from '../../../sim/servers/index.ts';
+import { attachServer, protocols, serverProgram } from '../../../sim/servers/index.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { LOAD_TIMER } from '../../engine/runtimes/load-timer.ts';
 import { programRuntime } from '../../engine/runtimes/programs.ts';
@@ -41,7 +41,7 @@ export class JobHosts {
       runtime: programRuntime,
       servers: programs.length,
       hostNames: programs.map(({ name }) => name),
-      codec: machineCodec,
+      codec: machineCodec(protocols),
       process: (ports) =>
         ports.node < servers.length
           ? this.#kernelOf(ports, programs[ports.node]!)

@@ -3,7 +3,7 @@ import { serialize } from 'node:v8';
 import { gzipSync } from 'node:zlib';
 import type { Finding } from '../../../properties/finding.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import { prepare } from '../../../sim/servers/index.ts';
+import { definitionOf } from '../../../sim/servers/index.ts';
 import { scenario } from '../../engine/author/define.ts';
 import { EndlessError, orSayWhere } from '../../engine/run/endless.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
@@ -20,7 +20,7 @@ const MEND = 'Correct the job, or its entry in `setup`.';
 
 export function runJobs(order: SetUpOrder): SetUpOutcome {
   try {
-    if (order.servers.some(({ kind }) => kind === 'postgres')) prepare();
+    for (const { kind } of order.servers) definitionOf(kind)?.prepare?.();
     const data = orSayWhere((eachSecond) => dataAfter(order, eachSecond), PATIENCE_MS);
     return { data: new Map([...data].map(([host, one]) => [host, gzipSync(serialize(one), { level: 1 })])) };
   } catch (error) {

@@ -42,10 +42,10 @@ function withOneCallLess(lab: Lab): Result['nearest'] {
   for (const { call, lines } of others.slice(-callsTried).reverse()) {
     if (lab.runsLeft < 1) break;
     const trial = lab.run(withoutCall(lab.setup, call));
-    const { strand, text } = lines[0]!;
+    const { strand, called } = lines[0]!;
     const change = (letters: Letters): string => {
       const letter = letters.get(strand!.key);
-      return `without ${letter === undefined ? `the call ${text.replace(/^called /, '')}` : `call ${letter}`}`;
+      return `without ${letter === undefined ? `the call ${called!.words}` : `call ${letter}`}`;
     };
     if (trial.verdict === 'held') return { change, trial };
   }

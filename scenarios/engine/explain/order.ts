@@ -1,5 +1,5 @@
 /** Finds the two moments whose order tells failing runs from those that hold. */
-import type { Request } from '../../../properties/run/requests.ts';
+import { commitsConnection, type Request } from '../../../properties/run/requests.ts';
 import { conflicts } from '../../../reports/story/programs/data.ts';
 import type { Line } from '../../../reports/story/programs/log/line.ts';
 import type { Moment } from '../../../reports/story/programs/moments.ts';
@@ -92,9 +92,9 @@ function effectsIn(
 ): readonly Request[] {
   if (phase === 'sent' || phase === 'heard' || kind !== 'request' || request === undefined) return [];
   // A service that asks nobody else has the data itself.
-  if (request.protocol === 'http')
+  if (request.facts.kind === 'http')
     return log.some((line) => line.request?.cause === request.id) ? [] : [request];
-  if (!/^\s*(commit|end)\b/i.test(request.text)) return [request];
+  if (!commitsConnection(request)) return [request];
   return log.flatMap((line) =>
     line.request?.inTransaction === true && line.strand?.key === strand?.key ? [line.request] : [],
   );

@@ -27,9 +27,9 @@ const requestsMax = 6;
 /** Only the last requests are compared with each other. */
 const comparedMax = 200;
 
-function nameOf({ strand, text }: Line, letters: Letters): string {
+function nameOf({ strand, called }: Line, letters: Letters): string {
   const letter = letters.get(strand?.key ?? '');
-  return letter === undefined ? `the call ${text.replace(/^called |\(.*/g, '')}()` : `call ${letter}`;
+  return letter === undefined ? `the call ${called!.functionName}()` : `call ${letter}`;
 }
 
 /** @param others the calls that move with it */
@@ -97,8 +97,7 @@ export function laterRequest(lab: Lab, line: Line): Shift {
   const own = lab.base.log.filter(({ strand }) => strand !== null && strand.call === line.strand?.call);
   return {
     line,
-    farUs:
-      holdUs + (request?.cause.startsWith('call ') === true ? Math.max(0, (own.at(-1)?.at ?? at) - at) : 0),
+    farUs: holdUs + (request?.causedBy.kind === 'call' ? Math.max(0, (own.at(-1)?.at ?? at) - at) : 0),
     apply: (setup, forUs) => {
       const message = messageOf(lab.run(setup), line.id);
       return message === null ? setup : withHeldBack(setup, { ...message, forUs });
@@ -133,17 +132,15 @@ export function racingRequests({ log, moments }: Trial): readonly Line[] {
   const lines = log
     .filter(
       ({ id, kind, request }) =>
-        kind === 'request' && request!.protocol !== 'file' && moments.get(id)?.isInLoop === false,
+        kind === 'request' && request!.facts.kind !== 'file' && moments.get(id)?.isInLoop === false,
     )
     .slice(-comparedMax);
-  const byId = new Map(lines.map(({ request }) => [request!.id, request!]));
-  const isBelow = (one: Request, above: Request): boolean =>
-    one.cause === above.id || (byId.has(one.cause) && isBelow(byId.get(one.cause)!, above));
+  const isBelow = (one: Request, other: Request): boolean => one.above.includes(other.id);
   const endOf = ({ heard }: Request): number => (heard < 0 ? Infinity : heard);
   const isBeside = (a: Request, b: Request): boolean =>
     a !== b && a.sent < endOf(b) && b.sent < endOf(a) && !isBelow(a, b) && !isBelow(b, a);
   const firsts = new Set(callsIn(log).map((call) => call.lines.find(({ kind }) => kind === 'request')));
-  const isOfClient = (line: Line): boolean => line.request!.cause.startsWith('call ');
+  const isOfClient = (line: Line): boolean => line.request!.causedBy.kind === 'call';
   const beside = lines.filter(({ request }) => lines.some((other) => isBeside(request!, other.request!)));
   const following = lines.filter((line) => isOfClient(line) && !firsts.has(line));
   const inOrder = [...beside.filter(isOfClient).reverse(), ...following.reverse(), ...beside.reverse()];

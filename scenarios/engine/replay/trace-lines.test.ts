@@ -3,7 +3,7 @@ import { machineCodec } from '../../../sim/guest/index.ts';
 import { TraceLines } from './trace-lines.ts';
 
 test('a trace decodes WebSocket frames, also when they are lost and sent again', () => {
-  const lines = new TraceLines(machineCodec);
+  const lines = new TraceLines(machineCodec());
   const send = (from: number, number: number, seq: number, data: Uint8Array, copies = 1): void => {
     const message = {
       type: 'data',

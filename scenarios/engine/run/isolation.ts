@@ -1,6 +1,6 @@
 /**
- * Finds out whether a violation comes from transactions of PostgreSQL that overlap, by running the seed
- * again. SERIALIZABLE names the statement. But PostgreSQL then refuses harmless transactions, too, for
+ * Finds out whether a violation comes from SQL transactions that overlap, by running the seed
+ * again. SERIALIZABLE names the statement. But the database then refuses harmless transactions, too, for
  * example two that count up. So the seed also runs with these transactions one after the other: the violation
  * must be gone.
  */
@@ -31,10 +31,10 @@ export function isolationOf(record: RunRecord, story: Story, finding: Finding, a
     : null;
 }
 
-/** The first request that PostgreSQL refuses only if these transactions are SERIALIZABLE. */
+/** The first request that the database refuses only if these transactions are SERIALIZABLE. */
 function firstRefused(record: RunRecord, begunBy: ReadonlySet<string>, { runUntil }: Again): Request | null {
   const accepted = new Map(
-    requestsOf(record).flatMap((one) => (one.answer?.startsWith('error ') === true ? [] : [[one.id, one]])),
+    requestsOf(record).flatMap((one) => (one.answerFacts?.error === undefined ? [[one.id, one]] : [])),
   );
   let refused: Request | null = null;
   const onRefused = (id: string): void => void (refused ??= accepted.get(id) ?? null);

@@ -26,7 +26,7 @@ export function requestTriggers(
     const request = steps.hear(note, envelope);
     if (request !== null) world().answered(request);
     if (!wantsStatements || (note.kind !== 'requestTaken' && note.kind !== 'statementPaused')) return;
-    const statement = steps.underWay(note.request, envelope);
+    const statement = steps.underWay(note.request);
     if (statement === null) return;
     if (note.kind === 'requestTaken') world().statementTaken(statement);
     else if (note.row !== undefined) world().statementStopped(statement, note.row);

@@ -9,7 +9,7 @@ import {
   undoLatePatches,
   withPrograms,
 } from '../../../sim/guest/index.ts';
-import { withDatabases } from '../../../sim/servers/index.ts';
+import { protocols, withServers } from '../../../sim/servers/index.ts';
 import { checkBlame } from './blame.ts';
 import { checkNode } from './check-node.ts';
 import { doubtsOf } from './doubts.ts';
@@ -40,7 +40,7 @@ export const programRuntime: SystemRuntime = {
     inUtc(() => {
       checkNode();
       collectEndedWorlds();
-      return withDatabases(() => withPrograms(work));
+      return withServers(() => withPrograms(work, protocols));
     }),
   observer: outside,
   beginWorld,

@@ -1,4 +1,5 @@
 /** Sets up the thread for a run with programs, and cleans up after it. */
+import type { NamedProtocol } from '../../wire/protocol.ts';
 import { leaveContexts } from '../engine/async-contexts.ts';
 import { canDrain } from '../engine/drain.ts';
 import { hideGlobals } from '../environment/global-object.ts';
@@ -6,14 +7,17 @@ import { GuestError } from '../errors/errors.ts';
 import { beginRun, endRun, markPatchesUnchecked } from '../monkey-patches/monkey-patches.ts';
 import { currentGuest, leaveGuest } from '../program/current.ts';
 import { closeAllLeaks } from '../program/leaks.ts';
+import { useProtocols } from '../trace/protocols.ts';
 import { endTracing } from '../trace/scope.ts';
 
 /**
  * Every world with a `Kernel` runs inside this call.
+ * @param protocols those that a traced run knows beside HTTP
  * @throws GuestError `GUEST_IN_PROMISE`
  */
-export function withPrograms<T>(work: () => T): T {
+export function withPrograms<T>(work: () => T, protocols: readonly NamedProtocol[]): T {
   checkDrain();
+  useProtocols(protocols);
   hideGlobals();
   beginRun();
   try {

@@ -1,4 +1,5 @@
 /** In told runs, notes the timers that a program cancels while it does other work than they were set for. */
+import { causeWithId } from '../../../core/text/causes.ts';
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import { currentStack, placeIn, withinIn } from './lines.ts';
@@ -20,7 +21,7 @@ const latestOf = perBoot(() => new Map<string, { set: Setter; noted?: Note<'time
 
 export function noteTimerSet(guest: Guest, timer: object, set: Setter): void {
   setters.set(timer, set);
-  if (set.cause.startsWith('call ')) note(guest, { kind: 'timerSet', cause: set.cause });
+  if (causeWithId(set.cause).kind === 'call') note(guest, { kind: 'timerSet', cause: set.cause });
   for (const kind of kindsOf(set, (timer as Timeout)._idleTimeout)) {
     const before = latestOf(guest).get(kind)?.noted;
     if (before !== undefined) before.isReplaced = true;

@@ -1,6 +1,7 @@
 /** What both ends of a connection know about it in a recorded run. */
 import { Splitter } from '../../wire/splitter.ts';
 import type { Writer } from './origins.ts';
+import { knownProtocols } from './protocols.ts';
 
 /** From this byte on, a connection carries data of this request. With HTTP/2, from this stream on. */
 export interface Mark {
@@ -42,7 +43,7 @@ export class Conversation {
   readonly name: string;
   readonly ofClient = new Flow();
   readonly ofServer = new Flow();
-  readonly splitter = new Splitter();
+  readonly splitter = new Splitter(knownProtocols());
   /** The marks of HTTP/2. */
   readonly streams: Mark[] = [];
   /** The causes of the requests to a database that have no answer yet. */

@@ -1,4 +1,5 @@
 /** The context in which a program reads a chunk: it goes on with the work for which the chunk was sent. */
+import { isBoot } from '../../../core/text/causes.ts';
 import type { Guest } from '../program/guest.ts';
 import type { Conversation, Flow } from './conversation.ts';
 import type { Made } from './made.ts';
@@ -30,7 +31,7 @@ export function workOfReader(
   const cause = arrived[0]?.cause ?? begun;
   if (cause === undefined) return { ...store, request, isShared: true };
   // A chunk with the work of several belongs to none.
-  const isOne = !cause.startsWith('boot ') && arrived.every((one) => one.cause === cause);
+  const isOne = !isBoot(cause) && arrived.every((one) => one.cause === cause);
   const work = { request, cause: isOne ? cause : bootOf(guest) };
   if (answers.length === 0) return work;
   return { ...work, isShared: true, onSettled: noteAskers(guest, conversation, answers) };

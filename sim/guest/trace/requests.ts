@@ -1,5 +1,7 @@
 /** In a recorded run, notes the requests that servers take. */
 import type { IncomingMessage } from 'node:http';
+import { causeWithId, idOfCause } from '../../../core/text/causes.ts';
+import { describeHttp } from '../../../core/text/shapes.ts';
 import { formatBytes } from '../../wire/format.ts';
 import type { Guest } from '../program/guest.ts';
 import type { Mark } from './conversation.ts';
@@ -9,8 +11,7 @@ import { contexts, currentRequest, isTold, note, numberOf } from './tracing.ts';
 import type { Trail } from './trail.ts';
 import { trailOf } from './trail.ts';
 
-/** The content of a request. */
-export type Asked = Omit<Note<'requestTaken'>, 'kind' | 'request' | 'cause' | 'from' | 'place'>;
+type Content = Omit<Note<'requestTaken'>, 'kind' | 'request' | 'cause' | 'causedBy' | 'from' | 'place'>;
 
 /** Reports compare whole requests, and show them. */
 const REQUEST_MAX = 2_000;
@@ -19,12 +20,14 @@ const KEY_HEADER =
   /idempoten|dedup|^(webhook|svix|ce|message|event|paypal-request|repeatability-request)-id$/i;
 
 /** @param mark of the write that sent it. @returns its id */
-export function noteRequest(guest: Guest, trail: Trail, mark: Mark | undefined, asked: Asked): string {
+export function noteRequest(guest: Guest, trail: Trail, mark: Mark | undefined, content: Content): string {
   const { peer } = trail;
   const via = trail.conversation!.name;
   const request = numberOf(guest);
-  const [cause, place] = [mark?.request ?? `boot ${peer}`, mark?.writer?.place ?? ''];
-  note(guest, { kind: 'requestTaken', request, cause, from: peer, place, via, ...asked });
+  const cause = mark?.request ?? idOfCause({ kind: 'boot', host: peer, boot: 0 });
+  const causedBy = causeWithId(cause);
+  const place = mark?.writer?.place ?? '';
+  note(guest, { kind: 'requestTaken', request, cause, causedBy, from: peer, place, via, ...content });
   return request;
 }
 
@@ -33,14 +36,12 @@ export function serve<T>(guest: Guest, message: IncomingMessage, work: () => T):
   const trail = trailOf(message.socket);
   if (trail?.conversation == null) return work();
   const line = `${message.method} ${message.url}`;
-  const text = formatBytes(trail.data, true, REQUEST_MAX);
+  const text = formatBytes(trail.data, true, [], REQUEST_MAX);
   const { rawHeaders } = message;
   const keyAt = rawHeaders.findIndex((name, i) => i % 2 === 0 && KEY_HEADER.test(name));
   const request = noteRequest(guest, trail, trail.peers.markAt(trail.read - 1), {
-    protocol: 'http',
     // The head may have come in several chunks.
-    text: text.startsWith(`${message.method} `) ? text : line.slice(0, REQUEST_MAX),
-    values: [],
+    ...httpContent(text.startsWith(`${message.method} `) ? text : line),
     ...(keyAt >= 0 && { idempotencyKey: rawHeaders[keyAt + 1]! }),
     ...(trail.isTold && { connection: trail.conversation.name }),
   });
@@ -76,12 +77,15 @@ export function takesFromStream(
   const { name, streams } = trail.conversation;
   const mark = streams.findLast(({ from }) => from <= stream);
   const request = noteRequest(guest, trail, mark, {
-    protocol: 'http',
-    text: text().slice(0, REQUEST_MAX),
-    values: [],
+    ...httpContent(text()),
     stream: `${name} ${stream}`,
     ...(trail.isTold && { connection: name }),
   });
   if (mark?.writer != null) note(guest, { kind: 'requestTraced', request, ...plainOrigin(mark.writer) });
   return request;
+}
+
+function httpContent(whole: string): Content {
+  const text = whole.slice(0, REQUEST_MAX);
+  return { protocol: 'http', text, values: [], facts: describeHttp(text) };
 }

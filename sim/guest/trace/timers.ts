@@ -1,7 +1,9 @@
 /** A timer's callback does work of its own, unless it belongs to a request. Told runs note its line. */
+import { idOfCause, isBoot } from '../../../core/text/causes.ts';
 import type { Guest } from '../program/guest.ts';
 import { placeIn, withinIn } from './lines.ts';
 import { currentLines } from './package-lines.ts';
+import { isMonitorLine } from './protocols.ts';
 import { contexts, note, numberOf, toldCause } from './tracing.ts';
 
 type Callback = (...args: unknown[]) => void;
@@ -36,12 +38,20 @@ export function tracedTimer(
   set: Setter | null,
 ): Callback {
   const ms = typeof after === 'number' && after >= 1 ? after : 1;
+  const isRoutine = set?.place === '' && isMonitorLine(set.within ?? '');
   return function (this: unknown, ...args) {
     const store = contexts.getStore();
-    const request = store?.request ?? `timer ${numberOf(guest)}`;
-    const isOwnWork = store?.request === undefined && (store?.cause?.startsWith('boot ') ?? true);
+    const request = store?.request ?? idOfCause({ kind: 'timer', id: numberOf(guest) });
+    const isOwnWork = store?.request === undefined && (store?.cause === undefined || isBoot(store.cause));
     if (set !== null)
-      note(guest, { kind: 'timerRan', ...set, repeats, ms, ...(isOwnWork && { work: request }) });
+      note(guest, {
+        kind: 'timerRan',
+        ...set,
+        repeats,
+        ms,
+        ...(isOwnWork && { work: request }),
+        ...(isRoutine && { isRoutine }),
+      });
     const run = (): void => Reflect.apply(callback, this, args);
     running = { timerMs: ms, ...(set?.within !== undefined && { timerLine: set.within }) };
     try {

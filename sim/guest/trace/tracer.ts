@@ -1,21 +1,26 @@
 /** What the program of a built-in server reports of its work in a recorded run. */
-import type { Result } from '../../servers/postgres/wire.ts';
+import type { DescribedRequest, NamedProtocol } from '../../wire/protocol.ts';
+import { plainAnswer } from '../../wire/protocol.ts';
 import type { Guest } from '../program/guest.ts';
 import type { Conversation } from './conversation.ts';
 import { openPromises } from './made.ts';
+import type { Note } from './notes.ts';
 import { guessOrigin } from './origins.ts';
-import type { Asked } from './requests.ts';
 import { noteRequest } from './requests.ts';
 import type { DataUse } from './tracing.ts';
-import { bootOf, isTraced, markAsBuiltIn, note, noteUse } from './tracing.ts';
+import { bootOf, isTraced, note, noteUse } from './tracing.ts';
 import { trailOf } from './trail.ts';
 
-export interface Tracer {
+type Result = Pick<Note<'statementRan'>, 'done' | 'rows'>;
+
+/** @template Request as in `Protocol` */
+export interface Tracer<Request = unknown> {
   /**
    * @param left the number of bytes that have arrived since the beginning of the request
    * @returns the request's id
    */
-  take(socket: object, asked: Asked, left: number): string;
+  take(socket: object, request: Request, left: number): string;
+  /** The request has read or changed a key. Call it before the answer. */
   use(request: string, use: DataUse): void;
   /** The request's statement has run on this connection. @param touched as in `statementRan` */
   ran(request: string, session: string, result: Result, inTransaction: boolean, touched?: number): void;
@@ -31,25 +36,32 @@ export interface Tracer {
   push(socket: object, by: string | null, text: string, ahead: number): void;
 }
 
+interface OpenRequest {
+  readonly parsed: unknown;
+  /** Null unless its transaction belongs to its connection. */
+  readonly conversation: Conversation | null;
+}
+
 /** Null if the run is not recorded. */
-export function makeTracer(guest: Guest): Tracer | null {
+export function makeTracer(guest: Guest, { name, protocol }: NamedProtocol): Tracer | null {
   if (!isTraced(guest)) return null;
-  markAsBuiltIn(guest);
-  /** Of the SQL statements that have not run yet. */
-  const conversations = new Map<string, Conversation>();
+  /** The requests that have no answer yet, by id. */
+  const open = new Map<string, OpenRequest>();
   return {
-    take(socket, asked, left) {
-      const request = take(guest, socket, asked, left);
-      if (asked.protocol === 'postgres') conversations.set(request, trailOf(socket)!.conversation!);
+    take(socket, parsed, left) {
+      const described = protocol.describe(parsed);
+      const request = take(guest, socket, name, described, left);
+      const isOnConnection = described.facts.hasConnectionTransactions === true;
+      open.set(request, { parsed, conversation: isOnConnection ? trailOf(socket)!.conversation : null });
       return request;
     },
     use: (request, use) => noteUse(guest, request, use),
     ran(request, session, { done, rows }, inTransaction, touched) {
-      const conversation = conversations.get(request);
-      conversations.delete(request);
-      if (conversation !== undefined) conversation.isInTransaction = inTransaction;
+      const { parsed, conversation } = open.get(request)!;
+      if (conversation !== null) conversation.isInTransaction = inTransaction;
+      const facts = protocol.describeResult!(parsed, done, touched);
       const counted = touched !== undefined && { touched };
-      note(guest, { kind: 'statementRan', request, session, done, rows, inTransaction, ...counted });
+      note(guest, { kind: 'statementRan', request, session, done, rows, inTransaction, facts, ...counted });
     },
     pauses: (request, row) =>
       note(guest, { kind: 'statementPaused', request, ...(row !== undefined && { row }) }),
@@ -60,9 +72,12 @@ export function makeTracer(guest: Guest): Tracer | null {
     expired: (key, value, agoUs) => note(guest, { kind: 'dataExpired', key, value, agoUs }),
     answer(socket, request, text, ahead) {
       const trail = trailOf(socket)!;
-      if (!trail.isTold) return note(guest, { kind: 'requestAnswered', request, text });
+      const taken = open.get(request);
+      open.delete(request);
+      const facts = (taken && protocol.describeAnswer?.(taken.parsed, text)) ?? plainAnswer(text);
+      if (!trail.isTold) return note(guest, { kind: 'requestAnswered', request, text, facts });
       const to = trail.written + ahead;
-      note(guest, { kind: 'requestAnswered', request, text, to });
+      note(guest, { kind: 'requestAnswered', request, text, facts, to });
       const { causes } = trail.conversation!;
       // A subscription to several channels has several answers.
       if (causes.has(request)) trail.own.coming.push({ to, answers: request, cause: causes.get(request)! });
@@ -76,18 +91,19 @@ export function makeTracer(guest: Guest): Tracer | null {
   };
 }
 
-function take(guest: Guest, socket: object, asked: Asked, left: number): string {
+function take(guest: Guest, socket: object, name: string, described: DescribedRequest, left: number): string {
+  const content = { protocol: name as Note<'requestTaken'>['protocol'], values: [], ...described };
   const trail = trailOf(socket)!;
   const conversation = trail.conversation!;
   conversation.isWithDatabase = true;
   const at = trail.read - left;
   const mark = trail.peers.markAt(at);
   const writer = mark?.writer;
-  if (!trail.isTold || writer == null) return noteRequest(guest, trail, mark, asked);
-  const request = noteRequest(guest, trail, mark, { ...asked, connection: conversation.name, at });
+  if (!trail.isTold || writer == null) return noteRequest(guest, trail, mark, content);
+  const request = noteRequest(guest, trail, mark, { ...content, connection: conversation.name, at });
   const { promise, ...origin } = guessOrigin(writer, conversation.usesPromises);
   // The request that runs a prepared statement has the same promise.
-  if (promise !== undefined && asked.isPreparation !== true) openPromises(writer.guest).delete(promise);
+  if (promise !== undefined && content.isPreparation !== true) openPromises(writer.guest).delete(promise);
   conversation.causes.set(request, origin.cause);
   note(guest, { kind: 'requestTraced', request, ...origin });
   return request;

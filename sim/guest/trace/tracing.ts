@@ -6,6 +6,7 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Observation } from '../../../core/ports.ts';
+import { idOfCause } from '../../../core/text/causes.ts';
 import type { Guest } from '../program/guest.ts';
 import { currentStack, placeIn } from './lines.ts';
 import type { Made } from './made.ts';
@@ -58,7 +59,7 @@ export function hasLines(guest: Guest): boolean {
 
 /** The cause of what a program does by itself. */
 export function bootOf({ ports: { node, boot } }: Guest): string {
-  return `boot ${node}.${boot}`;
+  return idOfCause({ kind: 'boot', host: node, boot });
 }
 
 /** The request that the program works on; `boot 3.1` if it acts by itself. */

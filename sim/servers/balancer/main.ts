@@ -7,6 +7,7 @@ import { simulator } from '../simulator.ts';
 import type { Exchange } from './forward.ts';
 import { forward } from './forward.ts';
 import { watch } from './health.ts';
+import type { BalancerHost } from './host.ts';
 import { Replica } from './replica.ts';
 import type { BalancerSettings } from './settings.ts';
 
@@ -14,7 +15,7 @@ const WAIT_MS = 100;
 
 const settings = JSON.parse(process.env['BALANCER']!) as BalancerSettings;
 const { to, clientIdleMs, timeoutMs } = settings;
-const { replicasOf, untraced } = simulator()!.balancer;
+const { replicasOf, untraced } = simulator()!.host as BalancerHost;
 const replicas = replicasOf(to).map((name) => new Replica(name, settings));
 let turn = 0;
 

@@ -2,14 +2,13 @@
 import type { Tracer } from '../../guest/index.ts';
 import { simulator } from '../simulator.ts';
 import type { Watcher } from './commands/request.ts';
-import { MongoError } from './errors.ts';
+import type { ParsedCommand } from './facts.ts';
 import { toJson } from './values/text.ts';
 import type { Doc } from './values/value.ts';
-import { commandWords, cut, replyWords } from './words.ts';
+import { cut, parseCommand, replyWords } from './words.ts';
 
 /** Drivers send these for themselves. */
 const OF_DRIVER = /^(hello|ismaster|ping|buildinfo|sasl\w+|endSessions)$/i;
-const WRITES = /^(insert|update|delete|findAndModify|bulkWrite)$/i;
 /** The trace records at most this many of the documents that one command reads. */
 const READS_MAX = 100;
 
@@ -18,10 +17,11 @@ export class Trace implements Watcher {
   readonly id: string;
   /** Those at which it could give way. */
   places = 0;
-  readonly #tracer: Tracer;
+  readonly #tracer: Tracer<ParsedCommand>;
   readonly #socket: object;
   readonly #command: Doc;
   readonly #name: string;
+  readonly #isWrite: boolean;
   #reads = 0;
   /** A retry that gets its first result again has none. */
   #changes = 0;
@@ -42,7 +42,9 @@ export class Trace implements Watcher {
     this.#socket = socket;
     this.#command = command;
     this.#name = name;
-    this.id = tracer.take(socket, { protocol: 'mongodb', text: wordsOf(command, name), values: [] }, left);
+    const parsed = parseCommand(command);
+    this.#isWrite = parsed.isWrite;
+    this.id = this.#tracer.take(socket, parsed, left);
   }
 
   read(namespace: string, doc: Doc, fields?: readonly string[]): void {
@@ -99,16 +101,7 @@ export class Trace implements Watcher {
     const words = replyWords(this.#name, reply);
     if (words.startsWith('error ') && (inTransaction || this.#changes === 0)) return '';
     if (words === 'COMMIT' || words === 'ROLLBACK') return words;
-    return WRITES.test(this.#name) ? `CHANGED ${this.#changes}` : 'FOUND';
-  }
-}
-
-function wordsOf(command: Doc, name: string): string {
-  try {
-    return commandWords(command);
-  } catch (error) {
-    if (error instanceof MongoError) return name;
-    throw error;
+    return this.#isWrite ? `CHANGED ${this.#changes}` : 'FOUND';
   }
 }
 

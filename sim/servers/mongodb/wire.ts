@@ -18,3 +18,8 @@ export function formatMongodb(data: Uint8Array, asks: boolean): string | null {
   const isLegacy = data[12] === (OP_QUERY & 0xff);
   return `command ${isLegacy ? 'hello' : decoder.decode(data.subarray(NAME_AT, data.indexOf(0, NAME_AT)))}`;
 }
+
+/** The driver's monitors greet the server all the time, so only other commands are worth a word. */
+export function formatWithoutGreetings(data: Uint8Array, asks: boolean): string {
+  return /^command (?!hello|ismaster).*/i.exec(formatMongodb(data, asks) ?? '')?.[0] ?? '';
+}

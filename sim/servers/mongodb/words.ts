@@ -1,4 +1,6 @@
-/** Puts commands and replies into words, as MongoDB's shell would write them. Checkers read them, too. */
+/** Puts commands and replies into words, as MongoDB's shell would write them. */
+import { MongoError } from './errors.ts';
+import type { ParsedCommand } from './facts.ts';
 import { Fields } from './fields.ts';
 import { toJson } from './values/text.ts';
 import type { Doc, Value } from './values/value.ts';
@@ -10,12 +12,45 @@ const DOCS_SHOWN = 5;
 
 type Call = readonly [method: string, ...args: (Value | undefined)[]];
 
-/** `orders.updateOne({"n":1}, {…}, {"upsert":true})`. @throws MongoError if it is malformed */
-export function commandWords(command: Doc): string {
+const WRITES = /^(insert|update|delete|findAndModify|bulkWrite)$/i;
+
+/** A malformed command has only its name. */
+export function parseCommand(command: Doc): ParsedCommand {
   const [name, subject] = [...command][0] ?? ['', null];
-  const [method, ...args] = callOf(name, new Fields(command, name));
-  const call = `${method}(${args.flatMap((one) => (one === undefined ? [] : toJson(one))).join(', ')})`;
-  return cut(typeof subject === 'string' ? `${subject}.${call}` : call.replace(/\(\)$/, ''));
+  const isWrite = WRITES.test(name);
+  try {
+    const [method, ...given] = callOf(name, new Fields(command, name));
+    const args = given.filter((one) => one !== undefined);
+    const collection = typeof subject === 'string' ? subject : null;
+    const call = `${method}(${args.map(toJson).join(', ')})`;
+    const [filter, update, options] = given;
+    return {
+      text: cut(collection === null ? call.replace(/\(\)$/, '') : `${collection}.${call}`),
+      collection,
+      method,
+      where: plainValuesOf(filter),
+      isWrite,
+      isUpsert: isDoc(options) && options.get('upsert') === true,
+      replaces: /replace/i.test(method) || [update].flat().some((one) => isDoc(one) && one.has('$set')),
+    };
+  } catch (error) {
+    if (!(error instanceof MongoError)) throw error;
+    return {
+      text: name,
+      collection: null,
+      method: name,
+      where: {},
+      isWrite,
+      isUpsert: false,
+      replaces: false,
+    };
+  }
+}
+
+function plainValuesOf(filter: Value | undefined): ParsedCommand['where'] {
+  if (!isDoc(filter)) return {};
+  const plain = [...filter].filter(([, value]) => value !== null && !isDoc(value) && !isArray(value));
+  return Object.fromEntries(plain.map(([name, value]) => [name, String(JSON.parse(toJson(value)))]));
 }
 
 function callOf(name: string, fields: Fields): Call {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { projectWith, runHosts } from '../../guest/harness.test-support.ts';
-import { attachServer, prepare, serverProgram } from '../index.ts';
+import { attachServer, serverProgram } from '../index.ts';
+import { prepare } from './package.ts';
 
 const client = `import pg from 'pg';
   async function connect(name, settings) {

@@ -4,6 +4,7 @@ import { createServer } from 'node:net';
 import process from 'node:process';
 import { simulator } from '../simulator.ts';
 import { accept } from './greeting.ts';
+import type { Host } from './host.ts';
 import type { Schema } from './schema.ts';
 import type { ServerState } from './session.ts';
 import { Turns } from './turns.ts';
@@ -23,7 +24,7 @@ await starting;
 console.log('database system is ready to accept connections');
 
 async function start(): Promise<ServerState> {
-  const host = simulator()!.postgres;
+  const host = simulator()!.host as Host;
   const server = await host.open(JSON.parse(process.env['SCHEMA'] ?? '[]') as readonly Schema[]);
   await mkdir(FOLDER, { recursive: true });
   const log = await open(`${FOLDER}/wal`, 'a');

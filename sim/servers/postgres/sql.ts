@@ -2,78 +2,24 @@
  * Reads simple SQL statements: those with one table, whose `WHERE` compares columns with values. So facts and
  * properties know which rows a program means.
  */
+import type { RowFacts } from '../../../core/observe-requests.ts';
 
-export interface Statement {
-  /** An `INSERT … ON CONFLICT (id) DO UPDATE` is an update of the row with this id. */
-  readonly kind: 'select' | 'insert' | 'update' | 'delete';
-  /** With its schema, unless that is `public`. */
-  readonly table: string;
-  /** The columns that a `SELECT` or a `RETURNING` names; `*` stands for all. */
-  readonly reads: readonly string[];
-  /**
-   * The columns behind the names in a result that differ: `{ "m_points": "points" }`. Null: an expression.
-   */
-  readonly aliases: NewValues;
-  /** What the rows have in common. Empty: all rows. */
-  readonly where: Where;
-  /**
-   * The new values. Null: an expression, such as `points + 1`. Empty if an `INSERT` names no columns, or has
-   * several rows.
-   */
-  readonly set: NewValues;
-  /** What expressions add to their columns: -5 for `points = points - 5`. */
-  readonly adds: Where;
-  /**
-   * Whether nobody else can change these rows before the transaction ends. Only a `SELECT` without
-   * `FOR UPDATE` or `FOR SHARE` allows it.
-   */
-  readonly locks: boolean;
-}
-
-interface Where {
-  readonly [column: string]: string;
-}
-interface NewValues {
-  readonly [column: string]: string | null;
-}
-
-/** The values that are known of a row, by column. */
-export type Row = ReadonlyMap<string, string>;
-
-type Results = Pick<Statement, 'reads' | 'aliases'>;
+type Where = RowFacts['where'];
+type NewValues = RowFacts['set'];
+type Results = Pick<RowFacts, 'reads' | 'aliases'>;
 
 /**
- * What a statement reads and writes. SQL's NULL has the value `null`.
+ * Finds what a statement reads and writes.
  * @param values of its parameters `$1`, `$2` …
  * @returns null if the statement is not simple
  */
-export function readsAndWrites(text: string, values: readonly string[]): Statement | null {
+export function readsAndWrites(text: string, values: readonly string[]): RowFacts | null {
   try {
     return new Parser(tokensOf(text), values).statement();
   } catch (error) {
     if (error === notSimple) return null;
     throw error;
   }
-}
-
-/** What a row in the result of a statement tells. */
-export function rowOf(
-  { where, reads, aliases }: Statement,
-  result: { readonly [name: string]: string },
-): Row {
-  const row = new Map(Object.entries(where));
-  for (const [name, value] of Object.entries(result)) {
-    const isColumn = reads.includes('*') || reads.includes(name);
-    const column = Object.hasOwn(aliases, name) ? aliases[name] : isColumn ? name : null;
-    if (column != null) row.set(column, value);
-  }
-  return row;
-}
-
-/** The value of a column after an expression has added to it. Undefined: it is not known. */
-export function sum(value: string | undefined, added: string | undefined): string | undefined {
-  const total = Math.round((Number(value) + Number(added)) * 1e6) / 1e6;
-  return value === undefined || added === undefined || Number.isNaN(total) ? undefined : String(total);
 }
 
 const notSimple = new Error('This statement is not simple.');
@@ -129,14 +75,14 @@ class Parser {
     this.#values = values;
   }
 
-  statement(): Statement {
+  statement(): RowFacts {
     const statement = this.#kinds();
     this.#has(';');
     if (this.#token !== END) throw notSimple;
     return statement;
   }
 
-  #kinds(): Statement {
+  #kinds(): RowFacts {
     if (this.#has('select')) return this.#select();
     if (this.#has('insert', 'into')) return this.#insert();
     if (this.#has('update')) return this.#update();
@@ -144,7 +90,7 @@ class Parser {
     throw notSimple;
   }
 
-  #select(): Statement {
+  #select(): RowFacts {
     const results = this.#results('from');
     this.#must('from');
     const table = this.#table();
@@ -161,7 +107,7 @@ class Parser {
     return { kind: 'select', table, ...results, where, set: {}, adds: {}, locks };
   }
 
-  #insert(): Statement {
+  #insert(): RowFacts {
     const table = this.#table();
     const columns = this.#token.text === '(' ? this.#list(() => this.#name()) : [];
     this.#must('values');
@@ -188,14 +134,14 @@ class Parser {
     return { kind: 'update', table, where, ...this.#set(set), ...this.#returning(), locks: true };
   }
 
-  #update(): Statement {
+  #update(): RowFacts {
     this.#has('only');
     const table = this.#table();
     const changes = this.#set({});
     return { kind: 'update', table, ...changes, where: this.#where(), ...this.#returning(), locks: true };
   }
 
-  #delete(): Statement {
+  #delete(): RowFacts {
     this.#has('only');
     const table = this.#table();
     const where = this.#where();
@@ -211,7 +157,7 @@ class Parser {
   }
 
   /** @param excluded what an `INSERT` could not insert */
-  #set(excluded: NewValues): Pick<Statement, 'set' | 'adds'> {
+  #set(excluded: NewValues): Pick<RowFacts, 'set' | 'adds'> {
     this.#must('set');
     const set: { [column: string]: string | null } = {};
     const adds: { [column: string]: string } = {};

@@ -1,5 +1,6 @@
 /** In a recorded run: tells which statements a client sends, and what they return. */
 import type { Tracer } from '../../guest/index.ts';
+import type { ParsedStatement } from './facts.ts';
 import { formatAnswer, formatNotification, resultIn, statementIn } from './wire.ts';
 import { simulator } from '../simulator.ts';
 import type { Message } from './protocol.ts';
@@ -14,7 +15,7 @@ export interface TracedStatement {
 }
 
 export class Trace {
-  readonly #tracer: Tracer;
+  readonly #tracer: Tracer<ParsedStatement>;
   readonly #socket: object;
   /** Texts of prepared statements, by name. */
   readonly #prepared = new Map<string, string>();
@@ -48,8 +49,8 @@ export class Trace {
     }
     const whole = text ?? this.#prepared.get(name) ?? '';
     const isPreparation = !batch.some(({ type }) => type === 'Q' || type === 'B');
-    const asked = { text: whole, values, ...(isPreparation && { isPreparation }) };
-    const id = this.#tracer.take(this.#socket, { protocol: 'postgres', ...asked }, bytes.length + after);
+    const parsed = { text: whole, values, ...(isPreparation && { isPreparation }) };
+    const id = this.#tracer.take(this.#socket, parsed, bytes.length + after);
     this.#requests.set(batch, { id, name, text: whole });
   }
 

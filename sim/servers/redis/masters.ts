@@ -1,53 +1,43 @@
-/**
- * The masters that replicas and Sentinels of Redis are told to follow. A wrong one would leave them waiting
- * without a word.
- */
-import { basename, dirname } from 'node:path';
-import type { Program } from '../../../sim/guest/index.ts';
+/** Checks the master that a service is told to follow. With a wrong one, it would wait without a word. */
+import type { Program } from '../../guest/index.ts';
+import type { SystemProblem } from '../definition.ts';
+import { kindOf } from '../programs.ts';
 
-/** By simulated server: a setting, and where the host of the master stands in its value. */
-const settings: { readonly [server: string]: readonly [name: string, word: number] } = {
-  redis: ['--replicaof', 0],
-  sentinel: ['--monitor', 1],
-};
+const isRedis = (program: Program): boolean => kindOf(program) === 'redis';
 
-type Names = ReadonlyMap<string, readonly number[]>;
-
-export interface Problem {
-  readonly what: string;
-  readonly next: string;
-}
-
-/** @param programs by host. @returns null if the service has a master that it can follow, or none */
-export function problemOfMaster(name: string, programs: readonly Program[], names: Names): Problem | null {
-  const own = names.get(name)!;
-  const master = own.length === 0 ? null : masterOf(programs[own[0]!]!);
-  if (master === null) return null;
+/** @param programs by host. @returns null if the master is one host that runs Redis */
+export function problemOfMaster(
+  service: string,
+  master: string,
+  programs: readonly Program[],
+): SystemProblem | null {
+  const { names } = programs[0]!;
+  const own = names.get(service)!;
   const hosts = names.get(master) ?? [];
-  const others = programs.filter((one, host) => serverOf(one) === 'redis' && !own.includes(host));
+  const others = programs.filter((one, host) => isRedis(one) && !own.includes(host));
   const next =
     others.length === 0
       ? 'Add a service that runs redis(), and name that.'
       : `Name one of ${others.map((one) => one.name).join(', ')}.`;
-  const is = `the master of "${name}" is "${master}"`;
+  const is = `the master of "${service}" is "${master}"`;
   if (hosts.length === 0) return { what: `${is}, which is no host`, next };
   if (hosts.length > 1) return { what: `${is}, which stands for ${hosts.length} hosts`, next };
-  if (serverOf(programs[hosts[0]!]!) !== 'redis') return { what: `${is}, which does not run redis()`, next };
-  const quorum = quorumOf(programs[own[0]!]!);
-  if (quorum > own.length)
-    return {
-      what: `"${name}" has ${own.length} Sentinels, and ${quorum} must say that the master is down`,
-      next: `Lower quorum, or give it replicas: ${quorum}.`,
-    };
-  if (!own.some((host) => followsItself(host, programs, names))) return null;
+  if (!isRedis(programs[hosts[0]!]!)) return { what: `${is}, which does not run redis()`, next };
+  if (!own.some((host) => followsItself(host, programs))) return null;
   return {
     what: `${is}, so it would copy its own data`,
     next: 'Leave out replicaOf for the server that is the master at first.',
   };
 }
 
+export function problemOfReplica(service: string, programs: readonly Program[]): SystemProblem | null {
+  const master = masterOf(programs[programs[0]!.names.get(service)![0]!]!);
+  return master === null ? null : problemOfMaster(service, master, programs);
+}
+
 /** Directly, or through other replicas. */
-function followsItself(host: number, programs: readonly Program[], names: Names): boolean {
+function followsItself(host: number, programs: readonly Program[]): boolean {
+  const { names } = programs[0]!;
   const seen = new Set<number>();
   for (let at: number | undefined = host; at !== undefined && !seen.has(at);) {
     seen.add(at);
@@ -57,20 +47,7 @@ function followsItself(host: number, programs: readonly Program[], names: Names)
   return false;
 }
 
-/** @returns null for the programs of users */
-function serverOf({ entry }: Program): string | null {
-  return /[\\/]sim[\\/]servers[\\/]/.test(entry) ? basename(dirname(entry)) : null;
-}
-
 function masterOf(program: Program): string | null {
-  const setting = settings[serverOf(program) ?? ''];
-  if (setting === undefined) return null;
-  const [name, word] = setting;
-  const at = program.argv.indexOf(name);
-  return at < 0 ? null : (program.argv[at + 1]!.split(' ')[word] ?? null);
-}
-
-/** How many Sentinels must agree; 0 for other programs. */
-function quorumOf(program: Program): number {
-  return serverOf(program) === 'sentinel' ? Number(program.argv[1]?.split(' ')[3]) : 0;
+  const at = program.argv.indexOf('--replicaof');
+  return at < 0 || !isRedis(program) ? null : program.argv[at + 1]!.split(' ')[0]!;
 }

@@ -10,6 +10,8 @@ import { RedisError } from './errors.ts';
 import { matcher } from './glob.ts';
 import { inOrder } from './notifications.ts';
 
+export const PORT = 6379;
+
 const yesOrNo = /^(yes|no)$/;
 const count = /^\d+$/;
 
@@ -17,7 +19,7 @@ const size = /^\d+([kmg]b?)?$/i;
 
 /** Names, defaults, and valid values. */
 const known: { readonly [name: string]: readonly [first: string, valid: RegExp] } = {
-  port: ['6379', count],
+  port: [String(PORT), count],
   bind: ['0.0.0.0', /./],
   dir: ['/data', /./],
   save: ['', /^(\d+ [1-9]\d*( \d+ [1-9]\d*)*)?$/],

@@ -1,6 +1,8 @@
 /** In a recorded run: tells which keys a command read and changed. */
 import type { Tracer } from '../../guest/index.ts';
-import { formatCommand, formatRedis } from './wire.ts';
+import type { Words } from './command.ts';
+import type { ParsedCommand } from './facts.ts';
+import { formatRedis } from './wire.ts';
 import { simulator } from '../simulator.ts';
 import type { Client } from './client.ts';
 import { Hash } from './data/hash.ts';
@@ -10,6 +12,7 @@ import { encode, Push } from './reply.ts';
 import type { Use } from './use-of-keys.ts';
 import { inOneStep, together, useBy } from './use-of-keys.ts';
 import { textOf } from './value-text.ts';
+import { isWrite } from './writes.ts';
 
 /** Properties compare values, so they need longer ones than people. */
 const VALUE_MAX = 4_000;
@@ -23,7 +26,7 @@ interface Used {
 }
 
 export class Trace implements KeyTrace {
-  readonly #tracer: Tracer;
+  readonly #tracer: Tracer<ParsedCommand>;
   /** By the names of the keys. */
   #used: Map<string, Used> | null = null;
   #client: Client | null = null;
@@ -42,11 +45,9 @@ export class Trace implements KeyTrace {
 
   /** @param left the number of bytes that have arrived since the beginning of the command */
   take(client: Client, socket: object, words: readonly string[], left: number): void {
-    client.request = this.#tracer.take(
-      socket,
-      { protocol: 'redis', text: formatCommand(words), values: [] },
-      left,
-    );
+    const command = client.server.find(words as Words);
+    const writes = command !== undefined && isWrite(command, words[0]!.toLowerCase());
+    client.request = this.#tracer.take(socket, { words, isWrite: writes }, left);
     this.#sockets.set(client, socket);
   }
 

@@ -9,12 +9,20 @@ const VALUES_MAX = 12;
 const WORDS_MAX = 40;
 const SCRIPT_MAX = 60;
 
+const decoder = new TextDecoder();
 const anAnswer = /^([+:-][^\r]*|[$*%~>=!]-?\d+|_|#[tf]|[,(][-+.\dainfe]+)\r\n/;
 
 interface Read {
   readonly words: string;
   /** The position after the value. */
   readonly end: number;
+}
+
+/** Only this many bytes of a chunk are read. */
+const BYTES_MAX = 2_000;
+
+export function formatChunk(data: Uint8Array, asks: boolean): string | null {
+  return formatRedis(decoder.decode(data.subarray(0, BYTES_MAX)), asks);
 }
 
 /** Commands or answers; null if it is neither. */

@@ -13,6 +13,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { simulator } from '../simulator.ts';
 import { syncFolder } from '../sync-folder.ts';
 import type { StubFailure } from './host.ts';
+import type { StubHost } from './host.ts';
 import type { Answers, StubRequest } from './routes.ts';
 import { findRoute } from './routes.ts';
 
@@ -35,7 +36,10 @@ const FOLDER = '/var/lib/stub';
 
 const ANSWERS = process.env['STUB_ANSWERS']!;
 const settings = JSON.parse(process.env['STUB']!) as Settings;
-const { randomFor, fails } = simulator()?.stub ?? { randomFor: () => Math.random, fails: () => true };
+const { randomFor, fails } = (simulator()?.host as StubHost | undefined) ?? {
+  randomFor: () => Math.random,
+  fails: () => true,
+};
 const requests: StubRequest[] = [];
 const starting = start();
 simulator()?.showData((isWanted = () => true) =>

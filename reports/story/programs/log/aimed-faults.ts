@@ -5,7 +5,7 @@ import { requestsOf, type Request } from '../../../../properties/run/requests.ts
 import type { RecordedFault, RunRecord } from '../../../../properties/run/run-record.ts';
 import { fileAndLine } from '../../step.ts';
 import { requestWords } from '../request-words.ts';
-import { readsThenWrites } from './statements.ts';
+import { pauseWordsOf } from './statements.ts';
 
 export interface AimedWords {
   readonly what: string;
@@ -54,15 +54,9 @@ function statementWords(record: RunRecord, { seq, hosts }: RecordedFault): strin
     .sort((a, b) => b.stopped!.step - a.stopped!.step);
   if (hit === undefined) return 'a statement gave way to others';
   const { row } = observations[hit.stopped!.observed]!.observation as ObservationOf<'statementPaused'>;
-  const where = row === 1 ? 'before its first write or lock' : 'between two rows';
+  const { stoppedFirst, stoppedLater } = pauseWordsOf(hit);
   const [sender, server] = [hit.asker, hit.server].map((host) => hostName(host, record));
-  if (hit.protocol === 'mongodb') {
-    const when = readsThenWrites(hit)
-      ? 'found no document, and then, before its insert'
-      : 'and then, between two documents';
-    return `${server!} began ${withPlace(hit)} for ${sender!}, ${when}, gave way to other commands`;
-  }
-  return `${server!} began ${withPlace(hit)} for ${sender!}, took its snapshot, and then, ${where}, gave way to other statements`;
+  return `${server!} began ${withPlace(hit)} for ${sender!}, ${row === 1 ? stoppedFirst : stoppedLater}`;
 }
 
 /** The last one that was answered on the connection that the fault hit. */

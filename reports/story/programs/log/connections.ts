@@ -1,5 +1,5 @@
 /** Connections that were opened, refused or ended. */
-import { hasStatements } from '../../../../properties/data/step.ts';
+import { causeWithId, isBoot } from '../../../../core/text/causes.ts';
 import type { Change, Connection } from '../../../../properties/run/connections.ts';
 import { connectionsOf, isComplete } from '../../../../properties/run/connections.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
@@ -93,8 +93,10 @@ function opening({ record }: Run, connection: Connection): Entry {
 function isAtStart(record: RunRecord, { changes: [attempt], client, server }: Connection): boolean {
   const hasEnded = ({ change, observed }: Change): boolean =>
     observed < attempt!.observed && !change.startsWith('connect');
+  const cause = causeWithId(attempt!.cause);
   return (
-    /^boot \d+\.1$/.test(attempt!.cause) &&
+    cause.kind === 'boot' &&
+    cause.boot === 1 &&
     ![...connectionsOf(record).values()].some(
       (other) => other.client === client && other.server === server && other.changes.some(hasEnded),
     )
@@ -124,8 +126,7 @@ function ending(run: Run, connection: Connection): Entry[] {
     kind: 'connection',
     ...whenAndWho(record, first),
     ...('how' in first ? {} : whyAndWhere(first)),
-    ...(open[0] !== undefined &&
-      ('how' in first || first.cause.startsWith('boot ')) && { cause: open[0].cause }),
+    ...(open[0] !== undefined && ('how' in first || isBoot(first.cause)) && { cause: open[0].cause }),
     peer,
     text: [
       'how' in first ? `${first.how}, which ended ${name}` : wordsOf(first, name),
@@ -154,13 +155,14 @@ function weightOf(run: Run, connection: Connection, end: Change | null): Pick<En
     end.timerMs !== undefined || requestsOn(run, connection).every(({ isRoutine }) => isRoutine);
   return {
     isBad: false,
-    isRoutine: end.isClient && hasStatements(connection.requests[0]?.protocol ?? '') && isSpare,
+    isRoutine: end.isClient && connection.requests[0]?.facts?.kind === 'statement' && isSpare,
   };
 }
 
 function hasOpenTransaction(run: Run, connection: Connection): boolean {
   const last = requestsOn(run, connection).at(-1);
-  return last?.inTransaction === true && !/^\s*(commit|end|abort|rollback(?!\s+to\b))\b/i.test(last.text);
+  const part = last?.facts.transaction;
+  return last?.inTransaction === true && part !== 'commit' && part !== 'rollback';
 }
 
 function requestsOn({ requests }: Run, connection: Connection): readonly Request[] {
@@ -188,7 +190,7 @@ function reasonOf({ timerMs, timerLine, error }: Change): string {
   return error === undefined ? timer : `${timer} with ${oneLine(error)}`;
 }
 
-/** `its connection 2 to redis`, `connection 2 from api`. */
+/** `its connection 2 to db`, `connection 2 from api`. */
 function nameOf(
   record: RunRecord,
   { client, server, number, ofServer }: Connection,

@@ -1,5 +1,6 @@
 /** What happens inside a program, where no request shows it: cancelled timers, and reads of a clock. */
 import type { ObservationOf } from '../../../../core/observe.ts';
+import { causeWithId } from '../../../../core/text/causes.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import { instant, preciseDuration } from '../../../words/figures.ts';
 import { formatObservation } from '../../../words/observation-words.ts';
@@ -38,7 +39,7 @@ function cancelEntries(record: RunRecord): readonly Entry[] {
     const { timer } = cancel;
     const when = whenAndWho(record, cancel);
     const dueUs = when.at + timer.leftMs * 1_000;
-    if (timer.isReplaced || dueUs > record.untilUs || cancel.cause.startsWith('check ')) return [];
+    if (timer.isReplaced || dueUs > record.untilUs || causeWithId(cancel.cause).kind === 'check') return [];
     const text = `cancelled ${timerWords(timer)}, due at ${instant(dueUs)}. That line set no later one`;
     return [{ kind: 'detail', ...when, ...whyAndWhere(cancel), text }];
   });

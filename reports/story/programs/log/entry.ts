@@ -23,7 +23,7 @@ export type EntryKind =
   | 'timer'
   /** Inside a program: a read of its clock, a cancelled timer, a promise that never settles. */
   | 'detail'
-  /** A key of Redis expired. */
+  /** A key expired. */
   | 'expiry'
   /** A final check ended. */
   | 'check';
@@ -43,11 +43,13 @@ export interface Entry {
    * What the program worked on: the id of a request, `call 12`, `check NAME`, `timer 3.1.4` or `boot 3.1`.
    */
   readonly cause?: string;
+  /** Only for the kind `call`. `words`: `pay(order: 7)`. */
+  readonly called?: { readonly functionName: string; readonly words: string };
   /** The host at the other end. */
   readonly peer?: number;
   /** The line in the program's own files: `src/shop.ts:14`. */
   readonly place?: string;
-  /** The line in a package: `ioredis/built/Redis.js:332`. */
+  /** The line in a package: `undici/lib/core/request.js:332`. */
   readonly within?: string;
   /** The line of a package that called the program's function: a queue, a cache, a retry. */
   readonly wrapper?: string;

@@ -1,5 +1,6 @@
 /** Errors that programs threw, and who caught them last. */
 import type { ObservationOf } from '../../../../core/observe.ts';
+import { isBoot } from '../../../../core/text/causes.ts';
 import type { Noted } from '../../../../properties/run/connections.ts';
 import { requestsOf } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
@@ -21,8 +22,8 @@ export function errorEntries(record: RunRecord): readonly Entry[] {
     if (!errors.has(seen.error)) errors.set(seen.error, []);
     errors.get(seen.error)!.push(seen);
   });
-  const expected = requestsOf(record).flatMap(({ isRoutine, answer }) =>
-    isRoutine === true && answer?.startsWith('error ') === true ? answer.slice('error '.length) : [],
+  const expected = requestsOf(record).flatMap(({ isRoutine, answerFacts }) =>
+    isRoutine === true ? (answerFacts?.error ?? []) : [],
   );
   return inOrder([...errors.values()].flatMap((way) => entryOf(record, way, expected)));
 }
@@ -43,7 +44,7 @@ function entryOf(record: RunRecord, way: readonly Seen[], expected: readonly str
     !isOwn &&
     !isUncaught &&
     (isLoading || text.includes('/.dockerenv') || expected.some((one) => text.includes(one)));
-  const cause = way.findLast((one) => !one.cause.startsWith('boot '))?.cause ?? first.cause;
+  const cause = way.findLast((one) => !isBoot(one.cause))?.cause ?? first.cause;
   // An error of Node has no line. Then it is where it first met the program.
   const lines = {
     place:

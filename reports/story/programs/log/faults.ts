@@ -112,7 +112,7 @@ function wordsFor(id: string, names: string, args: NonNullable<RecordedFault['ar
   }
 }
 
-/** `the network was cut between api and redis`. Hosts with the same cuts are named together. */
+/** `the network was cut between api and db`. Hosts with the same cuts are named together. */
 function cutInWords(record: RunRecord, cut: NonNullable<RecordedFault['cut']>): string {
   const isCut = new Set(cut.map(([from, to]) => `${from} ${to}`));
   const ways = new Map<string, { readonly from: string[]; readonly to: string; readonly isBoth: boolean }>();

@@ -20,11 +20,11 @@ export function powerCutNotes(record: RunRecord, requests: readonly Request[]): 
   const cuts = notedIn(record, 'crashed').filter(({ power }) => power);
   const syncs = notedIn(record, 'fileSynced');
   const latest = new Map<string, Request>();
-  for (const use of requests.filter(({ protocol }) => protocol === 'file')) {
+  for (const use of requests.filter(({ facts }) => facts.kind === 'file')) {
     const file = `${use.server} ${use.used[0]!.key}`;
     const last = latest.get(file);
     latest.set(file, use);
-    if (last === undefined || !use.text.startsWith('read ') || last.answer === use.answer) continue;
+    if (last === undefined || use.facts.effect !== 'reads' || last.answer === use.answer) continue;
     const isOnHost = ({ step }: { readonly step: number }): boolean => record.steps.host[step] === use.server;
     const cut = cuts.find((one) => isOnHost(one) && one.step > last.taken && one.step <= use.taken);
     if (cut === undefined) continue;

@@ -1,5 +1,4 @@
 /** Puts the log of a recorded run together from its sources. */
-import { shapeOfMongoCall } from '../../../../properties/data/mongodb.ts';
 import type { Finding } from '../../../../properties/finding.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
 import type { Request } from '../../../../properties/run/requests.ts';
@@ -68,10 +67,10 @@ function shapeOf(record: RunRecord, { kind, host, place, within, text, request, 
   const what =
     request === undefined
       ? withoutNumbers(kind === 'call' || kind === 'result' ? text.replace(/\(.*/s, '') : text)
-      : request.protocol === 'http' && place !== undefined
+      : request.facts.kind === 'http' && place !== undefined
         ? request.text.split(' ', 1)[0]
         : skeletonOf(request);
-  const status = request?.protocol === 'http' ? request.answer?.match(/\b[1-5]\d\d\b/)?.[0] : '';
+  const status = request?.facts.kind === 'http' ? request.answer?.match(/\b[1-5]\d\d\b/)?.[0] : '';
   const line = kind === 'timer' ? (within ?? place) : place;
   return [kind, serviceOf(record, host), line, what, status, isBad === true].join('|');
 }
@@ -104,13 +103,9 @@ function nameOf(record: RunRecord, entry: Draft, strand: Strand | null, polls: R
 }
 
 /** A request without its values, which a race may change: even its key. */
-function skeletonOf({ protocol, text }: Request): string {
-  if (protocol === 'mongodb') return shapeOfMongoCall(text);
-  const words =
-    protocol === 'postgres'
-      ? [text.replaceAll(/'[^']*'/g, '')]
-      : text.split(' ', protocol === 'redis' ? 1 : 2);
-  return withoutNumbers(words.join(' '));
+function skeletonOf({ facts, text }: Request): string {
+  if (facts.kind === 'command') return facts.name;
+  return withoutNumbers(facts.kind === 'statement' ? facts.shape : text.split(' ', 2).join(' '));
 }
 
 /**
@@ -149,6 +144,6 @@ function withEvidence(record: RunRecord, entries: readonly Draft[], finding: Fin
 
 /** A use of a file names the request for which the program worked. */
 function isUseBy({ request, seq }: Draft, id: unknown, inEvent: number): boolean {
-  if (request?.protocol === 'file') return request.cause === id && seq === inEvent;
-  return request?.protocol !== 'http' && request?.id === id;
+  if (request?.facts.kind === 'file') return request.cause === id && seq === inEvent;
+  return request?.facts.kind !== 'http' && request?.id === id;
 }

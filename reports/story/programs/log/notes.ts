@@ -24,7 +24,7 @@ export function notesOf(
     const note =
       staleWrite(request, (use) => lastRead.get(readOf(use))) ??
       changesOfScript(request) ??
-      (/^S?PUBLISH /i.test(request.text) && request.answer === '0' ? 'Nobody was subscribed' : null) ??
+      (request.answerFacts?.isUnheard === true ? 'Nobody was subscribed' : null) ??
       (times === 2 ? 'This was the second time' : null);
     if (note !== null) notes.set(request.id, note);
     for (const use of request.used) if (use.fields === undefined) lastRead.set(readOf(use), use.after);
@@ -35,31 +35,33 @@ export function notesOf(
 /** Whether it has another effect each time. Requests of clients are the load, and repeat by chance. */
 function adds(request: Request): boolean {
   if (
-    request.cause.startsWith('call ') ||
+    request.causedBy.kind === 'call' ||
     !changesData(request) ||
     request.answer?.startsWith('503 ') === true
   )
     return false;
-  return /^(POST \S+ \S|INSERT |XADD |[LR]PUSH |PUBLISH )/i.test(request.text);
+  const { kind, action } = request.facts;
+  // A POST without a body is mostly a command, which may well come twice.
+  if (kind === 'http') return /^POST \S+ \S/.test(request.text);
+  return action === 'appends' || (action === 'publishes' && kind === 'command');
 }
 
 /** A write replaces a value that has changed since the same work read it. */
 function staleWrite(
-  { text, used }: Request,
+  { facts, used }: Request,
   readBefore: (use: DataUse) => string | null | undefined,
 ): string | null {
   const [use] = used;
-  if (use === undefined || !/^(SET|SETEX|PSETEX|DEL|UNLINK|write|rename) /i.test(text) || / NX\b/i.test(text))
-    return null;
+  if (use === undefined || facts.isBlind !== true) return null;
   const read = readBefore(use);
   if (read === undefined || read === use.before || use.before === null) return null;
   return `It replaced ${shortValue(use.before)}, though the sender had last seen ${shortValue(read ?? 'nothing')}`;
 }
 
 /** The text of a script does not say what it did. */
-function changesOfScript({ text, used }: Request): string | null {
+function changesOfScript({ facts, used }: Request): string | null {
   const changed = used.filter(({ before, after }) => before !== after);
-  if (!/^(EVAL|FCALL)/i.test(text) || changed.length === 0) return null;
+  if (facts.action !== 'script' || changed.length === 0) return null;
   const words = changed
     .slice(0, changesMax)
     .map(({ key, after }) => (after === null ? `removed ${key}` : `set ${key} to ${shortValue(after)}`));

@@ -1,6 +1,7 @@
 /** What programs did besides their requests: calls of clients, printed lines, timers, ends and restarts. */
 import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
 import type { Observation, ObservationOf } from '../../../../core/observe.ts';
+import { idOfCall, idOfCheck } from '../../../../core/text/causes.ts';
 import { countWhile, type RunRecord } from '../../../../properties/run/run-record.ts';
 import { preciseDuration } from '../../../words/figures.ts';
 import { formatObservation, oneLine, shortValue } from '../../../words/observation-words.ts';
@@ -59,14 +60,15 @@ function ofCall(observation: Observation, functions: Map<number, string>, before
     const { id, op } = observation as ObservationOf<'invoked'>;
     const { f, function: name = f, ...fields } = (op ?? {}) as { readonly [name: string]: unknown };
     const values = Object.entries(fields).map(([field, value]) => `${field}: ${shortValue(value)}`);
-    functions.set(id, String(name));
+    const functionName = String(name);
+    functions.set(id, functionName);
     // The request of a route is a step of its own, with the values that were sent.
-    const text = `called ${String(name)}${isRoute(String(name)) ? '' : `(${values.join(', ')})`}`;
-    return { kind: 'call', cause: `call ${id}`, text };
+    const words = isRoute(functionName) ? functionName : `${functionName}(${values.join(', ')})`;
+    return { kind: 'call', cause: idOfCall(id), text: `called ${words}`, called: { functionName, words } };
   }
   if (observation.kind !== 'completed') return null;
   const { id, outcome, value } = observation as ObservationOf<'completed'>;
-  const [name, cause] = [functions.get(id) ?? 'its call', `call ${id}`];
+  const [name, cause] = [functions.get(id) ?? 'its call', idOfCall(id)];
   if (outcome === 'ok') {
     const result = value === null ? '' : `: ${cut(JSON.stringify(value) ?? String(value), valueMax)}`;
     return { kind: 'result', cause, text: `returned from ${shownCall(name)}${result}` };
@@ -103,7 +105,7 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
       return ofExpiry(record, observation as ObservationOf<'dataExpired'>, atUs);
     case 'judged': {
       const { name, problem } = observation as ObservationOf<'judged'>;
-      return { kind: 'check', cause: `check ${name}`, text: text(), isBad: problem !== null };
+      return { kind: 'check', cause: idOfCheck(name), text: text(), isBad: problem !== null };
     }
     default:
       return null;
@@ -113,10 +115,16 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
 /** Built-in servers have started by then. */
 const greetingUs = 100_000;
 
-/** The driver of MongoDB watches its server and its pool all the time. */
-const ofMonitor = /^mongodb\/lib\/(sdam\/monitor|cmap\/connection_pool)/;
-
-function ofTimer({ place, within, wrapper, repeats, ms, cause, work }: ObservationOf<'timerRan'>): Said {
+function ofTimer({
+  place,
+  within,
+  wrapper,
+  repeats,
+  ms,
+  cause,
+  work,
+  isRoutine,
+}: ObservationOf<'timerRan'>): Said {
   const length = ms === undefined ? '' : ` of ${preciseDuration(ms * 1_000)}`;
   const owner = work ?? cause;
   return {
@@ -126,11 +134,11 @@ function ofTimer({ place, within, wrapper, repeats, ms, cause, work }: Observati
     ...(place !== '' && { place }),
     ...(within !== undefined && { within }),
     ...(wrapper !== undefined && { wrapper }),
-    ...(place === '' && ofMonitor.test(within ?? '') && { isRoutine: true }),
+    ...(isRoutine === true && { isRoutine }),
   };
 }
 
-/** Redis removes a key when it next looks at it. The entry stands where the key's time ended. */
+/** A server removes a key when it next looks at it. The entry stands where the key's time ended. */
 function ofExpiry({ steps }: RunRecord, expired: ObservationOf<'dataExpired'>, atUs: number): Said {
   const { key, value, agoUs } = expired;
   const text = `let ${cut(oneLine(key), valueMax)} expire, which held ${shortValue(value)}`;

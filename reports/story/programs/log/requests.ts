@@ -14,9 +14,6 @@ const answerMax = 140;
 const slowUs = 20_000;
 const finalUs = 500_000;
 
-/** After these commands of Redis, it matters which connection the next ones take. */
-const keepsState = /^(WATCH|SELECT \d+$|B[LRZ]|WAIT|XREAD.* BLOCK )/i;
-
 const stubDid = {
   error: 'The stub failed it on purpose, and did not execute it',
   'lost-answer': 'The stub executed it, and lost the answer on purpose',
@@ -35,7 +32,7 @@ export function requestEntries(
     const { request, how } = observation as ObservationOf<'stubFailed'>;
     failed.set(request, stubDid[how]);
   }
-  const stateful = new Set(requests.filter(({ text }) => keepsState.test(text)).map(linkOf));
+  const stateful = new Set(requests.filter(({ facts }) => facts.bindsConnection === true).map(linkOf));
   const stops = stoppedIn(record, requests);
   const raced = new Set([...stops].flatMap(([id, { rival }]) => (rival === undefined ? [] : [id, rival])));
   return withoutQueued(requests).flatMap((request) => {
@@ -78,17 +75,17 @@ function linkOf({ asker, server }: Request): string {
   return `${asker} ${server}`;
 }
 
-/** Redis runs a transaction in one step, so its commands become a part of its `EXEC`. */
+/** Queued commands run in one step, so they become a part of their commit. */
 function withoutQueued(requests: readonly Request[]): readonly Request[] {
   const open = new Map<string, Request[]>();
   const left = new Map(requests.map((one) => [one.id, one]));
   for (const one of requests) {
-    if (one.protocol !== 'redis') continue;
+    if (one.facts.kind !== 'command') continue;
     const connection = `${linkOf(one)} ${one.connection}`;
     const queued = open.get(connection);
-    if (/^MULTI$/i.test(one.text)) open.set(connection, [one]);
-    else if (one.answer === 'QUEUED') queued?.push(one);
-    else if (queued !== undefined && /^EXEC$/i.test(one.text)) {
+    if (one.facts.transaction === 'begin') open.set(connection, [one]);
+    else if (one.answerFacts?.isQueued === true) queued?.push(one);
+    else if (queued !== undefined && one.facts.transaction === 'commit') {
       for (const { id } of queued) left.delete(id);
       left.set(one.id, { ...one, text: [...queued, one].map((part) => requestWords(part)).join('; ') });
       open.delete(connection);
@@ -98,7 +95,7 @@ function withoutQueued(requests: readonly Request[]): readonly Request[] {
 }
 
 function entriesOf(record: RunRecord, request: Request, isStateful: boolean, note: string): readonly Draft[] {
-  const { protocol, taken, answered, observed, answerObserved = observed } = request;
+  const { facts, taken, answered, observed, answerObserved = observed } = request;
   const { at } = record.steps;
   const answer = answerWords(request);
   const [asker, words] = [askerWords(record, request, isStateful), requestWithHeaders(request)];
@@ -108,19 +105,19 @@ function entriesOf(record: RunRecord, request: Request, isStateful: boolean, not
     kind,
     order: isAnswer ? end.observed : observed,
     text,
-    gist: protocol === 'http' && kind === 'request' ? words : `${words} → ${answer}`,
+    gist: facts.kind === 'http' && kind === 'request' ? words : `${words} → ${answer}`,
   });
-  if (protocol === 'file') return [entry('request', false, `${fileWords(request)}${note}`)];
+  if (facts.kind === 'file') return [entry('request', false, `${fileWords(request)}${note}`)];
   const got = `got from ${asker}: ${words}`;
   const silence = isFinal(record, taken) ? 'did not answer' : 'had not answered yet';
   if (answer === null) return [entry('request', false, `${got}, and ${silence}${note}`)];
   const waitedUs = at[answered]! - at[taken]!;
   const isSlow = waitedUs > slowUs;
   const fate = fateOf(record, request);
-  if (protocol !== 'http') {
+  if (facts.kind !== 'http') {
     const after = isSlow ? `, after ${preciseDuration(waitedUs)}${lockWords(record, request)}` : '';
     // What waits for a lock or for data takes effect when it is answered.
-    const hasWaited = isSlow || actsAtEnd(request) || /^B[LRZ]|^XREAD.* BLOCK /i.test(request.text);
+    const hasWaited = isSlow || actsAtEnd(request) || facts.blocks === true;
     return [entry('request', hasWaited, `answered ${asker}${after}: ${words} → ${answer}${fate}${note}`)];
   }
   const when = isSlow ? `, answered at ${instant(at[answered]!)}` : '';
@@ -137,39 +134,52 @@ function aboutRequest(
   step: number,
   answer: string | null,
 ): Omit<Draft, 'kind' | 'order' | 'text'> {
-  const { id, asker, server, place, within, wrapper, protocol, cause, isRoutine = false } = request;
+  const { id, asker, server, place, within, wrapper, facts, cause, isRoutine = false } = request;
   return {
     seq: steps.seq[step]!,
     at: steps.at[step]!,
     host: server,
     peer: asker,
-    cause: protocol === 'file' ? cause : id,
+    cause: facts.kind === 'file' ? cause : id,
     request,
     isRoutine,
     ...(step === request.taken && request.sent >= 0 && { sentIn: steps.seq[request.sent]! }),
-    isBad: protocol !== 'file' && (answer === null || /^(error |[45]\d\d )/.test(answer)),
+    isBad: hasFailed(request, answer),
     ...(place !== '' && { place }),
     ...(within !== undefined && { within }),
     ...(wrapper !== undefined && { wrapper }),
   };
 }
 
+function hasFailed({ facts, answerFacts }: Request, answer: string | null): boolean {
+  if (facts.kind === 'file') return false;
+  if (answer === null) return true;
+  return facts.kind === 'http' ? /^[45]\d\d /.test(answer) : answerFacts?.error !== undefined;
+}
+
 /** `api, sent at 1.204 s`, or `api (connection 2, in a transaction)`. */
 function askerWords(record: RunRecord, request: Request, isStateful: boolean): string {
-  const { asker, sent, taken, protocol, connection, inTransaction } = request;
+  const { asker, sent, taken, facts, connection, inTransaction } = request;
   const { at } = record.steps;
-  const isSql = protocol === 'postgres';
-  if (protocol === 'mongodb' && inTransaction === true)
-    return `${hostName(asker, record)} (in a transaction)`;
-  const transaction = !isSql ? '' : inTransaction === true ? ', in a transaction' : ', no transaction';
+  const isOnConnection = facts.hasConnectionTransactions === true;
+  if (!isOnConnection && inTransaction === true) return `${hostName(asker, record)} (in a transaction)`;
+  const transaction = !isOnConnection
+    ? ''
+    : inTransaction === true
+      ? ', in a transaction'
+      : ', no transaction';
   const on =
-    (isSql || isStateful) && connection !== undefined ? ` (connection ${connection}${transaction})` : '';
+    (isOnConnection || isStateful) && connection !== undefined
+      ? ` (connection ${connection}${transaction})`
+      : '';
   const when = sent >= 0 && at[taken]! - at[sent]! > slowUs ? `, sent at ${instant(at[sent]!)}` : '';
   return `${hostName(asker, record)}${on}${when}`;
 }
 
 function requestWithHeaders(request: Request): string {
-  const words = /^MULTI; /i.test(request.text) ? cut(request.text, 2 * answerMax) : requestWords(request);
+  // The parts of a commit that stands for its queued commands are short already.
+  const isJoined = request.facts.kind === 'command' && request.facts.transaction === 'commit';
+  const words = isJoined ? cut(request.text, 2 * answerMax) : requestWords(request);
   return request.headers === undefined ? words : `${words} [${request.headers}]`;
 }
 
@@ -202,8 +212,15 @@ function fateOf(record: RunRecord, { asker, answered, heard, cancelled }: Reques
   return at[heard]! - at[answered]! > slowUs ? `; ${name} got it at ${instant(at[heard]!)}` : '';
 }
 
+const pastTenses: { readonly [verb: string]: string } = {
+  write: 'wrote',
+  change: 'changed',
+  remove: 'removed',
+  rename: 'renamed',
+};
+
 /** `read /stock.json: {"soap":3}` */
-function fileWords({ text, answer }: Request): string {
-  const what = text.replace(/^write/, 'wrote').replace(/^(change|remove|rename)/, '$1d');
+function fileWords({ facts: { name }, text, answer }: Request): string {
+  const what = (pastTenses[name] ?? name) + text.slice(name.length);
   return answer === null ? what : `${what}: ${cut(oneLine(answer), answerMax)}`;
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { factsOf } from '../../../../sim/servers/notes.test-support.ts';
 import { shortRequest } from './shorten.ts';
 
 const columns = ['id', 'name', 'harbour', 'colour', 'description'];
@@ -24,7 +25,7 @@ test.each([
     `UPDATE boats SET description = '${'x'.repeat(23)}…', seats = seats - 1 WHERE name = 'gull'`,
   ],
 ])('SQL keeps its tables and conditions: %#', (text, short) => {
-  expect(shortRequest({ protocol: 'postgres', text, values: ['gull'] }, 60)).toBe(short);
+  expect(shortRequest({ facts: factsOf('postgres', text), text, values: ['gull'] }, 60)).toBe(short);
 });
 
 test.each([
@@ -35,7 +36,7 @@ test.each([
   ],
   ['redis', `SET page:7 ${long}: PX 500 NX`, /^SET page:7 x+…x+: PX 500 NX$/],
 ] as const)('short values stay behind a long one: %s', (protocol, text, short) => {
-  const line = shortRequest({ protocol, text, values: [] }, 60);
+  const line = shortRequest({ facts: factsOf(protocol, text), text, values: [] }, 60);
   expect(line).toMatch(short);
   expect(line.length).toBeLessThanOrEqual(60);
 });

@@ -5,13 +5,13 @@ import { shortSql } from './short-sql.ts';
 
 /** Long values are cut to these lengths, one after the other, until the text fits. */
 const VALUE_LENGTHS = [48, 24, 12];
-/** The options of a command, such as `upsert`, stand at its end. */
-const MONGO_MAX = 200;
+/** The options of a method call, such as `upsert`, stand at its end. */
+const CALL_MAX = 200;
 
 /** The values are in place of the parameters. SQL may be longer than `max`: its conditions are never cut. */
-export function shortRequest(request: Pick<Request, 'protocol' | 'text' | 'values'>, max: number): string {
-  if (request.protocol === 'postgres') return shortSql(wholeText(request), max);
-  if (request.protocol === 'mongodb') return shortText(request.text, Math.max(max, MONGO_MAX));
+export function shortRequest(request: Pick<Request, 'facts' | 'text' | 'values'>, max: number): string {
+  if (request.facts.syntax === 'sql') return shortSql(wholeText(request), max);
+  if (request.facts.syntax === 'call') return shortText(request.text, Math.max(max, CALL_MAX));
   // The command with its key, or the method with its path.
   const [, head = '', rest = ''] = /^(\S*(?: \S{1,120}(?!\S))?)(.*)$/s.exec(request.text)!;
   const room = Math.max(max - head.length - 1, VALUE_LENGTHS[0]! / 2);

@@ -1,6 +1,5 @@
-/** SQL statements that did not run at one moment: when each began, and what it missed from then on. */
-import { mongoCallIn } from '../../../../properties/data/mongodb.ts';
-import { hasStatements } from '../../../../properties/data/step.ts';
+/** Statements that did not run at one moment: when each began, and what it missed from then on. */
+import type { PauseWords } from '../../../../core/observe.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
 import type { Request } from '../../../../properties/run/requests.ts';
 import { countWhile, type RunRecord } from '../../../../properties/run/run-record.ts';
@@ -27,23 +26,28 @@ interface Commit {
   readonly observed: number;
 }
 
-const writesRows = /^\s*(with\b.*\b)?(insert|update|delete|merge)\b/is;
-const locksRows = /\bfor\s+(update|share|no\s+key|key\s+share)\b/i;
-/** A statement that waits for one of these takes its snapshot afterwards. */
-const locksTable = /(^|;)\s*(lock|alter|create|drop|truncate|reindex|refresh|vacuum|cluster)\b/i;
+const plainWords: PauseWords = {
+  paused: 'gave way to other statements for a moment',
+  stoppedFirst: 'and then gave way to other statements',
+  stoppedLater: 'and then gave way to other statements',
+  waited: 'had to wait for a lock',
+  overtaken: 'It began at {began}, and {writer} changed the same data at {committed}',
+  overtakenUnseen: 'It began at {began}, and did not see that {writer} changed the same data at {committed}',
+};
 
-/** Whether its effect comes when it ends. A plain read has it at its snapshot. */
-export function actsAtEnd(request: Request): boolean {
-  const { stopped, waitedFor, text, answer } = request;
-  if (stopped === undefined) return false;
-  const isPlainRead = answer?.startsWith('SELECT') === true && !changesData(request) && !locksRows.test(text);
-  return waitedFor !== undefined || stopped.by === 'trigger' || !isPlainRead;
+export function pauseWordsOf({ facts }: Request): PauseWords {
+  return facts.pauseWords ?? plainWords;
 }
 
-/** Whether it is one SQL statement that writes and has a subquery, or an upsert of MongoDB. */
-export function readsThenWrites({ protocol, text }: Request): boolean {
-  if (protocol === 'mongodb') return mongoCallIn(text)?.isUpsert === true;
-  return protocol === 'postgres' && writesRows.test(text) && /\bselect\b/i.test(text) && !/;\s*\S/.test(text);
+/**
+ * Whether a story shows it when it ends. A plain read that found nothing stands at its snapshot. One with rows
+ * stands at its end, beside the change that it missed.
+ */
+export function actsAtEnd(request: Request): boolean {
+  const { stopped, waitedFor, facts, result } = request;
+  if (stopped === undefined) return false;
+  const isPlainRead = result?.isQuery === true && !changesData(request) && facts.locks === undefined;
+  return waitedFor !== undefined || stopped.by === 'trigger' || !isPlainRead || !result.isEmpty;
 }
 
 /** By request. A short pause in which nothing happened to the statement's data is left out. */
@@ -51,9 +55,7 @@ export function stoppedIn(record: RunRecord, requests: readonly Request[]): Read
   const stopped = requests.filter(actsAtEnd);
   if (stopped.length === 0) return new Map();
   const commits = commitsIn(requests);
-  const tableLocks = requests.filter(
-    ({ protocol, text }) => protocol === 'postgres' && locksTable.test(text),
-  );
+  const tableLocks = requests.filter(({ facts }) => facts.locks === 'table');
   const upTo = (observed: number): number =>
     countWhile(commits.length, (i) => commits[i]!.observed < observed);
   return new Map(
@@ -85,40 +87,35 @@ function connectionWords(
 }
 
 function howWords(record: RunRecord, request: Request): string {
-  if (request.protocol === 'mongodb' && request.waitedFor !== undefined)
-    return 'had to wait for an open transaction';
-  if (request.protocol === 'mongodb')
-    return `${readsThenWrites(request) ? 'found no document' : 'was half done'}, and gave way to other commands for a moment`;
   const holders = holderWords(record, request);
-  const paused = 'took its snapshot, and gave way to other statements for a moment';
-  const waited = `had to wait for a lock${holders === '' ? '' : ` of ${holders}`}`;
+  const { paused, waited: hadToWait } = pauseWordsOf(request);
+  const waited = holders === '' ? hadToWait : `${hadToWait} of ${holders}`;
   if (request.waitedFor === undefined) return paused;
   return request.stopped!.by === 'lock' ? waited : `${paused}. Then it ${waited}`;
 }
 
 /** Whether it writes what a subquery has read in its first snapshot. One that locks rows reads them again. */
 function readsOldData(request: Request, tableLocks: readonly Request[]): boolean {
-  const { text, waitedFor = [] } = request;
+  const { facts, waitedFor = [] } = request;
   const isOfHolder = (one: Request): boolean =>
     waitedFor.some(({ asker, connection }) => one.asker === asker && one.connection === connection);
-  return readsThenWrites(request) && !locksRows.test(text) && !tableLocks.some(isOfHolder);
+  return facts.readsThenWrites === true && facts.locks !== 'rows' && !tableLocks.some(isOfHolder);
 }
 
 function meanwhileWords(
   record: RunRecord,
-  { stopped, protocol }: Request,
+  request: Request,
   { write, step }: Commit,
   isBlind: boolean,
 ): string {
-  const [began, committed] = [stopped!.step, step].map((one) => instant(record.steps.at[one]!));
-  if (protocol === 'mongodb') {
-    const change = `${hostName(write.asker, record)} wrote to the same collection at ${committed!}`;
-    return isBlind
-      ? `Its search at ${began!} had found no document, and ${change}. An upsert does not search again before it inserts`
-      : `It began at ${began!}, and ${change}`;
-  }
-  const fact = `It began at ${began!}, and ${connectionWords(record, write)} committed a change to the same table at ${committed!}`;
-  return isBlind ? `${fact}. Its SELECT did not see that change: it read the snapshot from before` : fact;
+  const { overtaken, overtakenUnseen } = pauseWordsOf(request);
+  const isOnConnection = write.facts.hasConnectionTransactions === true;
+  const names: { readonly [name: string]: string } = {
+    began: instant(record.steps.at[request.stopped!.step]!),
+    writer: isOnConnection ? connectionWords(record, write) : hostName(write.asker, record),
+    committed: instant(record.steps.at[step]!),
+  };
+  return (isBlind ? overtakenUnseen : overtaken).replaceAll(/\{(\w+)\}/g, (_, name: string) => names[name]!);
 }
 
 /** In their order. */
@@ -126,12 +123,12 @@ function commitsIn(requests: readonly Request[]): readonly Commit[] {
   const open = new Map<string, Request[]>();
   const commits: Commit[] = [];
   for (const one of requests) {
-    const { protocol, asker, server, connection, answer, ran } = one;
-    if (!hasStatements(protocol) || ran === undefined) continue;
+    const { asker, server, connection, result, ran } = one;
+    if (result === undefined || ran === undefined) continue;
     const key = `${asker} ${server} ${connection}`;
-    const writes = answer === 'ROLLBACK' ? [] : (open.get(key) ?? []);
-    if (answer !== 'COMMIT' && changesData(one)) writes.push(one);
-    const isCommitted = answer === 'COMMIT' || one.inTransaction !== true;
+    const writes = result.status === 'rolled-back' ? [] : (open.get(key) ?? []);
+    if (result.status !== 'committed' && changesData(one)) writes.push(one);
+    const isCommitted = result.status === 'committed' || one.inTransaction !== true;
     open.set(key, isCommitted ? [] : writes);
     if (isCommitted) for (const write of writes) commits.push({ write, ...ran });
   }

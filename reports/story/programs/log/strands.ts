@@ -1,5 +1,6 @@
 /** Finds the strand of each entry, by following its causes up to a call, a check or a timer. */
 import type { ObservationOf } from '../../../../core/observe.ts';
+import { idOfCall, idOfCheck } from '../../../../core/text/causes.ts';
 import type { Request } from '../../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import type { Strand } from './line.ts';
@@ -9,7 +10,7 @@ export function strandsOf(record: RunRecord, requests: readonly Request[]): (cau
   const byId = new Map(requests.map((one) => [one.id, one]));
   const byRoot = new Map<string, Request[]>();
   for (const one of requests) {
-    if (byId.has(one.cause) || one.isRoutine === true) continue;
+    if (one.above.length > 0 || one.isRoutine === true) continue;
     if (!byRoot.has(one.cause)) byRoot.set(one.cause, []);
     byRoot.get(one.cause)!.push(one);
   }
@@ -29,7 +30,7 @@ function ofCallsAndChecks({ observations, steps }: RunRecord): [string, Strand][
   const counts = new Map<string, number>();
   return observations.flatMap(({ step, observation }): [string, Strand][] => {
     if (observation.kind === 'judging') {
-      const key = `check ${(observation as ObservationOf<'judging'>).name}`;
+      const key = idOfCheck((observation as ObservationOf<'judging'>).name);
       return [[key, { key, kind: 'check', call: null }]];
     }
     if (observation.kind !== 'invoked') return [];
@@ -37,14 +38,14 @@ function ofCallsAndChecks({ observations, steps }: RunRecord): [string, Strand][
     const { id, op } = observation as ObservationOf<'invoked'>;
     const call = `${steps.host[step]} ${JSON.stringify(op)}`;
     counts.set(call, (counts.get(call) ?? 0) + 1);
-    return [[`call ${id}`, { key: `${call} ${counts.get(call)}`, kind: 'call', call: id }]];
+    return [[idOfCall(id), { key: `${call} ${counts.get(call)}`, kind: 'call', call: id }]];
   });
 }
 
 /** A request that is sent while the one before it has no answer begins another strand. */
 function ofRequestsAtOnce(call: Strand, requests: readonly Request[]): [string, Strand][] {
   const inOrderOfSending = requests
-    .filter(({ protocol }) => protocol === 'http')
+    .filter(({ facts }) => facts.kind === 'http')
     .sort((a, b) => a.sent - b.sent || (a.connection ?? 0) - (b.connection ?? 0) || a.order - b.order);
   const lanes: { readonly strand: Strand; busyUntil: number }[] = [];
   return inOrderOfSending.map(({ id, sent, heard }) => {
@@ -65,7 +66,7 @@ function ofTimers(byRoot: ReadonlyMap<string, readonly Request[]>): [string, Str
   const latest = new Map<string, { readonly root: string; readonly key: string; readonly until: number }>();
   for (const [root, requests] of byRoot) {
     const [first] = requests;
-    if (!root.startsWith('timer ') || first === undefined || first.place === '') continue;
+    if (first?.root.kind !== 'timer' || first.place === '') continue;
     const timer = `${first.asker} ${first.place}`;
     counts.set(timer, (counts.get(timer) ?? 0) + 1);
     const key = `timer ${timer} ${counts.get(timer)}`;

@@ -28,7 +28,7 @@ export function openRequests(look: Look): Candidate[] {
   const open = look.requests.filter(
     (one) => one.answered < 0 && !isHeldOnPurpose(one) && isStillOpen(look, momentOf(record, one.taken)),
   );
-  const keyOf = ({ taken, text }: Request): unknown[] => [record.steps.host[taken], text.split(' ')[0]];
+  const keyOf = ({ taken, facts }: Request): unknown[] => [record.steps.host[taken], facts.name];
   return folded(open, keyOf).map(([first, ...more]) => {
     const taken = momentOf(record, first.taken);
     const what = `${oneLine(shortRequest(first, TEXT_MAX), TEXT_MAX)} of ${hostName(first.asker, record)}`;
@@ -41,9 +41,9 @@ export function openRequests(look: Look): Candidate[] {
   });
 }
 
-/** Redis holds only commands that wait for data. */
+/** A server holds a command only while that waits for data. */
 function isHeldOnPurpose(request: Request): boolean {
-  return request.protocol === 'redis' && (isBackground(request) || /^[PS]?SUBSCRIBE\b/i.test(request.text));
+  return request.facts.kind === 'command' && (isBackground(request) || request.facts.action === 'subscribes');
 }
 
 function isStillOpen(look: Look, began: HostMoment): boolean {

@@ -1,4 +1,5 @@
 /** What the finders of waits share: ranks, the signs of health, and words for lines of code. */
+import { causeWithId } from '../../../../core/text/causes.ts';
 import type { Wait } from '../../../../reports/story/explanation.ts';
 import type { CodeLine, OpenPromise, Origin } from '../../../../sim/guest/index.ts';
 import { crashAfter, type Look } from './look.ts';
@@ -41,7 +42,8 @@ export function isAlive(look: Look, { process, seq }: Origin): boolean {
 
 /** Whether the program does it by itself, not for a call, a check or a request. */
 export function isBackground({ cause }: { readonly cause: string }): boolean {
-  return /^(boot|timer) /.test(cause);
+  const { kind } = causeWithId(cause);
+  return kind === 'boot' || kind === 'timer';
 }
 
 export function ownLine({ stack }: Origin): CodeLine | undefined {

@@ -53,8 +53,8 @@ function rankOf(promise: OpenPromise): Candidate['rank'] {
 function isIdleRead({ record, requests, crashes }: Look, origin: Origin): boolean {
   return (
     isBackground(origin) &&
-    requests.some(({ asker, protocol, answered, taken }) => {
-      if (asker !== origin.process.node || protocol !== 'redis' || answered >= 0) return false;
+    requests.some(({ asker, facts, answered, taken }) => {
+      if (asker !== origin.process.node || facts.kind !== 'command' || answered >= 0) return false;
       const { at, seq, node } = momentOf(record, taken);
       const isHeld = !crashes.some((crash) => crash.node === node && crash.seq > seq);
       return isHeld && at >= origin.at && at - origin.at < SENT_WITHIN_US;

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { shapeOf } from './step.ts';
+import { factsOf } from './notes.test-support.ts';
+
+const shapeOf = (protocol: string, text: string) => factsOf(protocol, text).shape;
 
 test.each([
   ['http', 'POST /v1/orders/c1x7/items?page=2 {"a":1}', 'POST /v1/orders/*/items'],

@@ -1,0 +1,171 @@
+/**
+ * The facts that a server states about each request in a traced run. Checkers and reports decide by these,
+ * and never parse the text of a request. All of it is plain data.
+ */
+
+/** The work that made a program send a request. */
+export type Cause =
+  /** A client's operation, by the `id` in `invoked`. */
+  | { readonly kind: 'call'; readonly id: number }
+  /** A function that checks the outcome of the run. */
+  | { readonly kind: 'check'; readonly name: string }
+  /** A request that the program had taken. */
+  | { readonly kind: 'request'; readonly id: string }
+  /** One run of a timer that the program set by itself. */
+  | { readonly kind: 'timer'; readonly id: string }
+  /** The program's own start or loop. `boot` counts the starts of its host from 1; 0: unknown. */
+  | { readonly kind: 'boot'; readonly host: number; readonly boot: number };
+
+/** The facts that are known when a server takes a request. Only the first five are required. */
+export interface RequestFacts {
+  /**
+   * - `command`: it runs in one step, or waits for data.
+   * - `statement`: it may pause or wait for locks, and the note `statementRan` tells its end.
+   * - `file`: a program uses a file of its own host. Only reports have these.
+   */
+  readonly kind: 'http' | 'command' | 'statement' | 'file';
+  /** `POST`, `SET`, `UPDATE`, `orders.updateOne` */
+  readonly name: string;
+  /**
+   * The request with `*` and `?` in place of its values: `SET lock:*`. Repro files store shapes, so they must
+   * not change between releases.
+   */
+  readonly shape: string;
+  /** What it asks for. The later notes say what it really did. */
+  readonly effect: 'reads' | 'writes';
+  /** The grammar by which reports shorten its text: a name with arguments, a method call, or SQL. */
+  readonly syntax: 'words' | 'call' | 'sql';
+
+  /** How it writes or waits, where that matters to a story. */
+  readonly action?: 'sets' | 'removes' | 'appends' | 'publishes' | 'subscribes' | 'script';
+  /** It replaces or removes a whole value without looking at it. */
+  readonly isBlind?: boolean;
+  /** The tables or collections that it names. The keys of a command come in the notes `dataUsed`. */
+  readonly touches?: readonly Touched[];
+  /** The notes `dataUsed` tell all that it changes. */
+  readonly notesChanges?: boolean;
+  /** What a simple statement does to the rows of one table. */
+  readonly rows?: RowFacts;
+  /** Without `rows`: each table that it reads has its name in one of these. Missing: it may read any. */
+  readonly identifiers?: readonly string[];
+
+  /** Its part in a transaction. The two kinds for savepoints name theirs in `savepoint`. */
+  readonly transaction?: 'begin' | 'commit' | 'rollback' | 'savepoint' | 'rollback-to-savepoint';
+  readonly savepoint?: string;
+  /** Statements run inside a transaction that belongs to their connection, from `begin` to its end. */
+  readonly hasConnectionTransactions?: boolean;
+  /** It neither reads nor changes data: it controls a transaction or a session. */
+  readonly isControl?: boolean;
+  /** It locks rows that it only reads, or a whole table. */
+  readonly locks?: 'rows' | 'table';
+  /** It first reads and then writes, and others can act in between. */
+  readonly readsThenWrites?: boolean;
+  /** The words with which stories tell that this statement did not run at one moment. */
+  readonly pauseWords?: PauseWords;
+
+  /** It waits for data, and takes effect when it is answered. */
+  readonly blocks?: boolean;
+  /** After it, it matters which connection the next requests take. */
+  readonly bindsConnection?: boolean;
+  /** A loop that sends it with the same values again has begun a new round. */
+  readonly mayPoll?: boolean;
+  /** A worker may take its next job with it. */
+  readonly mayTakeJob?: boolean;
+  /** Drivers send it for themselves. They go on if an `optional` one fails. */
+  readonly routine?: 'required' | 'optional';
+  /** Packages prepare a new connection with it, so a page leaves it out of a call. */
+  readonly preparesConnection?: boolean;
+}
+
+/** A table or a collection that a statement names. */
+export interface Touched {
+  readonly name: string;
+  /** The values that the rows or documents have in common. Empty: it may mean all. */
+  readonly where: { readonly [field: string]: string };
+  /** A write puts values in place of others, whatever those were. */
+  readonly replaces: boolean;
+}
+
+/** A statement with one table, whose conditions compare columns with values. SQL's NULL is `'null'`. */
+export interface RowFacts {
+  /** An `INSERT … ON CONFLICT (id) DO UPDATE` is an update of the row with this id. */
+  readonly kind: 'select' | 'insert' | 'update' | 'delete';
+  /** With its schema, unless that is `public`. */
+  readonly table: string;
+  /** The columns that a `SELECT` or a `RETURNING` names; `*` stands for all. */
+  readonly reads: readonly string[];
+  /**
+   * The columns behind the names in a result that differ: `{ "m_points": "points" }`. Null: an expression.
+   */
+  readonly aliases: { readonly [name: string]: string | null };
+  /** The values that the rows have in common. Empty: all rows. */
+  readonly where: { readonly [column: string]: string };
+  /**
+   * The new values. Null: an expression, such as `points + 1`. Empty if an `INSERT` names no columns, or has
+   * several rows.
+   */
+  readonly set: { readonly [column: string]: string | null };
+  /** The amounts that expressions add to their columns: -5 for `points = points - 5`. */
+  readonly adds: { readonly [column: string]: string };
+  /**
+   * Whether nobody else can change these rows before the transaction ends. Only a `SELECT` without
+   * `FOR UPDATE` or `FOR SHARE` allows it.
+   */
+  readonly locks: boolean;
+}
+
+/** Parts of sentences about a statement that stopped. Stories fill in the names in braces. */
+export interface PauseWords {
+  /** It paused by chance: `took its snapshot, and gave way to other statements for a moment`. */
+  readonly paused: string;
+  /** A fault stopped it at the first place where it can stop, or at a later one. */
+  readonly stoppedFirst: string;
+  readonly stoppedLater: string;
+  /** `had to wait for a lock` */
+  readonly waited: string;
+  /** Another statement changed its data meanwhile. With `{began}`, `{writer}` and `{committed}`. */
+  readonly overtaken: string;
+  /** The same, if it then wrote on the basis of what it had read before. */
+  readonly overtakenUnseen: string;
+}
+
+/** The facts that are known when a statement has run. */
+export interface ResultFacts {
+  /** `committed`, `rolled-back`: it asked for that end of its transaction, or to go back to a savepoint. */
+  readonly status: 'done' | 'failed' | 'committed' | 'rolled-back';
+  readonly hasChanged: boolean;
+  /** It found or changed no row. */
+  readonly isEmpty: boolean;
+  /** It only read, and returned a result. */
+  readonly isQuery: boolean;
+  /** The number of rows or documents before which a fault can stop it. */
+  readonly stops: number;
+  /** Its writes that others see when its transaction commits. */
+  readonly writes: readonly StatementWrite[];
+}
+
+/** One write of a statement. */
+export interface StatementWrite {
+  /** `row`: it adds rows or documents. */
+  readonly kind: 'row' | 'change' | 'removal';
+  /** The table or the collection. */
+  readonly target: string;
+  /** For people: `INSERT INTO orders`. */
+  readonly label: string;
+  /** False: it was carried out and changed nothing, as with `ON CONFLICT DO NOTHING`. */
+  readonly hasChanged: boolean;
+}
+
+/** The facts of a response. */
+export interface AnswerFacts {
+  /** The server's message, if the response is an error. */
+  readonly error?: string;
+  /** Clients provoke this error on purpose, and go on. */
+  readonly isExpected?: boolean;
+  /** The server will run the request when its transaction commits. */
+  readonly isQueued?: boolean;
+  /** The request has taken an item, perhaps while another request ran. */
+  readonly hasTaken?: boolean;
+  /** The request published a message that nobody got. */
+  readonly isUnheard?: boolean;
+}

@@ -1,0 +1,38 @@
+/** Shapes of requests and keys: their text with `*` in place of ids. */
+import type { RequestFacts } from '../observe-requests.ts';
+
+/** A long shape keeps this many characters of its ends. Statements that begin alike mostly end differently. */
+const HEAD = 120;
+const TAIL = 80;
+
+export function shortShape(shape: string): string {
+  return shape.length <= HEAD + TAIL ? shape : `${shape.slice(0, HEAD)} … ${shape.slice(-TAIL)}`;
+}
+
+/** `lock:order:17` becomes `lock:order:*`. Ids that are plain words stay. */
+export function shapeOfKey(key: string): string {
+  return withoutIds(key, ':');
+}
+
+/** @param text begins with the method and the target: `POST /orders/7?page=2` */
+export function describeHttp(text: string): RequestFacts {
+  const [name = '', target = ''] = text.split(' ', 2);
+  const path = target.split('?', 1)[0]!;
+  return {
+    kind: 'http',
+    name,
+    shape: shortShape(`${name} ${withoutIds(path, '/')}`),
+    effect: ['GET', 'HEAD', 'OPTIONS'].includes(name) ? 'reads' : 'writes',
+    syntax: 'words',
+    touches: [{ name: path, where: {}, replaces: name === 'PUT' }],
+    mayPoll: name === 'GET',
+  };
+}
+
+function withoutIds(name: string, separator: string): string {
+  const isId = (part: string): boolean => /[\d@…]/.test(part) && !/^(v\d+|[\w.]+\.[A-Z]\w*)$/.test(part);
+  return name
+    .split(separator)
+    .map((part) => (isId(part) ? '*' : part))
+    .join(separator);
+}

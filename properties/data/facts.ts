@@ -1,0 +1,15 @@
+/** The facts of notes. A note that a user's own code has written may have none. */
+import type { ObservationOf, RequestFacts, ResultFacts } from '../../core/observe.ts';
+import { describeHttp } from '../../core/text/shapes.ts';
+
+export function factsOfRequest({ facts, protocol, text }: ObservationOf<'requestTaken'>): RequestFacts {
+  if (facts !== undefined) return facts;
+  if (protocol === 'http') return describeHttp(text);
+  const name = text.split(' ', 1)[0]!;
+  return { kind: 'command', name, shape: name, effect: 'reads', syntax: 'words', notesChanges: true };
+}
+
+export function factsOfResult({ facts, done }: ObservationOf<'statementRan'>): ResultFacts {
+  const status = done === '' ? 'failed' : 'done';
+  return facts ?? { status, hasChanged: false, isEmpty: false, isQuery: false, stops: 0, writes: [] };
+}

@@ -1,0 +1,34 @@
+/** All that the rest of Stormglass knows of a built-in server. README.md shows one. */
+import type { Guest, Program } from '../guest/index.ts';
+import type { Protocol } from '../wire/protocol.ts';
+
+export interface ServerDefinition<Request = unknown> {
+  /** The name of its folder, and of the function that scenarios call. */
+  readonly name: string;
+  /** Missing: it speaks HTTP, or stories show only its bytes. */
+  readonly protocol?: Protocol<Request>;
+  readonly faults: {
+    /**
+     * - `database`: the team runs it, so `production()` crashes, pauses, moves and cuts it off.
+     * - `third-party`: others keep it running. Only its connections and responses get faults.
+     */
+    readonly role: 'database' | 'third-party';
+    /** It knows the servers of these names by address, so no fault moves them while it is in the system. */
+    readonly knowsByAddress?: readonly string[];
+  };
+  /** It passes requests on. Stories follow them through it, as through any program. */
+  readonly isProxy?: boolean;
+  /** Loads what the server needs from the real machine, before a set-up runs it. */
+  prepare?(): void;
+  /** Makes `simulator().host`: the part of the server that runs in the simulator, outside its program. */
+  makeHost?(guest: Guest): unknown;
+  /** Checks a service of this kind against the other hosts of its system. Null: it fits. */
+  problemOf?(service: string, programs: readonly Program[]): SystemProblem | null;
+}
+
+/** Why services do not fit together. */
+export interface SystemProblem {
+  readonly what: string;
+  /** A sentence that says what to do. */
+  readonly next: string;
+}

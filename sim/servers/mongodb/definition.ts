@@ -1,0 +1,17 @@
+import type { ServerDefinition } from '../definition.ts';
+import type { ParsedCommand } from './facts.ts';
+import { describeCommand, describeResult } from './facts.ts';
+import { formatMongodb, formatWithoutGreetings, isMongodb } from './wire.ts';
+
+export const mongodb: ServerDefinition<ParsedCommand> = {
+  name: 'mongodb',
+  protocol: {
+    recognises: isMongodb,
+    format: formatMongodb,
+    formatUnreported: formatWithoutGreetings,
+    describe: describeCommand,
+    describeResult,
+    monitorLines: /^mongodb\/lib\/(sdam\/monitor|cmap\/connection_pool)/,
+  },
+  faults: { role: 'database' },
+};

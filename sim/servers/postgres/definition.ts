@@ -1,0 +1,20 @@
+import type { ServerDefinition } from '../definition.ts';
+import type { ParsedStatement } from './facts.ts';
+import { describeResult, describeStatement } from './facts.ts';
+import { makePostgresHost } from './host.ts';
+import { prepare } from './package.ts';
+import { formatPostgres, isStartOfPostgres } from './wire.ts';
+
+export const postgres: ServerDefinition<ParsedStatement> = {
+  name: 'postgres',
+  protocol: {
+    recognises: isStartOfPostgres,
+    format: formatPostgres,
+    formatUnreported: (data, isClient) => formatPostgres(data, isClient) ?? '',
+    describe: describeStatement,
+    describeResult,
+  },
+  faults: { role: 'database' },
+  prepare,
+  makeHost: makePostgresHost,
+};

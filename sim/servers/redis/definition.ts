@@ -1,0 +1,17 @@
+import type { ServerDefinition } from '../definition.ts';
+import type { ParsedCommand } from './facts.ts';
+import { describeAnswer, describeCommand } from './facts.ts';
+import { problemOfReplica } from './masters.ts';
+import { formatChunk } from './wire.ts';
+
+export const redis: ServerDefinition<ParsedCommand> = {
+  name: 'redis',
+  protocol: {
+    recognises: (first) => formatChunk(first, true) !== null,
+    format: formatChunk,
+    describe: describeCommand,
+    describeAnswer,
+  },
+  faults: { role: 'database' },
+  problemOf: problemOfReplica,
+};

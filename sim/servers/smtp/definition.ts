@@ -1,0 +1,6 @@
+import type { ServerDefinition } from '../definition.ts';
+
+export const smtp: ServerDefinition = {
+  name: 'smtp',
+  faults: { role: 'third-party' },
+};
