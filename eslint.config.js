@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import tseslint from 'typescript-eslint';
 import { createNodeResolver, importX } from 'eslint-plugin-import-x';
+import { serverNames } from './build/server-names.mjs';
 
 /**
  * Sources of nondeterminism, banned in everything that can reach a trace hash (ARCHITECTURE.md,
@@ -54,12 +55,22 @@ const spreadLiteral = {
   message: 'Write its fields directly, so that TypeScript finds unknown ones.',
 };
 
+/** Tests of checkers and stories get the servers' real facts for their notes from here. */
+const statedFacts = 'sim/servers/notes.test-support.ts';
+
 /** What each top-level folder may import besides itself. Tests obey as well. */
 const allowed = {
   core: [],
-  sim: ['core/ports.ts', 'core/text'],
-  properties: ['core/observe.ts', 'core/text'],
-  reports: ['core/observe.ts', 'core/text', 'properties/data', 'properties/run', 'properties/finding.ts'],
+  sim: ['core/ports.ts', 'core/observe-requests.ts', 'core/text'],
+  properties: ['core/observe.ts', 'core/text', statedFacts],
+  reports: [
+    'core/observe.ts',
+    'core/text',
+    'properties/data',
+    'properties/run',
+    'properties/finding.ts',
+    statedFacts,
+  ],
 };
 const folders = [...Object.keys(allowed), 'scenarios'];
 const folderZones = Object.entries(allowed).flatMap(([folder, exceptions]) =>
@@ -122,7 +133,10 @@ const layers = {
     ['page'],
     ['output'],
   ],
-  'scenarios/backend': [['services'], ['production', 'set-up', 'open-api', 'init-app', 'self-test']],
+  'scenarios/backend': [
+    ['services'],
+    ['servers', 'production', 'set-up', 'open-api', 'init-app', 'self-test'],
+  ],
   'scenarios/raft': [['reaches'], ['replica'], ['catalogue'], ['bugs']],
 };
 for (const name of foldersIn('sim/guest'))
@@ -155,10 +169,10 @@ const entryZones = [
     message: 'Import sim/guest/index.ts.',
   },
   {
-    target: './scenarios',
+    target: ['./scenarios/*.ts', './scenarios/!(backend)/**', './scenarios/backend/!(servers)/**'],
     from: './sim/servers',
     except: ['./index.ts'],
-    message: 'Import sim/servers/index.ts.',
+    message: "Import sim/servers/index.ts. Only a server's file of options imports from its folder.",
   },
   {
     target: inGuest(guestFolders),
@@ -247,6 +261,21 @@ export default tseslint.config(
         },
       ],
     },
+  },
+  {
+    files: ['{core,sim,properties,reports,scenarios}/**/*.ts'],
+    ignores: [
+      '**/*.{test,test-support}.ts',
+      'scenarios/dev/**',
+      // The list of servers, and the exports.
+      'sim/servers/list.ts',
+      'scenarios/index.ts',
+      'core/released-protocols.ts',
+      // The text of the README's example.
+      'scenarios/cli/payments-template.ts',
+    ],
+    plugins: { stormglass: { rules: { 'server-names': serverNames } } },
+    rules: { 'stormglass/server-names': 'error' },
   },
   // An editor shows cycles at once. `npm run check` turns this slow rule off, because knip finds them there.
   {

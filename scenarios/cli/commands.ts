@@ -26,7 +26,7 @@ export const commands = {
     options: {
       example: {
         describe:
-          'app: the backend in this folder; services: an example with HTTP and Redis; protocol: an example of processes that exchange messages',
+          'app: the backend in this folder; services: an example with a shop and a lock; protocol: an example of processes that exchange messages',
         choices: ['app', 'services', 'protocol'],
         default: 'protocol',
       },
@@ -83,9 +83,9 @@ export const commands = {
       from: text('print the trace from the event with this number on'),
       all: flag("also print acknowledgements and wake-ups of programs' hosts"),
       until: text('stop after the event with this number, and print the last events before it'),
-      focus: text('print only events of these hosts: shop-1,redis'),
+      focus: text('print only events of these hosts: shop-1,cache'),
       dump: text(
-        "print the state of these hosts at the end, or at --until: shop-1,redis; or the keys or tables that match a pattern: 'redis:jobs:*'",
+        "print the state of these hosts at the end, or at --until: shop-1,cache; or the keys or tables that match a pattern: 'cache:jobs:*'",
       ),
       print: repeated(
         "print the value of an expression each time a program runs that line: 'shop.ts:14 id', also in a package; may be repeated",

@@ -9,7 +9,6 @@ import type { App } from '../backend/init-app/app.ts';
 import { addCommand } from '../backend/init-app/manifest.ts';
 import { Project } from '../backend/init-app/project.ts';
 import { readApp, type Choices } from '../backend/init-app/read-app.ts';
-import { simulated } from '../backend/init-app/server-kinds.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
 import { checkedFolder, writeNew } from './init-files.ts';
 
@@ -55,7 +54,7 @@ function hostsOf({ main, workers, servers }: App): string[] {
   return [
     `${main.host}: ${main.run} (found by ${main.from}), two replicas`,
     ...workers.map(({ host, run }) => `${host}: ${run}`),
-    ...servers.map(({ host, kind }) => `${host}: ${simulated[kind].title}`),
+    ...servers.map(({ host, kind }) => `${host}: ${kind.title}`),
   ];
 }
 

@@ -141,6 +141,6 @@ export const protocol: Example = {
   scenario: 'tickets.scenario.ts',
   next: [
     'Then add a bug: answer before the fsync, and see which seed finds it.',
-    'For ordinary code (HTTP, Redis, PostgreSQL): npx stormglass init services',
+    'For ordinary code (HTTP, databases, queues): npx stormglass init services',
   ],
 };

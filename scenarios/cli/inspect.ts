@@ -185,7 +185,7 @@ function beyond(option: string, event: number, events: number, what: string): In
   ]);
 }
 
-/** Parses `shop,redis:jobs:*`. */
+/** Parses `shop,cache:jobs:*`. */
 function dumpOf(text: string, world: WorldPlan): { dump: number[]; dumpData: DataPattern[] } {
   const parts = text.split(',').map((part) => {
     const [name = '', ...rest] = part.split(':');

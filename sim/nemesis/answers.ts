@@ -1,7 +1,7 @@
 /**
  * Fault model: a server has done the work of a request, and its answer is lost, late or stuck. The sender
  * cannot tell that from a request that never arrived. These faults wait for an answer, because a random
- * instant hardly ever meets one in flight. They see HTTP, gRPC, Redis and SQL, but not loopback.
+ * instant hardly ever meets one in flight. They see HTTP, gRPC and the built-in databases, but not loopback.
  */
 import type { DrawContext, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Pattern } from '../plan.ts';

@@ -1,5 +1,5 @@
 /**
- * Fault model: a backend of PostgreSQL loses its core, or waits for its disk, in the middle of a statement.
+ * Fault model: a database's process loses its core, or waits for its disk, in the middle of a statement.
  * The statement has its snapshot, and other statements run before it writes.
  */
 import type { Fault, FaultControl, Nemesis } from '../faults.ts';
@@ -40,8 +40,8 @@ export interface SlowStatementOptions {
 }
 
 /**
- * Lets single statements of `postgres()` give way to others: after they have taken their snapshot, and before
- * they write or lock their first row. An upsert of `mongodb()` gives way before its insert, and a write of
+ * Lets single statements of SQL give way to others: after they have taken their snapshot, and before
+ * they write or lock their first row. An upsert of a document gives way before its insert, and a write of
  * several documents after the first.
  * @throws BadFaultError if an option is wrong
  */

@@ -1,6 +1,7 @@
 /** All that the rest of Stormglass knows of a built-in server. README.md shows one. */
 import type { Guest, Program } from '../guest/index.ts';
 import type { Protocol } from '../wire/protocol.ts';
+import type { Detection } from './detection.ts';
 
 export interface ServerDefinition<Request = unknown> {
   /** The name of its folder, and of the function that scenarios call. */
@@ -16,6 +17,8 @@ export interface ServerDefinition<Request = unknown> {
     /** It knows the servers of these names by address, so no fault moves them while it is in the system. */
     readonly knowsByAddress?: readonly string[];
   };
+  /** Missing: `init app` never writes it into a scenario. */
+  readonly detection?: Detection;
   /** It passes requests on. Stories follow them through it, as through any program. */
   readonly isProxy?: boolean;
   /** Loads what the server needs from the real machine, before a set-up runs it. */

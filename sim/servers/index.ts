@@ -2,6 +2,7 @@
 export { attachServer } from './attach.ts';
 export type { ServerDefinition } from './definition.ts';
 export { definitionOf, definitions, hasFixedAddress, protocols } from './definitions.ts';
+export type { Detection, ServerOptions, Signs, SqlClient } from './detection.ts';
 export { kindOf, serverProgram } from './programs.ts';
 export { withServers } from './run-scope.ts';
 export { inTrial } from './trial.ts';

@@ -88,7 +88,7 @@ export const lockRules = {
     return true;
   },
 
-  /** Which waiter is dropped to make room: none. A full queue refuses (redisson#3004). */
+  /** Which waiter is dropped to make room: none. A full queue refuses, so that no waiter is forgotten. */
   evictedByNewcomer(_waiting: number): number {
     return -1;
   },

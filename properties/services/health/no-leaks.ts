@@ -33,7 +33,7 @@ const words: {
 };
 const order = Object.keys(words);
 
-/** Exceptions are services, lines (`shop.ts:14`, `ioredis/*`), or `timers`, `listeners` and the like. */
+/** Exceptions are services, lines (`shop.ts:14`, `undici/*`), or `timers`, `listeners` and the like. */
 export function noLeaks(options: Exceptions): Property {
   const isExcepted = exceptedBy(options);
   return {

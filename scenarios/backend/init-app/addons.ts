@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { installed, installedBelow, type Installed, type Manifest } from './manifest.ts';
 import type { Project } from './project.ts';
+import { serverKinds } from './server-kinds.ts';
 import type { Sources } from './sources.ts';
 
 export interface Addons {
@@ -23,9 +24,17 @@ const standIns = new Map([
   ['@node-rs/argon2', { module: './argon2.cjs', needs: 'hash-wasm' }],
 ]);
 const computing =
-  /^(sharp|canvas|re2|lz4|snappy|iconv|libxmljs2?|sodium-native|farmhash|xxhash(-addon)?|@css-inline\/css-inline|@resvg\/resvg-js|@mongodb-js\/zstd|@napi-rs\/(canvas|image|snappy|lzma|blake-hash)|@node-rs\/(crc32|xxhash|jieba|jsonwebtoken))$/;
+  /^(sharp|canvas|re2|lz4|snappy|iconv|libxmljs2?|sodium-native|farmhash|xxhash(-addon)?|@css-inline\/css-inline|@resvg\/resvg-js|@napi-rs\/(canvas|image|snappy|lzma|blake-hash)|@node-rs\/(crc32|xxhash|jieba|jsonwebtoken))$/;
+const onlyComputes = (name: string): boolean =>
+  computing.test(name) || serverKinds.some(({ addons }) => addons?.computing?.includes(name));
 /** Their users work without them. */
-const optional = /^(bufferutil|utf-8-validate|msgpackr-extract|fsevents|pg-native|hiredis)$/;
+const optional = new Set([
+  'bufferutil',
+  'utf-8-validate',
+  'msgpackr-extract',
+  'fsevents',
+  ...serverKinds.flatMap(({ addons }) => addons?.optional ?? []),
+]);
 const knownNative =
   /^(better-sqlite3|sqlite3|libsql|@libsql\/client|node-rdkafka|oracledb|zeromq|isolated-vm|uWebSockets\.js|@sentry\/profiling-node)$/;
 const loaders = [
@@ -53,12 +62,12 @@ export function findAddons(project: Project, manifest: Manifest, sources: Source
   const replaced = [...standIns].filter(([name]) => all.includes(name));
   // Next.js compiles such a file with SWC when it starts.
   const compiles = isNext && project.files.some((file) => /^next\.config\.m?ts$/.test(file));
-  const allowed = [...all.filter((name) => computing.test(name)), ...(compiles ? ['next'] : [])];
+  const allowed = [...all.filter((name) => onlyComputes(name)), ...(compiles ? ['next'] : [])];
   const refused = direct.filter(
     (name) =>
       !standIns.has(name) &&
       !allowed.includes(name) &&
-      !optional.test(name) &&
+      !optional.has(name) &&
       !/tailwind|^@swc\/|^prisma$/.test(name) &&
       (knownNative.test(name) || isNative(found.get(name))),
   );

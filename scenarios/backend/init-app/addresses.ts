@@ -1,6 +1,6 @@
 /** Points the variables of an application at the hosts of the scenario. */
 import type { Variables } from './env-files.ts';
-import { schemeOf, serverAmong, serverOfUrl, simulated } from './server-kinds.ts';
+import { schemeOf, serverAmong, serverOfUrl } from './server-kinds.ts';
 import type { Server } from './servers.ts';
 
 /** The application itself. */
@@ -80,25 +80,23 @@ function serverOf(name: string, all: Variables, servers: readonly Server[]): Ser
 
 function forServer(name: string, value: string | null, server: Server): string | null {
   const { host, kind } = server;
-  const { port } = simulated[kind];
+  const { port } = kind;
   if (serverOfUrl(value) !== undefined) return urlOf(server, value!);
   if (isAddress(name, value)) {
     if (/^[\w.-]+:\d+$/.test(value ?? '')) return `${host}:${port}`;
     if (hostVariable.test(name) || local.test(value ?? '')) return host;
     // An empty one may be the other way to name the server, or a link for the text of a mail.
-    return value === '' || (kind === 'smtp' && !/SMTP/i.test(name)) ? value : urlOf(server, '');
+    return value === '' || isLinkForMail(name, server) ? value : urlOf(server, '');
   }
   if (/PORT$/i.test(name) && !/CLIENT|UI|WEB|HTTP|ADMIN|SUPPORT|REPORT|TRANSPORT/i.test(name))
     return String(port);
   if (tlsSwitch.test(name) && !/IGNORE|DISABLE|NO_/i.test(name))
     return withoutTls(value ?? (/MODE$/i.test(name) ? 'disable' : 'false'));
-  // The simulated Redis has no other users.
-  if (kind === 'redis' && /USER(_?NAME)?$/i.test(name)) return value && 'default';
-  if (kind === 'postgres' && /_(DIALECT|TYPE|CLIENT|DRIVER)$/.test(name) && /^$|sqlite/.test(value ?? ''))
-    return name.endsWith('CLIENT') ? 'pg' : 'postgres';
-  const isName = /(USER(_?NAME)?|(DB|DATABASE)(_?NAME)?)$/i.test(name);
-  if (kind === 'mongodb') return isName && !/USER/i.test(name) && !value ? 'app' : value;
-  return kind === 'postgres' && isName && !value ? 'app' : value;
+  return kind.valueFor === undefined ? value : kind.valueFor(name, value);
+}
+
+function isLinkForMail(name: string, { kind }: Server): boolean {
+  return kind.holds === 'mail' && kind.ownVariable?.test(name) !== true;
 }
 
 export function urlOf({ kind, host }: Server, given: string): string {
@@ -109,14 +107,11 @@ export function urlOf({ kind, host }: Server, given: string): string {
     .filter(
       (pair) => pair !== '' && !/^(ssl|tls|secure|channel_binding|host|replicaSet|auth[SM])/i.test(pair),
     );
-  const address = `${host}:${simulated[kind].port}`;
+  const address = `${host}:${kind.port}`;
   const after = kept.length === 0 ? '' : `?${kept.join('&')}`;
   const user = login.replace(/^[^:@]*/, (name) => name.replace(/[^\w.%-]/g, ''));
-  // Nobody must log in there.
-  if (kind === 'mongodb') return `mongodb://${address}${path || '/'}${after}`;
-  if (kind !== 'postgres') return `${kind}://${user}${address}${path}${after}`;
-  const database = /^\/[\w.-]+$/.test(path) ? path : '/app';
-  return `${scheme || 'postgres://'}${/^[^:@]/.test(user) ? user : `app${user || '@'}`}${address}${database}${after}`;
+  const parts = { scheme, login: user, address, path, query: after };
+  return kind.urlOf?.(parts) ?? `${kind.name}://${user}${address}${path}${after}`;
 }
 
 /** The simulated servers speak no TLS. */

@@ -90,12 +90,7 @@ async function post(path, body) {
 `;
 }
 
-function migrating({ folder, driver, host }: NonNullable<App['upAndDown']>): string {
-  const url = quote(`postgres://app@${host}/app`);
-  const [connect, query] =
-    driver === 'pg'
-      ? [`new pg.Client(${url});\nawait database.connect()`, 'query']
-      : [`postgres(${url}, { max: 1 })`, 'unsafe'];
+function migrating({ folder, client: { driver, connect, query } }: NonNullable<App['upAndDown']>): string {
   return `// Applies each migration, without its part that undoes it.
 import { readdirSync, readFileSync } from 'node:fs';
 import ${driver} from '${driver}';

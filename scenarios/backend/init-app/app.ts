@@ -1,4 +1,5 @@
 /** What `init app` knows of an application. It holds no secret. Paths are relative to the project. */
+import type { ServerOptions, SqlClient } from '../../../sim/servers/index.ts';
 import type { ServerKind } from './server-kinds.ts';
 import type { PackageManager } from './manifest.ts';
 
@@ -7,9 +8,7 @@ export type Values = ReadonlyMap<string, string>;
 export interface AppServer {
   readonly kind: ServerKind;
   readonly host: string;
-  readonly options: { readonly [option: string]: string | number | boolean };
-  /** Passwords by user, for MongoDB. */
-  readonly users: { readonly [user: string]: string };
+  readonly options: ServerOptions;
   /** Files of SQL. */
   readonly schema: readonly string[];
 }
@@ -45,7 +44,7 @@ export interface App {
   readonly firstPath: string;
   readonly document: { readonly file: string } | { readonly path: string } | undefined;
   /** SQL files that `migrate.mjs` applies, before the other jobs. */
-  readonly upAndDown: { readonly folder: string; readonly driver: string; readonly host: string } | undefined;
+  readonly upAndDown: { readonly folder: string; readonly client: SqlClient } | undefined;
   /** Undefined if the application needs no help with localhost. */
   readonly forwarded: readonly Forwarded[] | undefined;
   readonly setup: readonly AppProgram[];

@@ -67,11 +67,19 @@ function unlessBad(read: () => Compose): Compose[] {
   }
 }
 
+/** The compose file with the application's main database wins, unless that file is for tests. */
+const POINTS = { tables: 4, keys: 2, documents: 1, unsupportedDatabase: -1, forTests: -3 };
+
 function score({ files, containers }: Compose): number {
-  const kinds = new Set(containers.map(serverOfContainer));
-  const hasOtherDatabase = containers.some((one) => /SQL/.test(unsupportedContainer(one) ?? ''));
-  const database = kinds.has('postgres') ? 4 : kinds.has('mongodb') ? 1 : hasOtherDatabase ? -1 : 0;
-  return database + (kinds.has('redis') ? 2 : 0) - (files.some(isForTests) ? 3 : 0);
+  const held = new Set(containers.map((one) => serverOfContainer(one)?.holds));
+  let points = 0;
+  if (held.has('tables')) points += POINTS.tables;
+  else if (held.has('documents')) points += POINTS.documents;
+  else if (containers.some((one) => /SQL/.test(unsupportedContainer(one) ?? '')))
+    points += POINTS.unsupportedDatabase;
+  if (held.has('keys')) points += POINTS.keys;
+  if (files.some(isForTests)) points += POINTS.forTests;
+  return points;
 }
 
 /**

@@ -2,6 +2,7 @@
 import { posix } from 'node:path';
 import { parse } from 'dotenv';
 import { badFile, lineAt, maxBytes, type Project } from './project.ts';
+import { documentVariant } from './server-kinds.ts';
 
 /** Null: only the name is known. */
 export type Variables = ReadonlyMap<string, string | null>;
@@ -113,7 +114,7 @@ function chosen(value: string | undefined, operator: string, other: string): str
 const envName = /(^|[._-])env([._-]|$)/i;
 const code = /\.([cm]?[jt]sx?|json|ya?ml|md|sh|vault|keys|me|enc|gpg|bak|orig)$/;
 const example = /example|sample|template|tmpl|tpl|dist|default|schema/i;
-const otherUse = /test|e2e|(^|[._-])ci\b|mongo|document|mysql|maria|sqlite/i;
+const otherUse = new RegExp(String.raw`test|e2e|(^|[._-])ci\b|${documentVariant}|mysql|maria|sqlite`, 'i');
 
 /** The file in a folder that shows best which variables the application needs. */
 export function exampleFile(project: Project): string | undefined {

@@ -11,9 +11,9 @@ export interface Environment {
   readonly values: ReadonlyMap<string, string>;
   /** Names for which no value is known. */
   readonly open: readonly string[];
-  /** The password that the programs send to each Redis. */
+  /** The password that the programs send to each server that has only one. */
   readonly passwords: ReadonlyMap<Server, string>;
-  /** The users with which the programs log in at each MongoDB, if variables name one. */
+  /** The users with which the programs log in at each server, if variables name one. */
   readonly users: ReadonlyMap<Server, { readonly [user: string]: string }>;
   /** The servers whose address a variable holds. */
   readonly reached: ReadonlySet<Server>;
@@ -38,15 +38,15 @@ export function environmentOf(
     if (names[0] === undefined) continue;
     reached.add(server);
     // An empty URL that is the only way to name a server needs a value.
-    if (server.kind !== 'smtp' && names.every((name) => variables.get(name) === ''))
+    if (server.kind.holds !== 'mail' && names.every((name) => variables.get(name) === ''))
       variables.set(names[0], urlOf(server, ''));
   }
   const values = new Map<string, string>();
   for (const [name, value] of variables) {
     const kind = described.get(name)?.kind ?? serverOfVariable(name);
-    // Without a password, a client of Redis or SMTP does not log in. A key of a database is one for TLS.
+    // Without a password, most clients do not log in. A key of a database is one for TLS.
     const staysEmpty =
-      kind !== undefined && !/API_?KEY|SECRET/i.test(name) && !(kind === 'postgres' && password.test(name));
+      kind !== undefined && !/API_?KEY|SECRET/i.test(name) && !(kind.login === 'user' && password.test(name));
     const standIn = described.has(name) ? null : standInOf(name, value, standIns);
     if (value) values.set(name, secrets.concealed(name, value));
     else if (standIn !== null) values.set(name, standIn);
@@ -54,7 +54,7 @@ export function environmentOf(
     else if (value === '') values.set(name, '');
   }
   const passwords = new Map<Server, string>();
-  for (const server of servers.filter(({ kind }) => kind === 'redis')) {
+  for (const server of servers.filter(({ kind }) => kind.login === 'one-password')) {
     const shared = sharePassword(namesOf(server), values);
     if (shared !== undefined) passwords.set(server, shared);
   }
@@ -84,7 +84,7 @@ function usersIn(names: readonly string[], values: ReadonlyMap<string, string>):
   return user === undefined || secret === undefined ? {} : { [user]: secret };
 }
 
-/** A Redis has one password. If one of its variables has it, all get it. */
+/** If one variable has a server's only password, all get it. */
 function sharePassword(names: readonly string[], values: Map<string, string>): string | undefined {
   const urls = names.filter((name) => serverOfUrl(values.get(name) ?? null));
   const plain = names.filter(

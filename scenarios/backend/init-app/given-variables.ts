@@ -3,7 +3,7 @@ import { zoneNamed } from '../../../sim/guest/index.ts';
 import { isAddress, listenVariable } from './addresses.ts';
 import { merged, type Variables } from './env-files.ts';
 import { isNext, type Programs } from './programs.ts';
-import { serverAmong, serverOfUrl, serverOfVariable, type ServerKind } from './server-kinds.ts';
+import { serverAmong, serverKinds, serverOfUrl, serverOfVariable, type ServerKind } from './server-kinds.ts';
 import type { Server } from './servers.ts';
 import type { Sources } from './sources.ts';
 
@@ -12,15 +12,6 @@ const rateLimit =
   /^((API|APP|AUTH|HTTP|COMMON|GLOBAL)_)?(RATE_?LIMIT(ER)?|THROTTLER?)_(MAX|LIMIT|POINTS|(MAX_)?REQUESTS)$/;
 const signingSecret = /(JWT|SESSION|COOKIE|AUTH|TOKEN|APP|ENCRYPTION|CSRF).*_(SECRET|KEY)$|^SECRET(_KEY)?$/;
 const connection = /(PORT|USER(NAME)?|PASS(WORD)?|DB|DATABASE|NAME|DIALECT|TYPE)$/;
-
-const urlUses: { readonly [Kind in ServerKind]?: RegExp } = {
-  // With three arguments, the first one of Sequelize is the name of a database.
-  postgres:
-    /(?:\bconnectionString: ?|\b(?:postgres|new Sequelize)\(\s*)(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)\b(?!!?,\s*(?:process\.|env\.|[A-Z'"]))/g,
-  mongodb:
-    /\b(?:mongoose\.(?:connect|createConnection)|new MongoClient|MongoClient\.connect|MongooseModule\.forRoot)\(\s*(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)\b/g,
-  redis: /\bnew (?:IO)?Redis\(\s*(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)(?<!PORT|HOST)\b/g,
-};
 
 /** @param personal the names in the user's own files */
 export function givenVariables(
@@ -64,7 +55,7 @@ export function neededByCode(sources: Sources, given: Variables, servers: readon
   );
   const isNeeded = (name: string, fallback: string | null): boolean => {
     const kind = kindOf(name);
-    if (given.has(name) || /TEST|REPLICA|SENTINEL|CLUSTER|SHADOW/.test(name)) return false;
+    if (given.has(name) || isUnwanted(name)) return false;
     if (required.has(name)) return true;
     if (listenVariable.test(name)) return /^(localhost|127\.0\.0\.1)$/.test(fallback ?? '');
     if (kind === undefined) return fallback === null && signingSecret.test(name);
@@ -72,13 +63,14 @@ export function neededByCode(sources: Sources, given: Variables, servers: readon
     return (
       isAddress(name, fallback) ||
       name.endsWith('PORT') ||
-      (kind === 'postgres' && fallback === null && connection.test(name))
+      (kind.login === 'user' && fallback === null && connection.test(name))
     );
   };
   const valueOf = (name: string, fallback: string | null): string | null => {
     if (serverOfUrl(fallback)) return fallback;
-    // Without a value, the login of Redis or SMTP would stay empty, and the schema would refuse it.
-    if (!required.has(name) || !/redis|smtp/.test(kindOf(name) ?? '')) return null;
+    // Without a value, an optional login would stay empty, and the schema would refuse it.
+    const login = kindOf(name)?.login;
+    if (!required.has(name) || (login !== 'one-password' && login !== 'if-asked')) return null;
     return /USER(_?NAME)?$/.test(name) ? 'default' : /PASS(WORD)?$/.test(name) ? '*' : null;
   };
   const needed = [...read].filter(([name, fallback]) => isNeeded(name, fallback));
@@ -91,12 +83,18 @@ export function neededByCode(sources: Sources, given: Variables, servers: readon
   ]);
 }
 
+function isUnwanted(name: string): boolean {
+  return (
+    /TEST|REPLICA|CLUSTER|SHADOW/.test(name) || serverKinds.some((kind) => kind.unwantedVariable?.test(name))
+  );
+}
+
 /** The variables that the code gives to a client as its URL, although their names do not show that. */
 function urlsByUse(sources: Sources, kind: ServerKind): [name: string, url: string][] {
-  const use = urlUses[kind];
+  const use = kind.urlInCode;
   const names = use === undefined ? [] : sources.all(use).map(({ groups }) => groups[0]!);
   return names
     .filter((name) => sources.variables.get(name) === null && !/TEST/.test(name))
     .filter((name) => !isAddress(name, null) || serverOfVariable(name) === undefined)
-    .map((name) => [name, `${kind}://`]);
+    .map((name) => [name, `${kind.name}://`]);
 }

@@ -1,9 +1,10 @@
 /** Tells from a command whether it applies migrations or adds seed data. */
 import { plainTool } from './program-files.ts';
+import { documentVariant, serverKinds } from './server-kinds.ts';
 import type { Step } from './steps.ts';
 
 /** The words of each tool that apply all migrations. The first is the usual one. */
-export const applying = new Map([
+export const applying = new Map<string, readonly string[]>([
   ['knex', ['migrate:latest']],
   ['typeorm', ['migration:run', 'migrations:run', 'schema:sync']],
   ['sequelize', ['db:migrate']],
@@ -14,14 +15,16 @@ export const applying = new Map([
   ['graphile-migrate', ['migrate']],
   ['postgrator', ['max']],
   ['ley', ['up']],
-  ['migrate-mongo', ['up']],
+  ...serverKinds.flatMap(({ migrationTools = {} }) => Object.entries(migrationTools)),
 ]);
 
 /** These need a native binary. Their migrations are files of plain SQL. */
 export const nativeTool = /^(prisma|drizzle-kit|dbmate|flyway|atlas|goose|psql|supabase)$/;
 
-export const undoing =
-  /(^|[^a-z])(create|generate|gen|make|new|add|down|revert|rollback|undo|redo|drop|reset|fresh|refresh|remove|clear|show|status|list|check|test|e2e|studio|watch|unlock|document|mongo)([^a-z]|$)/i;
+export const undoing = new RegExp(
+  `(^|[^a-z])(create|generate|gen|make|new|add|down|revert|rollback|undo|redo|drop|reset|fresh|refresh|remove|clear|show|status|list|check|test|e2e|studio|watch|unlock|${documentVariant})([^a-z]|$)`,
+  'i',
+);
 
 export function isMigration({ file, tool = '', args }: Step): boolean {
   if (file === undefined) return args.some((word) => applying.get(plainTool(tool))?.includes(word));

@@ -13,7 +13,8 @@ import type { Programs } from './programs.ts';
 import type { Project } from './project.ts';
 import { findPort } from './routes.ts';
 import { Secrets } from './secrets.ts';
-import { redisWords, type Server } from './servers.ts';
+import { serverOfUrl } from './server-kinds.ts';
+import { commandWords, type Server } from './servers.ts';
 import type { Sources } from './sources.ts';
 import type { Step } from './steps.ts';
 
@@ -59,7 +60,7 @@ export class Launcher {
     // The secrets of other containers may also stand in a variable or an argument of the application.
     for (const { env } of containers)
       for (const [name, value] of env) if (value) this.#secrets.concealed(name, value);
-    for (const { container } of servers) this.#secrets.concealedArguments(redisWords(container));
+    for (const server of servers) this.#secrets.concealedArguments(commandWords(server));
     this.#whyLocalhost = findLocalhost(found, reached, values);
     this.forwarded = this.#whyLocalhost === undefined ? undefined : forwardedPorts(servers);
     const preloads = [
@@ -87,7 +88,8 @@ export class Launcher {
 
   /** An argument may hold the URL of a server. */
   #pointed(word: string): string {
-    return word.replace(/\b(postgres(ql)?|mongodb(\+srv)?|rediss?):\/\/.*/, (url) => {
+    return word.replace(/\b[a-z][\w+]*:\/\/.*/, (url) => {
+      if (serverOfUrl(url) === undefined) return url;
       const { variables } = pointAtHosts(new Map([['URL', url]]), this.#found.servers, this.#self);
       return variables.get('URL') ?? url;
     });

@@ -24,10 +24,15 @@ function enclosed(open: string, items: readonly string[], close: string): string
 export const list = (items: readonly string[]): string => enclosed('[', items, ']');
 export const object = (fields: readonly string[]): string => enclosed('{ ', fields, ' }');
 
-export function fields(values: Iterable<readonly [string, string | number | boolean]>): string[] {
-  return [...values].map(
-    ([name, value]) => `${key(name)}: ${typeof value === 'string' ? quote(value) : value}`,
-  );
+type Value = string | number | boolean | { readonly [name: string]: string };
+
+export function fields(values: Iterable<readonly [string, Value]>): string[] {
+  return [...values].map(([name, value]) => `${key(name)}: ${literal(value)}`);
+}
+
+function literal(value: Value): string {
+  if (typeof value === 'object') return object(fields(Object.entries(value)));
+  return typeof value === 'string' ? quote(value) : String(value);
 }
 
 export function indented(text: string, levels = 1): string {

@@ -7,12 +7,13 @@ import { jsonIn, packagesOf, type Manifest } from './manifest.ts';
 import { plainTool, sourceOf } from './program-files.ts';
 import type { Project } from './project.ts';
 import { externalApi } from './server-kinds.ts';
+import type { Server } from './servers.ts';
 import { optionIn } from './shell.ts';
 import type { Sources } from './sources.ts';
 import type { Step, StepFinder } from './steps.ts';
 
 export interface Migrations {
-  /** Files of plain SQL, for `postgres({ schema })`. */
+  /** Files of plain SQL, for the server's option `schema`. */
   readonly schema: readonly string[];
   /** A folder of SQL files that also have a part to undo them. */
   readonly upAndDown?: string;
@@ -28,9 +29,9 @@ interface Reading {
 }
 
 /** @param started what the application's own commands run before it */
-export function findMigrations(reading: Reading, started: readonly Step[], database?: Container): Migrations {
+export function findMigrations(reading: Reading, started: readonly Step[], database: Server): Migrations {
   const { project, sources } = reading;
-  const initial = initialFiles(project, database);
+  const initial = initialFiles(project, database.container);
   const migrations = migrationJobs(reading, started);
   const selfMigrating = sources.first(
     /\bmigrate\(\w+, ?\{\s*migrationsFolder|migrationsRun: true|\.runMigrations\(|\.migrate\.latest\(|migrateToLatest\(|sequelize\.sync\(|synchronize: true/,
@@ -48,7 +49,7 @@ export function findMigrations(reading: Reading, started: readonly Step[], datab
     jobs: [...migrations, ...(outside === undefined && hasTables ? seeds : [])],
     notes: [
       ...initial.notes,
-      ...(hasTables ? [] : [withoutTables(reading, selfMigrating?.file)]),
+      ...(hasTables ? [] : [withoutTables(reading, database, selfMigrating?.file)]),
       ...(outside === undefined
         ? []
         : [
@@ -58,8 +59,8 @@ export function findMigrations(reading: Reading, started: readonly Step[], datab
   };
 }
 
-/** It needs no tables, so seeds may run without migrations. */
-export function jobsOfMongodb(reading: Reading, started: readonly Step[]): readonly Step[] {
+/** Documents need no tables, so seeds may run without migrations. */
+export function jobsWithoutTables(reading: Reading, started: readonly Step[]): readonly Step[] {
   const seeds = seedJobs(reading, started).filter((seed) => externalApiOf(reading, seed) === undefined);
   return [...migrationJobs(reading, started), ...seeds];
 }
@@ -142,7 +143,7 @@ function externalApiOf({ manifest, sources }: Reading, { file = '' }: Step): str
   );
 }
 
-/** What the image of PostgreSQL runs at its first start. */
+/** Finds the files that the database's image runs at its first start. */
 function initialFiles(project: Project, database?: Container): Pick<Migrations, 'schema' | 'notes'> {
   const mounted = (database?.mounts ?? [])
     .filter(({ target }) => target.includes('docker-entrypoint-initdb.d'))
@@ -209,14 +210,19 @@ function journalOf(project: Project, folder: string): string[] | undefined {
   return data?.entries.map(({ tag }) => posix.join(folder, `${tag}.sql`)).filter((file) => files.has(file));
 }
 
-function withoutTables({ manifest, project }: Reading, selfMigrating: string | undefined): string {
+function withoutTables(
+  { manifest, project }: Reading,
+  { kind }: Server,
+  selfMigrating: string | undefined,
+): string {
   if (selfMigrating !== undefined)
     return `No command for migrations was found, but ${selfMigrating} makes the tables. If the application runs that file at its start, both replicas do so at once. If they collide, that is a finding. To look past it, write replicas: 1.`;
   const packages = packagesOf(manifest);
+  const schema = `${kind.name}({ schema })`;
   const how = packages.includes('drizzle-kit')
-    ? 'Write them as SQL with "npx drizzle-kit generate", and name those files in postgres({ schema }).'
+    ? `Write them as SQL with "npx drizzle-kit generate", and name those files in ${schema}.`
     : sourceOf(project, 'prisma/schema.prisma') !== undefined
-      ? 'Write them as SQL with "npx prisma migrate dev", and name those files in postgres({ schema }).'
-      : 'If the application does not make its tables, name a file of SQL in postgres({ schema }), or add a job to setup.';
+      ? `Write them as SQL with "npx prisma migrate dev", and name those files in ${schema}.`
+      : `If the application does not make its tables, name a file of SQL in ${schema}, or add a job to setup.`;
   return `No migrations were found, so the database begins empty. ${how}`;
 }

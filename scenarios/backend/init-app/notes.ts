@@ -9,6 +9,7 @@ import type { Project } from './project.ts';
 import {
   externalApi,
   imageName,
+  kindHolding,
   notSimulated,
   schemeOf,
   serverOfContainer,
@@ -24,7 +25,7 @@ export function notesOnServers(
   foreign: readonly Container[],
   { dependencies }: Manifest,
   variables: Variables,
-  hasPostgres: boolean,
+  hasTables: boolean,
 ): string[] {
   const packages = Object.keys(dependencies);
   const missing = notSimulated.flatMap(({ title, package: client, scheme }) => {
@@ -39,10 +40,11 @@ export function notesOnServers(
     if (sign === undefined) return [];
     if (title === 'S3')
       return [`S3 is left out (${sign}). If the application needs it: ${manual}/servers/s3.md`];
+    const simulatedSql = kindHolding('tables').title;
     const isSql = title.includes('SQL');
-    if (isSql && hasPostgres)
-      return [`${title} is not simulated (${sign}). Check that env chooses PostgreSQL.`];
-    const instead = isSql ? 'switch it to PostgreSQL' : 'switch that part off';
+    if (isSql && hasTables)
+      return [`${title} is not simulated (${sign}). Check that env chooses ${simulatedSql}.`];
+    const instead = isSql ? `switch it to ${simulatedSql}` : 'switch that part off';
     return [
       `${title} is not simulated (${sign}). If the application needs it, ${instead}, or write a fake: ${manual}/servers/other-servers.md`,
     ];
@@ -99,7 +101,7 @@ export function notesOnCode(sources: Sources): string[] {
     ...(mailer === undefined
       ? []
       : [
-          `${mailer.file} sends mail with ${mailer.groups[0]}, which fails in a run. Let variables set its host and port, and switch TLS off: ${manual}/servers/smtp.md`,
+          `${mailer.file} sends mail with ${mailer.groups[0]}, which fails in a run. Let variables set its host and port, and switch TLS off: ${manual}/servers/${kindHolding('mail').name}.md`,
         ]),
   ];
 }

@@ -2,21 +2,23 @@
 import { posix } from 'node:path';
 import { projectNode } from '../../engine/project/project-node.ts';
 import { findAddons } from './addons.ts';
+import { urlOf } from './addresses.ts';
 import { findApiDocument } from './api-document.ts';
 import type { App, AppServer } from './app.ts';
 import { chooseCompose } from './choose-compose.ts';
 import { committedVariables, exampleFile, merged, privateFiles, readEnvFile } from './env-files.ts';
 import { givenVariables } from './given-variables.ts';
 import { Launcher } from './launcher.ts';
+import { quote } from './literals.ts';
 import { installed, packageManagerOf, packagesOf, readManifest, type Manifest } from './manifest.ts';
-import { findMigrations, jobsOfMongodb } from './migrations.ts';
+import { findMigrations, jobsWithoutTables } from './migrations.ts';
 import { notesOnBuild, notesOnCode, notesOnDocument, notesOnNode, notesOnServers } from './notes.ts';
 import { madeUpFor } from './private-values.ts';
 import { findPrograms, isNext, type Programs } from './programs.ts';
 import type { Project } from './project.ts';
 import { checkedPath, healthPath } from './routes.ts';
-import { simulated } from './server-kinds.ts';
-import { findServers, hostName, redisOptions, type Server } from './servers.ts';
+import { commandWords, findServers, hostName, kindsWithClient, type Server } from './servers.ts';
+import { optionIn } from './shell.ts';
 import { Sources } from './sources.ts';
 import { StepFinder } from './steps.ts';
 
@@ -46,7 +48,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const standIns = madeUpFor(project, personal);
 
   const hosts = new Set(['localhost', 'client', 'api']);
-  const clients = sources.first(/provider\s*=\s*"postgres/) ? [...packages, 'pg'] : packages;
+  const clients = kindsWithClient(packages, sources);
   const servers = findServers(containers, clients, merged(sources.variables, given), hosts);
   const document = findApiDocument(project, sources, given);
   const launcher = new Launcher({
@@ -60,21 +62,23 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
     standIns,
     folder,
   });
-  const database = servers.find(({ kind }) => kind === 'postgres');
+  const database = servers.find(({ kind }) => kind.holds === 'tables');
   const reading = { project, manifest, sources, finder };
-  const migrations = database && findMigrations(reading, programs.steps, database.container);
-  const hasMongodb = servers.some(({ kind }) => kind === 'mongodb');
-  const jobs = migrations?.jobs ?? (hasMongodb ? jobsOfMongodb(reading, programs.steps) : []);
-  const driver = packages.includes('postgres') && !packages.includes('pg') ? 'postgres' : 'pg';
+  const migrations = database && findMigrations(reading, programs.steps, database);
+  const hasDocuments = servers.some(({ kind }) => kind.holds === 'documents');
+  const jobs = migrations?.jobs ?? (hasDocuments ? jobsWithoutTables(reading, programs.steps) : []);
   const upAndDown =
     migrations?.upAndDown === undefined
       ? undefined
-      : { folder: migrations.upAndDown, driver, host: database!.host };
+      : {
+          folder: migrations.upAndDown,
+          client: database!.kind.sqlClient!(packages, quote(urlOf(database!, ''))),
+        };
   const addons = findAddons(project, manifest, sources, isNext(programs));
   const needed = [
-    ...servers.flatMap(({ kind }) => simulated[kind].packages),
+    ...servers.flatMap(({ kind }) => kind.needs ?? []),
     ...addons.packages,
-    ...(upAndDown ? [driver] : []),
+    ...(upAndDown ? [upAndDown.client.driver] : []),
     // Logs in development often need it, and some developers have it only as a global package.
     ...(sources.first(/target: ['"]pino-pretty/) && !installed(project.root, 'pino-pretty')
       ? ['pino-pretty']
@@ -133,15 +137,12 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
 
 function serverOf(server: Server, { environment }: Launcher, schema: readonly string[]): AppServer {
   const { kind, host } = server;
-  const requirepass = environment.passwords.get(server);
-  const users = kind === 'mongodb' ? environment.users.get(server)! : {};
-  const options = {
-    postgres: {},
-    mongodb: {},
-    redis: { ...redisOptions(server), ...(requirepass !== undefined && { requirepass }) },
-    smtp: { port: simulated.smtp.port },
-  }[kind];
-  return { kind, host, options, users, schema };
+  const options = kind.optionsOf?.({
+    argument: (option) => optionIn(commandWords(server), option),
+    password: environment.passwords.get(server),
+    users: environment.users.get(server)!,
+  });
+  return { kind, host, options: options ?? {}, schema };
 }
 
 /** The aliases of module-alias lead to the build, but a run has the sources. */

@@ -15,13 +15,12 @@ export function scenarioText(app: App, folder: string): string {
       env.size > 0 ? `env: ${object(['...env', ...fields(env)])}` : 'env',
       ...shared,
     ]);
-  const server = ({ kind, host, options, users, schema }: AppServer): string => {
+  const server = ({ kind, host, options, schema }: AppServer): string => {
     const all = [
       ...fields(Object.entries(options)),
-      ...(Object.keys(users).length > 0 ? [`users: ${object(fields(Object.entries(users)))}`] : []),
       ...(schema.length > 0 ? [`schema: ${list(schema.map(path))}`] : []),
     ];
-    return `${key(host)}: ${kind}(${all.length > 0 ? object(all) : ''}),`;
+    return `${key(host)}: ${kind.name}(${all.length > 0 ? object(all) : ''}),`;
   };
   const hosts = [
     ...app.servers.map(server),
@@ -53,7 +52,7 @@ export function scenarioText(app: App, folder: string): string {
     'production',
     'scenario',
     'services',
-    ...app.servers.map(({ kind }) => kind),
+    ...app.servers.map(({ kind }) => kind.name),
   ]);
   return `import { ${[...imports].sort().join(', ')} } from 'stormglass';
 

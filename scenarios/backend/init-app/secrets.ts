@@ -54,7 +54,7 @@ export class Secrets {
     });
   }
 
-  /** Replaces the secrets that were seen elsewhere. A plain word such as `postgres` has other uses. */
+  /** Replaces the secrets that were seen elsewhere. A plain word such as `admin` has other uses. */
   withoutKnown(text: string): string {
     const results = [...this.#madeUp.values()];
     if (results.includes(text)) return text;

@@ -1,70 +1,28 @@
 /** How images, packages, addresses and names of variables tell which server is meant. */
+import type { Detection, Signs } from '../../../sim/servers/index.ts';
+import { definitions } from '../../../sim/servers/index.ts';
 import type { Container } from './compose.ts';
 
-export type ServerKind = 'postgres' | 'mongodb' | 'redis' | 'smtp';
-
-interface Signs {
-  readonly title: string;
-  readonly image: RegExp;
-  readonly package: RegExp;
-  readonly scheme: RegExp;
+/** A built-in server that `init app` can find. */
+export interface ServerKind extends Detection {
+  /** The name of its function in a scenario. */
+  readonly name: string;
 }
 
-interface Simulated extends Signs {
-  readonly variable: RegExp;
-  readonly host: string;
-  readonly port: number;
-  /** What Stormglass needs for it. */
-  readonly packages: readonly string[];
+const detected = definitions.flatMap(({ name, detection }) => (detection ? [{ ...detection, name }] : []));
+
+/** A server with tables comes last, because its variables have general names: `CACHE_DB_HOST` is not its. */
+export const serverKinds: readonly ServerKind[] = [
+  ...detected.filter(({ holds }) => holds !== 'tables'),
+  ...detected.filter(({ holds }) => holds === 'tables'),
+];
+
+export function kindHolding(what: Detection['holds']): ServerKind {
+  return serverKinds.find(({ holds }) => holds === what)!;
 }
 
-/** The order counts: `REDIS_DB_HOST` is of Redis. */
-export const simulated: { readonly [Kind in ServerKind]: Simulated } = {
-  mongodb: {
-    title: 'MongoDB',
-    image: /^mongo(db(-(community|enterprise)-server|-atlas-local)?)?$/,
-    package:
-      /^(mongodb|mongoose|agenda|connect-mongo|@(mikro-orm|fastify)\/mongodb|@(nestjs\/mongoose|typegoose\/typegoose))$/,
-    scheme: /^mongodb(\+srv)?$/,
-    variable: /MONGO(?!_?EXPRESS)/,
-    host: 'mongo',
-    port: 27_017,
-    packages: [],
-  },
-  redis: {
-    title: 'Redis',
-    image: /^(redis(-stack(-server)?)?|valkey|keydb|dragonfly)$/,
-    package:
-      /^((io)?redis|iovalkey|bull(mq)?|bee-queue|@[\w-]+\/(io)?redis|@redis\/client|cache-manager-.*redis.*)$/,
-    scheme: /^(rediss?|valkeys?)$/,
-    variable: /REDIS|VALKEY|(^|_)(CACHE|QUEUE|BULL(MQ)?|KV)_/,
-    host: 'redis',
-    port: 6379,
-    packages: [],
-  },
-  smtp: {
-    title: 'SMTP',
-    image: /mailhog|mailpit|maildev|mailcatcher|mailcrab|smtp|inbucket|greenmail/,
-    package: /^(nodemailer|emailjs|@nestjs-modules\/mailer|@adonisjs\/mail)$/,
-    scheme: /^smtps?$/,
-    variable: /SMTP|(^|_)E?MAIL(ER|HOG|PIT|DEV|TRAP)?_/,
-    host: 'mail',
-    port: 1025,
-    packages: ['smtp-server', 'postal-mime'],
-  },
-  postgres: {
-    title: 'PostgreSQL',
-    image: /^(postgres(ql)?(-\d+.*)?|postgis|pgvector|timescaledb(-ha)?|paradedb)$/,
-    package:
-      /^(pg|postgres|pg-promise|pg-boss|slonik|graphile-worker|@(mikro-orm|fastify|sequelize)\/postgres(ql)?|@prisma\/adapter-pg)$/,
-    scheme: /^(postgres(ql)?|pg)$/,
-    variable: /POSTGRES|^PG|(^|_)(PG|PSQL|DB|DATABASE|TYPEORM|SQL|RDS)(_|HOST|PORT|USER|PASS|NAME)/,
-    host: 'db',
-    port: 5432,
-    packages: ['@electric-sql/pglite@0.6'],
-  },
-};
-export const serverKinds = Object.keys(simulated) as ServerKind[];
+/** Templates name the scripts and files of their variant for documents after its server. A part of a pattern. */
+export const documentVariant = `document|${kindHolding('documents').host}`;
 
 const none = /(?!)/;
 export const notSimulated: readonly Signs[] = [
@@ -103,14 +61,14 @@ export const externalApi =
 export const sideTool =
   /admin|pgweb|commander|insight|board|arena|express$|[-_]ui$|exporter|nginx|traefik|caddy|haproxy|grafana|prometheus|jaeger|zipkin|loki|tempo|otel|opentelemetry|kibana|zookeeper|certbot|watchtower|backup|dbmate|flyway|migrate|^mc$/;
 
-/** `postgres` for `docker.io/library/postgres:16`. For an image that is built, the name of its service. */
+/** `nginx` for `docker.io/library/nginx:1.27`. For an image that is built, the name of its service. */
 export function imageName({ image, build, name }: Container): string {
   if (image === undefined || build !== undefined) return name.toLowerCase();
   return image.split('@')[0]!.split('/').at(-1)!.split(':')[0]!.toLowerCase();
 }
 
 export function serverOfContainer(container: Container): ServerKind | undefined {
-  return serverKinds.find((kind) => simulated[kind].image.test(imageName(container)));
+  return serverKinds.find((kind) => kind.image.test(imageName(container)));
 }
 
 export function unsupportedContainer(container: Container): string | undefined {
@@ -125,19 +83,18 @@ export function serverOfVariable(name: string): ServerKind | undefined {
     )
   )
     return undefined;
-  return serverKinds.find((kind) => simulated[kind].variable.test(name.toUpperCase()));
+  return serverKinds.find((kind) => kind.variable.test(name.toUpperCase()));
 }
 
-/** A name such as `DB_HOST` is of MongoDB if that is the only database. */
+/** A name such as `DB_HOST` means the server with documents if that is the only database. */
 export function serverAmong(
   servers: readonly { readonly kind: ServerKind }[],
   name: string,
 ): ServerKind | undefined {
   const kind = serverOfVariable(name);
-  const has = (wanted: ServerKind): boolean => servers.some((server) => server.kind === wanted);
-  return kind === 'postgres' && !/POSTGRES|PG|SQL/.test(name) && !has(kind) && has('mongodb')
-    ? 'mongodb'
-    : kind;
+  if (kind?.holds !== 'tables' || servers.some((server) => server.kind === kind)) return kind;
+  if (kind.ownVariable?.test(name) === true || /PG|SQL/.test(name)) return kind;
+  return servers.find((server) => server.kind.holds === 'documents')?.kind ?? kind;
 }
 
 export function schemeOf(value: string | null): string {
@@ -145,5 +102,5 @@ export function schemeOf(value: string | null): string {
 }
 
 export function serverOfUrl(value: string | null): ServerKind | undefined {
-  return serverKinds.find((kind) => simulated[kind].scheme.test(schemeOf(value)));
+  return serverKinds.find((kind) => kind.scheme.test(schemeOf(value)));
 }

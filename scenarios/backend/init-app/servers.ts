@@ -6,10 +6,10 @@ import {
   serverOfContainer,
   serverOfUrl,
   serverOfVariable,
-  simulated,
   type ServerKind,
 } from './server-kinds.ts';
-import { optionIn, simpleCommands } from './shell.ts';
+import { simpleCommands } from './shell.ts';
+import type { Sources } from './sources.ts';
 
 export interface Server {
   readonly kind: ServerKind;
@@ -31,56 +31,51 @@ export function hostName(wanted: string, taken: Set<string>): string {
   return name;
 }
 
+const order: readonly ServerKind['holds'][] = ['tables', 'documents', 'keys', 'mail'];
+
+/** The kinds of servers for which the project has a client. */
+export function kindsWithClient(packages: readonly string[], sources: Sources): ReadonlySet<ServerKind> {
+  const hasClient = ({ package: client, inCode }: ServerKind): boolean =>
+    packages.some((name) => client.test(name)) ||
+    (inCode !== undefined && sources.first(inCode) !== undefined);
+  return new Set(serverKinds.filter(hasClient));
+}
+
 export function findServers(
   containers: readonly Container[],
-  packages: readonly string[],
+  withClient: ReadonlySet<ServerKind>,
   variables: Variables,
   taken: Set<string>,
 ): Server[] {
   const servers = serverKinds.flatMap((kind): Server[] => {
-    const { host } = simulated[kind];
     const declared = containers.filter((one) => serverOfContainer(one) === kind);
-    // Tools such as Graylog bring a MongoDB of their own.
-    if (declared.length > 0 && (kind !== 'mongodb' || isUsed(kind, packages, variables)))
+    // Tools such as Graylog bring a server with documents of their own.
+    if (declared.length > 0 && (kind.holds !== 'documents' || isUsed(kind, withClient, variables)))
       return declared.map((container) => ({ kind, container, host: hostName(container.name, taken) }));
-    return isUsed(kind, packages, variables) ? [{ kind, host: hostName(host, taken) }] : [];
+    return isUsed(kind, withClient, variables) ? [{ kind, host: hostName(kind.host, taken) }] : [];
   });
-  const order: readonly ServerKind[] = ['postgres', 'mongodb', 'redis', 'smtp'];
-  return servers.sort((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+  return servers.sort((a, b) => order.indexOf(a.kind.holds) - order.indexOf(b.kind.holds));
 }
 
-function isUsed(kind: ServerKind, packages: readonly string[], variables: Variables): boolean {
+function isUsed(kind: ServerKind, withClient: ReadonlySet<ServerKind>, variables: Variables): boolean {
   const own = [...variables].filter(([name]) => serverOfVariable(name) === kind);
   if (own.some(([name, value]) => /^[A-Z]+_ENABLED?$/.test(name) && /^(false|0|no|off)$/i.test(value ?? '')))
     return false;
   if ([...variables.values()].some((value) => serverOfUrl(value) === kind)) return true;
   const hasAddress = own.some(([name]) => /HOST|URL|URI|SERVER/.test(name));
-  const hasClient = packages.some((name) => simulated[kind].package.test(name));
-  // A template may have drivers for both, and use one.
-  if (kind === 'mongodb' && packages.some((name) => simulated.postgres.package.test(name))) return hasAddress;
-  if (kind === 'smtp') return hasClient && hasAddress;
-  return hasClient || own.some(([name]) => /^(REDIS|POSTGRES).*(HOST|URL)/.test(name));
+  // A template may have drivers for both kinds of databases, and use one.
+  if (kind.holds === 'documents' && [...withClient].some(({ holds }) => holds === 'tables'))
+    return hasAddress;
+  if (kind.holds === 'mail') return withClient.has(kind) && hasAddress;
+  return (
+    withClient.has(kind) ||
+    own.some(([name]) => kind.ownVariable?.test(name) === true && /HOST|URL/.test(name))
+  );
 }
 
-/** The options of `redis()` that the command of its container sets, without the password. */
-export function redisOptions({ container }: Server): {
-  appendonly?: true;
-  appendfsync?: string;
-  notifyKeyspaceEvents?: string;
-} {
-  const words = redisWords(container);
-  const appendfsync = optionIn(words, /^--appendfsync$/) ?? '';
-  const notifyKeyspaceEvents = optionIn(words, /^--notify-keyspace-events$/) ?? '';
-  return {
-    ...(optionIn(words, /^--appendonly$/) === 'yes' && { appendonly: true }),
-    ...(/^(always|everysec|no)$/.test(appendfsync) && { appendfsync }),
-    ...(/^[KEg$lshzxetmdnA]+$/.test(notifyKeyspaceEvents) && { notifyKeyspaceEvents }),
-  };
-}
-
-export function redisWords(container: Container | undefined): string[] {
+/** The words of the command of a server's container. */
+export function commandWords({ kind, container }: Server): string[] {
   const { command = [], env = new Map<string, string | null>() } = container ?? {};
-  return [command, env.get('REDIS_ARGS') ?? '', env.get('REDIS_EXTRA_FLAGS') ?? '']
-    .flat()
-    .flatMap((text) => simpleCommands(text, env).flat());
+  const more = (kind.argumentVariables ?? []).map((name) => env.get(name) ?? '');
+  return [command, ...more].flat().flatMap((text) => simpleCommands(text, env).flat());
 }

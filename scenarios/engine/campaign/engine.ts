@@ -17,7 +17,7 @@ export const largeFromTheBeginning = '--min-semi-space-size=16';
  * Also gives workers a young generation that is large from the beginning. It would grow only after many
  * collections. Short worlds of services run a twentieth faster.
  *
- * Also optimizes only the hottest WebAssembly. Compiling the rest of PostgreSQL costs more than it saves.
+ * Also optimizes only the hottest WebAssembly. Compiling the rest of a database costs more than it saves.
  *
  * Only for campaigns and benchmarks: a user's test runner and a server keep the defaults. More inlining (four
  * times V8's limit) made long worlds a ninth faster but campaigns a quarter slower, because most code that

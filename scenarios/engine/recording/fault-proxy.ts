@@ -52,7 +52,7 @@ interface Passage {
 /**
  * ```ts
  * const proxy = await FaultProxy.start({ port: 6379, seed: 7, delayMsMax: 5, cutOneIn: 20 });
- * const redis = createClient({ url: `redis://127.0.0.1:${proxy.port}` });
+ * const client = createClient({ host: '127.0.0.1', port: proxy.port });
  * // …
  * await proxy.close();
  * ```

@@ -64,7 +64,7 @@ const timerMsMax = 2 ** 31 - 1;
  * ```ts
  * const history = recordHistory({ model: 'cas-register', timeoutMs: 500 });
  * const client = history.client();
- * const value = await client.do({ f: 'read', key: 'x' }, () => redis.get('x'));
+ * const value = await client.do({ f: 'read', key: 'x' }, () => store.get('x'));
  * expectLinearizable(history, 'cas-register');
  * ```
  *

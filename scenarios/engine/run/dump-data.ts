@@ -1,4 +1,4 @@
-/** `replay --dump 'redis:jobs:*'`: the keys, tables or requests of a built-in server that match a pattern. */
+/** `replay --dump 'cache:jobs:*'`: the keys, tables or requests of a built-in server that match a pattern. */
 import type { World } from '../../../sim/world.ts';
 
 export interface DataPattern {

@@ -54,6 +54,7 @@ export const storageAckAba: PlantedBug = {
 export const fsyncErrorIgnored: PlantedBug = {
   id: 'fsync-error-ignored',
   mistake: 'A replica goes on after a failed fsync as if it had succeeded.',
+  // eslint-disable-next-line stormglass/server-names -- a citation
   source: 'PostgreSQL, "fsyncgate" 2018; Rebello and others, ATC 2020',
   breaks: ['committed-durable', 'vote-once', 'election-safety', 'monotonic'],
   scenarios: ['fsync-errors'],

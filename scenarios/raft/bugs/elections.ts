@@ -92,6 +92,7 @@ export const logRecencyNeedsBoth: PlantedBug = {
 export const snapshotHidesLastTerm: PlantedBug = {
   id: 'snapshot-hides-last-term',
   mistake: 'After a snapshot has emptied the log, vote requests say that its last term is 0.',
+  // eslint-disable-next-line stormglass/server-names -- a citation
   source: 'RedisLabs/raft#2',
   breaks: ['progress'],
   scenarios: ['empty-logs'],

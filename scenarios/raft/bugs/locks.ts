@@ -161,6 +161,7 @@ export const heldLocksMiscounted: PlantedBug = {
 export const fairQueueEvictsLive: PlantedBug = {
   id: 'fair-queue-evicts-live',
   mistake: 'The queue drops its first waiter to make room, although that waiter is alive.',
+  // eslint-disable-next-line stormglass/server-names -- a citation
   source: 'redisson#3004',
   breaks: ['fifo-grants', 'progress'],
   scenarios: ['lock-storm', 'waiters-die'],

@@ -79,12 +79,12 @@ function write(entry: string, text: string): void {
 }
 
 /**
- * Removes old entries, because files come and go, especially tests. The prepared data of PostgreSQL is in
- * this folder, too.
+ * Removes old entries, because files come and go, especially tests. The archives of prepared
+ * databases are in this folder, too, and stay.
  */
 function removeOld(folder: string, beforeMs: number): void {
   for (const name of readdirSync(folder)) {
-    if (name.startsWith('postgres-')) continue;
+    if (name.endsWith('.tar.gz')) continue;
     const path = join(folder, name);
     if (statSync(path).mtimeMs < beforeMs) rmSync(path, { force: true });
   }

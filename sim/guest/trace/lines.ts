@@ -8,7 +8,7 @@ import type { Guest } from '../program/guest.ts';
 
 /** A frame in a file of the program or of a package. */
 export interface Frame {
-  /** `src/shop.ts:14`, `ioredis/built/Redis.js:332`. */
+  /** `src/shop.ts:14`, `undici/lib/core/request.js:332`. */
   readonly line: string;
   /** The name of its package; empty: the file is the program's own. */
   readonly owner: string;

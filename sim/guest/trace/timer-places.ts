@@ -3,7 +3,7 @@ import { placesOfCaller } from '../errors/stack.ts';
 import type { Guest } from '../program/guest.ts';
 
 export interface TimerRun {
-  /** The line that set it: `shop.ts:14`, or `ioredis/built/Redis.js:210` in a package. */
+  /** The line that set it: `shop.ts:14`, or `undici/lib/core/request.js:210` in a package. */
   readonly place: string;
   /** For a timer of a package: the program's own line that led to it, if the stack still has one. */
   readonly ownPlace: string | null;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { PlannedFault } from '../../guest/harness.test-support.ts';
 import { projectWith, runHosts } from '../../guest/harness.test-support.ts';
 import { crash } from '../../nemesis/crashes.ts';
-import { attachServer, serverProgram } from '../attach.ts';
+import { attachServer, serverProgram } from '../index.ts';
 import type { BalancerSettings } from './settings.ts';
 
 const SHOP = `

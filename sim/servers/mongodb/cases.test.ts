@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { RunOptions } from '../../guest/harness.test-support.ts';
 import { projectWith, runHosts } from '../../guest/harness.test-support.ts';
 import { crash } from '../../nemesis/crashes.ts';
-import { attachServer, serverProgram } from '../attach.ts';
+import { attachServer, serverProgram } from '../index.ts';
 import { answers, casesText } from './testing/cases.test-support.ts';
 
 const env = { MONGODB: JSON.stringify({ users: { ann: 'right' } }) };

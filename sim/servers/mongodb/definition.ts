@@ -1,4 +1,5 @@
 import type { ServerDefinition } from '../definition.ts';
+import { detection } from './detection.ts';
 import type { ParsedCommand } from './facts.ts';
 import { describeCommand, describeResult } from './facts.ts';
 import { formatMongodb, formatWithoutGreetings, isMongodb } from './wire.ts';
@@ -14,4 +15,5 @@ export const mongodb: ServerDefinition<ParsedCommand> = {
     monitorLines: /^mongodb\/lib\/(sdam\/monitor|cmap\/connection_pool)/,
   },
   faults: { role: 'database' },
+  detection,
 };

@@ -1,4 +1,5 @@
 import type { ServerDefinition } from '../definition.ts';
+import { detection } from './detection.ts';
 import type { ParsedStatement } from './facts.ts';
 import { describeResult, describeStatement } from './facts.ts';
 import { makePostgresHost } from './host.ts';
@@ -15,6 +16,7 @@ export const postgres: ServerDefinition<ParsedStatement> = {
     describeResult,
   },
   faults: { role: 'database' },
+  detection,
   prepare,
   makeHost: makePostgresHost,
 };

@@ -1,4 +1,5 @@
 import type { ServerDefinition } from '../definition.ts';
+import { detection } from './detection.ts';
 import type { ParsedCommand } from './facts.ts';
 import { describeAnswer, describeCommand } from './facts.ts';
 import { problemOfReplica } from './masters.ts';
@@ -13,5 +14,6 @@ export const redis: ServerDefinition<ParsedCommand> = {
     describeAnswer,
   },
   faults: { role: 'database' },
+  detection,
   problemOf: problemOfReplica,
 };

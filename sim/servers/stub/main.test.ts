@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith, runHosts } from '../../guest/harness.test-support.ts';
 import type { Files } from '../../guest/harness.test-support.ts';
-import { attachServer, serverProgram } from '../attach.ts';
+import { attachServer, serverProgram } from '../index.ts';
 
 /**
  * What a client prints that talks to a stub on the host `bank`. The stub has no troubles, and its answers are

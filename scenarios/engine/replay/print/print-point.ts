@@ -5,7 +5,7 @@ import { InputError } from '../../input/input-error.ts';
 
 /** An expression, and the line of a program where it is evaluated. */
 export interface PrintPoint {
-  /** The end of a path: `wallet.ts`, `src/wallet.ts`, `ioredis/built/Command.js`. */
+  /** The end of a path: `wallet.ts`, `src/wallet.ts`, `undici/lib/core/request.js`. */
   readonly file: string;
   readonly line: number;
   readonly expression: string;

@@ -150,7 +150,7 @@ function isIn({ file }: PrintPoint, path: string): boolean {
   return (path === file || path.endsWith(`/${file}`)) && !isOwnCode(path);
 }
 
-/** `ioredis/built/Command.js`; null for a file of the project. */
+/** `undici/lib/core/request.js`; null for a file of the project. */
 function inPackage(path: string): string | null {
   return /.*\/node_modules\/(.*)/.exec(path)?.[1] ?? null;
 }

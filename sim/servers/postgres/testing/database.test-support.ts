@@ -1,5 +1,5 @@
 import type { Host } from '../../../guest/harness.test-support.ts';
-import { attachServer, serverProgram } from '../../attach.ts';
+import { attachServer, serverProgram } from '../../index.ts';
 import { prepare } from '../package.ts';
 
 /** A host with PostgreSQL, for `runHosts`. @param schema the SQL for its new database */

@@ -1,0 +1,86 @@
+/** How `init app` finds that a project needs a server, and points the project at it. */
+
+/** The signs by which a project shows that it uses a server. */
+export interface Signs {
+  /** `RabbitMQ` */
+  readonly title: string;
+  /** Matches the name of an image in a compose file, without its registry and tag. */
+  readonly image: RegExp;
+  /** Matches the names of its clients on npm. */
+  readonly package: RegExp;
+  /** Matches the scheme of its URLs. */
+  readonly scheme: RegExp;
+}
+
+export interface Detection extends Signs {
+  /** It decides the server's place in the scenario, and whether migrations and seed scripts run for it. */
+  readonly holds: 'tables' | 'documents' | 'keys' | 'mail';
+  /** Matches the upper-case names of the variables that configure it. */
+  readonly variable: RegExp;
+  /** The name of its service if no compose file has one. */
+  readonly host: string;
+  readonly port: number;
+
+  /** Of those variables, these cannot mean another server. With an address, they prove that it is used. */
+  readonly ownVariable?: RegExp;
+  /** Matches variables that switch on another way to run it, and that a run leaves unset. */
+  readonly unwantedVariable?: RegExp;
+  /** Matches code that uses it although `package.json` names no client. */
+  readonly inCode?: RegExp;
+  /** Matches code that gives a variable to a client as its URL. The first group is the variable's name. */
+  readonly urlInCode?: RegExp;
+  /** The packages that Stormglass needs to run it. */
+  readonly needs?: readonly string[];
+  /** Native packages of its clients: those that only compute, and those that the clients work without. */
+  readonly addons?: { readonly computing?: readonly string[]; readonly optional?: readonly string[] };
+  /** Tools that apply its migrations, each with the words that apply all of them. */
+  readonly migrationTools?: { readonly [tool: string]: readonly string[] };
+  /**
+   * - `user`: clients need a user, a password and a database, and it accepts any.
+   * - `one-password`: it has one password for all clients, or none.
+   * - `if-asked`: clients log in only if they have a password.
+   */
+  readonly login?: 'user' | 'one-password' | 'if-asked';
+  /** The variables of its container that hold more arguments for its command. */
+  readonly argumentVariables?: readonly string[];
+
+  /** The URL for a run. Default: `NAME://`, then the parts in their order. */
+  urlOf?(parts: UrlForRun): string;
+  /** The value for a run of one of its variables that holds no address. Default: the given one. */
+  valueFor?(name: string, value: string | null): string | null;
+  /** The options of its function in the scenario. */
+  optionsOf?(found: FoundSettings): ServerOptions;
+  /** For a server with tables: the code by which a script runs SQL. @param url as a literal */
+  sqlClient?(packages: readonly string[], url: string): SqlClient;
+}
+
+/** Each part has its signs, or is empty: `https://`, `ann:secret@`, `db:1234`, `/shop`, `?a=1`. */
+export interface UrlForRun {
+  readonly scheme: string;
+  readonly login: string;
+  readonly address: string;
+  readonly path: string;
+  readonly query: string;
+}
+
+export interface FoundSettings {
+  /** The value of an option in the command of its container. */
+  argument(option: RegExp): string | undefined;
+  /** Only for the login `one-password`. */
+  readonly password: string | undefined;
+  /** Passwords by user, if variables name one. */
+  readonly users: { readonly [user: string]: string };
+}
+
+export interface ServerOptions {
+  readonly [option: string]: string | number | boolean | { readonly [name: string]: string };
+}
+
+export interface SqlClient {
+  /** The package, and the name of its default import. */
+  readonly driver: string;
+  /** An expression for a client that is named `database` afterwards. */
+  readonly connect: string;
+  /** The client's method that runs a script. */
+  readonly query: string;
+}

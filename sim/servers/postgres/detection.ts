@@ -1,0 +1,37 @@
+/** How `init app` finds PostgreSQL in a project. */
+import type { Detection } from '../detection.ts';
+
+export const detection: Detection = {
+  title: 'PostgreSQL',
+  holds: 'tables',
+  image: /^(postgres(ql)?(-\d+.*)?|postgis|pgvector|timescaledb(-ha)?|paradedb)$/,
+  package:
+    /^(pg|postgres|pg-promise|pg-boss|slonik|graphile-worker|@(mikro-orm|fastify|sequelize)\/postgres(ql)?|@prisma\/adapter-pg)$/,
+  scheme: /^(postgres(ql)?|pg)$/,
+  variable: /POSTGRES|^PG|(^|_)(PG|PSQL|DB|DATABASE|TYPEORM|SQL|RDS)(_|HOST|PORT|USER|PASS|NAME)/,
+  host: 'db',
+  port: 5432,
+  ownVariable: /^POSTGRES/,
+  // A schema of Prisma.
+  inCode: /provider\s*=\s*"postgres/,
+  // With three arguments, the first one of Sequelize is the name of a database.
+  urlInCode:
+    /(?:\bconnectionString: ?|\b(?:postgres|new Sequelize)\(\s*)(?:(?:process\.)?env\.)?([A-Z][A-Z\d_]+)\b(?!!?,\s*(?:process\.|env\.|[A-Z'"]))/g,
+  needs: ['@electric-sql/pglite@0.6'],
+  addons: { optional: ['pg-native'] },
+  login: 'user',
+  urlOf({ scheme, login, address, path, query }) {
+    const user = /^[^:@]/.test(login) ? login : `app${login || '@'}`;
+    const database = /^\/[\w.-]+$/.test(path) ? path : '/app';
+    return `${scheme || 'postgres://'}${user}${address}${database}${query}`;
+  },
+  valueFor(name, value) {
+    if (/_(DIALECT|TYPE|CLIENT|DRIVER)$/.test(name) && /^$|sqlite/.test(value ?? ''))
+      return name.endsWith('CLIENT') ? 'pg' : 'postgres';
+    return /(USER(_?NAME)?|(DB|DATABASE)(_?NAME)?)$/i.test(name) && !value ? 'app' : value;
+  },
+  sqlClient: (packages, url) =>
+    packages.includes('postgres') && !packages.includes('pg')
+      ? { driver: 'postgres', connect: `postgres(${url}, { max: 1 })`, query: 'unsafe' }
+      : { driver: 'pg', connect: `new pg.Client(${url});\nawait database.connect()`, query: 'query' },
+};
