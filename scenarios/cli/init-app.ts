@@ -54,7 +54,7 @@ function hostsOf({ main, workers, servers }: App): string[] {
   return [
     `${main.host}: ${main.run} (found by ${main.from}), two replicas`,
     ...workers.map(({ host, run }) => `${host}: ${run}`),
-    ...servers.map(({ host, kind }) => `${host}: ${kind.title}`),
+    ...servers.map(({ host, title }) => `${host}: ${title}`),
   ];
 }
 

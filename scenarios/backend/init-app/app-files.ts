@@ -90,7 +90,7 @@ async function post(path, body) {
 `;
 }
 
-function migrating({ folder, client: { driver, connect, query } }: NonNullable<App['upAndDown']>): string {
+function migrating({ folder, driver, connect, query }: NonNullable<App['upAndDown']>): string {
   return `// Applies each migration, without its part that undoes it.
 import { readdirSync, readFileSync } from 'node:fs';
 import ${driver} from '${driver}';

@@ -1,12 +1,13 @@
 /** What `init app` knows of an application. It holds no secret. Paths are relative to the project. */
 import type { ServerOptions, SqlClient } from '../../../sim/servers/index.ts';
-import type { ServerKind } from './server-kinds.ts';
 import type { PackageManager } from './manifest.ts';
 
 export type Values = ReadonlyMap<string, string>;
 
 export interface AppServer {
-  readonly kind: ServerKind;
+  /** The name of its function in the scenario, and its name for people. */
+  readonly kind: string;
+  readonly title: string;
   readonly host: string;
   readonly options: ServerOptions;
   /** Files of SQL. */
@@ -44,7 +45,7 @@ export interface App {
   readonly firstPath: string;
   readonly document: { readonly file: string } | { readonly path: string } | undefined;
   /** SQL files that `migrate.mjs` applies, before the other jobs. */
-  readonly upAndDown: { readonly folder: string; readonly client: SqlClient } | undefined;
+  readonly upAndDown: (SqlClient & { readonly folder: string }) | undefined;
   /** Undefined if the application needs no help with localhost. */
   readonly forwarded: readonly Forwarded[] | undefined;
   readonly setup: readonly AppProgram[];

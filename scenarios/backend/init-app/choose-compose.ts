@@ -86,7 +86,7 @@ function score({ files, containers }: Compose): number {
  * A service with a profile counts if another one needs it, or if no service without a profile does its job.
  */
 function active(containers: readonly Container[]): Container[] {
-  const jobOf = (one: Container): string | undefined => serverOfContainer(one) ?? one.build?.context;
+  const jobOf = (one: Container): string | undefined => serverOfContainer(one)?.name ?? one.build?.context;
   const isOptional = ({ name, profiles }: Container): boolean => profiles.length > 0 || /test|e2e/.test(name);
   const usual = containers.filter((one) => !isOptional(one));
   const [needed, jobs] = [new Set(usual.flatMap(({ needs }) => needs)), new Set(usual.map(jobOf))];

@@ -72,13 +72,13 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
       ? undefined
       : {
           folder: migrations.upAndDown,
-          client: database!.kind.sqlClient!(packages, quote(urlOf(database!, ''))),
+          ...database!.kind.sqlClient!(packages, quote(urlOf(database!, ''))),
         };
   const addons = findAddons(project, manifest, sources, isNext(programs));
   const needed = [
     ...servers.flatMap(({ kind }) => kind.needs ?? []),
     ...addons.packages,
-    ...(upAndDown ? [upAndDown.client.driver] : []),
+    ...(upAndDown ? [upAndDown.driver] : []),
     // Logs in development often need it, and some developers have it only as a global package.
     ...(sources.first(/target: ['"]pino-pretty/) && !installed(project.root, 'pino-pretty')
       ? ['pino-pretty']
@@ -142,7 +142,7 @@ function serverOf(server: Server, { environment }: Launcher, schema: readonly st
     password: environment.passwords.get(server),
     users: environment.users.get(server)!,
   });
-  return { kind, host, options: options ?? {}, schema };
+  return { kind: kind.name, title: kind.title, host, options: options ?? {}, schema };
 }
 
 /** The aliases of module-alias lead to the build, but a run has the sources. */

@@ -20,7 +20,7 @@ export function scenarioText(app: App, folder: string): string {
       ...fields(Object.entries(options)),
       ...(schema.length > 0 ? [`schema: ${list(schema.map(path))}`] : []),
     ];
-    return `${key(host)}: ${kind.name}(${all.length > 0 ? object(all) : ''}),`;
+    return `${key(host)}: ${kind}(${all.length > 0 ? object(all) : ''}),`;
   };
   const hosts = [
     ...app.servers.map(server),
@@ -52,7 +52,7 @@ export function scenarioText(app: App, folder: string): string {
     'production',
     'scenario',
     'services',
-    ...app.servers.map(({ kind }) => kind.name),
+    ...app.servers.map(({ kind }) => kind),
   ]);
   return `import { ${[...imports].sort().join(', ')} } from 'stormglass';
 
