@@ -263,8 +263,8 @@ export type ProgramObservation =
   /**
    * A server ran the statement of a request. `session` is the same for all statements of one transaction.
    * `done`: in the server's words, such as `UPDATE 1`; empty if it failed. `rows`: of its result, as text.
-   * `inTransaction`: whether its transaction goes on. `touched`: the number of places at which it could pause,
-   * such as rows that it wrote or locked; missing if that was not counted.
+   * `inTransaction`: whether its transaction goes on. `touched`: the number of places at which it could
+   * pause, such as rows that it wrote or locked; missing if that was not counted.
    */
   | {
       kind: 'statementRan';

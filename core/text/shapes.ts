@@ -1,7 +1,9 @@
 /** Shapes of requests and keys: their text with `*` in place of ids. */
 import type { RequestFacts } from '../observe-requests.ts';
 
-/** A long shape keeps this many characters of its ends. Statements that begin alike mostly end differently. */
+/**
+ * A long shape keeps this many characters of its ends. Statements that begin alike mostly end differently.
+ */
 const HEAD = 120;
 const TAIL = 80;
 

@@ -216,7 +216,9 @@ function fits(where: RowFacts['where'], row: Row): boolean {
   return Object.entries(where).every(([column, value]) => row.has(column) && isSame(row.get(column), value));
 }
 
-/** Whether a statement that is not simple may read this table. The name of a view often contains its table's. */
+/**
+ * Whether a statement that is not simple may read this table. The name of a view often contains its table's.
+ */
 function mayName(facts: RequestFacts | null, table: string): boolean {
   const name = table.toLowerCase().split('.').at(-1)!;
   return facts?.identifiers?.some((identifier) => identifier.includes(name)) ?? true;

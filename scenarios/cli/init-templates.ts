@@ -16,14 +16,17 @@ export interface Example {
 const system = `/**
  * An example system: a server that issues tickets, and clients that request them. Replace it with your own.
  *
- * A process handles one input at a time and returns. It uses only its ports: no Date, no Math.random, no timers, no promises. So a
- * seed decides everything, and a failing seed replays exactly.
+ * A process handles one input at a time and returns. It uses only its ports: no Date, no Math.random, no
+ * timers, no promises. So a seed decides everything, and a failing seed replays exactly.
  */
 import type { ClientProcess, Done, Ports, Process, System } from 'stormglass';
 
 const RETRY = 0;
 
-/** Server 0 issues 1, 2, 3 …. Its file has one byte for each issued ticket, so that it remembers them after a crash. */
+/**
+ * Server 0 issues 1, 2, 3 …. Its file has one byte for each issued ticket, so that it remembers them after a
+ * crash.
+ */
 function server({ disk, transport }: Ports): Process {
   const file = disk.list('').includes('gone') ? disk.open('gone') : disk.create('gone');
   const waiting = new Map<number, { to: number; ask: number }>();
@@ -87,7 +90,8 @@ export const noTicketTwice = property('no-ticket-twice', {
   scope: 'world',
   start: () => new Set<unknown>(),
   on: {
-    // Clients emit \`invoked\` and \`completed\`; your processes may emit other kinds: \`ports.emit({ kind: 'given', … })\`.
+    // Clients emit \`invoked\` and \`completed\`; your processes may emit other kinds: \`ports.emit({ kind:
+    // 'given', … })\`.
     completed(given, { value }, fail, { node }) {
       if (given.has(value)) fail(\`Host \${node} got ticket \${value}, which was issued before.\`);
       given.add(value);

@@ -1,6 +1,6 @@
 /**
- * Frees the memory of a run's servers when the run ends. A database has tens of megabytes, and the collector frees them late: the
- * engine keeps closures of ended programs, and so their worlds.
+ * Frees the memory of a run's servers when the run ends. A database has tens of megabytes, and the collector
+ * frees them late: the engine keeps closures of ended programs, and so their worlds.
  */
 let endings: (() => void)[] | null = null;
 

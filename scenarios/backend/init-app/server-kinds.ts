@@ -21,7 +21,9 @@ export function kindHolding(what: Detection['holds']): ServerKind {
   return serverKinds.find(({ holds }) => holds === what)!;
 }
 
-/** Templates name the scripts and files of their variant for documents after its server. A part of a pattern. */
+/**
+ * Templates name the scripts and files of their variant for documents after its server. A part of a pattern.
+ */
 export const documentVariant = `document|${kindHolding('documents').host}`;
 
 const none = /(?!)/;

@@ -29,7 +29,9 @@ export class Login {
     ));
   }
 
-  /** Call it at the end of each call. A logout, or a session store that has lost its data, ends the session. */
+  /**
+   * Call it at the end of each call. A logout, or a session store that has lost its data, ends the session.
+   */
   ended(error: unknown): void {
     const { status, response } = (error ?? {}) as { status?: unknown; response?: { status?: unknown } };
     this.#refusals = (status ?? response?.status) === 401 ? this.#refusals + 1 : 0;

@@ -139,7 +139,9 @@ function isRoutine(text: string): boolean {
 
 const CHANGES_SCHEMA = /^(CREATE|ALTER|DROP|TRUNCATE)\b/;
 
-/** @param done the command tag, such as `UPDATE 1`; of several statements, joined by commas; empty: it failed */
+/**
+ * @param done the command tag, such as `UPDATE 1`; of several statements, joined by commas; empty: it failed
+ */
 export function describeResult(
   { text }: ParsedStatement,
   done: string,
@@ -170,7 +172,9 @@ function changes(text: string, done: string): boolean {
   return !done.startsWith('SELECT') || WRITE_INSIDE.test(text.replace(/\s+/g, ' '));
 }
 
-/** The tag counts first, because `touched` includes the rows of catalogs, and those that foreign keys lock. */
+/**
+ * The tag counts first, because `touched` includes the rows of catalogs, and those that foreign keys lock.
+ */
 function stopsOf(done: string, touched: number): number {
   if (CHANGES_SCHEMA.test(done)) return 0;
   const changed = /^(?:INSERT 0|UPDATE|DELETE|MERGE) ([1-9]\d*)$/.exec(done)?.[1];

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { attachServer, serverProgram } from '../attach.ts';
+import { attachServer, serverProgram } from '../index.ts';
 import type { Driver } from '../store.test-support.ts';
 import { checkStore, drive } from '../store.test-support.ts';
 import { anyCommand } from './testing/any-command.test-support.ts';

@@ -40,8 +40,8 @@ export function pauseWordsOf({ facts }: Request): PauseWords {
 }
 
 /**
- * Whether a story shows it when it ends. A plain read that found nothing stands at its snapshot. One with rows
- * stands at its end, beside the change that it missed.
+ * Whether a story shows it when it ends. A plain read that found nothing stands at its snapshot. One with
+ * rows stands at its end, beside the change that it missed.
  */
 export function actsAtEnd(request: Request): boolean {
   const { stopped, waitedFor, facts, result } = request;
