@@ -2,7 +2,13 @@
  * A property subscribes to kinds of observation, keeps its own state, and reports violations. It must work
  * incrementally and never look back: a run makes hundreds of thousands of observations a second.
  */
-import type { CustomObservation, Envelope, KnownObservation, ObservationOf } from '../core/observe.ts';
+import type {
+  CustomObservation,
+  Envelope,
+  FaultExcuse,
+  KnownObservation,
+  ObservationOf,
+} from '../core/observe.ts';
 import type { About, Evidence, SuspicionAdvice, Violation, WrongAnswer } from './finding.ts';
 
 /** A condition of the property. If a plan breaks it, the property is switched off. */
@@ -45,6 +51,8 @@ export interface ProgramsPlan {
   /** The functions of clients that are known to work without faults. */
   readonly working: readonly string[];
   readonly rotations: readonly Rotation[];
+  /** By the id of a fault: the failures that it excuses. A fault that is missing excuses all. */
+  readonly excuses?: ReadonlyMap<string, FaultExcuse>;
 }
 
 /** Without faults, the hosts of `sender` use the replicas of `service` in turn. */

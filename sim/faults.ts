@@ -3,7 +3,7 @@
  * world. The built-in classes are in `nemesis/`, one file for each resource. Scenarios can bring their own,
  * because the world runs any object of this type.
  */
-import type { CallToRepeat, Random } from '../core/ports.ts';
+import type { CallToRepeat, FaultExcuse, Random } from '../core/ports.ts';
 import type { DamageKind } from './disk-damage.ts';
 import type { Episode, WorldPlan } from './plan.ts';
 import type { AnsweredRequest } from './request-match.ts';
@@ -161,6 +161,10 @@ export interface Fault {
    * that assume `damage<=f` are switched off.
    */
   readonly damages?: boolean;
+  /**
+   * The failures of programs that `healthy()` accepts because of it. Default: `broken-connections`, the most.
+   */
+  readonly excuses?: FaultExcuse;
   /** Draws the episodes of this class for a run. Absent if a nemesis draws for several classes. */
   draw?(context: DrawContext): readonly EpisodeDraft[];
   /** Starts an episode. `hosts` are the chosen targets. */

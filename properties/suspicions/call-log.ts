@@ -4,7 +4,7 @@ import type { Envelope, ObservationOf, Outcome } from '../../core/observe.ts';
 import { factsOfResult } from '../data/facts.ts';
 import type { About, Evidence } from '../finding.ts';
 import { addAt } from '../map-entries.ts';
-import type { Handlers } from '../property.ts';
+import type { Handlers, ProgramsPlan } from '../property.ts';
 import type { IndexedRequest } from '../services/request-index.ts';
 import { RequestIndex } from '../services/request-index.ts';
 import { CallIds } from './call-ids.ts';
@@ -74,7 +74,6 @@ interface Uncommitted {
   isSure: boolean;
 }
 
-const MILD = ['slow', 'reordering', 'duplicating', 'split-writes'];
 const TEXT_MAX = 160;
 
 export class CallLog {
@@ -83,6 +82,7 @@ export class CallLog {
   readonly writes: Write[] = [];
   readonly troubles: Trouble[] = [];
   readonly #services: readonly ServiceRole[];
+  readonly #excuses: ProgramsPlan['excuses'];
   readonly #byId = new Map<number, Call>();
   readonly #ids = new CallIds<Call>();
   readonly #index = new RequestIndex();
@@ -96,7 +96,8 @@ export class CallLog {
   readonly #temporary = new Set<string>();
   readonly #faults = new Map<number, Trouble>();
 
-  constructor(services: readonly ServiceRole[]) {
+  constructor(services: readonly ServiceRole[], excuses?: ProgramsPlan['excuses']) {
+    this.#excuses = excuses;
     this.#services = services;
   }
 
@@ -133,7 +134,9 @@ export class CallLog {
       if (request !== undefined) request.hasFailed = true;
     },
     faultStarted: ({ episode, fault, targets }, { at }) => {
-      const trouble = { hosts: [...targets], fromUs: at, toUs: Infinity, isMild: MILD.includes(fault) };
+      const excuse = this.#excuses?.get(fault);
+      const isMild = excuse === 'nothing' || excuse === 'message-delay';
+      const trouble = { hosts: [...targets], fromUs: at, toUs: Infinity, isMild };
       this.troubles.push(trouble);
       this.#faults.set(episode, trouble);
     },

@@ -90,11 +90,14 @@ export const connectionStuck = onOneConnection(
   'One connection carries nothing for good, but TCP gets its acknowledgements, as from a stuck proxy.',
   (control, name) => control.silenceConnection(name, true),
 );
-export const writesSplit = disturbing(
-  'split-writes',
-  'Writes that are larger than a packet arrive in several chunks.',
-  (episode) => ({ kind: 'splits-writes', bytes: Math.max(1, numberIn(episode, 'bytes', 1_448)) }),
-);
+export const writesSplit: Fault = {
+  ...disturbing(
+    'split-writes',
+    'Writes that are larger than a packet arrive in several chunks.',
+    (episode) => ({ kind: 'splits-writes', bytes: Math.max(1, numberIn(episode, 'bytes', 1_448)) }),
+  ),
+  excuses: 'nothing',
+};
 export const lateStart = disturbing('late-start', 'A server is not up yet, and refuses connections.', () => ({
   kind: 'refuses-connections',
 }));

@@ -21,6 +21,7 @@ const SLACK_US = 1_000_000;
 
 export const deployment: Fault = {
   id: 'deployment',
+  excuses: 'restarts',
   sentence: 'The replicas of a service get SIGTERM and are replaced, one after another.',
   start(control, targets, { args }) {
     control.deploy?.(targets, {

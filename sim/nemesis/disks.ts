@@ -26,6 +26,7 @@ function stalling(id: string, sentence: string): Fault {
   return {
     id,
     sentence,
+    excuses: 'host-delay',
     start: stall,
     // The stall ends by itself.
     stop() {},

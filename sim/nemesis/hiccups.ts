@@ -18,7 +18,11 @@ const USUAL_LENGTHS: readonly Span[] = [
 ];
 
 export const hiccup = onEachHost(
-  { id: 'hiccup', sentence: 'A program stands still inside a callback, between two looks at its clock.' },
+  {
+    id: 'hiccup',
+    sentence: 'A program stands still inside a callback, between two looks at its clock.',
+    excuses: 'failed-calls',
+  },
   (control, host, { args }) => control.hiccups?.(host, Number(args['stillUs'] ?? 0)),
   (control, host) => control.endHiccups?.(host),
 );

@@ -4,6 +4,7 @@
  * arrive in a later term, or at a later boot. Each fault adds to what the plan’s network does at all times,
  * and takes the same away when it ends.
  */
+import type { FaultExcuse } from '../../core/ports.ts';
 import type { DrawContext, Fault, FaultControl, LinkWeather, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import { hosts } from '../targets.ts';
@@ -31,10 +32,16 @@ function amountOf(episode: Episode): number {
 }
 
 /** A fault that changes all links of its targets by the episode's `amount`. */
-function weathered(id: string, sentence: string, change: (amount: number) => LinkWeather): Fault {
+function weathered(
+  id: string,
+  sentence: string,
+  excuses: FaultExcuse,
+  change: (amount: number) => LinkWeather,
+): Fault {
   return {
     id,
     sentence,
+    excuses,
     start(control, targets, episode) {
       const worse = change(amountOf(episode));
       touching(control, targets, (from, to) => control.weather(from, to, worse));
@@ -46,16 +53,20 @@ function weathered(id: string, sentence: string, change: (amount: number) => Lin
   };
 }
 
-export const lossy = weathered('lossy', 'Links lose more messages.', (lossPpm) => ({ lossPpm }));
-export const slow = weathered('slow', 'Links take longer.', (delayUs) => ({ delayUs }));
+export const lossy = weathered('lossy', 'Links lose more messages.', 'broken-connections', (lossPpm) => ({
+  lossPpm,
+}));
+export const slow = weathered('slow', 'Links take longer.', 'message-delay', (delayUs) => ({ delayUs }));
 export const duplicating = weathered(
   'duplicating',
   'Links deliver more messages twice.',
+  'nothing',
   (duplicationPpm) => ({ duplicationPpm }),
 );
 export const reordering = weathered(
   'reordering',
   'Links hold back more messages, so that others overtake them.',
+  'nothing',
   (reorderPpm) => ({ reorderPpm }),
 );
 

@@ -14,7 +14,7 @@ import type { Span } from './storm.ts';
 /** Pauses the process of each host. */
 export function pausing(id: string, sentence: string): Fault {
   return onEachHost(
-    { id, sentence },
+    { id, sentence, excuses: 'host-delay' },
     (control, host) => control.pause(host),
     (control, host) => control.resume(host),
   );

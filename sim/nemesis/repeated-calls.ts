@@ -7,12 +7,16 @@ import { hosts } from '../targets.ts';
 import { onEachHost, startsAt, storm, withDefaults, type Span } from './storm.ts';
 
 export const doubleCall = onEachHost(
-  { id: 'double-call', sentence: 'A client sends its next call twice at once.' },
+  { id: 'double-call', sentence: 'A client sends its next call twice at once.', excuses: 'failed-calls' },
   (control, host) => control.repeatCall(host, 'next'),
   () => {},
 );
 export const retriedCall = onEachHost(
-  { id: 'retried-call', sentence: 'A client repeats its next call that ends with an unknown result.' },
+  {
+    id: 'retried-call',
+    sentence: 'A client repeats its next call that ends with an unknown result.',
+    excuses: 'failed-calls',
+  },
   (control, host) => control.repeatCall(host, 'unknown'),
   () => {},
 );

@@ -1,4 +1,5 @@
-/** Decides what the faults of a run excuse. It goes by their ids and amounts. An unknown one excuses all. */
+/** Decides what the faults of a run excuse. Each fault says its kind, and its episode the amount. */
+import type { FaultExcuse } from '../../../core/observe.ts';
 import type { Handlers, ProgramsPlan, Watch, WatchContext } from '../../property.ts';
 
 /** The longest delay that is short. */
@@ -8,32 +9,11 @@ const AFTER_US = 65_000_000;
 /** A network that always loses more is a fault of its own. */
 const USUAL_LOSS_PPM = 1_000;
 
-/**
- * - `harmless`: a correct program does not notice it.
- * - `slow`, `stop`: it delays each message by its `amount`, or a host for its duration.
- * - `passing`: it may fail calls, but breaks no connection.
- * - `breaking`: a connection that it broke may fail at any later time.
- */
-type Kind = 'harmless' | 'slow' | 'stop' | 'passing' | 'breaking';
-
-const kinds = new Map<string, Kind>([
-  ['split-writes', 'harmless'],
-  ['duplicating', 'harmless'],
-  ['reordering', 'harmless'],
-  ['slow', 'slow'],
-  ['pause', 'stop'],
-  ['client-pause', 'stop'],
-  ['fsync-stall', 'stop'],
-  ['hiccup', 'passing'],
-  ['double-call', 'passing'],
-  ['retried-call', 'passing'],
-]);
-
 interface Spell {
-  readonly fault: string;
-  readonly kind: Kind;
+  /** A delay that is not short counts as `long-delay`. */
+  readonly kind: FaultExcuse | 'long-delay';
   readonly targets: readonly number[];
-  /** Of `slow` and `stop`. */
+  /** 0 unless it is a short delay. */
   readonly delayUs: number;
   readonly fromUs: number;
   toUs: number;
@@ -61,9 +41,9 @@ export class Weather implements Watch {
 
   readonly on: Handlers = {
     faultStarted: ({ episode, fault, targets }, { at }) => {
-      const spell = { ...this.#classify(episode, fault), fault, targets, fromUs: at, toUs: Infinity };
+      const spell = { ...this.#classify(episode, fault), targets, fromUs: at, toUs: Infinity };
       this.#spells.set(episode, spell);
-      this.#hasBroken ||= spell.kind === 'breaking';
+      this.#hasBroken ||= spell.kind === 'broken-connections' || spell.kind === 'restarts';
     },
     faultEnded: ({ episode }, { at }) => {
       const spell = this.#spells.get(episode);
@@ -88,12 +68,16 @@ export class Weather implements Watch {
   /** Whether only short delays can have touched what began at this time and ends now. */
   isMildSince(fromUs: number): boolean {
     if (this.#hasBroken || fromUs <= this.#upsetUntilUs) return false;
-    return this.#since(fromUs - AFTER_US).every(({ kind }) => kind !== 'passing');
+    return this.#since(fromUs - AFTER_US).every(
+      ({ kind }) => kind !== 'failed-calls' && kind !== 'long-delay',
+    );
   }
 
   /** The most that short delays have cost since then. @param messages sent one after another */
   delayUsSince(fromUs: number, messages: number): number {
-    const costs = this.#since(fromUs).map(({ kind, delayUs }) => (kind === 'slow' ? messages : 1) * delayUs);
+    const costs = this.#since(fromUs).map(({ kind, delayUs }) =>
+      kind === 'message-delay' ? messages * delayUs : delayUs,
+    );
     return costs.reduce((sum, us) => sum + us, 0);
   }
 
@@ -101,8 +85,7 @@ export class Weather implements Watch {
   hasHeldUp(fromUs: number, host: number, peers: readonly number[]): boolean {
     const isSilent = (ends: readonly number[]): boolean =>
       ends.includes(host) && ends.some((end) => end !== host && peers.includes(end));
-    const isHard = ({ kind, fault }: Spell): boolean =>
-      kind === 'breaking' ? fault !== 'deployment' : kind === 'passing' && kinds.get(fault) !== 'passing';
+    const isHard = ({ kind }: Spell): boolean => kind === 'broken-connections' || kind === 'long-delay';
     return this.#silenced.some(isSilent) || this.#since(fromUs).some(isHard);
   }
 
@@ -111,7 +94,7 @@ export class Weather implements Watch {
     const isOthers = ({ targets, toUs }: Spell): boolean =>
       toUs >= fromUs && targets.some((host) => !hosts.includes(host));
     const isAllowed = (spell: Spell): boolean =>
-      spell.kind === 'harmless' || (spell.fault === 'deployment' && !isOthers(spell));
+      spell.kind === 'nothing' || (spell.kind === 'restarts' && !isOthers(spell));
     return !this.#hasStubFailed && [...this.#spells.values()].every(isAllowed);
   }
 
@@ -120,10 +103,10 @@ export class Weather implements Watch {
   }
 
   #classify(id: number, fault: string): Pick<Spell, 'kind' | 'delayUs'> {
-    const kind = kinds.get(fault) ?? 'breaking';
-    if (kind !== 'slow' && kind !== 'stop') return { kind, delayUs: 0 };
+    const kind = this.#plan?.excuses?.get(fault) ?? 'broken-connections';
+    if (kind !== 'message-delay' && kind !== 'host-delay') return { kind, delayUs: 0 };
     const episode = this.#plan?.episodes.find((one) => one.id === id);
-    const delayUs = Number(kind === 'slow' ? episode?.args['amount'] : episode?.durationUs);
-    return delayUs <= SHORT_US ? { kind, delayUs } : { kind: 'passing', delayUs: 0 };
+    const delayUs = Number(kind === 'message-delay' ? episode?.args['amount'] : episode?.durationUs);
+    return delayUs <= SHORT_US ? { kind, delayUs } : { kind: 'long-delay', delayUs: 0 };
   }
 }

@@ -130,7 +130,7 @@ function propertyOf(
     watch: () => ({ on: {} }),
   };
   const watchWith = (habits: Habits) => (context: WatchContext) => {
-    const log = context.shared('call-log', () => new CallLog(habits.services));
+    const log = context.shared('call-log', () => new CallLog(habits.services, context.programs?.excuses));
     return watch(log, habits, reporter(context, option, rules));
   };
   return {

@@ -12,7 +12,6 @@ const ref: ScenarioRef = { from: 'catalogue', name: 'a', file: '', exportName: '
 /** Three faults, and two instants with two runs each. Tests identify a run by its number, from 0. */
 const question: WhatIfQuestion = {
   subject: {
-    seed: 1,
     plan: null as never,
     decisions: [],
     resolutions: [],

@@ -4,11 +4,12 @@ import type { Line } from '../../../reports/story/programs/log/line.ts';
 import { formatMoment, type Moment } from '../../../reports/story/programs/moments.ts';
 import type { Letters } from '../../../reports/story/programs/steps.ts';
 import { instant, preciseDuration } from '../../../reports/words/figures.ts';
+import { withoutFaults } from '../replay/rerun.ts';
 import { halfway, narrowed, nearestEdge, type Edge } from './bisect.ts';
 import type { Evidence, Result } from './evidence.ts';
 import { comesBefore, countOf, formatEvidence, isProved, isRefuted, variants } from './evidence.ts';
 import type { Lab, Trial } from './lab.ts';
-import { withFaultAt, withOtherDelays, withoutFaults, type Setup } from './setup.ts';
+import { withFaultAt, withOtherDelays, type Setup } from './setup.ts';
 
 /** Moments on each side of the fault that the search looks at. */
 const momentsMax = 40;

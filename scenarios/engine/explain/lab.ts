@@ -5,12 +5,9 @@ import { focusOf, type Focus } from '../../../reports/story/programs/focus.ts';
 import type { Line } from '../../../reports/story/programs/log/line.ts';
 import { logOf } from '../../../reports/story/programs/log/log.ts';
 import { momentsOf, type Moment } from '../../../reports/story/programs/moments.ts';
-import { CannotRun } from '../../../sim/cannot-run.ts';
-import { inTrial } from '../../../sim/servers/index.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
-import type { SeedResult } from '../run/run-contract.ts';
-import { runSeed } from '../run/run-seed.ts';
+import { rerun, type Rerun, type RunInputs } from '../replay/rerun.ts';
 import { isSameViolation, soughtOf, type Sought } from '../run/same-violation.ts';
 import { recorderOf } from '../run/what-led-to.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
@@ -55,9 +52,9 @@ export class Lab {
 
   /** Null if the run does not show the violation. */
   static open(scenario: Scenario, run: Pinned, sought: Sought, options: LabOptions): Lab | null {
-    const { result, record } = recorded(scenario, run, options.onProgress);
-    const finding = result.findings.find((one) => isSameViolation(soughtOf(one), sought));
-    return finding === undefined ? null : new Lab(scenario, run, record, finding, options);
+    const again = recorded(scenario, run, sought, options.onProgress);
+    if (again.verdict === 'refused') throw again.error;
+    return again.verdict === 'same' ? new Lab(scenario, run, again.record(), again.finding, options) : null;
   }
 
   private constructor(
@@ -106,21 +103,13 @@ export class Lab {
     return trial;
   }
 
-  #judged({ answersWell, ...run }: Setup): Trial {
-    try {
-      const { result, record } = inTrial(answersWell === undefined ? {} : { answersWell }, () =>
-        recorded(this.#scenario, run, this.#options.onProgress),
-      );
-      const same = result.findings.find((one) => isSameViolation(soughtOf(one), soughtOf(this.finding)));
-      const log = logOf(record, same ?? null);
-      if (same !== undefined) return trialOf('failed', record, log);
-      const isClean = result.findings.length === 0 && result.undecided.length === 0;
-      return trialOf(isClean && this.#hasFailingCall(log) ? 'held' : 'void', record, log);
-    } catch (error) {
-      // A changed run may lead a program to something that is not simulated.
-      if (error instanceof CannotRun) return trialOf('void', this.base.record, []);
-      throw error;
-    }
+  #judged(setup: Setup): Trial {
+    const again = recorded(this.#scenario, setup, soughtOf(this.finding), this.#options.onProgress);
+    if (again.verdict === 'refused') return trialOf('void', this.base.record, []);
+    const record = again.record();
+    if (again.verdict === 'same') return trialOf('failed', record, logOf(record, again.finding));
+    const log = logOf(record, null);
+    return trialOf(again.verdict === 'held' && this.#hasFailingCall(log) ? 'held' : 'void', record, log);
   }
 
   /** A run in which the failing call never gets to its assertion holds for no good reason. */
@@ -141,11 +130,13 @@ function trialOf(verdict: Trial['verdict'], record: RunRecord, log: readonly Lin
 
 function recorded(
   scenario: Scenario,
-  run: Omit<Setup, 'answersWell'> & Partial<Pinned>,
+  inputs: RunInputs,
+  sought: Sought,
   onProgress: () => void,
-): { readonly result: SeedResult; readonly record: RunRecord } {
-  const { world } = run.plan;
-  const recorder = recorderOf(scenario, run.plan);
-  const result = runSeed(scenario, world.seed, { ...run, recorder, tellStory: false, onProgress });
-  return { result, record: recorder.record(scenario.name, world.seed, world) };
+): Rerun & { record(): RunRecord } {
+  const { world } = inputs.plan;
+  const recorder = recorderOf(scenario, inputs.plan);
+  const isSought = (finding: Finding): boolean => isSameViolation(soughtOf(finding), sought);
+  const again = rerun(scenario, inputs, isSought, { recorder, onProgress });
+  return { ...again, record: () => recorder.record(scenario.name, world.seed, world) };
 }

@@ -2,13 +2,14 @@
 import { callsIn, type CallLines } from '../../../reports/story/programs/focus.ts';
 import { needsRequest } from '../../../sim/targets.ts';
 import { faultsOf } from '../author/plan-parts.ts';
+import { withoutFaults } from '../replay/rerun.ts';
 import type { Result } from './evidence.ts';
 import { countOf, formatCount, variants } from './evidence.ts';
 import { faultWindow } from './fault-window.ts';
 import type { Lab } from './lab.ts';
 import { noRace } from './no-race.ts';
 import { race } from './race.ts';
-import { withCallsAt, withOtherDelays, withoutFaults, type Setup } from './setup.ts';
+import { withCallsAt, withOtherDelays, type Setup } from './setup.ts';
 import {
   apart,
   apartByEnds,

@@ -2,18 +2,15 @@
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { HeldBack } from '../../../sim/held-back.ts';
 import type { Decision, Episode } from '../../../sim/plan.ts';
-import type { Trial as ServerTrial } from '../../../sim/servers/index.ts';
 import { needsRequest } from '../../../sim/targets.ts';
 import { faultsOf, withWorld } from '../author/plan-parts.ts';
 import type { PlannedOperation, ScenarioPlan } from '../author/scenario.ts';
 import { withPhases } from '../replay/reduce.ts';
+import type { RunInputs } from '../replay/rerun.ts';
 import { plannedId } from '../run/load-driver.ts';
 
-export interface Setup {
-  readonly plan: ScenarioPlan;
+export interface Setup extends Pick<RunInputs, 'plan' | 'heldBack' | 'answersWell'> {
   readonly decisions: readonly Decision[];
-  readonly heldBack?: HeldBack;
-  readonly answersWell?: NonNullable<ServerTrial['answersWell']>;
 }
 
 /** A shrunk run ends at its violation. In a changed run, the failing call needs time to end. */
@@ -65,11 +62,6 @@ export function withOtherDelays(setup: Setup, variant: number): Setup {
   const delay = { ...network.delay, minUs: minUs - spreadUs, maxUs: maxUs + spreadUs };
   const delaySeed = variant === seed ? Number.MAX_SAFE_INTEGER : variant;
   return { ...setup, plan: withWorld(setup.plan, { delaySeed, network: { ...network, delay } }) };
-}
-
-export function withoutFaults(setup: Setup, ids: readonly number[]): Setup {
-  const episodes = setup.plan.world.episodes.filter(({ id }) => !ids.includes(id));
-  return { ...setup, plan: withWorld(setup.plan, { episodes }) };
 }
 
 export function withFaultAt(setup: Setup, id: number, atUs: number, durationUs: number): Setup {

@@ -8,10 +8,11 @@ import { requestWords } from '../../../reports/story/programs/request-words.ts';
 import { fileAndLine } from '../../../reports/story/step.ts';
 import { instant, preciseDuration } from '../../../reports/words/figures.ts';
 import { faultsOf } from '../author/plan-parts.ts';
+import { withoutFaults } from '../replay/rerun.ts';
 import type { Evidence, Result } from './evidence.ts';
 import { countOf, formatCount, formatEvidence, isProved, isRefuted, variants } from './evidence.ts';
 import type { Lab, Trial } from './lab.ts';
-import { withOtherDelays, withoutFaults, type Setup } from './setup.ts';
+import { withOtherDelays, type Setup } from './setup.ts';
 
 export interface Switch {
   /** Null if no step shows it. */

@@ -26,9 +26,9 @@ import { planLengthUs, type Decision, type Episode, type Resolution } from '../.
 import type { ReseedAt } from '../../../sim/world.ts';
 import { faultsOf, withWorld } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
-import type { RunOptions, SeedResult } from '../run/run-contract.ts';
-import { runSeed } from '../run/run-seed.ts';
+import type { SeedResult } from '../run/run-contract.ts';
 import { faultOnHosts } from '../../../reports/words/fault-words.ts';
+import { rerun, withoutFaults, type RunInputs } from './rerun.ts';
 
 /**
  * Virtual time after the violation in which another run may fail too; for `progress`, at least the scenario's
@@ -51,7 +51,6 @@ export const standardEventsMax = 8_000_000;
 
 /** The run that the question is about: plain data. */
 export interface WhatIfSubject {
-  readonly seed: number;
   readonly plan: ScenarioPlan;
   readonly decisions: readonly Decision[];
   /** The choices of its triggers and selectors. */
@@ -141,7 +140,6 @@ export function askWhatIf(facts: WhatIfFacts, eventsMax: number = standardEvents
   const ownUs = finding.property === 'progress' ? Math.max(graceUs, facts.progressBoundUs) : usualUs;
   const untilUs = atEnd ? lengthUs : Math.min(lengthUs, foundUs + ownUs);
   const subject: WhatIfSubject = {
-    seed: result.seed,
     plan,
     decisions: facts.decisions ?? [],
     resolutions: result.resolutions,
@@ -271,34 +269,33 @@ export function runWhatIf(
   run: WhatIfRun,
   onProgress?: (virtualUs: number) => void,
 ): WhatIfOutcome {
-  const { seed, decisions, property } = subject;
+  const { plan, decisions, resolutions, untilUs, property } = subject;
   const reseeded = 'reseedAt' in run;
   // A run with other random numbers checks only one property: another one that fails first would hide it.
   const asked = reseeded ? scenario.properties.filter(({ id }) => id === property) : scenario.properties;
-  const cutShort = subject.untilUs < planLengthUs(subject.plan.world);
+  const cutShort = untilUs < planLengthUs(plan.world);
   const properties = cutShort ? asked.map(ofBeginnings) : asked;
-  const options: RunOptions = {
-    decisions,
-    untilUs: subject.untilUs,
-    tellStory: false,
-    ...(reseeded ? reseededOptions(subject, run) : withoutOptions(subject, run.without)),
-    ...(onProgress !== undefined && { onProgress }),
-  };
-  const { findings, undecided } = runSeed({ ...scenario, properties }, seed, options);
-  const finding = findings.find((one) => one.property === property) ?? findings[0];
-  if (finding !== undefined) {
-    const found = violationOf(finding);
-    // If a system makes no progress in the same healed phase, that is the same violation; the first affected
-    // operation is chance.
-    const anyCounts = reseeded || property === 'progress';
-    if (finding.property === property)
-      return anyCounts
-        ? { outcome: 'still', property: null, atUs: found.atUs }
-        : brokenAgain(subject.violation, found);
-    return { outcome: 'other', property: finding.property, atUs: found.atUs };
+  const base = { plan, decisions, resolutions, untilUs };
+  const inputs = reseeded ? { ...base, ...reseededInputs(subject, run) } : withoutFaults(base, [run.without]);
+  const isSought = (finding: Finding): boolean => finding.property === property;
+  const again = rerun({ ...scenario, properties }, inputs, isSought, onProgress ? { onProgress } : {});
+  switch (again.verdict) {
+    case 'same': {
+      const found = violationOf(again.finding);
+      // If a system makes no progress in the same healed phase, that is the same violation; the first
+      // affected operation is chance.
+      if (reseeded || property === 'progress') return { outcome: 'still', property: null, atUs: found.atUs };
+      return brokenAgain(subject.violation, found);
+    }
+    case 'other':
+      return { outcome: 'other', property: again.finding.property, atUs: violationOf(again.finding).atUs };
+    case 'held':
+      return { outcome: 'held', property: null, atUs: null };
+    case 'undecided':
+      return { outcome: 'undecided', property: again.result.undecided[0]!.property, atUs: null };
+    case 'refused':
+      return { outcome: 'undecided', property, atUs: null };
   }
-  if (undecided.length === 0) return { outcome: 'held', property: null, atUs: null };
-  return { outcome: 'undecided', property: undecided[0]!.property, atUs: null };
 }
 
 function violationOf({ rule = '', about = {}, wrongAnswer, nodes, at, evidence }: Finding): Violation {
@@ -339,18 +336,10 @@ function ofBeginnings(property: Property): Property {
   return { ...property, watch: (context) => ({ on: property.watch(context).on }) };
 }
 
-function withoutOptions({ plan, resolutions }: WhatIfSubject, id: number): RunOptions {
-  const episodes = plan.world.episodes.filter((episode) => episode.id !== id);
-  return {
-    plan: withWorld(plan, { episodes }),
-    resolutions: resolutions.filter(({ episode }) => episode !== id),
-  };
-}
-
-function reseededOptions(
+function reseededInputs(
   { plan, resolutions }: WhatIfSubject,
   { reseedAt, atUs, isCalm = false }: Extract<WhatIfRun, { readonly reseedAt: ReseedAt }>,
-): RunOptions {
+): RunInputs {
   return {
     plan: isCalm ? calmFrom(atUs, plan, resolutions) : plan,
     resolutions: resolutions.filter((resolution) => resolution.atUs <= atUs),

@@ -1,9 +1,13 @@
 /** What properties may know of the plan of a run of programs. */
 import type { ProgramsPlan } from '../../../properties/property.ts';
-import type { ScenarioPlan, System } from '../author/scenario.ts';
+import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
 
 /** Undefined if the system runs no programs. */
-export function programsPlanOf({ services }: System, plan: ScenarioPlan): ProgramsPlan | undefined {
+export function programsPlanOf(
+  { services }: System,
+  plan: ScenarioPlan,
+  faults: Scenario['faults'] = [],
+): ProgramsPlan | undefined {
   if (services === undefined) return undefined;
   const { episodes, network, absent = [] } = plan.world;
   // The calm run had all services, and a shrunk run may lack some.
@@ -11,5 +15,6 @@ export function programsPlanOf({ services }: System, plan: ScenarioPlan): Progra
   const working = later.flatMap(({ functions }) =>
     functions.filter(({ works }) => works).map(({ name }) => name),
   );
-  return { services, episodes, network, working, rotations: later[0]?.rotations ?? [] };
+  const excuses = new Map(faults.flatMap(({ id, excuses }) => (excuses ? [[id, excuses] as const] : [])));
+  return { services, episodes, network, working, excuses, rotations: later[0]?.rotations ?? [] };
 }

@@ -111,7 +111,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
       searchAnyway: streamOf(seed, 'judge/search').below(16) === 0,
       onProgress: () => options.onProgress?.(running?.nowUs ?? 0),
       thrown: () => describeThrown(running?.thrown),
-      programs: programsPlanOf(scenario.system, plan),
+      programs: programsPlanOf(scenario.system, plan, scenario.faults),
       ignore: plan.ignore,
     },
     () => running?.stop(),

@@ -1,12 +1,11 @@
 /** Runs a plan, and decides whether it violates the same property in the same way. */
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
-import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
+import { rerun } from '../replay/rerun.ts';
 import { plannedPosition } from '../run/load-driver.ts';
 import type { SeedResult } from '../run/run-contract.ts';
-import { runSeed } from '../run/run-seed.ts';
 import type { Sought } from '../run/same-violation.ts';
 import { isSameViolation, soughtOf } from '../run/same-violation.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
@@ -49,25 +48,12 @@ export function tryRun(
   run: Pinned,
   onProgress: () => void,
 ): Shown | Held {
-  if (runtimeOf(scenario.system).isSlow)
-    return unlessRefused(() => judged(scenario, sought, run, onProgress));
+  if (runtimeOf(scenario.system).isSlow) return judged(scenario, sought, run, onProgress);
   // Most runs hold, so one property watches first. The others then have to agree that this violation comes
   // first.
   const tried = judged(watching(scenario, sought.property), sought, run, onProgress);
   if (!isShown(tried)) return tried;
   return judged(scenario, sought, run, onProgress);
-}
-
-/**
- * A smaller run may lead a program to something that is not simulated. Then it does not show the violation.
- */
-function unlessRefused(run: () => Shown | Held): Shown | Held {
-  try {
-    return run();
-  } catch (error) {
-    if (error instanceof CannotRun && error.code === 'UNSUPPORTED') return { events: 0, hasOther: true };
-    throw error;
-  }
 }
 
 /** The scenario with one property. */
@@ -77,7 +63,7 @@ export function watching(scenario: Scenario, property: string): Scenario {
 
 function judged(scenario: Scenario, sought: Sought, run: Pinned, onProgress: () => void): Shown | Held {
   const { plan, decisions, resolutions } = run;
-  const { servers, seed } = plan.world;
+  const { servers } = plan.world;
   const taken = plan.clients.map(() => new Map<number, Taken>());
   const listener: Handlers = {
     invoked: ({ id }, { at, node }) => {
@@ -89,15 +75,9 @@ function judged(scenario: Scenario, sought: Sought, run: Pinned, onProgress: () 
       if (operation !== undefined) operation.toUs = at;
     },
   };
-  const result = runSeed(scenario, seed, {
-    plan,
-    decisions,
-    tellStory: false,
-    listener,
-    onProgress,
-    ...(resolutions.length > 0 && { resolutions }),
-  });
-  const finding = result.findings.find((one) => isSameViolation(soughtOf(one), sought));
-  if (finding === undefined) return { events: result.events, hasOther: result.findings.length > 0 };
-  return { run, finding, result, taken };
+  const isSought = (finding: Finding): boolean => isSameViolation(soughtOf(finding), sought);
+  const again = rerun(scenario, { plan, decisions, resolutions }, isSought, { listener, onProgress });
+  if (again.verdict === 'refused') return { events: 0, hasOther: true };
+  if (again.verdict === 'same') return { run, finding: again.finding, result: again.result, taken };
+  return { events: again.result.events, hasOther: again.verdict === 'other' };
 }
