@@ -7,6 +7,7 @@ import type { Guest, SetUpData } from '../../guest/index.ts';
 import { heartbeat } from '../../heartbeat.ts';
 import { HeldStatements } from '../../held-statements.ts';
 import type { HostPorts } from '../../host.ts';
+import type { Store } from '../../store.ts';
 import type { Trial } from '../trial.ts';
 import { trialHere } from '../trial.ts';
 import { inOwnSession, OWN_PID } from './own-session.ts';
@@ -21,6 +22,7 @@ import { CONNECTIONS } from './processes/postmaster.ts';
 import type { Pause, Process } from './processes/process.ts';
 import { Signal } from './processes/process.ts';
 import { rowsIn } from './rows.ts';
+import { SavedPages } from './saving/saved-pages.ts';
 import type { Schema } from './schema.ts';
 import { checkSchema } from './schema.ts';
 import { endWithRun } from '../run-scope.ts';
@@ -46,6 +48,7 @@ export interface Server {
   connect(names: Names): Backend | null;
   readonly pauses: Pauses;
   readonly held: HeldStatements;
+  readonly store: Store;
 }
 
 export interface Host {
@@ -57,6 +60,8 @@ export interface Host {
 interface Kept {
   readonly cluster: Cluster;
   lastPid: number;
+  /** The store of the latest boot. */
+  store?: SavedPages;
 }
 
 /** By schema or set-up. Starting PostgreSQL takes a second or more, so a thread does it once. */
@@ -76,6 +81,8 @@ export function makePostgresHost(guest: Guest): Host {
       const { cluster } = kept;
       // The monotonic clock begins anew with each boot.
       cluster.reachedMs = 0;
+      kept.store?.releaseAll();
+      kept.store = new SavedPages(kernel, cluster, here);
       endBackends(kernel, cluster, here());
       guest.machine.saveData = () => {
         inOwnSession(kernel, cluster, { at: here() }, (run) => run('CHECKPOINT'));
@@ -87,6 +94,7 @@ export function makePostgresHost(guest: Guest): Host {
         trial: trialHere(),
         pauses: new Pauses(below(2 ** 30)),
         held: statements,
+        store: kept.store,
         connect(names) {
           if (cluster.processes.size >= CONNECTIONS) return null;
           const process = kernel.connect(cluster, (kept.lastPid += 1), names);

@@ -28,6 +28,7 @@ async function start(): Promise<ServerState> {
   const server = await host.open(JSON.parse(process.env['SCHEMA'] ?? '[]') as readonly Schema[]);
   await mkdir(FOLDER, { recursive: true });
   const log = await open(`${FOLDER}/wal`, 'a');
+  simulator()!.offerStore(server.store);
   return {
     server,
     sessions: new Map(),

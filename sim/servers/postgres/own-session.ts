@@ -38,12 +38,14 @@ export function inOwnSession<T>(
     return Buffer.concat(answer);
   };
   const greeting = exchange(startMessage(names));
-  const result = work((text) => {
-    if (backend.wait === null) return greeting;
-    const answer = exchange(query(text));
-    const wantsRows = messagesOf(answer).at(-1)?.type === 'G';
-    return wantsRows ? Buffer.concat([answer, exchange(copyFailure('there are no rows to copy'))]) : answer;
-  });
-  exchange(null);
-  return result;
+  try {
+    return work((text) => {
+      if (backend.wait === null) return greeting;
+      const answer = exchange(query(text));
+      const wantsRows = messagesOf(answer).at(-1)?.type === 'G';
+      return wantsRows ? Buffer.concat([answer, exchange(copyFailure('there are no rows to copy'))]) : answer;
+    });
+  } finally {
+    if (!kernel.isBroken) exchange(null);
+  }
 }

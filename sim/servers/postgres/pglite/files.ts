@@ -4,12 +4,23 @@
  */
 
 export interface FileNode {
+  readonly name: string;
+  /** The root is its own parent. */
+  readonly parent: FileNode;
   contents: Uint8Array | { readonly [name: string]: FileNode };
   usedBytes: number;
   readonly mode: number;
   /** The number of a device. */
   readonly rdev: number;
-  readonly stream_ops: { write: (stream: OpenFile, ...rest: unknown[]) => number };
+  readonly stream_ops: {
+    write: (stream: OpenFile, bytes: Uint8Array, offset: number, length: number, position: number) => unknown;
+  };
+  readonly node_ops: {
+    setattr: (node: FileNode, attributes: { readonly size?: number }) => unknown;
+    mknod: (parent: FileNode, name: string, mode: number) => unknown;
+    unlink: (parent: FileNode, name: string) => unknown;
+    rename: (node: FileNode, parent: FileNode, name: string) => unknown;
+  };
   /** Whether several databases share its bytes. */
   isShared?: boolean;
 }
@@ -27,6 +38,7 @@ export interface Device {
 
 /** The part of Emscripten's file system that is used. */
 export interface FileSystem {
+  readonly root: FileNode;
   streams: (object | null)[];
   lookupPath(path: string): { readonly node: FileNode };
   mkdir(path: string, mode: number): FileNode;

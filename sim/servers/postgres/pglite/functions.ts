@@ -16,6 +16,8 @@ const LOAD_BYTE = [Op.loadByte, 0, 0];
 const IS_BELOW = 0x49;
 const MEMORY_SIZE = 0x3f;
 const SHIFT_LEFT = 0x74;
+/** All variables lie so high that their addresses take this many bytes in the code. */
+const ADDRESS_BYTES = 4;
 
 export type Hooked = keyof ReturnType<typeof hookedIn>;
 
@@ -42,6 +44,8 @@ export function patch(bytes: Uint8Array): Patched {
     hooked: new Map(found.map(([name, stub], i) => [name, { stub, original: first + i }])),
     variables: {
       my_wait_event_info: finder.loadedIn(finder.named('WaitEventSetWaitBlock', 5), storeFifthParameter),
+      myTempNamespace: finder.loadedIn(finder.exported('isTempNamespace'), LOAD),
+      seqhashtab: finder.tableNamed('Sequence values'),
       on_shmem_exit_index: finder.loadedIn(finder.exported('on_shmem_exit'), LOAD),
       send_ready_for_query: finder.loadedIn(
         finder.exported('PostgresSendReadyForQueryIfNecessary'),
@@ -130,13 +134,24 @@ class Finder {
     return new Set(functions).size === 1 ? functions[0]! : missing(name);
   }
 
+  /** The address of the variable that gets the result of `hash_create` with this name. */
+  tableNamed(name: string): number {
+    const text = new Writer().byte(Op.const).signed(this.#memory.indexOf(`${name}\0`)).written;
+    const places = placesOf(this.#code, text);
+    return places.length === 1 ? addressBefore(this.#code, places[0]!) : missing(name);
+  }
+
   /** The address of the first variable that a function passes to this code. */
   loadedIn(func: number, code: readonly number[]): number {
     const body = asBuffer(this.#binary.bodyOf(func));
-    // The addresses of variables take four bytes.
-    const start = body.indexOf(Uint8Array.from(code)) - 5;
-    return body[start] === Op.const ? new Reader(body, start + 1).number() : missing('a variable');
+    return addressBefore(body, body.indexOf(Uint8Array.from(code)));
   }
+}
+
+/** The address of a variable that the code pushes just before this place. */
+function addressBefore(code: Buffer, place: number): number {
+  const start = place - ADDRESS_BYTES;
+  return code[start - 1] === Op.const ? new Reader(code, start).number() : missing('a variable');
 }
 
 function placesOf(bytes: Buffer, piece: Uint8Array): number[] {

@@ -50,6 +50,12 @@ export interface Step {
   readonly woken: readonly number[];
 }
 
+/** The PGlite in which all servers of a kernel run. */
+export interface Machine {
+  readonly module: Module;
+  readonly memory: Memory;
+}
+
 const ESRCH = 71;
 /** `PostmasterPid` in single-user mode. */
 const POSTMASTER = 0;
@@ -146,6 +152,13 @@ export class Kernel {
       timeoutMs: Math.min(wait?.untilMs ?? Infinity, alarmAtMs) - surroundings.monotonicMs,
       woken: woken.map(({ pid }) => pid),
     };
+  }
+
+  /** Puts a cluster in place, and one of its processes if that is given. Nothing runs. */
+  open(cluster: Cluster, process?: Process): Machine {
+    if (process === undefined) this.#putInPlace(cluster);
+    else this.#switchTo(cluster, process);
+    return { module: this.#module, memory: this.#memory };
   }
 
   saveFiles(cluster: Cluster): SavedFiles {

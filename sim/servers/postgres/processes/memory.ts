@@ -53,14 +53,18 @@ export class Memory {
     ];
   }
 
+  get sharedStart(): number {
+    return this.#shared[0]!.from;
+  }
+
   saveShared(): Saved {
-    return this.#save(this.#shared);
+    return this.save(this.#shared);
   }
 
   saveProcess(): SavedProcess {
     const stackPointer = this.#module.exports['emscripten_stack_get_current']!();
     const stack = { from: stackPointer, to: this.#stackTop };
-    return { ...this.#save([...this.#inherited, stack, ...this.#module.libraries.used]), stackPointer };
+    return { ...this.save([...this.#inherited, stack, ...this.#module.libraries.used]), stackPointer };
   }
 
   restore({ ranges, bytes }: Saved): void {
@@ -78,7 +82,7 @@ export class Memory {
     this.#copies.free(bytes);
   }
 
-  #save(ranges: readonly Range[]): Saved {
+  save(ranges: readonly Range[]): Saved {
     const { memory } = this.#module;
     return { ranges, bytes: this.#copies.of(...ranges.map(({ from, to }) => memory.subarray(from, to))) };
   }

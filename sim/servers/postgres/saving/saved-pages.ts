@@ -1,0 +1,241 @@
+/**
+ * Saves the data of a server as pages: a copy of the buffers, and the history of its files. Transaction ids
+ * and the log go on. They fit each saved page, because all transactions on it had ended.
+ */
+import type { Change, SavedState, Store } from '../../../store.ts';
+import type { Row } from '../../changes.ts';
+import { changesBetween } from '../../changes.ts';
+import type { Query } from '../own-session.ts';
+import { inOwnSession, OWN_PID } from '../own-session.ts';
+import type { Surroundings } from '../processes/clock.ts';
+import type { Cluster, Kernel, Machine } from '../processes/kernel.ts';
+import { DEFAULT_NAME } from '../processes/login.ts';
+import type { Saved } from '../processes/memory.ts';
+import type { Module } from '../processes/process.ts';
+import { dropCachedSequenceValues, isInTransaction, temporarySchemaOf } from './backend-state.ts';
+import { FileHistory, MAIN_FILE, namesIn } from './file-history.ts';
+import { differingTuples } from './heap-pages.ts';
+import type { PageId } from './shared-state.ts';
+import { SharedState } from './shared-state.ts';
+import type { Table, Wanted } from './tables.ts';
+import { cannotCompare, checkLogin, nameOfDatabase, rowsIn, tablesIn } from './tables.ts';
+
+/** The files of relations, and the maps and caches that describe them. */
+const DATA_FILE = /^(base\/\d+|global)\/(?!pg_control)/;
+const TEMPORARY_FILE = /^t\d+_/;
+/** `PostgresDbOid` */
+const DEFAULT_OID = '5';
+
+/** The tuples that may differ, by the path of their file. */
+type Suspects = ReadonlyMap<string, readonly string[]>;
+
+interface State {
+  readonly buffers: Saved;
+  readonly files: FileHistory;
+  /** The OIDs of the databases. */
+  readonly databases: readonly string[];
+  /** By the ids of the backends. */
+  readonly temporarySchemas: ReadonlyMap<number, number>;
+  /** By the OID of their database. They are read when they are first needed. */
+  readonly tables: Map<string, readonly Table[]>;
+}
+
+export class SavedPages implements Store {
+  readonly #kernel: Kernel;
+  readonly #cluster: Cluster;
+  readonly #here: () => Surroundings;
+  readonly #states = new Set<State>();
+  #sharedState: SharedState | undefined;
+
+  constructor(kernel: Kernel, cluster: Cluster, here: () => Surroundings) {
+    this.#kernel = kernel;
+    this.#cluster = cluster;
+    this.#here = here;
+  }
+
+  obstacle(): string | null {
+    const processes = [...this.#cluster.processes.values()];
+    if (processes.some(({ wait, input }) => wait?.kind !== 'client' || input.length > 0))
+      return 'a statement is running';
+    const backends = this.#inBackends((module) => ({
+      isOpen: isInTransaction(module),
+      mayHaveTables: temporarySchemaOf(module) !== 0,
+    }));
+    if (backends.some(({ isOpen }) => isOpen)) return 'a transaction is open';
+    if (this.#shared.hasPreparedTransactions) return 'a prepared transaction is open';
+    if (this.#namesIn('pg_tblspc').length > 0) return 'it has a tablespace';
+    // Their pages are in the private memory of a backend.
+    const hasTemporaryTables =
+      backends.some(({ mayHaveTables }) => mayHaveTables) &&
+      this.#databases().some((oid) => this.#namesIn(`base/${oid}`).some((name) => TEMPORARY_FILE.test(name)));
+    return hasTemporaryTables ? 'a session has a temporary table' : null;
+  }
+
+  save(): SavedState {
+    const { module, memory } = this.#machine;
+    const state: State = {
+      buffers: memory.save(this.#shared.dataRanges),
+      files: new FileHistory(module.files, DATA_FILE),
+      databases: this.#databases(),
+      temporarySchemas: this.#temporarySchemas(),
+      tables: new Map(),
+    };
+    this.#states.add(state);
+    return {
+      changes: () => this.#changesSince(state),
+      obstacle: () => this.obstacle() ?? this.#otherDatabases(state) ?? this.#newTemporarySchema(state),
+      restore: () => {
+        this.#putBack(state);
+        this.#shared.resetCaches(this.#cluster.processes.keys());
+        this.#inBackends(dropCachedSequenceValues);
+      },
+      release: () => this.#release(state),
+    };
+  }
+
+  /** Call it when the program of the server has ended. */
+  releaseAll(): void {
+    for (const state of this.#states) this.#release(state);
+  }
+
+  #release(state: State): void {
+    this.#states.delete(state);
+    state.files.end();
+    this.#machine.memory.free(state.buffers);
+  }
+
+  /** Another server of this thread may have run meanwhile, so each use puts this one in place. */
+  get #machine(): Machine {
+    return this.#kernel.open(this.#cluster);
+  }
+
+  get #shared(): SharedState {
+    const { module, memory } = this.#machine;
+    return (this.#sharedState ??= new SharedState(module, memory.sharedStart));
+  }
+
+  #inBackends<T>(look: (module: Module) => T): T[] {
+    const cluster = this.#cluster;
+    return [...cluster.processes.values()].map((process) => look(this.#kernel.open(cluster, process).module));
+  }
+
+  #namesIn(folder: string): string[] {
+    return namesIn(this.#machine.module.files, folder);
+  }
+
+  #databases(): string[] {
+    return this.#namesIn('base').filter((name) => /^\d+$/.test(name));
+  }
+
+  #otherDatabases({ databases }: State): string | null {
+    return String(this.#databases()) === String(databases) ? null : 'a database was created or dropped since';
+  }
+
+  #temporarySchemas(): Map<number, number> {
+    const schemas = this.#inBackends(temporarySchemaOf);
+    return new Map([...this.#cluster.processes.keys()].map((pid, i) => [pid, schemas[i]!]));
+  }
+
+  /** A backend would go on using such a schema after its row is gone. */
+  #newTemporarySchema({ temporarySchemas }: State): string | null {
+    const isNew = ([pid, schema]: readonly [number, number]): boolean =>
+      schema !== 0 && schema !== temporarySchemas.get(pid);
+    return [...this.#temporarySchemas()].some(isNew)
+      ? 'a session has made its first temporary table since'
+      : null;
+  }
+
+  #putBack({ buffers, files }: State): void {
+    this.#machine.memory.restore(buffers);
+    files.putBack();
+  }
+
+  #changesSince(state: State): Change[] {
+    const problem = this.#otherDatabases(state);
+    if (problem !== null) throw cannotCompare(problem);
+    const all = [...this.#suspectsSince(state)];
+    const sides = state.databases.flatMap((oid) => {
+      const own = all.filter(([path]) => path.startsWith(`base/${oid}/`));
+      return own.length === 0 ? [] : [this.#read(state, oid, new Map(own))];
+    });
+    return changesBetween(
+      sides.flatMap(({ before }) => before),
+      sides.flatMap(({ after }) => after),
+    );
+  }
+
+  #suspectsSince({ buffers, files }: State): Suspects {
+    const shared = this.#shared;
+    const [then, now] = [shared.pagesIn(buffers.bytes), shared.pagesIn(shared.pool)];
+    const pages = new Map<string, PageId>();
+    for (const id of files.touched()) pages.set(id.join(), id);
+    for (const pool of [then, now]) for (const [name, { id }] of pool) pages.set(name, id);
+    const suspects = new Map<string, string[]>();
+    for (const [name, [path, page]] of pages) {
+      if (!MAIN_FILE.test(path)) continue;
+      const before = then.get(name)?.bytes ?? files.pageThen(path, page);
+      const numbers = differingTuples(before, now.get(name)?.bytes ?? files.pageNow(path, page));
+      if (numbers.length === 0) continue;
+      if (!suspects.has(path)) suspects.set(path, []);
+      suspects.get(path)!.push(...numbers.map((number) => `(${page},${number})`));
+    }
+    return suspects;
+  }
+
+  /** Lets PostgreSQL itself decide which of the tuples are rows, now and in the saved state. */
+  #read(state: State, oid: string, suspects: Suspects): { before: Row[]; after: Row[] } {
+    const database =
+      oid === DEFAULT_OID ? DEFAULT_NAME : this.#apart(DEFAULT_NAME, (run) => nameOfDatabase(run, oid));
+    const goBack = (): void => {
+      this.#putBack(state);
+      this.#shared.resetCaches([OWN_PID]);
+    };
+    const tablesThen =
+      state.tables.get(oid) ??
+      this.#apart(database, (run) => {
+        goBack();
+        return tablesIn(run);
+      });
+    state.tables.set(oid, tablesThen);
+    const pathOf = ({ file }: Table): string => `base/${oid}/${file}`;
+    const known = new Set(tablesThen.map(pathOf));
+    // Any other file is a catalog, or a new table.
+    const hasSameSchema = [...suspects.keys()].every((path) => known.has(path));
+    const wantedOf = (tables: readonly Table[], others: readonly Table[]): Wanted[] => {
+      const unchanged = new Set(hasSameSchema ? [] : others.map((table) => JSON.stringify(table)));
+      return tables.map((table) => {
+        const isSame = hasSameSchema || unchanged.has(JSON.stringify(table));
+        return [table, isSame ? (suspects.get(pathOf(table)) ?? []) : 'all'];
+      });
+    };
+    return this.#apart(database, (run) => {
+      const tablesNow = hasSameSchema ? tablesThen : tablesIn(run);
+      const after = rowsIn(run, wantedOf(tablesNow, tablesThen));
+      if (hasSameSchema) this.#putBack(state);
+      else goBack();
+      return { before: rowsIn(run, wantedOf(tablesThen, tablesNow)), after };
+    });
+  }
+
+  /** Even a read prunes pages and evicts buffers, which would change the run. So all of it is undone. */
+  #apart<T>(database: string, work: (run: Query) => T): T {
+    const [kernel, cluster] = [this.#kernel, this.#cluster];
+    const { module, memory } = this.#machine;
+    const shared = memory.saveShared();
+    const signals = [...cluster.processes.values()].map(
+      (process) => [process, process.signals.length] as const,
+    );
+    try {
+      return FileHistory.undoing(module.files, () =>
+        inOwnSession(kernel, cluster, { database, at: this.#here() }, (run) => {
+          checkLogin(run);
+          return work(run);
+        }),
+      );
+    } finally {
+      memory.restore(shared);
+      memory.free(shared);
+      for (const [process, count] of signals) process.signals.length = count;
+    }
+  }
+}

@@ -1,0 +1,93 @@
+/** The structures in PostgreSQL's shared memory that a saved state reads or writes. */
+import type { Range } from '../pglite/libraries.ts';
+import type { Module } from '../processes/process.ts';
+import { PAGE_BYTES } from './file-history.ts';
+
+/** `ShmemIndex` begins the shared memory. Each entry has a name, then an address and a size. */
+const [INDEX_BYTES_MAX, NAME_BYTES] = [1 << 16, 48];
+/** The offsets of the fields of `BufferTag`, and of `buf_id` behind it (buf_internals.h). */
+const Tag = { database: 4, file: 8, fork: 12, block: 16, end: 20 } as const;
+const MAIN_FORK = 0;
+/** The offsets of `SISeg.procState` and of its fields, and the size of one (sinvaladt.c). */
+const Reader = { first: 65_560, resetState: 8, hasMessages: 10, bytes: 16 } as const;
+/** The offset of `TwoPhaseStateData.numPrepXacts`. */
+const PREPARED_COUNT = 4;
+
+export type PageId = readonly [path: string, page: number];
+
+export class SharedState {
+  /** The buffers with their table, and the places at which scans of large tables begin. */
+  readonly dataRanges: readonly Range[];
+  readonly #module: Module;
+  readonly #blocksAt: number;
+  readonly #descriptorBytes: number;
+  readonly #buffers: number;
+  readonly #readers: Range;
+  readonly #prepared: Range;
+
+  /** @param start of the shared memory. @throws Error if this build has other structures */
+  constructor(module: Module, start: number) {
+    this.#module = module;
+    const find = (name: string): Range => {
+      const at = Buffer.from(module.memory.buffer, start, INDEX_BYTES_MAX).indexOf(`${name}\0`);
+      if (at < 0) missing(name);
+      const from = module.word(start + at + NAME_BYTES);
+      return { from, to: from + module.word(start + at + NAME_BYTES + 4) };
+    };
+    const [descriptors, blocks] = [find('Buffer Descriptors'), find('Buffer Blocks')];
+    const pool = { from: descriptors.from, to: find('Shared Buffer Lookup Table').to };
+    this.dataRanges = [pool, find('Sync Scan Locations List')];
+    this.#buffers = (blocks.to - blocks.from) / PAGE_BYTES;
+    this.#blocksAt = blocks.from - pool.from;
+    this.#descriptorBytes = (descriptors.to - descriptors.from) / this.#buffers;
+    this.#readers = find('shmInvalBuffer');
+    this.#prepared = find('Prepared Transaction Table');
+    const hasSecondId = module.word(descriptors.from + this.#descriptorBytes + Tag.end) === 1;
+    if (!hasSecondId || this.#blocksAt < 0 || blocks.to > pool.to) missing('its buffers');
+  }
+
+  get hasPreparedTransactions(): boolean {
+    return this.#module.word(this.#prepared.from + PREPARED_COUNT) > 0;
+  }
+
+  /** The bytes of the first of `dataRanges`, as they are now. */
+  get pool(): Uint8Array {
+    const { from, to } = this.dataRanges[0]!;
+    return this.#module.memory.subarray(from, to);
+  }
+
+  /** The pages of relations in a pool, without their maps of free space and visibility. */
+  pagesIn(pool: Uint8Array): Map<string, { readonly id: PageId; readonly bytes: Uint8Array }> {
+    const view = new DataView(pool.buffer, pool.byteOffset);
+    const pages = new Map<string, { id: PageId; bytes: Uint8Array }>();
+    for (let buffer = 0; buffer < this.#buffers; buffer += 1) {
+      const field = (offset: number): number => view.getUint32(buffer * this.#descriptorBytes + offset, true);
+      if (field(Tag.file) === 0 || field(Tag.fork) !== MAIN_FORK) continue;
+      const folder = field(Tag.database) === 0 ? 'global' : `base/${field(Tag.database)}`;
+      const id = [`${folder}/${field(Tag.file)}`, field(Tag.block)] as const;
+      const at = this.#blocksAt + buffer * PAGE_BYTES;
+      pages.set(id.join(), { id, bytes: pool.subarray(at, at + PAGE_BYTES) });
+    }
+    return pages;
+  }
+
+  /**
+   * Each backend then drops its cached catalogs, plans and file sizes when its next transaction begins, as it
+   * does after it has missed too many invalidations.
+   * @param pids of backends that have a database
+   */
+  resetCaches(pids: Iterable<number>): void {
+    const module = this.#module;
+    const left = new Set(pids);
+    for (let at = this.#readers.from + Reader.first; at < this.#readers.to; at += Reader.bytes) {
+      if (!left.delete(module.word(at))) continue;
+      module.memory[at + Reader.resetState] = 1;
+      module.memory[at + Reader.hasMessages] = 1;
+    }
+    if (left.size > 0) missing('its invalidations');
+  }
+}
+
+function missing(name: string): never {
+  throw new Error(`This build of PGlite keeps ${name} elsewhere.`);
+}

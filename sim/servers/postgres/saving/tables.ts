@@ -1,0 +1,88 @@
+/** Reads the tables of a database, and some of their rows. */
+import { CannotRun } from '../../../cannot-run.ts';
+import type { Row } from '../../changes.ts';
+import type { Query } from '../own-session.ts';
+import { DEFAULT_NAME } from '../processes/login.ts';
+import { errorField, messagesOf, rowsOf } from '../protocol.ts';
+
+export interface Table {
+  /** The name of its file. */
+  readonly file: string;
+  /** Its name in SQL. Null: it has no rows of its own, as the TOAST of a table. */
+  readonly source: string | null;
+  /** A partition has the name of its whole table. */
+  readonly place: string;
+  /** The arguments of `json_build_object` for its primary key. */
+  readonly key: string | null;
+  /** The numbers, names and types of its columns. */
+  readonly columns: string | null;
+}
+
+/** The tuples to read of a table, such as `(0,1)`. */
+export type Wanted = readonly [table: Table, tuples: readonly string[] | 'all'];
+
+/** `FirstNormalObjectId` */
+const FIRST_OWN_OID = 16_384;
+/** The own session cancels a query that meets a lock. */
+const CANCELLED = '57014';
+
+const TABLES = `
+  SELECT pg_relation_filenode(c.oid),
+    CASE WHEN c.relkind <> 't' AND c.relispopulated THEN format('%s.%I', c.relnamespace::regnamespace, c.relname) END,
+    concat_ws('.', nullif(current_database(), '${DEFAULT_NAME}'), nullif(n.nspname, 'public'), whole.relname),
+    (SELECT string_agg(format('%L, t.%I', attname, attname), ', ' ORDER BY attname)
+      FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid AND attnum = ANY (conkey)
+      WHERE conrelid = c.oid AND contype = 'p'),
+    (SELECT string_agg(format('%s %I %s', attnum, attname, atttypid), ', ' ORDER BY attnum)
+      FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped)
+  FROM pg_class c
+    JOIN pg_class whole ON whole.oid = coalesce(pg_partition_root(c.oid), c.oid)
+    JOIN pg_namespace n ON n.oid = whole.relnamespace
+  WHERE c.oid >= ${FIRST_OWN_OID} AND c.relkind IN ('r', 'm', 't') AND c.relpersistence <> 't'`;
+
+/** @throws CannotRun if the server has refused the session, as it does at its limit of connections */
+export function checkLogin(run: Query): void {
+  ask(run, '');
+}
+
+export function tablesIn(run: Query): Table[] {
+  return ask(run, TABLES).map(([file, source = null, place, key = null, columns = null]) => ({
+    file: file!,
+    source,
+    place: place!,
+    key,
+    columns,
+  }));
+}
+
+export function nameOfDatabase(run: Query, oid: string): string {
+  return ask(run, `SELECT datname FROM pg_database WHERE oid = ${oid}`)[0]![0]!;
+}
+
+export function rowsIn(run: Query, wanted: readonly Wanted[]): Row[] {
+  return wanted.flatMap(([{ source, place, key }, tuples]) => {
+    if (source === null || tuples.length === 0) return [];
+    const filter = tuples === 'all' ? '' : `WHERE t.ctid = ANY ('{"${tuples.join('","')}"}'::tid[])`;
+    const keyText = key === null ? 'NULL' : `json_build_object(${key})`;
+    return ask(run, `SELECT row_to_json(t.*), ${keyText} FROM ONLY ${source} t ${filter}`).map(
+      ([json, key]) => ({
+        place,
+        key: key ?? undefined,
+        json: json!,
+      }),
+    );
+  });
+}
+
+function ask(run: Query, text: string): (string | null)[][] {
+  const answer = messagesOf(run(text));
+  const code = errorField(answer, 'C');
+  if (code === '') return rowsOf(answer);
+  const reason = code === CANCELLED ? 'a transaction has locked a table' : errorField(answer, 'M');
+  throw cannotCompare(reason);
+}
+
+export function cannotCompare(reason: string): CannotRun {
+  const message = `The data of PostgreSQL cannot be compared: ${reason}.`;
+  return new CannotRun('UNSUPPORTED', message, 'Choose another moment of the run, or make a fresh run.');
+}
