@@ -199,6 +199,7 @@ export default tseslint.config(
     ignores: [
       'dist/**',
       'dist-test/**',
+      'dist-types/**',
       'node_modules/**',
       'stormglass-out/**',
       'real-bugs-out/**',

@@ -4,11 +4,11 @@
  * that something names by their path stay where they are; what they share is in `dist/chunks/`.
  */
 import { build } from 'esbuild';
-import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { chmodSync, existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { writeDeclarations } from './declarations.mjs';
 import { keepUrl } from './import-meta.mjs';
 import { inOneFunction } from './one-function.mjs';
 import { buildBrowser } from '../reports/page/build-browser.mjs';
@@ -18,39 +18,43 @@ const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'ut
 
 /** What `package.json` names. */
 const published = [...Object.values(bin), ...Object.values(exports).flatMap((entry) => entry.default ?? [])];
-/**
- * Programs, threads, code that the benchmark measures in processes of its own, and a scenario outside the
- * catalogue; without their extension.
- */
-const programs = [
-  ...[
-    'engine/campaign/worker',
-    'dev/golden/main',
-    'backend/self-test/main',
-    'backend/set-up/main',
-    'dev/real-bugs/main',
-    'dev/kill/main',
-    'dev/kill/replica-process',
-    'dev/machines/main',
-    'dev/kill/upgrade-main',
-  ],
-  ...['dev/bench/main', 'dev/bench/own-process-main', 'dev/bench/host/replica'],
-  'raft/catalogue/thousand-groups',
-  ...['dev/bench/checker', 'dev/bench/sections'].flatMap((folder) =>
-    readdirSync(join(root, 'scenarios', folder)).map((file) => `${folder}/${file.replace(/\.ts$/, '')}`),
+const inFolder = (folder) =>
+  readdirSync(join(root, folder)).map((file) => `${folder}/${file.replace(/\.ts$/, '')}`);
+/** The sections that `stormglass consensus-bench` measures, each in a process of its own. */
+const coreSections = [
+  ...readFileSync(join(root, 'scenarios/dev/bench/core-sections.ts'), 'utf8').matchAll(
+    /\/(sections\/.+)\.ts'/g,
   ),
-].map((name) => `scenarios/${name}`);
-/**
- * Files that share no code with others: programs that run inside the simulation, a small thread, and what
- * tests run in processes of their own.
- */
-const single = [
-  ...readdirSync(join(root, 'sim/servers'))
-    .map((name) => `sim/servers/${name}/main`)
-    .filter((name) => existsSync(join(root, `${name}.ts`))),
-  ...['scenarios/cli/npm-watch', 'scenarios/engine/input/whole-file'],
-  ...['core/host/data-folder', 'core/host/lock-file'],
+].map(([, file]) => `scenarios/dev/bench/${file}`);
+
+// The next lists name sources without their extension.
+/** Programs and threads that the package starts. */
+const programs = [
+  'scenarios/engine/campaign/worker',
+  'scenarios/backend/self-test/main',
+  'scenarios/backend/set-up/main',
+  'scenarios/dev/bench/own-process-main',
+  ...coreSections,
 ];
+/** Files that share no code with others: programs that run inside the simulation, and a small thread. */
+const single = [
+  ...inFolder('sim/servers')
+    .map((folder) => `${folder}/main`)
+    .filter((name) => existsSync(join(root, `${name}.ts`))),
+  'scenarios/cli/npm-watch',
+];
+/** The package leaves out the next two lists, and the chunks that only they import. */
+const devPrograms = [
+  ...['golden', 'real-bugs', 'kill', 'machines', 'bench'].map((folder) => `scenarios/dev/${folder}/main`),
+  'scenarios/dev/kill/replica-process',
+  'scenarios/dev/kill/upgrade-main',
+  'scenarios/dev/bench/host/replica',
+  ...inFolder('scenarios/dev/bench/checker'),
+  ...inFolder('scenarios/dev/bench/sections').filter((name) => !coreSections.includes(name)),
+  'scenarios/raft/catalogue/thousand-groups',
+];
+/** Tests run these in processes of their own. */
+const devSingle = ['scenarios/engine/input/whole-file', 'core/host/data-folder', 'core/host/lock-file'];
 
 /** Programs load this entry in production, so it must load nothing else. */
 const notes = 'sim/notes';
@@ -138,7 +142,7 @@ function writeCommonJs() {
   return Object.values(exports).flatMap(({ require, types }) => {
     if (require === undefined) return [];
     const name = basename(require.default, '.cjs');
-    const hasDefault = /^export default/m.test(readFileSync(join(root, types), 'utf8'));
+    const hasDefault = /^export (default|\{.*\bas default\b)/m.test(readFileSync(join(root, types), 'utf8'));
     writeFileSync(join(root, require.default), loadEntry(name));
     writeFileSync(join(root, require.types), typesOfEntry(name, hasDefault));
     return [require.default, require.types].map((path) => path.slice('./'.length));
@@ -149,31 +153,46 @@ function writeCommonJs() {
 function removeOld(made) {
   for (const name of readdirSync(join(root, 'dist'), { recursive: true })) {
     const file = `dist/${name.replaceAll('\\', '/')}`;
-    const isOld = /\.(c?js(\.map)?|d\.cts)$/.test(file)
-      ? !made.has(file)
-      : /\.d\.ts$/.test(file) && !existsSync(join(root, file.replace(/^dist\/(.*)\.d\.ts$/, '$1.ts')));
-    if (isOld) rmSync(join(root, file));
+    if (/\.(c?js(\.map)?|d\.c?ts)$/.test(file) && !made.has(file)) rmSync(join(root, file));
   }
 }
 
-const { status } = spawnSync(
-  process.execPath,
-  ['node_modules/typescript-native/bin/tsc', '-b', 'tsconfig.build.json'],
-  { cwd: root, stdio: 'inherit' },
+/** Tells npm to leave out the files that no entry of the package imports. */
+function ignoreDevFiles(outputs, entries) {
+  const shipped = new Set(entries.map((name) => `dist/${name}.js`));
+  for (const file of shipped)
+    for (const { path, external } of outputs[file]?.imports ?? []) if (!external) shipped.add(path);
+  const ignored = Object.keys(outputs).filter((file) => !shipped.has(file.replace(/\.map$/, '')));
+  writeFileSync(
+    join(root, 'dist/.npmignore'),
+    ignored.map((file) => `${file.slice('dist'.length)}\n`).join(''),
+  );
+}
+
+const sourceOf = (path) => path.replace(/^(\.\/)?dist\/(.*)\.(js|d\.ts)$/, '$2');
+const declarations = await writeDeclarations(
+  root,
+  Object.values(exports)
+    .flatMap(({ types }) => types ?? [])
+    .map(sourceOf),
 );
-if (status !== 0) process.exit(status ?? 1);
-const shared = [...published.map((path) => path.replace(/^(\.\/)?dist\/(.*)\.js$/, '$2')), ...programs];
+if (declarations === null) process.exit(1);
+const shared = [...published.map(sourceOf).filter((name) => name !== notes), ...programs];
 const made = await Promise.all([
-  bundle(
-    shared.filter((name) => name !== notes),
-    { splitting: true },
-  ),
-  bundle([...single, notes]),
+  bundle([...shared, ...devPrograms], { splitting: true }),
+  bundle([...single, ...devSingle, notes]),
   buildBrowser(join(root, 'dist/reports/page')),
 ]);
 for (const file of Object.keys(made[0].metafile.outputs).filter((name) => /\/chunk-\w+\.js$/.test(name)))
   writeFileSync(join(root, file), inOneFunction(readFileSync(join(root, file), 'utf8')));
-removeOld(new Set([...made.flatMap(({ metafile }) => Object.keys(metafile.outputs)), ...writeCommonJs()]));
+removeOld(
+  new Set([
+    ...made.flatMap(({ metafile }) => Object.keys(metafile.outputs)),
+    ...declarations,
+    ...writeCommonJs(),
+  ]),
+);
+ignoreDevFiles({ ...made[0].metafile.outputs, ...made[1].metafile.outputs }, [...shared, ...single, notes]);
 // Older versions of Node cannot `require` an ES module.
 await bundle([notes], { format: 'cjs', outExtension: { '.js': '.cjs' }, sourcemap: false });
 chmodSync(join(root, 'dist/scenarios/cli/main.js'), 0o755);

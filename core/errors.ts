@@ -92,7 +92,9 @@ const machineTimes = {
   /** Time to live of a session. */
   sessionTtl: { defaultUs: 30_000_000, minUs: 10_000_000, maxUs: 600_000_000 },
 } as const;
-export const { leaseTtl, lockWait, barrierTimeout } = machineTimes;
+export const leaseTtl = machineTimes.leaseTtl;
+export const lockWait = machineTimes.lockWait;
+export const barrierTimeout = machineTimes.barrierTimeout;
 /** Time to live of a session in microseconds: default and bounds. */
 export const sessionTtl = machineTimes.sessionTtl;
 

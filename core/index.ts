@@ -5,6 +5,8 @@
  * `new Replica(ports)` is a `Process`: give it ports (simulated by `stormglass/sim`, or your own) and drive
  * it. `new Client(…)` is driven the same way. `raftRules` and `machineRules` are the decisions, one small
  * pure function each: spread them and replace one to see what breaks.
+ *
+ * @module stormglass/core
  */
 export { Replica } from './replica/replica.ts';
 export type { ReplicaProgress } from './replica/replica.ts';

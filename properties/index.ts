@@ -1,6 +1,8 @@
 /**
  * Properties of Raft, coordination, sessions, processes and histories; `property`, which defines your own;
  * and `Watchers`, which checks properties against observations.
+ *
+ * @module stormglass/properties
  */
 import { ephemeralKeys } from './raft/agents/ephemeral-keys.ts';
 import { leaderKnown } from './raft/agents/leader-known.ts';

@@ -1,99 +1,41 @@
 /**
- * For authors of scenarios: a system under drawn weather, what must hold of it, and how to run it in a test.
+ * The main entry of the package. A backend's author needs these:
+ *
+ * - **The scenario:** {@link scenario}, {@link services}.
+ * - **Servers:** {@link postgres}, {@link mongodb}, {@link redis}, {@link sentinel}, {@link smtp},
+ *   {@link stub}, {@link balancer}.
+ * - **Load:** {@link calls}, {@link openApi}.
+ * - **Faults:** {@link production} chooses them. By hand: {@link crashes}, {@link pauses}, {@link
+ *   partitions}, {@link deployments}, {@link lostAnswers}, {@link repeatedCalls}, {@link slowStatements}.
+ * - **Checks:** {@link healthy}, {@link lostUpdates}, {@link atEnd}.
+ * - **In Vitest or Jest:** {@link expectHolds}.
  *
  * ```ts
- * export default scenario({ name: 'kv/split', nodes: 3, clients: 2, durationMs: 10_000,
- *   process: replica(), workload: mix({ put: 3, get: 5 }), faults: [partitions(), crashes()],
- *   properties: [...raftSafety, linearizable('register')] })
+ * export default scenario({
+ *   name: 'shop',
+ *   process: services({ db: postgres(), shop: './shop.ts' }, { client: './customer.ts' }),
+ *   workload: calls({ order: {} }),
+ *   faults: [production()],
+ *   properties: [healthy()],
+ * });
  * ```
+ *
+ * The rest serves protocols of your own, running systems and the built-in Raft. The checkers of the Raft and
+ * the models of histories stay exported here, but they belong to {@link "stormglass/properties"}: import them
+ * from there.
+ *
+ * @module stormglass
  */
-export type { RunHosts } from '../properties/run/hosts.ts';
-export type {
-  RunRecord as FullRunRecord,
-  LogColumns,
-  MessageColumns,
-  ObservedStep,
-  RecordedFault,
-  AnyRunRecord as RunRecord,
-  StepColumns,
-} from '../properties/run/run-record.ts';
-export type { Counters, Counts } from '../reports/result/counters.ts';
-export type { Histogram } from '../reports/result/histogram.ts';
-export type { Measure, Measures } from '../reports/result/measures.ts';
-export type { FaultData, FaultData as FaultInForce } from '../reports/result/tally.ts';
-export type { Beside, Explanation, Wait } from '../reports/story/explanation.ts';
-export type { Story, StoryRule, StoryStep } from '../reports/story/step.ts';
-export type { ToldDeviation } from '../sim/explore/witness.ts';
-export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index.ts';
-export type { ConnectedPorts, ConnectedProcess, Connection } from '../sim/streams/connected-process.ts';
+
+/* Test a backend. */
 export { atEnd } from './engine/author/at-end.ts';
 export type { AtEndOptions } from './engine/author/at-end.ts';
 export { healthy } from './backend/production/healthy.ts';
 export type { HealthCheckOption, HealthyOptions } from './backend/production/healthy.ts';
 export type { AtEndProperty } from './engine/author/at-end.ts';
 export { scenario } from './engine/author/define.ts';
-export { exactly } from './engine/author/exactly.ts';
-export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './engine/author/exactly.ts';
-export type { Reach } from './engine/author/reach.ts';
-export type {
-  Afterwards,
-  Ask,
-  ClientPlan,
-  ClientProcess,
-  Done,
-  PlannedOperation,
-  Range,
-  Scenario,
-  ScenarioPlan,
-  ScenarioSpec,
-  System,
-  Waits,
-  Workload,
-  WrittenSpec,
-} from './engine/author/scenario.ts';
-export { withConnections } from './engine/author/with-connections.ts';
-export type { ConnectedClient, ConnectedSystem } from './engine/author/with-connections.ts';
-export { acrossGroups, mix } from './engine/author/workload.ts';
-export type { Mix, MixOptions } from './engine/author/workload.ts';
-export type { Bounds as ExplorationBounds } from './engine/explore/bounds.ts';
-export { explore } from './engine/explore/explore.ts';
-export type { Exploration } from './engine/explore/explore.ts';
-export type { Violating as ExploredViolation } from './engine/explore/explorer.ts';
-export { ScenarioError } from './engine/input/scenario-error.ts';
 export { suspicions } from './backend/production/suspicions.ts';
 export type { SuspicionOptions, SuspicionRules } from './backend/production/suspicions.ts';
-export { catalogue } from './raft/catalogue/index.ts';
-export type { CatalogueEntry } from './raft/catalogue/index.ts';
-export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
-export { builtInReaches } from './raft/reaches/built-in.ts';
-export { memberChanges } from './raft/replica/member-changes.ts';
-export type { MemberChangesOptions } from './raft/replica/member-changes.ts';
-export { replicaGroups } from './raft/replica/replica-groups-system.ts';
-export type { GroupDraws } from './raft/replica/replica-groups-system.ts';
-export { replica } from './raft/replica/replica-system.ts';
-export type {
-  ReplicaConfiguration,
-  ReplicaDraws,
-  ReplicaParts,
-  ReplicaSystem,
-} from './raft/replica/replica-system.ts';
-export { FaultProxy } from './engine/recording/fault-proxy.ts';
-export type { FaultProxyOptions, ProxyFaults, ProxyWay } from './engine/recording/fault-proxy.ts';
-export { recordHistory } from './engine/recording/record-history.ts';
-export type {
-  RecordedClient,
-  RecordedHistory,
-  RecordedModel,
-  RecordOptions,
-} from './engine/recording/record-history.ts';
-export { RecordingError } from './engine/recording/recording-error.ts';
-export type { RecordingCode } from './engine/recording/recording-error.ts';
-export { inMacrotask } from './engine/run/macrotask.ts';
-export type * from './engine/run/run-contract.ts';
-export { RunRecorder } from './engine/run/run-recorder.ts';
-export { runSeed } from './engine/run/run-seed.ts';
-export { verifySeed } from './engine/run/verify-run.ts';
-export type { Verification } from './engine/run/verify-run.ts';
 export { production } from './backend/production/production.ts';
 export type { ProductionOptions } from './backend/production/production.ts';
 export { calls } from './backend/services/calls.ts';
@@ -109,23 +51,15 @@ export { services } from './backend/services/services.ts';
 export type { Environment, Service, ServicesOptions, SetupJob } from './backend/services/services.ts';
 export { openApi } from './backend/open-api/open-api.ts';
 export type { OpenApiOptions } from './backend/open-api/open-api.ts';
-export { expectLinearizable, LinearizabilityError } from './testing/expect-linearizable.ts';
-export type { ExpectLinearizableOptions, JudgedHistory } from './testing/expect-linearizable.ts';
 export { expectHolds } from './testing/vitest.ts';
 export type { ExpectHoldsOptions } from './testing/vitest.ts';
 
-export type { Group } from '../core/groups/host.ts';
-export type { Envelope, Observation } from '../core/observe.ts';
-export type { Codec, Ports, Process, Random } from '../core/ports.ts';
-export type { DamageKind } from '../sim/disk-damage.ts';
-export type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis, Selectors } from '../sim/faults.ts';
+/* Faults. */
 export { lateAnswers, lostAnswers } from '../sim/nemesis/answers.ts';
 export type { AnswerOptions } from '../sim/nemesis/answers.ts';
 export { repeatedCalls } from '../sim/nemesis/repeated-calls.ts';
 export type { RepeatOptions } from '../sim/nemesis/repeated-calls.ts';
 export type { Only } from '../sim/nemesis/only.ts';
-export type { AnsweredRequest } from '../sim/request-match.ts';
-export type { CallToRepeat } from '../core/ports.ts';
 export { resets, silentConnections, splitWrites, startTrouble } from '../sim/nemesis/connections.ts';
 export type { ConnectionOptions } from '../sim/nemesis/connections.ts';
 export { dnsFailures, newAddresses } from '../sim/nemesis/names.ts';
@@ -156,4 +90,99 @@ export { storm } from '../sim/nemesis/storm.ts';
 export type { Span, StormKind } from '../sim/nemesis/storm.ts';
 export { hosts, matched, selected } from '../sim/targets.ts';
 
+/* Write protocols, faults and properties of your own; run single seeds. */
+export type { RunHosts } from '../properties/run/hosts.ts';
+export type {
+  RunRecord as FullRunRecord,
+  LogColumns,
+  MessageColumns,
+  ObservedStep,
+  RecordedFault,
+  AnyRunRecord as RunRecord,
+  StepColumns,
+} from '../properties/run/run-record.ts';
+export type { Counters, Counts } from '../reports/result/counters.ts';
+export type { Histogram } from '../reports/result/histogram.ts';
+export type { Measure, Measures } from '../reports/result/measures.ts';
+export type { FaultData, FaultData as FaultInForce } from '../reports/result/tally.ts';
+export type { Beside, Explanation, Wait } from '../reports/story/explanation.ts';
+export type { Story, StoryRule, StoryStep } from '../reports/story/step.ts';
+export type { ToldDeviation } from '../sim/explore/witness.ts';
+export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index.ts';
+export type { ConnectedPorts, ConnectedProcess, Connection } from '../sim/streams/connected-process.ts';
+export { exactly } from './engine/author/exactly.ts';
+export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './engine/author/exactly.ts';
+export type { Reach } from './engine/author/reach.ts';
+export type {
+  Afterwards,
+  Ask,
+  ClientPlan,
+  ClientProcess,
+  Done,
+  PlannedOperation,
+  Range,
+  Scenario,
+  ScenarioPlan,
+  ScenarioSpec,
+  System,
+  Waits,
+  Workload,
+  WrittenSpec,
+} from './engine/author/scenario.ts';
+export { withConnections } from './engine/author/with-connections.ts';
+export type { ConnectedClient, ConnectedSystem } from './engine/author/with-connections.ts';
+export { acrossGroups, mix } from './engine/author/workload.ts';
+export type { Mix, MixOptions } from './engine/author/workload.ts';
+export type { Bounds as ExplorationBounds } from './engine/explore/bounds.ts';
+export { explore } from './engine/explore/explore.ts';
+export type { Exploration } from './engine/explore/explore.ts';
+export type { Violating as ExploredViolation } from './engine/explore/explorer.ts';
+export { ScenarioError } from './engine/input/scenario-error.ts';
+export { inMacrotask } from './engine/run/macrotask.ts';
+export type * from './engine/run/run-contract.ts';
+export { RunRecorder } from './engine/run/run-recorder.ts';
+export { runSeed } from './engine/run/run-seed.ts';
+export { verifySeed } from './engine/run/verify-run.ts';
+export type { Verification } from './engine/run/verify-run.ts';
+export type { Envelope, Observation } from '../core/observe.ts';
+export type { Codec, Ports, Process, Random } from '../core/ports.ts';
+export type { DamageKind } from '../sim/disk-damage.ts';
+export type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis, Selectors } from '../sim/faults.ts';
+export type { AnsweredRequest } from '../sim/request-match.ts';
+export type { CallToRepeat } from '../core/ports.ts';
+
+/* Test a running system. */
+export { FaultProxy } from './engine/recording/fault-proxy.ts';
+export type { FaultProxyOptions, ProxyFaults, ProxyWay } from './engine/recording/fault-proxy.ts';
+export { recordHistory } from './engine/recording/record-history.ts';
+export type {
+  RecordedClient,
+  RecordedHistory,
+  RecordedModel,
+  RecordOptions,
+} from './engine/recording/record-history.ts';
+export { RecordingError } from './engine/recording/recording-error.ts';
+export type { RecordingCode } from './engine/recording/recording-error.ts';
+export { expectLinearizable, LinearizabilityError } from './testing/expect-linearizable.ts';
+export type { ExpectLinearizableOptions, JudgedHistory } from './testing/expect-linearizable.ts';
+
+/* The built-in Raft. */
+export { catalogue } from './raft/catalogue/index.ts';
+export type { CatalogueEntry } from './raft/catalogue/index.ts';
+export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
+export { builtInReaches } from './raft/reaches/built-in.ts';
+export { memberChanges } from './raft/replica/member-changes.ts';
+export type { MemberChangesOptions } from './raft/replica/member-changes.ts';
+export { replicaGroups } from './raft/replica/replica-groups-system.ts';
+export type { GroupDraws } from './raft/replica/replica-groups-system.ts';
+export { replica } from './raft/replica/replica-system.ts';
+export type {
+  ReplicaConfiguration,
+  ReplicaDraws,
+  ReplicaParts,
+  ReplicaSystem,
+} from './raft/replica/replica-system.ts';
+export type { Group } from '../core/groups/host.ts';
+
+/* Properties. The checkers of the Raft are among them; `stormglass/properties` is their home. */
 export * from '../properties/index.ts';

@@ -1,5 +1,7 @@
 /**
  * The simulated world, for systems other than the built-in replica: plans, faults, random streams, worlds.
+ *
+ * @module stormglass/sim
  */
 export { World, EVENTS_PER_INSTANT_MAX } from './world.ts';
 export type {

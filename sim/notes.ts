@@ -5,6 +5,8 @@
  * ```ts
  * import { record, sometimes } from 'stormglass/notes';
  * ```
+ *
+ * @module stormglass/notes
  */
 
 /** Only the simulation sets it. Projects keep copies of this file, so its form must not change. */

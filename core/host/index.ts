@@ -1,6 +1,8 @@
 /**
  * The core on a real machine: `startReplica` runs one replica in this process, `GroupClient` talks to a group
  * of them. Only this folder of `core/` uses Node.
+ *
+ * @module stormglass/host
  */
 export { startReplica } from './start.ts';
 export type { HostDisk, HostOptions, StartOptions } from './start.ts';

@@ -26,6 +26,12 @@ declare module 'vitest' {
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
+function ignoredFiles(): ReadonlySet<string> {
+  const list = join(root, 'dist/.npmignore');
+  const lines = existsSync(list) ? readFileSync(list, 'utf8').trim().split('\n') : [];
+  return new Set(lines.map((line) => join(root, 'dist', line)));
+}
+
 export default function setup(project: TestProject): () => void {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass-installed-')));
   const installed = join(folder, 'node_modules/stormglass');
@@ -36,9 +42,11 @@ export default function setup(project: TestProject): () => void {
     readonly dependencies: { readonly [name: string]: string };
     readonly peerDependencies: { readonly [name: string]: string };
   };
+  const ignored = ignoredFiles();
+  const filter = (path: string): boolean => !ignored.has(path);
   // Tests that need no build run without one.
   for (const name of ['package.json', ...files].filter((name) => existsSync(join(root, name))))
-    cpSync(join(root, name), join(installed, name), { recursive: true });
+    cpSync(join(root, name), join(installed, name), { recursive: true, filter });
   for (const name of Object.keys({ ...dependencies, ...peerDependencies })) {
     const link = join(folder, 'node_modules', name);
     mkdirSync(dirname(link), { recursive: true });

@@ -56,7 +56,7 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>) => Promise<
     (await import('./consensus.ts')).consensus(oneSeed(seed), plant, json, new Outlet(color, json)),
   async 'consensus-bench'(args) {
     const { runSections } = await import('../dev/bench/run-sections.ts');
-    const { coreSections } = await import('../dev/bench/sections.ts');
+    const { coreSections } = await import('../dev/bench/core-sections.ts');
     return runSections(coreSections, args, 'npx stormglass consensus-bench');
   },
   async init({ example, dir, color, compose, entry }) {

@@ -9,6 +9,8 @@
  * The seed of fast-check decides which seeds of the scenario are drawn, so the `{ seed, path }` that it
  * prints finds the same runs again. This is a separate entry, `stormglass/fast-check`, because the package
  * works without fast-check.
+ *
+ * @module stormglass/fast-check
  */
 import * as fc from 'fast-check';
 import { sidesOf } from '../../reports/words/about-words.ts';

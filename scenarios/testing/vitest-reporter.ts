@@ -7,6 +7,8 @@
  * ```
  *
  * Vitest is not imported: https://vitest.dev/api/advanced/reporters lists the methods that it calls.
+ *
+ * @module stormglass/vitest-reporter
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -3,10 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { style } from '../../../reports/words/style.ts';
+import { coreSections } from './core-sections.ts';
 import { toBenchDocument } from './document.ts';
 import { usualSettings } from './section.ts';
 import type { Measured, Measuring, Section } from './section.ts';
-import { allSections, coreSections } from './sections.ts';
+import { allSections } from './sections.ts';
 import { formatSection } from './table.ts';
 
 /** Each of these takes seconds, however little it measures. */

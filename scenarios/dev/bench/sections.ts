@@ -1,30 +1,18 @@
 /** The sections of the benchmark, in the order in which they run. */
+import { coreSections } from './core-sections.ts';
 import type { Section } from './section.ts';
 import * as application from './sections/application.ts';
-import * as barriers from './sections/barriers.ts';
 import * as checker from './sections/checker.ts';
-import * as checkers from './sections/checkers.ts';
-import * as conflicts from './sections/conflicts.ts';
 import * as coordinationChaos from './sections/coordination-chaos.ts';
-import * as elections from './sections/elections.ts';
 import * as etcd from './sections/etcd.ts';
 import * as groups from './sections/groups.ts';
 import * as host from './sections/host.ts';
-import * as locks from './sections/locks.ts';
 import * as manyWorlds from './sections/many-worlds.ts';
 import * as profile from './sections/profile.ts';
-import * as replication from './sections/replication.ts';
 import * as services from './sections/services.ts';
 import * as shrink from './sections/shrink.ts';
 import * as simulator from './sections/simulator.ts';
 import * as standardChaos from './sections/standard-chaos.ts';
-import * as worldSpeed from './sections/world-speed.ts';
-
-/** The sections of `stormglass consensus-bench`. Their names and the ids of their figures never change. */
-export const coreSections: readonly Section[] = [
-  ...[elections, replication, locks, barriers, conflicts],
-  ...[worldSpeed, checkers],
-];
 
 /** The sections of `npm run bench`. Some need files of the repository. */
 export const allSections: readonly Section[] = [
