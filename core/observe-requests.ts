@@ -42,7 +42,7 @@ export interface RequestFacts {
   readonly isBlind?: boolean;
   /** The tables or collections that it names. The keys of a command come in the notes `dataUsed`. */
   readonly touches?: readonly Touched[];
-  /** The notes `dataUsed` tell all that it changes. */
+  /** The notes `dataUsed` tell all that this statement changes, as they do for every command. */
   readonly notesChanges?: boolean;
   /** What a simple statement does to the rows of one table. */
   readonly rows?: RowFacts;

@@ -6,7 +6,7 @@ export function factsOfRequest({ facts, protocol, text }: ObservationOf<'request
   if (facts !== undefined) return facts;
   if (protocol === 'http') return describeHttp(text);
   const name = text.split(' ', 1)[0]!;
-  return { kind: 'command', name, shape: name, effect: 'reads', syntax: 'words', notesChanges: true };
+  return { kind: 'command', name, shape: name, effect: 'reads', syntax: 'words' };
 }
 
 export function factsOfResult({ facts, done }: ObservationOf<'statementRan'>): ResultFacts {

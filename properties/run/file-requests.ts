@@ -14,7 +14,6 @@ export function fileRequest(note: FileUse, used: DataUse, host: number, order: n
     shape: `${name} *`,
     effect: name === 'read' ? 'reads' : 'writes',
     syntax: 'words',
-    notesChanges: true,
     isBlind: name === 'write' || name === 'rename',
     ...(name === 'write' && { action: 'sets' }),
   };

@@ -298,7 +298,7 @@ class Reader {
       ...(isTemporary === true && { isTemporary }),
     };
     const asked = this.#found.get(request);
-    if (asked?.facts.notesChanges === true) asked.used.push(used);
+    if (asked?.facts.kind === 'command' || asked?.facts.kind === 'statement') asked.used.push(used);
     else {
       const file = fileRequest(o, used, this.#record.steps.host[step]!, this.#found.size);
       // The cause stays the one that properties hear, because their findings cite it.

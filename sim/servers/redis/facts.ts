@@ -59,7 +59,6 @@ export function describeCommand({ words, isWrite }: ParsedCommand): DescribedReq
     shape: shortShape(shapeOf(text)),
     effect: isWrite ? 'writes' : 'reads',
     syntax: 'words',
-    notesChanges: true,
     ...byName.get(name),
     ...traitsByArguments(name, words),
   };
