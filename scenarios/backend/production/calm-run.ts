@@ -28,6 +28,8 @@ const CALLS_PER_CLIENT = 3;
 const CALL_US = 100_000;
 /** Time for the start, and for work that calls leave behind. */
 const REST_US = 12_000_000;
+/** A finding is ignored if it contains a given text, and every finding contains the empty one. */
+const EVERY_FINDING = '';
 
 const records = new WeakMap<Scenario, RunRecord>();
 
@@ -59,7 +61,7 @@ function calmPlan(drawn: ScenarioPlan, workload: Workload | undefined): Scenario
     configuration,
     clients,
     // A program that fails is started again, and its later steps count. The other runs judge it.
-    ignore: [''],
+    ignore: [EVERY_FINDING],
   };
 }
 

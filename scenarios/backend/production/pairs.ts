@@ -19,7 +19,7 @@ export interface Pair {
   readonly step: CalmStep;
   readonly how: 'lose' | 'hold' | 'pause' | 'leave' | 'crash' | 'stop';
   readonly fault: Fault;
-  /** Whom it hits: `MATCHED`, `SERVER` or `REQUEST`. */
+  /** The target of the fault: `MATCHED`, `SERVER` or `REQUEST`. */
   readonly select: string;
   /** With `pause`, the statement gives way before this row. */
   readonly row?: number;
@@ -36,7 +36,7 @@ export interface Reach {
 
 /** Time for the head of an answer to arrive. */
 const HEAD_US = 2_000;
-const lastsUs = { lose: 1_000, hold: 600_000, pause: 600_000, leave: 100_000, crash: 300_000, stop: 1_000 };
+const LASTS_US = { lose: 1_000, hold: 600_000, pause: 600_000, leave: 100_000, crash: 300_000, stop: 1_000 };
 /** From the end of a fault until the system works again. */
 const RECOVERS_US = {
   lose: 250_000,
@@ -47,14 +47,24 @@ const RECOVERS_US = {
   stop: 2_000_000,
 };
 
-/** Those that find most come first: the steps of the usual work, and of these the ones that write. */
+/** Pairs with a lower rank find more, and come first. The rank of a pair is the sum of these parts. */
+const RANK = {
+  routineStep: 100,
+  stepOfStart: 50,
+  effect: { commits: 0, writes: 1, reads: 10 },
+  how: { lose: 0, hold: 2, pause: 2, leave: 2, crash: 2, stop: 4 },
+};
+
+/** The steps of the usual work come first, and among them the steps that write. */
 export function pairsOf(steps: readonly CalmStep[], reach: Reach): readonly Pair[] {
-  const rankOf = ({ step: { isRoutine, gapUs, effect }, how }: Pair): number =>
-    Number(isRoutine) * 100 +
-    Number(gapUs === null) * 50 +
-    { commits: 0, writes: 1, reads: 10 }[effect] +
-    { lose: 0, hold: 2, pause: 2, leave: 2, crash: 2, stop: 4 }[how];
   return steps.flatMap((step) => pairsWith(step, reach)).sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+function rankOf({ step, how }: Pair): number {
+  let rank = RANK.effect[step.effect] + RANK.how[how];
+  if (step.isRoutine) rank += RANK.routineStep;
+  if (step.gapUs === null) rank += RANK.stepOfStart;
+  return rank;
 }
 
 function pairsWith(step: CalmStep, { programs, hosts, mayRepeat }: Reach): readonly Pair[] {
@@ -95,7 +105,7 @@ export function episodeOf({ step, how, fault, select, row }: Pair, afterUs: numb
   return {
     fault: fault.id,
     when: { match, nth, afterUs, delayUs: how === 'stop' ? HEAD_US : 0 },
-    durationUs: lastsUs[how],
+    durationUs: LASTS_US[how],
     target: { select },
     args: {},
   };
@@ -103,7 +113,7 @@ export function episodeOf({ step, how, fault, select, row }: Pair, afterUs: numb
 
 /** The time that a pair needs for itself, once its step has come. */
 export function slotUsOf({ how }: Pair): number {
-  return lastsUs[how] + RECOVERS_US[how];
+  return LASTS_US[how] + RECOVERS_US[how];
 }
 
 export function isEpisodeOf({ step, fault, row }: Pair, { fault: id, when }: Draft): boolean {

@@ -8,10 +8,15 @@ import { episodeOf, slotUsOf, type Draft, type Pair } from './pairs.ts';
 /** The programs start before the first pair, and the last one still has calls to meet. */
 const START_US = 1_000_000;
 const END_US = 1_000_000;
-/** Each of these may start a program again, which is the dearest part of a run. */
+/** A run has at most this many pairs that may restart a program, because a start costs most. */
 const RESTARTS_MAX = 6;
 /** A pair is repeated in time that is left over: a pool that loses a connection each time has about ten. */
 const REPEATS_MAX = 12;
+/** After the first round, a single pair hits one of the first requests of its step, up to this one. */
+const SINGLE_NTH_MAX = 3;
+const COMBINED_NTH_MAX = 2;
+/** The most pairs that are combined with a first one. */
+const COMPANIONS_MAX = 2;
 
 /** @param turn from 0: the number of this run among those of the sweep */
 export function sweepEpisodes(
@@ -24,7 +29,9 @@ export function sweepEpisodes(
   // Every second round is one of single pairs again, so any long range of seeds tries them all.
   const isSingle = Math.floor(turn / runs.length) % 2 === 0;
   if (!isSingle) return combined(pairs, weatherUs, random);
-  return inTurn(runs[turn % runs.length]!, weatherUs, () => (turn < runs.length ? 1 : random.between(1, 3)));
+  const isFirstRound = turn < runs.length;
+  const drawNth = (): number => (isFirstRound ? 1 : random.between(1, SINGLE_NTH_MAX));
+  return inTurn(runs[turn % runs.length]!, weatherUs, drawNth);
 }
 
 /**
@@ -42,9 +49,18 @@ export function dealt(pairs: readonly Pair[], weatherUs: number): readonly (read
       (kind !== 'answer' && one.length >= RESTARTS_MAX) ||
       [...one, pair].reduce((us, each) => us + timeOf(each), START_US + END_US) > weatherUs;
     if (run !== undefined && !isFull(run)) run.push(pair);
-    else open.set(kind, runs[runs.push([pair]) - 1]!);
+    else {
+      const next = [pair];
+      runs.push(next);
+      open.set(kind, next);
+    }
   }
   return runs;
+}
+
+/** A short run spends only a quarter of its time on the start. */
+function firstPairUs(weatherUs: number): number {
+  return Math.min(START_US, weatherUs >> 2);
 }
 
 function timeOf(pair: Pair): number {
@@ -58,7 +74,7 @@ function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () => number
     rarestFirst.filter(({ how }) => how === 'lose' || how === 'leave'),
   );
   const drafts: Draft[] = [];
-  let atUs = Math.min(START_US, weatherUs >> 2);
+  let atUs = firstPairUs(weatherUs);
   for (const pair of [...rarestFirst, ...again.flat()]) {
     if (drafts.length >= pairs.length && atUs > weatherUs - END_US) break;
     drafts.push(episodeOf(pair, atUs, drawNth()));
@@ -73,15 +89,21 @@ function combined(pairs: readonly Pair[], weatherUs: number, random: Random): Dr
   const drawFrom = (some: readonly Pair[]): Pair => some[random.below(some.length)]!;
   const drafts: Draft[] = [];
   let restarts = 0;
-  let atUs = Math.min(START_US, weatherUs >> 2);
+  let atUs = firstPairUs(weatherUs);
   do {
     const first = drawFrom(usual.length > 0 ? usual : pairs);
     // The start comes again after a crash.
     const next = first.how === 'crash' || usual.length === 0 ? pairs : usual;
-    const together = [first, ...Array.from({ length: random.between(1, 2) }, () => drawFrom(next))];
-    const allowed = together.filter(({ how }) => how !== 'crash' || (restarts += 1) <= RESTARTS_MAX);
+    const companions = Array.from({ length: random.between(1, COMPANIONS_MAX) }, () => drawFrom(next));
+    const allowed = [first, ...companions].filter(({ how }) => {
+      if (how !== 'crash') return true;
+      restarts += 1;
+      return restarts <= RESTARTS_MAX;
+    });
     drafts.push(
-      ...allowed.map((pair) => episodeOf(pair, atUs, pair.step.gapUs === null ? 1 : random.between(1, 2))),
+      ...allowed.map((pair) =>
+        episodeOf(pair, atUs, pair.step.gapUs === null ? 1 : random.between(1, COMBINED_NTH_MAX)),
+      ),
     );
     atUs += Math.max(START_US, ...allowed.map(timeOf));
   } while (atUs < weatherUs - END_US);

@@ -10,14 +10,16 @@ export interface Edge {
   readonly trial: Trial;
 }
 
+const STEP_GROWTH = 3;
+
 /**
- * Among whole numbers. Windows are mostly narrow, so the steps begin small and double.
+ * Searches whole numbers. Windows are mostly narrow, so the step begins at 1 and triples.
  * @param from a value that fails
  * @returns null if the run also fails at `limit`
  */
 export function nearestEdge(from: number, limit: number, probe: (value: number) => Trial): Edge | null {
   const direction = Math.sign(limit - from);
-  for (let inside = from, step = 1; inside !== limit; step *= 3) {
+  for (let inside = from, step = 1; inside !== limit; step *= STEP_GROWTH) {
     const outside = inside + direction * Math.min(step, Math.abs(limit - inside));
     const trial = probe(outside);
     if (trial.verdict !== 'failed') return narrowed({ inside, outside, trial }, Infinity, halfway, probe);
@@ -34,13 +36,11 @@ export function narrowed(
   probe: (value: number) => Trial,
 ): Edge {
   let edge = from;
-  for (
-    let runs = 0, value = middle(edge);
-    runs < runsMax && value !== null;
-    runs += 1, value = middle(edge)
-  ) {
+  let value = middle(edge);
+  for (let runs = 0; runs < runsMax && value !== null; runs += 1) {
     const trial = probe(value);
     edge = trial.verdict === 'failed' ? { ...edge, inside: value } : { ...edge, outside: value, trial };
+    value = middle(edge);
   }
   return edge;
 }

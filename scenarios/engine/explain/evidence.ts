@@ -1,4 +1,4 @@
-/** When runs prove a condition, and how that is said. */
+/** Decides whether runs prove a condition, and puts the evidence into words. */
 import { inOrderOfRun } from '../../../reports/story/programs/log/line.ts';
 import type { Letters } from '../../../reports/story/programs/steps.ts';
 import { exact } from '../../../reports/words/figures.ts';
@@ -9,6 +9,10 @@ import type { Setup } from './setup.ts';
 export const variants = 8;
 /** Any change shifts the timing, so fewer runs than this on one side prove nothing. */
 export const runsMin = 3;
+/** A condition is proved if at least this share of the runs that meet it fail. */
+const FAILURE_RATE_MIN = 1 / 2;
+/** The control runs do not meet the condition. At most this share of them may fail all the same. */
+const CONTROL_FAILURE_RATE_MAX = 1 / variants;
 
 export interface Count {
   readonly failed: number;
@@ -39,13 +43,17 @@ export function countOf(trials: readonly Trial[]): Count {
 }
 
 export function isProved({ inside, outside }: Evidence): boolean {
-  const failsInside = inside.failed >= runsMin && 2 * inside.failed >= inside.runs;
-  return failsInside && outside.runs >= runsMin && variants * outside.failed <= outside.runs;
+  const failsInside = inside.failed >= runsMin && inside.failed / inside.runs >= FAILURE_RATE_MIN;
+  const passesOutside = outside.runs >= runsMin && outside.failed / outside.runs <= CONTROL_FAILURE_RATE_MAX;
+  return failsInside && passesOutside;
 }
 
-/** Whether more runs cannot prove it any more. */
+/** Whether so many runs speak against the condition that more runs would be wasted. */
 export function isRefuted({ inside, outside }: Evidence): boolean {
-  return outside.failed > (outside.runs < variants / 2 ? 0 : 1) || inside.runs - inside.failed > variants / 2;
+  const isEarly = outside.runs < variants / 2;
+  const controlFailuresMax = isEarly ? 0 : 1;
+  const passedInside = inside.runs - inside.failed;
+  return outside.failed > controlFailuresMax || passedInside > variants * (1 - FAILURE_RATE_MIN);
 }
 
 export function formatEvidence({ inside, outside }: Evidence, when: string, otherwise: string): string {
