@@ -39,7 +39,7 @@ interface Waiting {
 type Ending = { readonly [K in 'rule' | 'how' | 'did' | 'invoked' | 'waited']: string };
 
 /** The fields of an operation that matter here. */
-interface Asked {
+interface OperationFields {
   readonly f?: unknown;
   /** The server that a transfer gives leadership to. */
   readonly target?: unknown;
@@ -67,7 +67,7 @@ export const progress: Property = {
 const mayBeGivenUp: ReadonlySet<unknown> = new Set(['renew', 'arrive', 'close']);
 
 /** How long an operation asks to wait, measured by the slowest allowed clocks of its host and the leader. */
-function patienceOf({ f, withinUs, waitUs = withinUs, steps }: Asked, rhoPpm: number): number {
+function patienceOf({ f, withinUs, waitUs = withinUs, steps }: OperationFields, rhoPpm: number): number {
   // The other participants may never arrive at the barrier.
   if (f === 'arrive' && waitUs === undefined) return Infinity;
   // A whole turn under a lock takes as long as its work. Its operations are judged one by one.
@@ -305,7 +305,7 @@ function watchProgress(context: WatchContext): Watch {
       invoked(o, e) {
         look(e.at);
         const { node, at: invokedAt } = e;
-        const op = (o.op ?? {}) as Asked;
+        const op = (o.op ?? {}) as OperationFields;
         const to = op.f === 'transfer' && typeof op.target === 'number' ? op.target : -1;
         const excused = to >= 0 && (!isWhole(to) || isGone(to));
         if (isWhole(node) && !excused) askedSince += 1;

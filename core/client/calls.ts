@@ -54,7 +54,7 @@ export interface Peer {
 
 /** An attempt without an answer. */
 export interface Attempt {
-  readonly call: Call;
+  readonly call: PendingCall;
   readonly peer: Peer;
   readonly attempt: number;
   readonly sentUs: number;
@@ -79,7 +79,7 @@ export type CallState =
 /**
  * A request in progress: an operation, a read outside the log, or the client's own `open` and `keepAlive`.
  */
-export class Call {
+export class PendingCall {
   /** `group`: it concerns the group itself, not its data. */
   readonly kind: 'operation' | 'read' | 'group' | 'open' | 'keepAlive';
   /** The caller's id of an operation. */
@@ -119,7 +119,7 @@ export class Call {
   /** Set for the cancel and the release of a withdrawal. The repeated acquire is no new operation. */
   own: OwnOperation | null = null;
 
-  constructor(kind: Call['kind'], id: number, op: ClientOperation | null, giveUpAtUs: number) {
+  constructor(kind: PendingCall['kind'], id: number, op: ClientOperation | null, giveUpAtUs: number) {
     this.kind = kind;
     this.id = id;
     this.op = op;
@@ -128,12 +128,12 @@ export class Call {
 }
 
 /** Whether the call has no session and no number. */
-export function isOutsideLog({ kind }: Call): boolean {
+export function isOutsideLog({ kind }: PendingCall): boolean {
   return kind === 'read' || kind === 'group';
 }
 
 /** A watch has a poll in flight all the time, so polls must not keep other calls waiting. */
-export function isPollCall({ op }: Call): boolean {
+export function isPollCall({ op }: PendingCall): boolean {
   return op?.f === 'changes';
 }
 
@@ -141,11 +141,11 @@ export function isPollCall({ op }: Call): boolean {
  * Whether the call queues when the log has no room. Operations that free resources have reserved places, and
  * the client's own calls are few.
  */
-export function waitsItsTurn({ kind, op }: Call): boolean {
+export function waitsItsTurn({ kind, op }: PendingCall): boolean {
   return kind === 'operation' && !frees(op as Operation);
 }
 
-export function messageOf({ op, kind, command }: Call, boot: number, attempt: number): ClientMessage {
+export function messageOf({ op, kind, command }: PendingCall, boot: number, attempt: number): ClientMessage {
   if (op?.f === 'transfer') return { type: 'transfer', boot, attempt, target: op.target };
   if (op?.f === 'members') return { type: 'members', boot, attempt };
   if (op?.f === 'changeMembers') {
@@ -177,7 +177,7 @@ export function patienceOf(op: ClientOperation): number {
 
 /** The calls that have not ended, oldest first. */
 export class CallList {
-  readonly all: Call[] = [];
+  readonly all: PendingCall[] = [];
   /** Operations, which need a session. */
   operations = 0;
   /** Calls outside the log that were started, except polls. */
@@ -185,20 +185,20 @@ export class CallList {
   /** Operations that withdraw an acquire. */
   withdrawals = 0;
 
-  add(call: Call): void {
+  add(call: PendingCall): void {
     this.all.push(call);
     if (call.kind === 'operation') this.operations += 1;
     if (call.withdraws !== null) this.withdrawals += 1;
   }
 
-  remove(call: Call): void {
+  remove(call: PendingCall): void {
     takeOut(this.all, this.all.indexOf(call));
     if (call.kind === 'operation') this.operations -= 1;
     if (call.withdraws !== null) this.withdrawals -= 1;
     if (isOutsideLog(call) && !isPollCall(call) && call.state !== 'waiting') this.outsideLog -= 1;
   }
 
-  moveToEnd(call: Call): void {
+  moveToEnd(call: PendingCall): void {
     takeOut(this.all, this.all.indexOf(call));
     this.all.push(call);
   }

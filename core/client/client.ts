@@ -35,7 +35,15 @@ import {
   isWantOfRoom,
   renewsSession,
 } from './answers.ts';
-import { Call, CallList, isOutsideLog, isPollCall, isWish, patienceOf, waitsItsTurn } from './calls.ts';
+import {
+  CallList,
+  isOutsideLog,
+  isPollCall,
+  isWish,
+  patienceOf,
+  PendingCall,
+  waitsItsTurn,
+} from './calls.ts';
 import type { Attempt, ClientOperation, Peer } from './calls.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { withDefaults } from './options.ts';
@@ -78,8 +86,8 @@ export class Client {
   readonly #roster: Roster | null;
   #session: Session | null = null;
   /** The client's own calls. */
-  #opening: Call | null = null;
-  #renewing: Call | null = null;
+  #opening: PendingCall | null = null;
+  #renewing: PendingCall | null = null;
   /** The log had no room for some operation. The others wait; the next one tries at `turnUs`. */
   #crowded = false;
   #turnUs = never;
@@ -107,7 +115,9 @@ export class Client {
     const refusal = refusalOfSize(op);
     if (refusal !== null) return this.#outputs.done(id, 'ok', refusal, 0, 0, 0, neverSent);
     const kind = this.#kindOf(op);
-    this.#calls.add(new Call(kind, id, op, giveUpAtUs ?? nowUs + patienceOf(op) + this.#config.giveUpUs));
+    this.#calls.add(
+      new PendingCall(kind, id, op, giveUpAtUs ?? nowUs + patienceOf(op) + this.#config.giveUpUs),
+    );
     this.#advance(nowUs);
   }
 
@@ -318,7 +328,7 @@ export class Client {
       inFlight += 1;
     }
     if (session !== null && this.#renewing === null && nowUs >= session.keepAliveAtUs) {
-      this.#renewing = new Call('keepAlive', 0, null, never);
+      this.#renewing = new PendingCall('keepAlive', 0, null, never);
       this.#renewing.session = session.id;
       this.#startOwn(nowUs, this.#renewing, { kind: 'keepAlive', session: session.id });
     }
@@ -326,18 +336,18 @@ export class Client {
 
   #openSession(nowUs: number): void {
     const { node, sessionTtlUs } = this.#config;
-    this.#opening = new Call('open', 0, null, never);
+    this.#opening = new PendingCall('open', 0, null, never);
     const nonce = this.#dispatcher.nextNonce();
     this.#startOwn(nowUs, this.#opening, { kind: 'open', client: node, nonce, ttlUs: sessionTtlUs });
   }
 
-  #startOwn(nowUs: number, call: Call, command: Command): void {
+  #startOwn(nowUs: number, call: PendingCall, command: Command): void {
     call.command = command;
     this.#calls.add(call);
     this.#dispatcher.attempt(nowUs, call);
   }
 
-  #startOperation(nowUs: number, session: Session, call: Call): void {
+  #startOperation(nowUs: number, session: Session, call: PendingCall): void {
     call.command = session.start(this.#withRoundTrip(call.op as Operation));
     call.session = session.id;
     call.number = session.lastNumber;
@@ -384,7 +394,7 @@ export class Client {
   }
 
   /** The read fails when all replicas have refused it in this way. */
-  #askAnother(nowUs: number, call: Call, peer: Peer): void {
+  #askAnother(nowUs: number, call: PendingCall, peer: Peer): void {
     call.unable = { peers: [...(call.unable?.peers ?? []), peer], refusal: call.lastRefusal };
     if (!this.#dispatcher.hasAble(call)) this.#giveUp(call);
     else if (call.peer === peer) this.#dispatcher.attempt(nowUs, call);
@@ -461,7 +471,7 @@ export class Client {
     call.dueUs = nowUs + this.#config.resubscribeUs;
   }
 
-  #opened(nowUs: number, call: Call, value: unknown): void {
+  #opened(nowUs: number, call: PendingCall, value: unknown): void {
     const answer = value as { readonly session?: number; readonly ttlUs?: number };
     if (typeof answer.session !== 'number') {
       // Too many sessions: try again when others have expired.
@@ -492,7 +502,7 @@ export class Client {
   }
 
   /** `fail` is certain only if no attempt can have entered a log. */
-  #giveUp(call: Call): void {
+  #giveUp(call: PendingCall): void {
     const certain = call.open.length === 0 && !call.maybe;
     if (certain || call.op?.f !== 'acquire' || call.withdraws !== null) {
       return this.#complete(call, certain ? 'fail' : 'info', call.unable?.refusal ?? call.lastRefusal, 0);
@@ -510,7 +520,7 @@ export class Client {
   }
 
   /** One step of a withdrawal is answered: starts the next one, if there is one. */
-  #continueWithdrawal(nowUs: number, answered: Call, givenUp: GivenUp, answer: unknown): void {
+  #continueWithdrawal(nowUs: number, answered: PendingCall, givenUp: GivenUp, answer: unknown): void {
     const { command, firstSentUs } = givenUp;
     if (answered.op?.f !== 'cancel') {
       const release = releaseAfter(answered.op as Operation, answer);
@@ -526,7 +536,7 @@ export class Client {
     }
   }
 
-  #complete(call: Call, outcome: Outcome, value: unknown, place: number): void {
+  #complete(call: PendingCall, outcome: Outcome, value: unknown, place: number): void {
     this.#remove(call);
     if (call.number > 0 && this.#session?.id === call.session) this.#session.end(call.number);
     if (call.withdraws === null) this.#report(call, outcome, value, place);
@@ -534,13 +544,13 @@ export class Client {
       this.#outputs.ended(call.own, outcome, value, place, call.session, call.number);
   }
 
-  #report(call: Call, outcome: Outcome, value: unknown, place: number): void {
+  #report(call: PendingCall, outcome: Outcome, value: unknown, place: number): void {
     const { id, session, number } = call;
     const sent: Sent = { firstUs: call.firstSentUs, roundTripUs: call.roundTripUs };
     this.#outputs.done(id, outcome, value, place, session, number, sent);
   }
 
-  #remove(call: Call): void {
+  #remove(call: PendingCall): void {
     this.#calls.remove(call);
     if (this.#opening === call) this.#opening = null;
     if (this.#renewing === call) this.#renewing = null;
@@ -551,13 +561,13 @@ export class Client {
  * Renewals, releases and cancels may use the reserve. Otherwise a full window of waiting requests could cost
  * a lease, or keep a lock held.
  */
-function mayUseReserve(call: Call, session: Session | null): boolean {
+function mayUseReserve(call: PendingCall, session: Session | null): boolean {
   if (session === null || session.inFlight >= limits.sessionWindow) return false;
   return call.kind === 'operation' && frees(call.op as Operation);
 }
 
-function stepOf(givenUp: GivenUp, op: Operation): Call {
-  const call = new Call('operation', 0, op, never);
+function stepOf(givenUp: GivenUp, op: Operation): PendingCall {
+  const call = new PendingCall('operation', 0, op, never);
   call.withdraws = givenUp;
   return call;
 }

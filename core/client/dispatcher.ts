@@ -11,7 +11,7 @@
 import type { Welcome } from '../client-messages.ts';
 import type { Random } from '../ports.ts';
 import { messageOf } from './calls.ts';
-import type { Call, CallList, Peer } from './calls.ts';
+import type { CallList, Peer, PendingCall } from './calls.ts';
 import type { ClientConfig } from './options.ts';
 import type { OutputQueue } from './outputs.ts';
 
@@ -89,30 +89,30 @@ export class Dispatcher {
   }
 
   /** The replica for a read that any member can answer. */
-  #reader(call: Call): Peer {
+  #reader(call: PendingCall): Peer {
     if (call.unable !== null) return this.#nextAble(call) ?? this.#target;
     if (!this.someAreStrangers || call.peer === null) return this.#anyPeer();
     return this.#peers[(this.#peers.indexOf(call.peer) + 1) % this.#peers.length]!;
   }
 
   /** Whether any replica can answer this call. */
-  #isAnywhere(call: Call): boolean {
+  #isAnywhere(call: PendingCall): boolean {
     return call.kind === 'read' && (this.#config.readsAt === 'any' || call.unable !== null);
   }
 
   /** The replica after the one that was asked last, without those that can never answer the call. */
-  #nextAble({ peer, unable }: Call): Peer | undefined {
+  #nextAble({ peer, unable }: PendingCall): Peer | undefined {
     const next = this.#peers.indexOf(peer!) + 1;
     const inTurn = [...this.#peers.slice(next), ...this.#peers.slice(0, next)];
     return inTurn.find((one) => unable?.peers.includes(one) !== true);
   }
 
-  hasAble(call: Call): boolean {
+  hasAble(call: PendingCall): boolean {
     return this.#nextAble(call) !== undefined;
   }
 
   /** Sends an attempt, or first a `hello`. */
-  attempt(nowUs: number, call: Call): void {
+  attempt(nowUs: number, call: PendingCall): void {
     const peer = this.#isAnywhere(call) ? this.#reader(call) : this.#target;
     call.peer = peer;
     call.attempt = 0;
@@ -124,7 +124,7 @@ export class Dispatcher {
     this.#outputs.send(peer.node, { type: 'hello', nonce: peer.hello });
   }
 
-  #send(nowUs: number, call: Call, peer: Peer): void {
+  #send(nowUs: number, call: PendingCall, peer: Peer): void {
     peer.attempts += 1;
     if (call.firstSentUs < 0) call.firstSentUs = nowUs;
     call.state = 'sent';
@@ -152,7 +152,7 @@ export class Dispatcher {
    * replicas may name each other.
    * @returns whether it was sent
    */
-  redirect(nowUs: number, call: Call, peer: Peer, leader: number): boolean {
+  redirect(nowUs: number, call: PendingCall, peer: Peer, leader: number): boolean {
     if (this.#isAnywhere(call) || leader === peer.node || call.hops >= this.#peers.length) return false;
     const target = this.peerOf(leader);
     if (target === null) return false;
@@ -165,7 +165,7 @@ export class Dispatcher {
   /**
    * A replica that replies to a command is the leader. Calls that wait for a `hello` elsewhere go there now.
    */
-  replied(nowUs: number, call: Call, leading: Peer): void {
+  replied(nowUs: number, call: PendingCall, leading: Peer): void {
     if (this.#isAnywhere(call)) return;
     leading.repliedAtUs = nowUs;
     this.#target = leading;
@@ -178,7 +178,7 @@ export class Dispatcher {
   }
 
   /** The attempt of a call was not answered in time, or its wait is over. */
-  retry(nowUs: number, call: Call): void {
+  retry(nowUs: number, call: PendingCall): void {
     const { peer, state } = call;
     const sinceUs = nowUs - this.#config.attemptTimeoutUs;
     const asked = state === 'hello' || state === 'sent';

@@ -7,7 +7,7 @@ import type { Operation } from '../history.ts';
 import { HistoryError, type HistoryErrorCode, type TextPlace } from './history-error.ts';
 import type { HistoryEvent, SaidEvent } from './history-event.ts';
 import type { HistoryLimits } from './limits.ts';
-import { answerOf, comparedInVain, opOf, withoutColon, type Asked } from './meaning.ts';
+import { answerOf, comparedInVain, opOf, withoutColon, type ParsedRequest } from './meaning.ts';
 import { ProcessNumbers } from './process-numbers.ts';
 import { bare, shapeShownBy, type ValueShape } from './value-shape.ts';
 
@@ -19,7 +19,7 @@ const undecidedMax = 1_000;
 /** The number of events whose lines are remembered. */
 const linesMax = 1 << 22;
 
-interface Open extends Asked {
+interface Open extends ParsedRequest {
   readonly id: number;
   readonly f: string;
   readonly line: number;

@@ -17,7 +17,7 @@ export interface NamedOp {
   readonly to?: unknown;
 }
 
-export interface Asked {
+export interface ParsedRequest {
   readonly op: unknown;
   /** The content of `:value`; `undefined` if there is none. */
   readonly value: unknown;
@@ -69,7 +69,7 @@ export function opOf(said: SaidEvent, shape: ValueShape, bad: (what: string) => 
 }
 
 /** The answer of an operation, given the event with which it ended `ok`. */
-export function answerOf(asked: Asked, said: SaidEvent): unknown {
+export function answerOf(asked: ParsedRequest, said: SaidEvent): unknown {
   if (said.answer !== undefined) return said.answer.value;
   if (said.value === undefined) return undefined;
   const { f, key, value } = (asked.op ?? {}) as NamedOp;
@@ -95,7 +95,7 @@ export function answerOf(asked: Asked, said: SaidEvent): unknown {
  * Jepsen's tests end it so, and repeat the request. An error after the request, or in its place, means that
  * nothing was compared.
  */
-export function comparedInVain({ op, value }: Asked, said: SaidEvent): boolean {
+export function comparedInVain({ op, value }: ParsedRequest, said: SaidEvent): boolean {
   return (
     said.type === 'fail' &&
     (op as NamedOp | null)?.f === 'cas' &&

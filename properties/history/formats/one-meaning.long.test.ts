@@ -16,16 +16,16 @@ import { parseHistory } from './parse-history.ts';
 import { writeHistory } from './write-history.ts';
 
 /** A request, and its possible answers. */
-type Call = readonly [op: object, ...answers: readonly unknown[]];
+type RequestWithAnswers = readonly [op: object, ...answers: readonly unknown[]];
 
 const values = [1, 2];
-const put = (f: string, ...answers: readonly unknown[]): Call[] =>
+const put = (f: string, ...answers: readonly unknown[]): RequestWithAnswers[] =>
   values.map((value) => [{ f, value }, ...answers]);
-const cas: Call[] = [
+const cas: RequestWithAnswers[] = [
   [{ f: 'cas', from: 1, to: 2 }, true, false],
   [{ f: 'cas', from: 2, to: 1 }, true, false],
 ];
-const held: Call[] = [
+const held: RequestWithAnswers[] = [
   [{ f: 'acquire' }, true, false],
   [{ f: 'release' }, true, false],
 ];
@@ -34,7 +34,7 @@ const standing = [
   { siblings: [{ actor: 'x', counter: 1, value: 1 }], context: { clock: [['x', 1]] } },
 ];
 
-const calls: { readonly [name in ModelName]: readonly Call[] } = {
+const calls: { readonly [name in ModelName]: readonly RequestWithAnswers[] } = {
   register: [
     [
       { f: 'get', key: 'a' },

@@ -12,7 +12,7 @@ import { ChangeBook, entryEvidence, type LockEntry } from './change-book.ts';
 type LeaderHeard = { kind: string; id: number; name: string; token: number };
 type ObserverRead = { kind: string; id: number };
 
-interface Asked {
+interface LeaderQuery {
   readonly f: 'inspect' | 'observe';
   readonly lock: string;
   readonly sinceUs: number;
@@ -54,11 +54,11 @@ export const leaderKnown: Property = {
   watch(context) {
     const book = ChangeBook.of(context);
     const nameOf = namesOf(context);
-    const open = new Map<number, Asked>();
+    const open = new Map<number, LeaderQuery>();
 
     function fail(
       rule: string,
-      asked: Asked,
+      asked: LeaderQuery,
       due: LockEntry | undefined,
       told: string,
       o: Observation,
@@ -76,7 +76,12 @@ export const leaderKnown: Property = {
     }
 
     /** Moves on to the earliest state that fits what the client has heard. */
-    function judgeHeard(asked: Asked, heard: string, o: Observation & { id: number }, e: Envelope): void {
+    function judgeHeard(
+      asked: LeaderQuery,
+      heard: string,
+      o: Observation & { id: number },
+      e: Envelope,
+    ): void {
       const states = statesOf(book, asked.lock);
       const later = states.filter((state) => state.o.index > asked.index);
       const present = asked.hasHeard ? [] : [states[states.length - later.length - 1]];
@@ -96,7 +101,7 @@ export const leaderKnown: Property = {
     return {
       on: {
         invoked({ id, op }, { at }) {
-          const { f, lock } = op as Pick<Asked, 'f' | 'lock'>;
+          const { f, lock } = op as Pick<LeaderQuery, 'f' | 'lock'>;
           if (f !== 'inspect' && f !== 'observe') return;
           open.set(id, { f, lock, sinceUs: at, index: book.applied, maySkip: true, hasHeard: false });
         },

@@ -14,7 +14,7 @@ import {
 } from './limits-answers.ts';
 
 /** What a request asks for, and what is allowed. */
-export interface Asked {
+export interface RequestedAmount {
   readonly amount: number;
   readonly from: number;
   readonly to: number;
@@ -26,10 +26,14 @@ export interface Asked {
 export class AskedLimit implements Limit {
   readonly codes: readonly string[];
   private readonly context: WatchContext;
-  private readonly asked: (answer: Answer) => Asked | null;
+  private readonly asked: (answer: Answer) => RequestedAmount | null;
 
   /** @param asked what the request asks for; null: nothing that this limit is about */
-  constructor(context: WatchContext, codes: readonly string[], asked: (answer: Answer) => Asked | null) {
+  constructor(
+    context: WatchContext,
+    codes: readonly string[],
+    asked: (answer: Answer) => RequestedAmount | null,
+  ) {
     this.context = context;
     this.codes = codes;
     this.asked = asked;
@@ -44,7 +48,7 @@ export class AskedLimit implements Limit {
     if (asked !== null && !isAllowed(asked)) this.judge(asked, decisionOf(answer));
   }
 
-  judge(asked: Asked | null, decision: Decision): void {
+  judge(asked: RequestedAmount | null, decision: Decision): void {
     if (asked === null || isAllowed(asked) === (decision.code === null)) return;
     const bounds = boundsOf(asked);
     if (decision.code !== null) {
@@ -63,18 +67,23 @@ export class AskedLimit implements Limit {
   }
 }
 
-function isAllowed({ amount, from, to }: Asked): boolean {
+function isAllowed({ amount, from, to }: RequestedAmount): boolean {
   return amount >= from && amount <= to;
 }
 
-function boundsOf({ from, to }: Asked): string {
+function boundsOf({ from, to }: RequestedAmount): string {
   return from <= 0 ? `up to ${to}` : `${from} to ${to}`;
 }
 
 const encoder = new TextEncoder();
 
 /** The longest of these texts in UTF-8; null if there is none. */
-export function longest(op: Fields, fields: readonly string[], what: string, to: number): Asked | null {
+export function longest(
+  op: Fields,
+  fields: readonly string[],
+  what: string,
+  to: number,
+): RequestedAmount | null {
   let amount = -1;
   for (const field of fields) {
     const text = op[field];
@@ -86,7 +95,7 @@ export function longest(op: Fields, fields: readonly string[], what: string, to:
 }
 
 /** A time that an operation of this kind asks for; null if it names none. */
-export function time(op: Fields, f: string, field: string, from: number, to: number): Asked | null {
+export function time(op: Fields, f: string, field: string, from: number, to: number): RequestedAmount | null {
   const amount = op[field];
   return op['f'] === f && typeof amount === 'number'
     ? { amount, from, to, clause: `its ${field} is ${amount}` }

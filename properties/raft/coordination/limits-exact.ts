@@ -8,7 +8,7 @@ import { evidence } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import type { Answer, Fields, Limit } from './limits-answers.ts';
 import { AskedLimit, longest, time } from './limits-asked.ts';
-import type { Asked } from './limits-asked.ts';
+import type { RequestedAmount } from './limits-asked.ts';
 import { CountedLimit } from './limits-counted.ts';
 import { KeyLimit } from './limits-keys.ts';
 import { WindowLimit } from './limits-window.ts';
@@ -28,7 +28,7 @@ interface Known {
 function limitsOf(context: WatchContext, { ttlOfSession, firstGeneration }: Known) {
   const counted = (...rest: [string, number, string, 'lock' | 'barrier' | 'key' | null]): CountedLimit =>
     new CountedLimit(context, ...rest);
-  const asked = (codes: readonly string[], of: (answer: Answer) => Asked | null): AskedLimit =>
+  const asked = (codes: readonly string[], of: (answer: Answer) => RequestedAmount | null): AskedLimit =>
     new AskedLimit(context, codes, of);
   return {
     sessions: counted('TOO_MANY_SESSIONS', 1_024, 'open sessions', null),
@@ -72,7 +72,7 @@ const noFields: Fields = {};
 const fieldsOf = (value: unknown): Fields =>
   typeof value === 'object' && value !== null ? (value as Fields) : noFields;
 
-const lifetime = (ttlUs: number): Asked => ({
+const lifetime = (ttlUs: number): RequestedAmount => ({
   amount: ttlUs,
   from: 10 * second,
   to: 600 * second,

@@ -15,7 +15,7 @@ import { seen, type SeenKind } from './seen.ts';
 import { SessionClients } from './session-clients.ts';
 
 /** A request for a lock, and the answers to it and to its cancel. */
-interface Asked {
+interface AcquireAttempt {
   /** Its session and number, once an answer has shown them. Session 0: that of the cancel. */
   request?: { readonly session: number; readonly number: number };
   cancel?: SeenKind<'completed'>;
@@ -53,9 +53,9 @@ export const noLateGrant: Property = {
     const order = new LogOrder();
     const clients = SessionClients.of(context);
     /** Requests for locks, by operation. */
-    const asked = new Map<number, Asked>();
+    const asked = new Map<number, AcquireAttempt>();
     /** By the operation that cancels. */
-    const cancels = new Map<number, Asked>();
+    const cancels = new Map<number, AcquireAttempt>();
     /** These three by session and number. */
     const waits = new Map<string, Wait>();
     const grants = new Map<string, SeenKind<'lockGranted'>>();
@@ -106,7 +106,7 @@ export const noLateGrant: Property = {
     };
 
     /** Called when an answer has shown more of a request or its cancel. */
-    const judgeCancel = ({ request, cancel }: Asked): void => {
+    const judgeCancel = ({ request, cancel }: AcquireAttempt): void => {
       if (request === undefined || cancel === undefined) return;
       const { value, place } = cancel.o;
       const { cancelled } = fieldsOf(value);

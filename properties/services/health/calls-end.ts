@@ -3,7 +3,7 @@ import { shownCall } from '../../../core/text/call-names.ts';
 import { side } from '../../finding.ts';
 import type { Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
-import { Calls, type Call } from './calls.ts';
+import { Calls, type StartedCall } from './calls.ts';
 import { exceptedBy, healthCheck, howToAllow, wholeSeconds, type Exceptions } from './check.ts';
 
 /** @param withinUs counted from the healing, or from the start of a later call */
@@ -23,11 +23,11 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
       const moved = new Set<number>();
       const silenced: { readonly client: number; readonly server: number }[] = [];
       /** A client stands for the users. Its own connection to an old address says nothing of the services. */
-      const isLeftBehind = ({ client }: Call): boolean => {
+      const isLeftBehind = ({ client }: StartedCall): boolean => {
         const at = silenced.findIndex((one) => one.client === client && moved.has(one.server));
         return at >= 0 && silenced.splice(at, 1).length > 0;
       };
-      const report = ({ id, name, client: node, fromUs }: Call, at: number): void => {
+      const report = ({ id, name, client: node, fromUs }: StartedCall, at: number): void => {
         const since = hasHadFaults
           ? `the faults have been over for ${wholeSeconds(at - healedUs)}`
           : 'there was no fault';

@@ -4,7 +4,7 @@ import { causeWithId } from '../../../core/text/causes.ts';
 import { factsOfRequest } from '../../data/facts.ts';
 import type { Handlers, Watch, WatchContext } from '../../property.ts';
 
-export interface Call {
+export interface StartedCall {
   readonly id: number;
   readonly client: number;
   /** Of its function. */
@@ -19,7 +19,7 @@ export interface Trouble {
   readonly text: string;
 }
 
-export interface EndedCall extends Call {
+export interface EndedCall extends StartedCall {
   readonly toUs: number;
   /** `declined`: it was rejected, but not for trouble, as after a 4xx. */
   readonly result: 'worked' | 'declined' | 'broken';
@@ -44,7 +44,7 @@ export interface Answer {
   status: number;
 }
 
-interface OpenCall extends Call {
+interface OpenCall extends StartedCall {
   readonly answers: Answer[];
   rejection: ObservationOf<'callRejected'> | null;
 }

@@ -5,7 +5,7 @@ import { side, type Violation } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { RequestIndex } from '../request-index.ts';
-import { Calls, type Call } from './calls.ts';
+import { Calls, type StartedCall } from './calls.ts';
 import {
   exceptedBy,
   healthCheck,
@@ -50,8 +50,8 @@ export function noLeaks(options: Exceptions): Property {
       const calls = Calls.of(context);
       const rests: Rest[] = [];
       const requests = RequestIndex.of(context);
-      const callsOfRounds = new Map<number | null, Call | undefined>();
-      const callOf = (cause: string): Call | undefined => callsOfRounds.get(requests.callOf(cause));
+      const callsOfRounds = new Map<number | null, StartedCall | undefined>();
+      const callOf = (cause: string): StartedCall | undefined => callsOfRounds.get(requests.callOf(cause));
       const isClient = ({ host }: OpenResources): boolean => host >= context.servers.length;
       const judge = (last: Rest): void => {
         const rounds = rests.filter((rest, i) => rest.calls !== rests[i - 1]?.calls);
@@ -96,7 +96,7 @@ function reported(
   { held, counts }: Series,
   rounds: readonly Rest[],
   last: Rest,
-  callOf: (cause: string) => Call | undefined,
+  callOf: (cause: string) => StartedCall | undefined,
   context: WatchContext,
 ): Violation {
   const { host: node, resource, what, place, within } = held;

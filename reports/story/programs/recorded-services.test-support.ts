@@ -6,7 +6,7 @@ import { RecordBuilder } from '../../../properties/run/run-record.test-support.t
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { statingFacts } from '../../../sim/servers/notes.test-support.ts';
 
-export interface Asked {
+export interface RequestOptions {
   /** The id of the request, call or check that led to it; default: the program's own loop. */
   readonly cause?: string;
   /** Null: there is none. */
@@ -50,7 +50,7 @@ export class RecordedServices {
     from: string,
     to: string,
     text: string,
-    { cause, answer, used = {}, values = [], rows, ms = 0 }: Asked = {},
+    { cause, answer, used = {}, values = [], rows, ms = 0 }: RequestOptions = {},
   ): string {
     const [asker, server] = [this.#names.indexOf(from), this.#names.indexOf(to)];
     this.#requests += 1;

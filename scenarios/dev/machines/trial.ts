@@ -19,7 +19,7 @@ import { recoveryOf } from './recovery.ts';
 import type { Episode, Progress, Recovery } from './recovery.ts';
 import { cli, port, Served, tlsFilesOf } from './served.ts';
 import { mistakesOfWatch } from './watch-check.ts';
-import type { Call } from './watch-check.ts';
+import type { CompletedCall } from './watch-check.ts';
 
 export interface TrialReport {
   readonly recoveries: readonly Recovery[];
@@ -139,9 +139,9 @@ class Watcher {
   }
 }
 
-function callsOf(history: readonly RecordedObservation[]): Call[] {
+function callsOf(history: readonly RecordedObservation[]): CompletedCall[] {
   const asked = new Map(ofKind(history, 'invoked').map(({ id, op }) => [id, op]));
-  return ofKind(history, 'completed').map((end) => ({ ...end, op: asked.get(end.id) }) as Call);
+  return ofKind(history, 'completed').map((end) => ({ ...end, op: asked.get(end.id) }) as CompletedCall);
 }
 
 function progressOf(

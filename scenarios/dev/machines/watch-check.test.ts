@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Change } from '../../../core/host/index.ts';
 import { mistakesOfWatch } from './watch-check.ts';
-import type { Call } from './watch-check.ts';
+import type { CompletedCall } from './watch-check.ts';
 
-const calls: readonly Call[] = [
+const calls: readonly CompletedCall[] = [
   { op: { f: 'put', key: 'a', value: 1 }, outcome: 'ok', value: { version: 3 }, place: 3 },
   { op: { f: 'put', key: 'a', value: 2 }, outcome: 'info', value: null, place: 0 },
   { op: { f: 'get', key: 'a' }, outcome: 'ok', value: { value: 2, version: 4 }, place: 4 },

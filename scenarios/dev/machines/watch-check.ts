@@ -2,7 +2,7 @@
 import type { Change, Completion } from '../../../core/host/index.ts';
 import type { RegisterOperation } from '../../../core/machine/registers/registers.ts';
 
-export interface Call extends Pick<Completion, 'outcome' | 'value' | 'place'> {
+export interface CompletedCall extends Pick<Completion, 'outcome' | 'value' | 'place'> {
   readonly op: RegisterOperation;
 }
 
@@ -14,7 +14,7 @@ interface Answer {
 }
 
 /** The watch began before the first write, and has caught up. @returns its mistakes, in words */
-export function mistakesOfWatch(changes: readonly Change[], calls: readonly Call[]): string[] {
+export function mistakesOfWatch(changes: readonly Change[], calls: readonly CompletedCall[]): string[] {
   const reported = new Set(changes.map(showChange));
   const certain = new Set(calls.flatMap(provedBy));
   const open = new Set(calls.filter(({ outcome }) => outcome === 'info').map(({ op }) => showWrite(op)));
@@ -28,7 +28,7 @@ export function mistakesOfWatch(changes: readonly Change[], calls: readonly Call
 }
 
 /** The change that an answer proves. A read proves the write that it saw. */
-function provedBy({ op, outcome, value, place }: Call): string[] {
+function provedBy({ op, outcome, value, place }: CompletedCall): string[] {
   if (outcome !== 'ok') return [];
   const answer = value as Answer;
   if (op.f === 'delete') return answer.existed === true ? [`${place} ${showWrite(op)}`] : [];

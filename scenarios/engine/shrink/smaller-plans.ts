@@ -87,29 +87,29 @@ export const calmer: readonly ((world: World) => Partial<World>)[] = [
 ];
 
 /** A planned operation, by its client and its position. */
-export interface Asked {
+export interface BegunOperation {
   readonly client: number;
   readonly position: number;
   readonly fromUs: number;
 }
 
 /** The operations that began, in the order of their beginnings. */
-export function operationsOf({ taken }: Shown): Asked[] {
+export function operationsOf({ taken }: Shown): BegunOperation[] {
   return taken
     .flatMap((mine, client) => [...mine].map(([position, { fromUs }]) => ({ client, position, fromUs })))
     .sort((a, b) => a.fromUs - b.fromUs || a.client - b.client || a.position - b.position);
 }
 
 /** Those of the operations with these ids that began. */
-export function operationsNamed(shown: Shown, ids: readonly number[]): readonly Asked[] {
+export function operationsNamed(shown: Shown, ids: readonly number[]): readonly BegunOperation[] {
   return operationsOf(shown).filter(({ client, position }) => ids.includes(plannedId(client, position)));
 }
 
 /** The last operation of the same function that had ended when this one began. */
-export function lastAlikeBefore(shown: Shown, asked: Asked): Asked | null {
-  const nameOf = ({ client, position }: Asked): unknown =>
+export function lastAlikeBefore(shown: Shown, asked: BegunOperation): BegunOperation | null {
+  const nameOf = ({ client, position }: BegunOperation): unknown =>
     (shown.run.plan.clients[client]!.operations[position]!.op as { readonly f?: unknown } | null)?.f;
-  const hasEnded = ({ client, position }: Asked): boolean =>
+  const hasEnded = ({ client, position }: BegunOperation): boolean =>
     shown.taken[client]!.get(position)!.toUs < asked.fromUs;
   return operationsOf(shown).findLast((one) => nameOf(one) === nameOf(asked) && hasEnded(one)) ?? null;
 }
@@ -118,7 +118,7 @@ export function lastAlikeBefore(shown: Shown, asked: Asked): Asked | null {
  * The operations that the finding is about: they name one of its values, such as its key or order, or it
  * names them.
  */
-function operationsAbout(shown: Shown): readonly Asked[] {
+function operationsAbout(shown: Shown): readonly BegunOperation[] {
   const { about = {}, evidence, wrongAnswer } = shown.finding;
   const values = new Set<unknown>(Object.values(about));
   const named = new Set([about.operation, wrongAnswer?.operation, ...evidence.map((one) => one.operation)]);
@@ -135,12 +135,12 @@ function operationsAbout(shown: Shown): readonly Asked[] {
  * So many operations: those that the finding is about, the last ones first, and those that began next to
  * them.
  */
-export function operationsNear(shown: Shown, count: number): readonly Asked[] {
+export function operationsNear(shown: Shown, count: number): readonly BegunOperation[] {
   const all = operationsOf(shown);
   const about = operationsAbout(shown);
   if (about.length === 0) return all.slice(-count);
   if (about.length > count) return about.slice(-count);
-  const distance = ({ fromUs }: Asked): number =>
+  const distance = ({ fromUs }: BegunOperation): number =>
     Math.min(...about.map((one) => Math.abs(one.fromUs - fromUs)));
   return all.sort((a, b) => distance(a) - distance(b)).slice(0, count);
 }
@@ -149,8 +149,8 @@ export function operationsNear(shown: Shown, count: number): readonly Asked[] {
  * So many operations of each client: those with the largest numbers. Few large amounts do what many small
  * ones did.
  */
-export function largestOperations(shown: Shown, count: number): readonly Asked[] {
-  const sizeOf = ({ client, position }: Asked): number =>
+export function largestOperations(shown: Shown, count: number): readonly BegunOperation[] {
+  const sizeOf = ({ client, position }: BegunOperation): number =>
     sumOf(shown.run.plan.clients[client]!.operations[position]!.op);
   const all = operationsOf(shown);
   return shown.run.plan.clients.flatMap((_, client) =>
@@ -180,7 +180,7 @@ export function lastOperationUs({ taken }: Shown): number {
 export function withOperations(
   plan: ScenarioPlan,
   { run, taken }: Shown,
-  asked: readonly Asked[],
+  asked: readonly BegunOperation[],
   atUs: (instantUs: number) => number = (instantUs) => instantUs,
 ): ScenarioPlan {
   const clients = run.plan.clients.map((client, i): ClientPlan => {

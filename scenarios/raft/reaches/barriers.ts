@@ -7,7 +7,7 @@ import { follow, reach, seen, type Reach } from '../../engine/author/reach.ts';
 const raceUs = 50_000;
 
 /** An arrival as its client sees it. */
-interface Asked {
+interface ClientArrival {
   readonly at: number;
   readonly creation: number;
   readonly generation: number;
@@ -44,7 +44,7 @@ export const barrierReaches: readonly Reach[] = [
     'An arrival was sent within 50 ms of the deadline that broke its generation.',
     (hit) => {
       const order = new LogOrder();
-      const asked = new Map<number, Asked>();
+      const asked = new Map<number, ClientArrival>();
       const timedOutAt = new Map<string, number>();
       return {
         invoked({ id, op }, { at }) {

@@ -150,7 +150,7 @@ export function isStore(op: unknown): op is StoreOperation {
   return typeof op === 'object' && op !== null && (op as { f?: unknown }).f === 'store';
 }
 
-interface Call {
+interface PendingStore {
   readonly id: number;
   readonly message: Store;
   readonly giveUpAtUs: number;
@@ -165,7 +165,7 @@ export class ResourceCalls {
   readonly #ports: Ports;
   readonly #done: Done;
   readonly #host: number;
-  readonly #calls: Call[] = [];
+  readonly #calls: PendingStore[] = [];
   #nonce: number;
 
   constructor(ports: Ports, done: Done, host: number) {

@@ -1,6 +1,6 @@
 /** Private modules and members of a guest's own instance of Node's library. */
 import type { Guest, Library } from '../program/guest.ts';
-import type { Call } from '../program/intercept.ts';
+import type { AnyFunction } from '../program/intercept.ts';
 import { sourceOf } from './own-modules.ts';
 
 /** The ids of private modules that other folders replace, or change after they have loaded. */
@@ -39,8 +39,8 @@ export function clusterModule(guest: Guest, isWorker: boolean): object {
 }
 
 /** The exports of one of the modules behind `node:crypto`: `random`, `scrypt` … */
-export function cryptoModule(library: Library, name: string): Record<string, Call> {
-  return library(`internal/crypto/${name}`) as Record<string, Call>;
+export function cryptoModule(library: Library, name: string): Record<string, AnyFunction> {
+  return library(`internal/crypto/${name}`) as Record<string, AnyFunction>;
 }
 
 /** The exports of one of the modules behind `node:perf_hooks`: `observe`, `timerify` … */
@@ -49,8 +49,8 @@ export function performanceModule(guest: Guest, name: string): object {
 }
 
 /** A function of `node:util` that has a module of its own: `debounce`, `throttle`. */
-export function utilFunction(guest: Guest, name: string): Call {
-  return guest.library(`internal/util/${name}`) as Call;
+export function utilFunction(guest: Guest, name: string): AnyFunction {
+  return guest.library(`internal/util/${name}`) as AnyFunction;
 }
 
 export function httpParserOf(guest: Guest): { readonly methods: string[]; readonly HTTPParser: unknown } {

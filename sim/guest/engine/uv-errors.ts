@@ -4,7 +4,7 @@
  */
 import { uvErrors } from '../linux/numbers.ts';
 import { currentGuest } from '../program/current.ts';
-import type { Call } from '../program/intercept.ts';
+import type { AnyFunction } from '../program/intercept.ts';
 import { intercept } from '../program/intercept.ts';
 import type { Binding } from './binding.ts';
 import { internals } from './internals.ts';
@@ -47,5 +47,5 @@ export function interceptErrorNumbers(): void {
     configurable: true,
   });
   for (const name of ['getErrorMap', 'getErrorMessage'])
-    if (name in real) intercept(real, name, () => own[name] as Call);
+    if (name in real) intercept(real, name, () => own[name] as AnyFunction);
 }

@@ -33,7 +33,7 @@ import { interceptObjectUrls } from '../node/url/object-urls.ts';
 import { deprecateIn } from '../node/util/deprecate.ts';
 import { interceptZlib } from '../node/zlib/zlib.ts';
 import { currentGuest } from '../program/current.ts';
-import type { Call, Holder } from '../program/intercept.ts';
+import type { AnyFunction, Holder } from '../program/intercept.ts';
 import { intercept, interceptProperty } from '../program/intercept.ts';
 import { sharedObjects } from './shared-objects.ts';
 
@@ -61,7 +61,7 @@ export function interceptRealGlobals(): void {
     ...['setTimeout', 'setInterval', 'setImmediate'],
     ...['clearTimeout', 'clearInterval', 'clearImmediate', 'fetch'],
   ]) {
-    intercept(global, name, ({ globals }) => globals[name] as Call);
+    intercept(global, name, ({ globals }) => globals[name] as AnyFunction);
   }
   // Node replaces these when they are first read.
   for (const name of classNames) void global[name];
@@ -71,9 +71,13 @@ export function interceptRealGlobals(): void {
   interceptFiles();
   interceptForms();
   interceptObjectUrls();
-  intercept(util as unknown as Holder, 'deprecate', ({ globals }) => deprecateIn(globals) as Call);
-  intercept(JSON as unknown as Holder, 'parse', () => parseJson as Call);
-  intercept(AbortSignal as unknown as Holder, 'timeout', ({ globals }) => globals['abortAfter'] as Call);
+  intercept(util as unknown as Holder, 'deprecate', ({ globals }) => deprecateIn(globals) as AnyFunction);
+  intercept(JSON as unknown as Holder, 'parse', () => parseJson as AnyFunction);
+  intercept(
+    AbortSignal as unknown as Holder,
+    'timeout',
+    ({ globals }) => globals['abortAfter'] as AnyFunction,
+  );
   reuseLargeBuffers();
   interceptBuffers();
   interceptProcess();
@@ -95,7 +99,7 @@ export function interceptRealGlobals(): void {
 
 function refuse(prototype: object, name: string, what: string): void {
   const holder = prototype as Holder;
-  const real = holder[name] as Call;
+  const real = holder[name] as AnyFunction;
   holder[name] = function (this: unknown, ...args: unknown[]): unknown {
     const guest = currentGuest();
     if (guest === null) return Reflect.apply(real, this, args);

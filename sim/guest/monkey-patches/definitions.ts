@@ -6,15 +6,15 @@
 import type { SharedObject } from './monkey-patches.ts';
 import { wasDefined } from './monkey-patches.ts';
 
-type Call = (this: unknown, target: object, ...args: unknown[]) => unknown;
+type FunctionOnTarget = (this: unknown, target: object, ...args: unknown[]) => unknown;
 
 const { defineProperty } = Reflect;
 
 export function watchDefinitions(objects: readonly SharedObject[], isInProgram: () => boolean): void {
   const shared = new Set(objects.map(({ object }) => object));
   const isShared = (target: object): boolean => isInProgram() && shared.has(target);
-  const replace = (holder: object, name: string, own: (real: Call) => Call): void => {
-    const real = (holder as Record<string, Call>)[name]!;
+  const replace = (holder: object, name: string, own: (real: FunctionOnTarget) => FunctionOnTarget): void => {
+    const real = (holder as Record<string, FunctionOnTarget>)[name]!;
     const value = own(real);
     defineProperty(value, 'name', { value: name, configurable: true });
     defineProperty(holder, name, { value, writable: true, configurable: true });

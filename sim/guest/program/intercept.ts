@@ -5,17 +5,17 @@
 import { currentGuest } from './current.ts';
 import type { Guest } from './guest.ts';
 
-export type Call = (this: unknown, ...args: unknown[]) => unknown;
+export type AnyFunction = (this: unknown, ...args: unknown[]) => unknown;
 export type Holder = Record<string | symbol, unknown>;
 
 /** During an event, the program's own function replaces it. */
 export function intercept(
   holder: Holder,
   name: string | symbol,
-  own: (guest: Guest, real: Call) => Call,
+  own: (guest: Guest, real: AnyFunction) => AnyFunction,
 ): void {
-  const real = holder[name] as Call;
-  const wrapper: Call = function (...args) {
+  const real = holder[name] as AnyFunction;
+  const wrapper: AnyFunction = function (...args) {
     const guest = currentGuest();
     return Reflect.apply(guest === null ? real : own(guest, real), this, args);
   };
@@ -60,8 +60,8 @@ export function adaptArguments(
   name: string,
   adapt: (args: readonly unknown[]) => readonly unknown[],
 ): void {
-  const real = holder[name] as Call;
-  const own: Call = new Proxy(real, {
+  const real = holder[name] as AnyFunction;
+  const own: AnyFunction = new Proxy(real, {
     apply: (_, self, args) => Reflect.apply(real, self, adapt(args)) as unknown,
     construct: (_, args, self) => Reflect.construct(real, adapt(args), self === own ? real : self) as object,
   });

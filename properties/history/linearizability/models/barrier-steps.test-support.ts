@@ -5,7 +5,7 @@
 import type { Operation, Waited } from '../../history.ts';
 
 /** A request: see `BarrierRequest`. `end` is the end of a session, which no client requests. */
-export interface Asked extends Partial<Waited> {
+export interface BarrierOp extends Partial<Waited> {
   readonly f:
     | 'createBarrier'
     | 'destroyBarrier'
@@ -44,9 +44,9 @@ export interface Answer {
   readonly parent?: string;
   readonly children?: readonly string[];
 }
-export type BarrierHistory = readonly Operation<Asked, Answer>[];
+export type BarrierHistory = readonly Operation<BarrierOp, Answer>[];
 
-export type BarrierOperation = Operation<Asked, Answer>;
+export type BarrierOperation = Operation<BarrierOp, Answer>;
 
 /** One barrier as plain data. */
 export interface Small {
@@ -188,8 +188,8 @@ function takeOut(b: Small, p: string, emptied: string[]): void {
  */
 export interface Step {
   readonly id: number;
-  readonly f: Asked['f'] | 'in' | 'out' | 'end';
-  readonly op: Asked;
+  readonly f: BarrierOp['f'] | 'in' | 'out' | 'end';
+  readonly op: BarrierOp;
   readonly s: number;
   readonly us: number;
   /** For an end: the session was closed, which is a log entry of its own. */

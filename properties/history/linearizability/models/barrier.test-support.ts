@@ -2,8 +2,8 @@
 import type { Draws } from '../random-history.test-support.ts';
 import type {
   Answer,
-  Asked,
   BarrierHistory,
+  BarrierOp,
   BarrierOperation,
   Fault,
   Small,
@@ -41,7 +41,7 @@ interface Running {
   appliedAt: number;
 }
 
-const creates: Readonly<Record<BarrierShape['kind'], readonly Asked[]>> = {
+const creates: Readonly<Record<BarrierShape['kind'], readonly BarrierOp[]>> = {
   full: [{ f: 'createBarrier', barrier: 'b', minParticipants: 2 }],
   partial: [{ f: 'createBarrier', barrier: 'b', numerator: 2, denominator: 3 }],
   timed: [{ f: 'createBarrier', barrier: 'b', timeoutUs: 8 * second }],
@@ -77,7 +77,7 @@ export function barrierHistory(draws: Draws, shape: BarrierShape): BarrierOperat
   };
   const endOf = (session: number, reason: 'closed' | 'expired', isLast = true): void => {
     dead.add(session);
-    const op: Asked = { f: 'sessionEnded', reason };
+    const op: BarrierOp = { f: 'sessionEnded', reason };
     const step: Step = { id: 0, f: 'end', op, s: session, us: us() };
     tree = steps(tree, step, 0, fault)[isLast ? 0 : 1]!.next;
     if (shape.places !== true) return;
@@ -123,7 +123,7 @@ export function barrierHistory(draws: Draws, shape: BarrierShape): BarrierOperat
     together.forEach(([session], i) => endOf(session, 'expired', i === together.length - 1));
     if (ended.length === 0) tree = timeOut(tree, due!.name, fault);
   };
-  const invoke = (op: Asked, session: number): Running => {
+  const invoke = (op: BarrierOp, session: number): Running => {
     const operation: Mutable = {
       id: operations.length,
       process: session,
@@ -159,7 +159,7 @@ export function barrierHistory(draws: Draws, shape: BarrierShape): BarrierOperat
     if (appliedAt !== place) Object.assign(operation, { appliedAt });
   };
   const creation = (name: string): number => find(tree, name)?.c ?? tree.last[name] ?? 1;
-  const alone = (op: Asked, session: number): void => {
+  const alone = (op: BarrierOp, session: number): void => {
     clock += 1;
     const r = invoke(op, session);
     clock += 1;
@@ -240,7 +240,7 @@ function drawAsked(
   shape: BarrierShape,
   client: number,
   creation: (name: string) => number,
-): Asked {
+): BarrierOp {
   const barrier = shape.kind === 'tree' && (client > 1 || draws.chance(20)) ? 'c' : 'b';
   const participant = `p${draws.chance(92) ? client : 1 + draws.below(3)}`;
   const c = draws.chance(96) ? creation(barrier) : 1 + draws.below(6);

@@ -38,7 +38,7 @@ export class Ahead {
  */
 const unknownWritesMax = 8;
 
-interface Asked {
+interface KvOp {
   readonly f: string;
   readonly value?: string;
 }
@@ -65,7 +65,7 @@ export function foreseeTexts(operations: readonly Operation[], doubted: number):
   const anywhere = new Set<string>();
   let unknown = 0;
   operations.forEach(({ op, outcome, value, invokedAt, completedAt }, position) => {
-    if ((op as Asked).f !== 'get') {
+    if ((op as KvOp).f !== 'get') {
       if (outcome !== 'ok') unknown += 1;
     } else if (typeof value === 'string') {
       // The doubted answer is compared as well, so its text must be kept.
@@ -79,9 +79,9 @@ export function foreseeTexts(operations: readonly Operation[], doubted: number):
   const texts = report ? null : [...anywhere].sort((a, b) => (a < b ? -1 : 1));
   const puts = new Puts(operations);
   const plain = new Ahead(null, texts);
-  let isSeen: ((op: Asked) => boolean) | null = null;
+  let isSeen: ((op: KvOp) => boolean) | null = null;
   return operations.map((o) => {
-    const op = o.op as Asked;
+    const op = o.op as KvOp;
     if (op.f === 'get') return o;
     if (o.outcome !== 'ok' && !(isSeen ??= sightings(anywhere))(op)) {
       return { ...o, op: { ...op, useless: true } };
@@ -101,7 +101,7 @@ export function foreseeTexts(operations: readonly Operation[], doubted: number):
  * A test whether a get shows the text of a write. A write of unknown result that no get shows can be left
  * out: nothing reads it before the next put.
  */
-function sightings(anywhere: ReadonlySet<string>): (op: Asked) => boolean {
+function sightings(anywhere: ReadonlySet<string>): (op: KvOp) => boolean {
   const sorted = [...anywhere].sort((a, b) => (a < b ? -1 : 1));
   const longest = sorted.filter((text, i) => !(sorted[i + 1]?.startsWith(text) ?? false));
   return ({ f, value }) =>
@@ -118,10 +118,10 @@ class Puts {
   readonly #byText = new Map<string, { readonly invokedAt: number; readonly doneBy: number }[]>();
 
   constructor(operations: readonly Operation[]) {
-    const puts = operations.filter((o) => (o.op as Asked).f === 'put');
+    const puts = operations.filter((o) => (o.op as KvOp).f === 'put');
     puts.sort((a, b) => a.invokedAt - b.invokedAt);
     for (const { op, invokedAt, completedAt } of puts) {
-      const text = (op as Asked).value!;
+      const text = (op as KvOp).value!;
       const same = madeAt(this.#byText, text, () => []);
       same.push({ invokedAt, doneBy: Math.max(completedAt, same.at(-1)?.doneBy ?? -Infinity) });
     }

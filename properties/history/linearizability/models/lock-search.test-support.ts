@@ -8,10 +8,10 @@ import { Draws } from '../random-history.test-support.ts';
 import type { Techniques } from '../search.ts';
 import { search } from '../search.ts';
 import { lock } from './lock.ts';
-import type { Answer, Asked, Fault } from './lock.test-support.ts';
+import type { Answer, Fault, LockOp } from './lock.test-support.ts';
 import { concreteLock, flipped, lockHistory } from './lock.test-support.ts';
 
-export type History = readonly Operation<Asked, Answer>[];
+export type History = readonly Operation<LockOp, Answer>[];
 
 export const model = lock as unknown as AnyModel;
 

@@ -4,7 +4,7 @@ import { checkLinearizable } from '../check.ts';
 import { componentsOf } from '../components.ts';
 import { Draws } from '../random-history.test-support.ts';
 import { isWitnessed } from '../witness.ts';
-import type { Answer, Asked } from './lock.test-support.ts';
+import type { Answer, LockOp } from './lock.test-support.ts';
 import { lockHistory } from './lock.test-support.ts';
 import {
   draw,
@@ -20,7 +20,7 @@ import type { History } from './lock-search.test-support.ts';
 /** One operation of a session with its place. Times are readings of a clock with steps of 5 seconds. */
 type Step = readonly [
   session: number,
-  op: Asked,
+  op: LockOp,
   answer: Answer | undefined,
   from: number,
   to: number,

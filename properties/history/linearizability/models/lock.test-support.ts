@@ -7,7 +7,7 @@ import type { Relation } from '../brute-force.test-support.ts';
 import type { Draws } from '../random-history.test-support.ts';
 
 /** A request: see `LockRequest`. `put` is an operation on another object under a guard. */
-export interface Asked extends Partial<Waited> {
+export interface LockOp extends Partial<Waited> {
   readonly f: 'acquire' | 'release' | 'renew' | 'close' | 'put';
   readonly lock?: string;
   readonly holder?: string;
@@ -31,7 +31,7 @@ export interface Answer {
   readonly version?: number;
 }
 
-type LockOperation = Operation<Asked, Answer>;
+type LockOperation = Operation<LockOp, Answer>;
 type Mutable = { -readonly [K in keyof LockOperation]: LockOperation[K] };
 
 const second = 1_000_000;
@@ -295,7 +295,7 @@ function drawAsked(
   lock: SmallLock,
   session: number,
   tickUs: number,
-): { op: Asked; by: number } {
+): { op: LockOp; by: number } {
   const kind = draws.below(20);
   const holder = draws.chance(70) ? `h${session % 3}` : 'h';
   const { own } = lock;

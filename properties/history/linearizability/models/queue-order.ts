@@ -63,7 +63,7 @@ export function afterDequeue(queued: readonly Queued[], value: unknown): readonl
   return rest;
 }
 
-interface Asked {
+interface QueueOp {
   readonly f: string;
   readonly value?: unknown;
 }
@@ -81,7 +81,7 @@ export function foreseeOrder(operations: readonly Operation[], doubted: number):
   const claims = new Set<string | number>();
   const empties: Operation[] = [];
   operations.forEach((o, position) => {
-    const op = o.op as Asked;
+    const op = o.op as QueueOp;
     if (op.f === 'enqueue') countAt(enqueues, nameOfValue(op.value));
     else if (o.value === null) empties.push(o);
     else if (o.value !== undefined) {
@@ -92,7 +92,7 @@ export function foreseeOrder(operations: readonly Operation[], doubted: number):
   });
   const disturbed = disturbances(empties);
   return operations.map((o, position) => {
-    const op = o.op as Asked;
+    const op = o.op as QueueOp;
     if (op.f !== 'enqueue') return o;
     const name = nameOfValue(op.value);
     if (o.outcome !== 'ok' && !shown.has(name)) return { ...o, op: { ...op, useless: true } };

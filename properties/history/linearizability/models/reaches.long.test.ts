@@ -10,7 +10,7 @@ import { identityOf } from '../model.ts';
 import { modelNamed, modelNames } from '../models-by-name.ts';
 
 /** A request and its answer; `undefined`: unknown. */
-type Asked = readonly [op: unknown, value: unknown];
+type RequestWithAnswer = readonly [op: unknown, value: unknown];
 
 /** Few values, so that operations find what they need. Some look alike. */
 const few: readonly unknown[] = [
@@ -24,7 +24,7 @@ const answer = fc.option(value, { nil: undefined, freq: 4 });
 const done = fc.oneof({ weight: 8, arbitrary: fc.constantFrom(true, false, undefined) }, answer);
 
 /** Possible requests and answers for each model, valid or not. */
-const kinds: { readonly [model: string]: fc.Arbitrary<Asked> } = {
+const kinds: { readonly [model: string]: fc.Arbitrary<RequestWithAnswer> } = {
   'cas-register': fc.oneof(
     fc.tuple(fc.record({ f: fc.constant('read') }), answer),
     fc.tuple(fc.record({ f: fc.constant('write'), value: answer }), done),
@@ -53,7 +53,7 @@ function isSame(a: string | number, b: string | number | undefined): boolean {
 }
 
 /** Checks with `step` that a statement of the model about an operation is true in this state. */
-function compare(model: AnyModel, state: unknown, [op, answered]: Asked, said: Said): void {
+function compare(model: AnyModel, state: unknown, [op, answered]: RequestWithAnswer, said: Said): void {
   const from = model.reaches!.from(op, answered);
   const isRead = model.readOnly?.(op, answered) === true;
   const to = isRead ? undefined : model.reaches!.to(op, answered);

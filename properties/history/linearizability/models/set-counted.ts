@@ -94,7 +94,7 @@ export function shownElements(elements: readonly unknown[]): string {
   return elements.length > shownMax ? `${named}, … (${elements.length})` : named;
 }
 
-interface Asked {
+interface SetOp {
   readonly f: string;
   readonly key?: string | number;
   readonly value?: unknown;
@@ -109,14 +109,14 @@ export function apartByElement(
   const whole = new Set<string | number | undefined>();
   for (const o of operations) {
     if (!handles(o.op as never)) continue;
-    const { f, key } = o.op as Asked;
+    const { f, key } = o.op as SetOp;
     if (f === 'read' && o.outcome === 'ok') whole.add(key);
     // This key could be mistaken for that of an element.
     if (typeof key === 'string' && key.startsWith(elementPrefix)) return operations;
   }
   return operations.map((o) => {
     if (!handles(o.op as never)) return o;
-    const op = o.op as Asked;
+    const op = o.op as SetOp;
     return op.f === 'read' || op.apart === true || whole.has(op.key)
       ? o
       : { ...o, op: { ...op, apart: true } };
@@ -130,7 +130,7 @@ export function apartByElement(
 export function foreseeCounts(operations: readonly Operation[], doubted: number): readonly Operation[] {
   const added = new Map<string, unknown>();
   for (const o of operations) {
-    const { f, value } = o.op as Asked;
+    const { f, value } = o.op as SetOp;
     if (f === 'read') continue;
     const text = textOf(value);
     const plain = o.value === undefined || o.value === null || o.value === true;
@@ -138,7 +138,7 @@ export function foreseeCounts(operations: readonly Operation[], doubted: number)
     added.set(text, value);
   }
   const isDecisive = (o: Operation, position: number): boolean =>
-    (o.op as Asked).f === 'read' && o.outcome === 'ok' && position !== doubted && Array.isArray(o.value);
+    (o.op as SetOp).f === 'read' && o.outcome === 'ok' && position !== doubted && Array.isArray(o.value);
   const readSizes = new Map<string, number>();
   operations.forEach((o, position) => {
     if (!isDecisive(o, position)) return;
@@ -153,7 +153,7 @@ export function foreseeCounts(operations: readonly Operation[], doubted: number)
   const doubtedAnswer = doubted < 0 ? undefined : operations[doubted]!.value;
   const inDoubt = new Set(Array.isArray(doubtedAnswer) ? doubtedAnswer.map(textOf) : []);
   return operations.map((o, position) => {
-    const op = o.op as Asked;
+    const op = o.op as SetOp;
     if (op.f === 'add') {
       const text = textOf(op.value);
       const { before, elements, readSize } = groupOf.get(readSizes.get(text) ?? Infinity)!;

@@ -9,7 +9,7 @@ import type { SiblingStrategy } from './siblings.ts';
 
 type Clock = readonly (readonly [actor: string, counter: number])[];
 
-export interface Asked {
+export interface SiblingOp {
   readonly f: 'getSiblings' | 'putSiblings' | 'deleteSiblings' | 'casSiblings';
   readonly key: string;
   readonly actor?: string;
@@ -26,7 +26,7 @@ export interface Answer {
   readonly error?: string;
 }
 
-export type SiblingHistory = readonly Operation<Asked, Answer>[];
+export type SiblingHistory = readonly Operation<SiblingOp, Answer>[];
 type Mutable = { -readonly [K in keyof SiblingHistory[number]]: SiblingHistory[number][K] };
 
 /** One key for each strategy. */
@@ -77,7 +77,7 @@ function shown(key: string, { known, standing }: Written): Answer {
 /** The result of an operation: one answer and one state. */
 export function carriedOut(
   state: Written,
-  op: Asked,
+  op: SiblingOp,
   fault?: Fault,
 ): { readonly answer: Answer; readonly next: Written } {
   const { key, value = 0 } = op;
@@ -122,7 +122,7 @@ export const concreteSiblings: Relation<Written> = {
     const heard = value as Answer | undefined;
     // Errors are accepted.
     if (heard?.error !== undefined) return [state];
-    const { answer, next } = carriedOut(state, op as Asked);
+    const { answer, next } = carriedOut(state, op as SiblingOp);
     if (heard === undefined) return answer.error === undefined ? [next] : [];
     return sorted(answer) === sorted(heard) ? [next] : [];
   },
@@ -163,7 +163,7 @@ export function siblingHistory(draws: Draws, shape: SiblingShape): SiblingHistor
     state = next;
     r.answer = answer;
   };
-  const drawn = (): Asked => {
+  const drawn = (): SiblingOp => {
     const kind = draws.below(10);
     if (kind < 2) return { f: 'getSiblings', key };
     const actor = ['a', 'b', 'c'][draws.below(3)]!;

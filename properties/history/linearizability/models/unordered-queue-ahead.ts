@@ -15,7 +15,7 @@ import { nameOfValue } from './json-value.ts';
  */
 export type Presence = 'none' | 'claimed' | 'unseen' | 'useless';
 
-interface Asked {
+interface QueueOp {
   readonly f: string;
   readonly value?: unknown;
 }
@@ -38,7 +38,7 @@ export function foreseePresence(operations: readonly Operation[], doubted: numbe
   const lifeOf = (value: unknown): Life =>
     madeAt(lives, nameOfValue(value), () => ({ enqueues: [], dequeues: [], shown: 0 }));
   operations.forEach((o, position) => {
-    const op = o.op as Asked;
+    const op = o.op as QueueOp;
     if (op.f === 'enqueue') lifeOf(op.value).enqueues.push(position);
     else if (o.value !== undefined && o.value !== null) {
       const life = lifeOf(o.value);
@@ -49,7 +49,7 @@ export function foreseePresence(operations: readonly Operation[], doubted: numbe
   const foreseen = [...operations];
   const write = (position: number, presence: Presence, times: Partial<Operation> = {}): void => {
     const o = operations[position]!;
-    foreseen[position] = { ...o, op: { ...(o.op as Asked), presence }, ...times };
+    foreseen[position] = { ...o, op: { ...(o.op as QueueOp), presence }, ...times };
   };
   for (const { enqueues, dequeues, shown } of lives.values()) {
     if (shown === 0) {

@@ -17,7 +17,7 @@ import { Connection } from './connection.ts';
 import { adviceForAddon, adviceForBrokenAddon, isOptional, namesOfAddon } from './permission.ts';
 import { callersOf, showRealMachine } from './real-machine.ts';
 import { realPlatform } from './real-platform.ts';
-import type { Answer, Call, Invocation, Later, Outcome, Wire } from './wire.ts';
+import type { Answer, Invocation, Later, Outcome, Wire, WiredFunction } from './wire.ts';
 import { makeWire } from './wire.ts';
 
 /** The simulated duration of an asynchronous call. */
@@ -166,7 +166,7 @@ class Addons {
         this.#promises.delete(event.id);
       };
     }
-    const [target, self, ...args] = this.#wire.decode(event.values) as [Call, ...unknown[]];
+    const [target, self, ...args] = this.#wire.decode(event.values) as [WiredFunction, ...unknown[]];
     this.#examine(args[0]);
     if (event.kind === 'construct') return () => Reflect.construct(target, args) as unknown;
     return () => Reflect.apply(target, self, args);

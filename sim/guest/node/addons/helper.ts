@@ -3,7 +3,7 @@ import type * as Buffers from 'node:buffer';
 import type * as Fs from 'node:fs';
 import type * as Types from 'node:util/types';
 import type * as V8 from 'node:v8';
-import type { Answer, Call, Invocation, Later, makeWire, Outcome, Request, Wire } from './wire.ts';
+import type { Answer, Invocation, Later, makeWire, Outcome, Request, Wire, WiredFunction } from './wire.ts';
 
 /** The helper gets this function as text. */
 export function serve(load: (id: string) => unknown, newWire: typeof makeWire): void {
@@ -86,7 +86,7 @@ export function serve(load: (id: string) => unknown, newWire: typeof makeWire): 
     const wire = wireOf((served = request.boot));
     const buffers: Uint8Array[] = [];
     const values = request.kind === 'load' ? [] : wire.decode(request.values, buffers);
-    const [target, self, ...args] = values as [Call, ...unknown[]];
+    const [target, self, ...args] = values as [WiredFunction, ...unknown[]];
     const before = buffers.map((bytes) => Buffer.from(bytes));
     const run = (): unknown => {
       if (request.kind === 'load') return addonAt(request.file);

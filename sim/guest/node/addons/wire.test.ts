@@ -2,7 +2,7 @@ import { Buffer } from 'node:buffer';
 import types from 'node:util/types';
 import { deserialize, serialize } from 'node:v8';
 import { expect, test } from 'vitest';
-import type { Call, Side, Wire, Wired } from './wire.ts';
+import type { Side, Wire, Wired, WiredFunction } from './wire.ts';
 import { makeWire } from './wire.ts';
 
 /** What a program gets for these exports of an addon. */
@@ -13,7 +13,7 @@ function mirrorOf<T>(exports: T): T {
     (wires: () => readonly [Wire, Wire]): Side['invoke'] =>
     (kind, values) => {
       const [from, to] = wires();
-      const [target, self, ...args] = pass(values, from, to) as [Call, ...unknown[]];
+      const [target, self, ...args] = pass(values, from, to) as [WiredFunction, ...unknown[]];
       return pass(kind === 'call' ? target.apply(self, args) : Reflect.construct(target, args), to, from);
     };
   const program: Wire = makeWire({ types, Buffer, invoke: invoking(() => [program, helper]) });

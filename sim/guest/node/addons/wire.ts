@@ -2,7 +2,7 @@
 import type { Buffer } from 'node:buffer';
 import type * as Types from 'node:util/types';
 
-export type Call = (this: unknown, ...args: unknown[]) => unknown;
+export type WiredFunction = (this: unknown, ...args: unknown[]) => unknown;
 
 type Fields = [name: string, value: Wired][];
 
@@ -143,7 +143,7 @@ export function makeWire(side: Side): Wire {
     return visit(whole);
   }
 
-  function newMirror(): Call {
+  function newMirror(): WiredFunction {
     return function mirror(this: unknown, ...args: unknown[]): unknown {
       // `this` may also be a global object or a whole module, which nobody wants to copy.
       const self = mirrorIds.has(this as object) || ownIds.has(this as object) ? this : undefined;

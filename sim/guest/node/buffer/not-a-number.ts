@@ -3,7 +3,7 @@
  * or a file always write those of `NaN`.
  */
 import { currentGuest } from '../../program/current.ts';
-import type { Call, Holder } from '../../program/intercept.ts';
+import type { AnyFunction, Holder } from '../../program/intercept.ts';
 
 export function interceptNotANumber(): void {
   for (const name of ['setFloat32', 'setFloat64']) normalize(DataView.prototype, name, 1);
@@ -13,8 +13,8 @@ export function interceptNotANumber(): void {
 
 /** @param at the position of the number among the arguments */
 function normalize(prototype: object, name: string, at: number): void {
-  const real = (prototype as Holder)[name] as Call;
-  const own: Call = function (...args) {
+  const real = (prototype as Holder)[name] as AnyFunction;
+  const own: AnyFunction = function (...args) {
     if ((args[at] === undefined || Number.isNaN(args[at])) && currentGuest() !== null) args[at] = NaN;
     return Reflect.apply(real, this, args);
   };

@@ -6,7 +6,7 @@ import type { Binding } from '../../engine/binding.ts';
 import type { Guest } from '../../program/guest.ts';
 import { fillFrom } from './numbers.ts';
 
-type Call = (...args: unknown[]) => unknown;
+type JobCallback = (...args: unknown[]) => unknown;
 type Result = readonly [error: unknown, value?: unknown];
 interface Job {
   run(): Result | void;
@@ -23,7 +23,7 @@ export function makeCryptoJobs(guest: Guest, real: Binding): Binding {
     class {
       readonly #mode: number;
       readonly #job: Job;
-      ondone?: Call;
+      ondone?: JobCallback;
       constructor(mode: number, ...args: unknown[]) {
         this.#mode = mode;
         this.#job = make(...args);

@@ -12,7 +12,7 @@ interface Exchange {
   generateKeys(...encoding: unknown[]): unknown;
   getPrime(): Buffer;
 }
-type Call = (...args: never[]) => unknown;
+type ExchangeFactory = (...args: never[]) => unknown;
 
 /** In groups, Node hides this function from programs. */
 const { setPrivateKey } = real.DiffieHellman.prototype as unknown as {
@@ -52,7 +52,9 @@ export function makeExchanges(fill: Fill): Record<string, unknown> {
   const createDiffieHellman = (...[size, ...rest]: unknown[]): Exchange => {
     const isSize = typeof size === 'number' && Number.isInteger(size) && size > 2 && size <= 10_000;
     const prime = isSize ? bytesOf(drawPrime(fill, size, { safe: true })) : size;
-    return withPrime((real.createDiffieHellman as Call)(...([prime, ...rest] as never[])) as Exchange);
+    return withPrime(
+      (real.createDiffieHellman as ExchangeFactory)(...([prime, ...rest] as never[])) as Exchange,
+    );
   };
   const createDiffieHellmanGroup = (name: string): Exchange =>
     withPrime(real.createDiffieHellmanGroup(name) as unknown as Exchange);
@@ -75,7 +77,7 @@ function hidden(exchange: Exchange, functions: object): Exchange {
 }
 
 /** Node's classes may be called with `new`, or without it. Static functions need no random numbers. */
-export function classLike(Class: { readonly prototype: object }, create: Call): unknown {
+export function classLike(Class: { readonly prototype: object }, create: ExchangeFactory): unknown {
   const own = function (...args: unknown[]): unknown {
     return create(...(args as never[]));
   };

@@ -1,7 +1,7 @@
 /** The binding `fs_dir`: reads a folder entry by entry. */
 import type { Binding } from '../../engine/binding.ts';
 import type { Surroundings } from './content.ts';
-import type { Call, Forms } from './forms.ts';
+import type { BindingFunction, Forms } from './forms.ts';
 import { entriesOf } from './names.ts';
 import type { Encoding, Path } from './paths.ts';
 import { inEncoding, textOf } from './paths.ts';
@@ -25,14 +25,14 @@ export function makeFolders(
       this.#path = path;
     }
     /** @returns names, each followed by its type; null: there are no more */
-    readonly read: Call = inAllForms(2, (encoding: Encoding, count: number) =>
+    readonly read: BindingFunction = inAllForms(2, (encoding: Encoding, count: number) =>
       call('scandir', () => {
         this.#entries ??= remaining(volume, this.#path);
         const some = this.#entries.splice(0, count);
         return some.length === 0 ? null : some.flatMap(([name, type]) => [inEncoding(name, encoding), type]);
       }),
     );
-    readonly close: Call = inAllForms(0, () => call('closedir', () => {}));
+    readonly close: BindingFunction = inAllForms(0, () => call('closedir', () => {}));
     getAsyncId(): number {
       return this.#asyncId;
     }

@@ -13,7 +13,7 @@ export interface FileRequest {
 }
 
 export type Start = (...args: never[]) => Steps<unknown>;
-export type Call = (...args: unknown[]) => unknown;
+export type BindingFunction = (...args: unknown[]) => unknown;
 
 /** They change nothing. */
 const looks = /^(l?stat|access|readlink|opendir|scandir|closedir)$/;
@@ -21,10 +21,10 @@ const looks = /^(l?stat|access|readlink|opendir|scandir|closedir)$/;
 export interface Forms {
   readonly FSReqCallback: new () => FileRequest;
   /** @param at the position of the request among the arguments */
-  readonly inAllForms: (at: number, start: Start) => Call;
+  readonly inAllForms: (at: number, start: Start) => BindingFunction;
   readonly promised: <T>(start: () => Steps<T>) => Promise<T>;
   /** Versions of Node look at files more or less often when they copy them. So this takes no time then. */
-  readonly copying: (copy: Call) => Call;
+  readonly copying: (copy: BindingFunction) => BindingFunction;
 }
 
 export function makeForms(guest: Guest, real: Binding, newAsyncId: () => number): Forms {
@@ -64,7 +64,7 @@ export function makeForms(guest: Guest, real: Binding, newAsyncId: () => number)
   const isFree = (name: string): boolean => isCopying && looks.test(name);
 
   const inAllForms: Forms['inAllForms'] = (at, start) => {
-    const call: Call = (...args) => {
+    const call: BindingFunction = (...args) => {
       const request = args[at];
       const begin = (): Steps<unknown> => start(...(args as never[]));
       if (request === undefined) {

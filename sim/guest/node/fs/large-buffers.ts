@@ -6,7 +6,7 @@
 import { Buffer } from 'node:buffer';
 import { types } from 'node:util';
 import type { Guest } from '../../program/guest.ts';
-import type { Call, Holder } from '../../program/intercept.ts';
+import type { AnyFunction, Holder } from '../../program/intercept.ts';
 import { trackResource } from '../../program/leaks.ts';
 
 const LARGE_BYTES = 4 << 20;
@@ -20,7 +20,7 @@ const spare: ArrayBuffer[] = [];
 
 /** Once for each thread. */
 export function reuseLargeBuffers(): void {
-  const real = Buffer.alloc.bind(Buffer) as Call;
+  const real = Buffer.alloc.bind(Buffer) as AnyFunction;
   (Buffer as unknown as Holder)['alloc'] = function alloc(size: number, fill: unknown, encoding: unknown) {
     const isWanted = spare.length > 0 && fill === undefined && size >= LARGE_BYTES;
     const at = isWanted ? spare.findIndex(({ byteLength }) => byteLength === size) : -1;

@@ -37,7 +37,7 @@ const LISTENS_TO_ALTSVC = 1 << 3;
 const FIELDS = 12;
 
 /** Something that the other end has to acknowledge. */
-interface Asked {
+interface Unacknowledged {
   readonly sinceUs: number;
   readonly notify: (isAnswered: boolean, ms: number, payload?: Uint8Array) => void;
 }
@@ -58,8 +58,8 @@ export class Http2Session extends Handle {
   /** The object of Node's library for the socket. */
   #socket: object = this;
   #closesGracefully = false;
-  readonly #settings: Asked[] = [];
-  readonly #pings: Asked[] = [];
+  readonly #settings: Unacknowledged[] = [];
+  readonly #pings: Unacknowledged[] = [];
   /** Settings that only programs know: those of the other end that this one wants to know, and its own. */
   readonly #custom: Map<number, number | null>;
   readonly #ownCustom = new Map<number, number>();
@@ -165,14 +165,14 @@ export class Http2Session extends Handle {
     this.fields[0]! &= ~KNOWS_SETTINGS;
     if (this.#hasListener(LISTENS_TO_SETTINGS)) this.#call(() => this.library.settings.call(this));
   }
-  #answered(asked: Asked[], payload?: Uint8Array): void {
+  #answered(asked: Unacknowledged[], payload?: Uint8Array): void {
     const first = asked.shift();
     this.#call(() => {
       if (first === undefined) this.library.failed.call(this, ERR_PROTO);
       else first.notify(true, this.#msSince(first), payload && copyOf(payload));
     });
   }
-  #msSince({ sinceUs }: Asked): number {
+  #msSince({ sinceUs }: Unacknowledged): number {
     return (this.around.guest.nowUs() - sinceUs) / 1000;
   }
 
@@ -225,7 +225,7 @@ export class Http2Session extends Handle {
   }
 
   /** @param callback is told that they are accepted. @returns false: too many are not */
-  settings(callback: Asked['notify']): boolean {
+  settings(callback: Unacknowledged['notify']): boolean {
     if (!this.#asks(this.#settings, this.connection.limits.settingsMax, callback)) return false;
     const payload = Buffer.from(this.library.packSettings());
     for (const [id, value] of changesIn(payload)) if (isCustom(id)) this.#ownCustom.set(id, value);
@@ -233,14 +233,14 @@ export class Http2Session extends Handle {
     this.transport.schedule();
     return true;
   }
-  ping(payload: ArrayBufferView | undefined, callback: Asked['notify']): boolean {
+  ping(payload: ArrayBufferView | undefined, callback: Unacknowledged['notify']): boolean {
     if (!this.#asks(this.#pings, this.connection.limits.pingsMax, callback)) return false;
     const time = new Float64Array([this.around.guest.nowUs()]);
     this.transport.sender.ping(copyOf(payload ?? time));
     this.transport.schedule();
     return true;
   }
-  #asks(asked: Asked[], most: number, notify: Asked['notify']): boolean {
+  #asks(asked: Unacknowledged[], most: number, notify: Unacknowledged['notify']): boolean {
     if (asked.length < most) return asked.push({ sinceUs: this.around.guest.nowUs(), notify }) > 0;
     notify(false, 0);
     return false;

@@ -4,18 +4,18 @@
  */
 import { performanceModule } from '../../engine/private-modules.ts';
 import type { Guest } from '../../program/guest.ts';
-import type { Call } from '../../program/intercept.ts';
+import type { AnyFunction } from '../../program/intercept.ts';
 import { perBoot } from '../../program/per-boot.ts';
 
 type Class = abstract new (...args: never[]) => object;
 
 export interface UserTiming {
-  readonly mark: Call;
-  readonly measure: Call;
-  readonly clearMarkTimings: Call;
+  readonly mark: AnyFunction;
+  readonly measure: AnyFunction;
+  readonly clearMarkTimings: AnyFunction;
   readonly clearEntriesFromBuffer: (type: string, name?: string) => void;
   readonly filterBufferMapByNameAndType: (name?: string, type?: string) => unknown[];
-  readonly timerify: Call;
+  readonly timerify: AnyFunction;
   readonly nodeTiming: object;
   readonly classes: { readonly [name: string]: Class };
 }
@@ -34,7 +34,7 @@ function makeUserTiming(guest: Guest): UserTiming {
   ) as Omit<UserTiming, 'classes' | 'nodeTiming' | 'timerify'> & UserTiming['classes'];
   return {
     ...all,
-    timerify: performanceModule(guest, 'timerify') as Call,
+    timerify: performanceModule(guest, 'timerify') as AnyFunction,
     nodeTiming: performanceModule(guest, 'nodetiming'),
     classes: Object.fromEntries(classNames.map((name) => [name, all[name]!])),
   } as unknown as UserTiming;

@@ -2,7 +2,7 @@
 import { isDate } from 'node:util/types';
 import { currentGuest } from '../../program/current.ts';
 import { noteClockRead } from '../../trace/clock.ts';
-import type { Call, Holder } from '../../program/intercept.ts';
+import type { AnyFunction, Holder } from '../../program/intercept.ts';
 import { parseIn } from './parse.ts';
 import type { Zone } from './time-zone.ts';
 import { instantOf } from './time-zone.ts';
@@ -11,7 +11,10 @@ import { instantOf } from './time-zone.ts';
 export type CurrentZone = () => Zone | null;
 
 const Real = Date;
-const real = Object.getOwnPropertyDescriptors(Real.prototype) as unknown as Record<string, { value: Call }>;
+const real = Object.getOwnPropertyDescriptors(Real.prototype) as unknown as Record<
+  string,
+  { value: AnyFunction }
+>;
 const call = (name: string, date: unknown, ...args: unknown[]): number =>
   real[name]!.value.apply(date, args) as number;
 
@@ -20,7 +23,7 @@ const fields = ['FullYear', 'Month', 'Date', 'Hours', 'Minutes', 'Seconds', 'Mil
 /** Once for each thread. */
 export function replaceDates(currentZone: CurrentZone): void {
   const replace = (name: string, own: (zone: Zone, date: Date, args: unknown[]) => unknown): void => {
-    const before = (Real.prototype as unknown as Holder)[name] as Call;
+    const before = (Real.prototype as unknown as Holder)[name] as AnyFunction;
     const { [name]: method } = {
       [name](this: Date, ...args: unknown[]): unknown {
         const zone = currentZone();

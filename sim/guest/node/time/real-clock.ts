@@ -2,7 +2,7 @@
 import { inspect } from 'node:util';
 import { currentGuest } from '../../program/current.ts';
 import type { Guest } from '../../program/guest.ts';
-import type { Call, Holder } from '../../program/intercept.ts';
+import type { AnyFunction, Holder } from '../../program/intercept.ts';
 import { intercept } from '../../program/intercept.ts';
 import { interceptTimeZones, zoneOf } from './current-zone.ts';
 import { interceptTemporal } from './temporal.ts';
@@ -20,22 +20,23 @@ export function interceptClock(): void {
 /** Without a date, `Intl.DateTimeFormat` formats the current one. */
 function interceptFormats(): void {
   const { prototype } = Intl.DateTimeFormat;
-  const dated = (format: Call): Call =>
+  const dated = (format: AnyFunction): AnyFunction =>
     function (this: unknown, date = currentGuest()?.wallMs()) {
       return Reflect.apply(format, this, [date]);
     };
-  const parts = prototype.formatToParts as unknown as Call;
+  const parts = prototype.formatToParts as unknown as AnyFunction;
   Object.defineProperty(prototype, 'formatToParts', {
     value: dated(parts),
     writable: true,
     configurable: true,
   });
   const { get } = Object.getOwnPropertyDescriptor(prototype, 'format')!;
-  const formats = new WeakMap<object, Call>();
+  const formats = new WeakMap<object, AnyFunction>();
   Object.defineProperty(prototype, 'format', {
     get(this: object) {
       let format = formats.get(this);
-      if (format === undefined) formats.set(this, (format = dated(Reflect.apply(get!, this, []) as Call)));
+      if (format === undefined)
+        formats.set(this, (format = dated(Reflect.apply(get!, this, []) as AnyFunction)));
       return format;
     },
     configurable: true,

@@ -3,7 +3,7 @@ import realBuffer from 'node:buffer';
 import type { webcrypto } from 'node:crypto';
 import { nodeError } from '../../errors/errors.ts';
 import type { Guest } from '../../program/guest.ts';
-import type { Call, Holder } from '../../program/intercept.ts';
+import type { AnyFunction, Holder } from '../../program/intercept.ts';
 import { intercept } from '../../program/intercept.ts';
 import { perBoot } from '../../program/per-boot.ts';
 
@@ -33,11 +33,11 @@ function makeObjectUrls({ globals }: Guest): ObjectUrls {
 /** Once for each thread. */
 export function interceptObjectUrls(): void {
   const holder = URL as unknown as Holder;
-  intercept(holder, 'createObjectURL', (guest) => objectUrlsOf(guest).create as Call);
-  intercept(holder, 'revokeObjectURL', (guest) => objectUrlsOf(guest).revoke as Call);
+  intercept(holder, 'createObjectURL', (guest) => objectUrlsOf(guest).create as AnyFunction);
+  intercept(holder, 'revokeObjectURL', (guest) => objectUrlsOf(guest).revoke as AnyFunction);
   intercept(
     realBuffer as unknown as Holder,
     'resolveObjectURL',
-    (guest) => objectUrlsOf(guest).resolve as Call,
+    (guest) => objectUrlsOf(guest).resolve as AnyFunction,
   );
 }

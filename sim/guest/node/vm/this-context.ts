@@ -5,11 +5,11 @@
 import vm from 'node:vm';
 import { globalNames } from '../../load/global-parameters.ts';
 import type { Guest } from '../../program/guest.ts';
-import type { Call, Holder } from '../../program/intercept.ts';
+import type { AnyFunction, Holder } from '../../program/intercept.ts';
 
 const KEEP = '$stormglassKeep';
 const CODE = '$stormglassCode';
-const evaluate = vm.compileFunction(`return eval(${CODE})`, [CODE, KEEP, ...globalNames]) as Call;
+const evaluate = vm.compileFunction(`return eval(${CODE})`, [CODE, KEEP, ...globalNames]) as AnyFunction;
 
 export function ownGlobals({ globals }: Guest): Holder {
   const global = globals['globalThis'] as Holder;

@@ -18,15 +18,15 @@ const ofBuffers =
     .split(' ')
     .filter((name) => name in real);
 
-type Call = (this: Handle, ...args: unknown[]) => unknown;
+type HandleMethod = (this: Handle, ...args: unknown[]) => unknown;
 
 /** Does the work for one of Node's streams. */
 interface Handle {
-  init: Call;
+  init: HandleMethod;
   /** Works on another thread. */
-  write: Call;
-  writeSync: Call;
-  onerror: Call;
+  write: HandleMethod;
+  writeSync: HandleMethod;
+  onerror: HandleMethod;
 }
 
 /** Once for each thread. `CompressionStream` uses it, too. */
@@ -57,7 +57,7 @@ function interceptHandle(prototype: Handle): void {
   const { init } = prototype;
   prototype.init = function (...args) {
     const guest = currentGuest();
-    const written = args.find((one) => typeof one === 'function') as Call;
+    const written = args.find((one) => typeof one === 'function') as HandleMethod;
     if (guest !== null) {
       gzipAsOnLinux(this);
       this.write = (...chunk) => {
