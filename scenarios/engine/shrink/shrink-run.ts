@@ -320,7 +320,7 @@ class Shrinking {
    */
   #keepTogether(
     from: Shown,
-    operations: readonly smaller.Asked[],
+    operations: readonly smaller.BegunOperation[],
     patience: number,
     earliestUs: number,
   ): void {
