@@ -47,6 +47,7 @@
  */
 import { DiskError } from '../core/ports.ts';
 import type { Disk, DiskEntry, FileHandle, Random } from '../core/ports.ts';
+import { byCodeUnit } from '../core/text/by-code-unit.ts';
 import { misdirect, rot } from './disk-damage.ts';
 import type { Damage, Damageable, DamageKind } from './disk-damage.ts';
 import { keepSectors, Overwrites, restoreSector, sectorBytes } from './disk-overwrites.ts';
@@ -179,10 +180,6 @@ function isIn(folder: string, path: string): boolean {
     (from === 0 || (path.charCodeAt(from - 1) === slashCode && path.startsWith(folder))) &&
     path.indexOf('/', from) < 0
   );
-}
-
-function byCodeUnit(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }
 
 function applyChange(names: Names, change: NameChange): void {

@@ -32,6 +32,11 @@ export function amountBelow(word: number, threshold: number, max: number): numbe
   return Math.floor((word * (max + 1)) / threshold);
 }
 
+/** Picks a value from a list that is not empty. One draw. */
+export function oneOf<T>(values: readonly T[], random: Pick<Random, 'below'>): T {
+  return values[random.below(values.length)]!;
+}
+
 /** A prepared `DelaySpec`, with its rate as a threshold. */
 export interface DelayTable {
   readonly minUs: number;

@@ -13,6 +13,9 @@ import { Lease } from './lease.ts';
 import { never } from '../never.ts';
 import type { Outcome } from '../observe.ts';
 
+/** A lease is renewed after a third of the time that is left, so that a failed renewal can be repeated. */
+const RENEWALS_PER_LEASE = 3;
+
 /** The functions of a client that a holder uses. */
 export interface LockClient {
   /**
@@ -278,7 +281,7 @@ export class HeldLock {
       return;
     }
     this.#state = 'held';
-    this.#renewAtUs = nowUs + Math.floor((this.#lease.untilUs - nowUs) / 3);
+    this.#renewAtUs = nowUs + Math.floor((this.#lease.untilUs - nowUs) / RENEWALS_PER_LEASE);
     this.#events.held(this.token);
   }
 
@@ -305,7 +308,8 @@ export class HeldLock {
     if (this.#state === 'confirming') {
       this.#confirmations += 1;
       this.#hold(nowUs);
-    } else this.#renewAtUs = nowUs + Math.max(0, Math.floor((this.#lease.untilUs - nowUs) / 3));
+    } else
+      this.#renewAtUs = nowUs + Math.max(0, Math.floor((this.#lease.untilUs - nowUs) / RENEWALS_PER_LEASE));
   }
 
   /**

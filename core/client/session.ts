@@ -4,6 +4,8 @@
 import { acknowledge, noneAcknowledged } from '../machine/acknowledged.ts';
 import type { RequestCommand } from '../machine/commands.ts';
 
+const RENEWALS_PER_TTL = 3;
+
 export class Session {
   readonly id: number;
   readonly ttlUs: number;
@@ -41,7 +43,7 @@ export class Session {
 
   /** When to renew the session, if no request does so before: after a third of its time to live. */
   get keepAliveAtUs(): number {
-    return this.renewedAtUs + Math.floor(this.ttlUs / 3);
+    return this.renewedAtUs + Math.floor(this.ttlUs / RENEWALS_PER_TTL);
   }
 
   /**

@@ -24,7 +24,10 @@ export class DeadlineQueue<T> {
   set(deadline: Deadline<T>, atUs: number): void {
     deadline.atUs = atUs;
     if (deadline.place >= 0 && atUs >= deadline.queuedAt) return;
-    if (deadline.place < 0) deadline.place = this.#heap.push(deadline) - 1;
+    if (deadline.place < 0) {
+      deadline.place = this.#heap.length;
+      this.#heap.push(deadline);
+    }
     deadline.queuedAt = atUs;
     this.#up(deadline);
   }

@@ -1,7 +1,11 @@
 /** Addresses of replicas. Each has one normal form, so that texts can be compared. */
-import { isIP, isIPv4, SocketAddress } from 'node:net';
+import { isIPv4, isIPv6, SocketAddress } from 'node:net';
 import { limits } from '../errors.ts';
 import { HostError } from './host-error.ts';
+
+const PORT_MAX = 65_535;
+/** DNS allows 253 characters, and a final dot. */
+const NAME_LENGTH_MAX = 254;
 
 /** A TCP address. */
 export interface Address {
@@ -34,11 +38,20 @@ export function parseBind(text: string, usualPort: number): Address {
   return host === null ? parseAny(text) : { host, port: usualPort };
 }
 
+/**
+ * Splits `host:port` or `[host]:port`. The host is not checked, and the port may be 0.
+ * @returns null if the text has another form, or if the port is too high
+ */
+export function splitAddress(text: string): { readonly host: string; readonly port: number } | null {
+  const [, inBrackets, plain, port] = /^(?:\[([^\]]+)\]|([^:[\]]+)):(\d{1,5})$/.exec(text) ?? [];
+  if (port === undefined || Number(port) > PORT_MAX) return null;
+  return { host: inBrackets ?? plain!, port: Number(port) };
+}
+
 function parseAny(text: string): Address {
-  const match = /^(?:\[([^\]]+)\]|([^:[\]]+)):(\d{1,5})$/.exec(text.trim());
-  const host = normalHost(match?.[1] ?? match?.[2] ?? '');
-  const port = Number(match?.[3]);
-  if (host !== null && port >= 1 && port <= 65_535) return { host, port };
+  const { host: given, port } = splitAddress(text.trim()) ?? { host: '', port: 0 };
+  const host = normalHost(given);
+  if (host !== null && port >= 1) return { host, port };
   throw new HostError(
     'BAD_ADDRESS',
     `"${text}" is not an address.`,
@@ -49,7 +62,7 @@ function parseAny(text: string): Address {
 function normalHost(host: string): string | null {
   if (isIPv4(host)) return host;
   // A zone (`%eth0`) means something on one machine only.
-  if (isIP(host) === 6) return host.includes('%') ? null : normalIPv6(host);
+  if (isIPv6(host)) return host.includes('%') ? null : normalIPv6(host);
   const name = host.toLowerCase();
   if (name === 'localhost') return '127.0.0.1';
   return isHostName(name) ? name : null;
@@ -64,7 +77,7 @@ function normalIPv6(host: string): string {
 function isHostName(name: string): boolean {
   const labels = name.replace(/\.$/, '').split('.');
   const areValid = labels.every((label) => /^(?!-)[\w-]{1,63}(?<!-)$/.test(label));
-  return areValid && name.length <= 254 && !/^(\d+|0x[\da-f]*)$/.test(labels.at(-1)!);
+  return areValid && name.length <= NAME_LENGTH_MAX && !/^(\d+|0x[\da-f]*)$/.test(labels.at(-1)!);
 }
 
 /** A name may lead anywhere tomorrow, so no name counts but `localhost`. */

@@ -16,6 +16,9 @@ import { showIdentity } from './tls/identity.ts';
 import type { Identity } from './tls/identity.ts';
 import type { MutualTls } from './tls/mutual-tls.ts';
 
+/** The first bytes of a TLS connection: the type of a handshake record, and two bytes of its version. */
+const tlsStart = { bytes: 3, type: 0x16, major: 3 } as const;
+
 /** Time is counted in ticks, so that a pause of this process is not taken for one of the caller. */
 const ticksMax = {
   firstBytes: 2_000 / tickMs,
@@ -123,10 +126,10 @@ export class Incoming {
   #awaitFirstBytes(tls: MutualTls | null): void {
     const socket = this.#socket;
     const look = (): void => {
-      const first = socket.read(3) as Buffer | null;
+      const first = socket.read(tlsStart.bytes) as Buffer | null;
       if (first === null) return;
       socket.off('readable', look);
-      if (first.length < 3) return this.close();
+      if (first.length < tlsStart.bytes) return this.close();
       socket.unshift(first);
       this.#hasSpoken = true;
       this.#begin(tls, beginsTls(first));
@@ -210,7 +213,7 @@ export class Incoming {
 
 /** A record of the TLS handshake has its type and version there. As a length, they exceed any greeting. */
 function beginsTls([type, major, minor]: Uint8Array): boolean {
-  return type === 0x16 && major === 3 && minor !== 0;
+  return type === tlsStart.type && major === tlsStart.major && minor !== 0;
 }
 
 function secondsOf(ticks: number): string {

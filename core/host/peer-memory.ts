@@ -37,11 +37,6 @@ export class PeerMemory {
     this.#known = new Map(read(this.#path));
   }
 
-  /** Whether the peer's version knows changes of the members. */
-  knowsChanges(peer: number): boolean {
-    return this.#known.has(peer);
-  }
-
   /** The level of the peer's last start; `null` if it is unknown, or the first level. */
   levelOf(peer: number): number | null {
     const known = this.#known.get(peer);

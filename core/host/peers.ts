@@ -84,7 +84,7 @@ export class Peers {
 
   /** Whether a member's version knows changes of the members; `null` if this replica has not met it. */
   knowsChanges(id: number): boolean | null {
-    if (id === this.#self.id || this.#memory.knowsChanges(id)) return true;
+    if (id === this.#self.id || this.#memory.levelOf(id) !== null) return true;
     return this.#incoming.get(id)?.knowsChanges ?? null;
   }
 

@@ -48,10 +48,6 @@ export function fitsName(name: string): boolean {
   return name.length * 3 <= limits.keyBytes || textBytes(name) <= limits.keyBytes;
 }
 
-export function byCodeUnit(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
-}
-
 /** Writes a string. Lone surrogates, which UTF-8 cannot encode, are kept. */
 export function writeText(writer: ByteWriter, text: string): void {
   if (isWellFormedText(text)) {

@@ -5,9 +5,11 @@
 import type { Change } from '../machine/change.ts';
 import { unitsOfValue } from '../machine/queries.ts';
 
-/** A long value takes one more place for each 4,096 UTF-16 units, which bounds the memory. */
+/** A long value takes one more place for each run of this many UTF-16 units, which bounds the memory. */
+const unitsPerPlace = 4_096;
+
 function placesOf(change: Change): number {
-  return change.type === 'put' ? 1 + (unitsOfValue(change.value) >>> 12) : 1;
+  return change.type === 'put' ? 1 + Math.floor(unitsOfValue(change.value) / unitsPerPlace) : 1;
 }
 
 export class ChangeHistory {

@@ -10,6 +10,9 @@ import type { RaftLimits, RaftTimings } from '../raft/options.ts';
 import type { Hosts } from '../raft/sleeper.ts';
 import type { WatchRules } from './watches.ts';
 
+/** The log must have room for this many entries besides its reserve. */
+const usableEntriesMin = 16;
+
 /** Knows where members are. Worlds have none: there, a number is enough to reach a server. */
 export interface MemberHosts {
   /** Where the founders are, as text for this host alone (host/member-list.ts). */
@@ -91,9 +94,9 @@ export function requireLimits(options: ReplicaOptions, voters: number): void {
   const { leaseReads = false, rhoPpm = 0 } = options;
   if (leaseReads && !(rhoPpm >= 0 && rhoPpm < 1_000_000))
     wrong(`a drift of ${rhoPpm} ppm is not between 0 and 999,999, which leases of leaders need`);
-  if (limits.uncompactedEntries - limits.reservedEntries < 16) {
+  if (limits.uncompactedEntries - limits.reservedEntries < usableEntriesMin) {
     wrong(
-      `${limits.uncompactedEntries} uncompacted entries, of which ${limits.reservedEntries} in reserve, leave fewer than 16`,
+      `${limits.uncompactedEntries} uncompacted entries, of which ${limits.reservedEntries} in reserve, leave fewer than ${usableEntriesMin}`,
     );
   }
   if (limits.pendingProposals <= limits.reservedProposals) {

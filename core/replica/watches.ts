@@ -11,6 +11,9 @@ import type { ChangesQuery } from '../machine/queries.ts';
 import type { Parts } from './parts.ts';
 import type { Attempt } from './replies.ts';
 
+/** A quiet watch is answered when this share of the history has been added since it began. */
+const quietShareMax = 1 / 4;
+
 /** The decisions about watches. */
 export const watchRules = {
   /** Whether a history that begins after the index `from` has all changes after the index `after`. */
@@ -88,7 +91,7 @@ export class Watches {
     const { history } = applier;
     const changes = latest.filter((change) => concerns(parked.query, change));
     // A quiet watch in a busy group must move on, or it would fall behind the history.
-    if (changes.length === 0 && (history.added - parked.added) * 4 < history.capacity) return false;
+    if (changes.length === 0 && history.added - parked.added < quietShareMax * history.capacity) return false;
     replies.send(parked, batchOf(changes), applier.applied);
     return true;
   }

@@ -6,6 +6,9 @@ import { noteProperty } from './note-property.ts';
 import type { NoteNames, NoteOptions } from './options.ts';
 import { checkOptions, idOf, quoted, SETTLE_MS } from './options.ts';
 
+/** Jobs count as still being done if one was done within this last share of `settleMs`. */
+const RECENT_SHARE = 1 / 4;
+
 /** Options of `allDone()`. */
 export interface AllDoneOptions extends NoteOptions {
   /** The note that promises a job (default `accepted`). */
@@ -73,7 +76,7 @@ export function allDone(options: AllDoneOptions = {}): Property {
         end({ at }) {
           const [first, ...others] = [...open.values()].filter(isDue);
           if (first === undefined) return;
-          if (at - progressUs < (settleMs * 1_000) / 4) {
+          if (at - progressUs < RECENT_SHARE * settleMs * 1_000) {
             const left = `${others.length + 1} of ${promised.size} jobs were left at the end of the run`;
             return run.context.undecided(`${left}, and jobs were still being done. Raise settleMs.`);
           }

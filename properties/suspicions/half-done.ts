@@ -6,6 +6,9 @@ import type { Call, CallLog, Write } from './call-log.ts';
 import { evidenceOf, wentWell } from './call-log.ts';
 import type { Found } from '../suspicion-rules.ts';
 
+/** A step is usual if at most one in this many calm calls lacks it. */
+const CALLS_PER_LACK = 5;
+
 /** Writes that are committed together. */
 export interface Part {
   /** The second write of a step within a call is `STEP #2`. */
@@ -58,7 +61,7 @@ function stepsOfAll(log: CallLog, calls: readonly Call[]): readonly string[] {
   );
   return [...steps].flatMap(([step, own]) => {
     const lacking = calls.length - own.length;
-    if (lacking > calls.length / 5) return [];
+    if (lacking > calls.length / CALLS_PER_LACK) return [];
     const plain = own[0]![1].step;
     const all = log.writes.filter(
       (one) => one.step === plain && one.hasChanged && one.calls.every((call) => calls.includes(call)),

@@ -7,6 +7,9 @@ import { evidenceOf, wentWell } from './call-log.ts';
 import type { Found } from '../suspicion-rules.ts';
 import { timeless } from './writes.ts';
 
+/** A write is meant to repeat if the calm run has at least one repeat in this many calls. */
+const CALLS_PER_REPEAT = 3;
+
 export interface OnceHabits {
   /** Steps that no call has twice. */
   readonly perCall: readonly string[];
@@ -53,7 +56,9 @@ function isMeantToRepeat(ofCalls: readonly (readonly Write[])[]): boolean {
     [...groupBy(own, ({ text }) => timeless(text)).values()].filter((same) => same.length > 1),
   );
   const hasOneSender = (same: readonly Write[]): boolean => new Set(same.map(senderOf)).size === 1;
-  return repeats.length > 0 && repeats.length >= ofCalls.length / 3 && repeats.every(hasOneSender);
+  return (
+    repeats.length > 0 && repeats.length >= ofCalls.length / CALLS_PER_REPEAT && repeats.every(hasOneSender)
+  );
 }
 
 /** @param beforeUs later writes may still be undone */

@@ -16,6 +16,8 @@ import { ByteReader, ByteWriter, crc32c, getU32 } from '../../bytes.ts';
 
 const magic = 0x314a_4753; // "SGJ1"
 const headerBytes = 16;
+/** The offsets of the header's fields. The sum covers all that follows it. */
+const field = { sum: 4, offset: 8, length: 12 } as const;
 
 /** Bytes that a member appended to one of its files. */
 export interface JournalWrite {
@@ -63,8 +65,8 @@ export class FrameEncoder {
       writer.u53(offset);
       writer.bytes(bytes);
     }
-    writer.patchU32(12, writer.length);
-    writer.patchU32(4, crc32c(writer.buffer, 8, writer.length, this.#nameSum));
+    writer.patchU32(field.length, writer.length);
+    writer.patchU32(field.sum, crc32c(writer.buffer, field.offset, writer.length, this.#nameSum));
     this.end += writer.length;
     return writer.buffer.subarray(0, writer.length);
   }
@@ -72,10 +74,10 @@ export class FrameEncoder {
 
 /** The end of the frame at this offset; −1 if there is no good one. */
 function frameEnd(bytes: Uint8Array, at: number, nameSum: number): number {
-  if (getU32(bytes, at) !== magic || getU32(bytes, at + 8) !== at) return -1;
-  const end = at + getU32(bytes, at + 12);
+  if (getU32(bytes, at) !== magic || getU32(bytes, at + field.offset) !== at) return -1;
+  const end = at + getU32(bytes, at + field.length);
   if (end < at + headerBytes || end > bytes.length) return -1;
-  return crc32c(bytes, at + 8, end, nameSum) >>> 0 === getU32(bytes, at + 4) ? end : -1;
+  return crc32c(bytes, at + field.offset, end, nameSum) >>> 0 === getU32(bytes, at + field.sum) ? end : -1;
 }
 
 function hasFrameAfter(bytes: Uint8Array, bad: number, nameSum: number): boolean {

@@ -36,6 +36,8 @@ const readyMs = 1_000;
 const catchUpMs = 5_000;
 /** A hand-over takes at most so long, whatever the timings are. */
 const handOverMs = 5_000;
+/** A leader tries to hand over for at most this many election timeouts. */
+const handOverElections = 4;
 
 /** The functions of a host that `Admin` uses. */
 export interface AdminHost {
@@ -216,7 +218,8 @@ export class Admin {
     const { id, timings } = this.#host;
     const replica = this.#host.replica();
     if (replica.leader !== id) return true;
-    const endMs = performance.now() + Math.min(handOverMs, (4 * timings.electionMaxUs) / 1_000);
+    const endMs =
+      performance.now() + Math.min(handOverMs, (handOverElections * timings.electionMaxUs) / 1_000);
     const leftMs = (): number => Math.max(0, endMs - performance.now());
     const recentUs = systemClock.monotonicUs() - timings.electionMaxUs;
     const alive = this.#otherVoters().filter((voter) => this.#host.isConnected(voter));

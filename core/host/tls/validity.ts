@@ -1,6 +1,8 @@
 /** The time in which a certificate is valid. Times are milliseconds since 1970. */
 import type { X509Certificate } from 'node:crypto';
 
+const warningPartOfLife = 5;
+
 type Dates = Pick<X509Certificate, 'validFrom' | 'validTo'>;
 
 const warningMsMax = 30 * 24 * 3_600_000;
@@ -16,10 +18,13 @@ export function untimeliness(certificate: Dates, now: number): string | null {
   return now < start ? `is not valid before ${showTime(start)}` : null;
 }
 
-/** In its last 30 days. Tools renew a short-lived one with a third of its time left, so it gets a fifth. */
+/**
+ * A certificate ends soon in its last 30 days. Tools renew a short-lived one with a third of its time left,
+ * so the warning waits for its last fifth.
+ */
 export function endsSoon(certificate: Dates, now: number): boolean {
   const end = endOf(certificate);
-  return end - now < Math.min(warningMsMax, (end - Date.parse(certificate.validFrom)) / 5);
+  return end - now < Math.min(warningMsMax, (end - Date.parse(certificate.validFrom)) / warningPartOfLife);
 }
 
 export function showTime(time: number): string {

@@ -3,9 +3,10 @@
  * session, and any other write makes it permanent.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
+import { byCodeUnit } from '../../text/by-code-unit.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import type { OperationTable } from '../operation-table.ts';
-import { byCodeUnit, readText, writeText } from '../plain-data.ts';
+import { readText, writeText } from '../plain-data.ts';
 import type { RegisterOperation, RegisterValue } from './registers.ts';
 
 /** A `put`, or with `version` a `cas`, of a key that ends with the session. The answers are theirs. */

@@ -14,17 +14,10 @@
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
 import { limits } from '../../errors.ts';
+import { byCodeUnit } from '../../text/by-code-unit.ts';
 import type { Effects } from '../contract.ts';
 import { mixInteger, mixText } from '../digest.ts';
-import {
-  byCodeUnit,
-  mixPlain,
-  readPlain,
-  readText,
-  textBytes,
-  writePlain,
-  writeText,
-} from '../plain-data.ts';
+import { mixPlain, readPlain, readText, textBytes, writePlain, writeText } from '../plain-data.ts';
 import { itemsPerAnswer, unitsOfValue } from '../queries.ts';
 import type { Page } from '../queries.ts';
 import type { Settings } from '../settings/settings.ts';

@@ -11,6 +11,7 @@
  * - `reject`: the write is refused, and the answer shows the current values.
  */
 import { CoreError } from '../../errors.ts';
+import { byCodeUnit } from '../../text/by-code-unit.ts';
 import type { RegisterValue } from '../registers/registers.ts';
 
 /** How to treat concurrent values of a key. */
@@ -42,10 +43,6 @@ export interface ConflictConfiguration {
   /** Keys without a matching prefix have `application_callback`. */
   readonly strategies: readonly PrefixStrategy[];
   readonly merges: MergeFunctions;
-}
-
-function byCodeUnit(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }
 
 /** `max`: the greater of two integers; `union`: the union of two sets of words. */

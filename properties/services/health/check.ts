@@ -1,6 +1,7 @@
 /** What the checks of `healthy()` have in common. */
 import type { Property, WatchContext } from '../../property.ts';
 import { patternOf } from '../../patterns.ts';
+import { serviceAt } from '../service-at.ts';
 
 export interface Exceptions {
   /** `*` stands for any text. */
@@ -32,7 +33,7 @@ export function howToAllow(option: string, name: string): readonly string[] {
 
 /** Replicas have the name of their service, and all clients are `client`. */
 export function serviceOf({ programs }: WatchContext, host: number): string {
-  return programs?.services.find(({ hosts }) => hosts.includes(host))?.name ?? 'client';
+  return serviceAt(programs?.services ?? [], host)?.name ?? 'client';
 }
 
 /**

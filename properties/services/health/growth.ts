@@ -5,6 +5,8 @@ export type Rest = Pick<ObservationOf<'rested'>, 'calls' | 'held'>;
 
 /** The calls of each function in each round. Rounds double, so that they soon outgrow a pool. */
 export const ROUNDS = [8, 12, 24, 48, 96];
+/** A trend needs the counts of this many rests. */
+const RESTS_LEAST = 3;
 /** So much growth needs no further round. */
 const PLENTY = 30;
 /** After the last round, less is enough. */
@@ -38,17 +40,21 @@ export function seriesOf(rests: readonly Rest[]): readonly Series[] {
 
 /** Whether another round may show a leak. */
 export function mayGrow({ counts }: Series): boolean {
-  return counts.length < 3 || (counts.at(-1)! > counts.at(-2)! && counts.at(-1)! - counts[0]! >= 2);
+  return counts.length < RESTS_LEAST || (counts.at(-1)! > counts.at(-2)! && counts.at(-1)! - counts[0]! >= 2);
 }
 
 export function growsSteadily({ held, counts }: Series, rests: readonly Rest[]): boolean {
   const [first, before, last] = [counts[0]!, counts.at(-2) ?? 0, counts.at(-1)!];
-  if (counts.length < 3 || before <= first || last <= before) return false;
+  if (counts.length < RESTS_LEAST || before <= first || last <= before) return false;
   if (held.resource === 'transactions') return last - first >= ENOUGH_TRANSACTIONS;
   const [earlierCalls, allCalls] = [rests.at(-2)!.calls, rests.at(-1)!.calls];
   const keepsRate =
     (last - before) * earlierCalls >= RATE_KEPT * (before - first) * (allCalls - earlierCalls);
-  return counts.length > 3 && keepsRate && last - first >= (counts.length > ROUNDS.length ? ENOUGH : PLENTY);
+  return (
+    counts.length > RESTS_LEAST &&
+    keepsRate &&
+    last - first >= (counts.length > ROUNDS.length ? ENOUGH : PLENTY)
+  );
 }
 
 /** Whether it is still there after a longer rest. */

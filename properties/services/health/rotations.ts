@@ -1,6 +1,7 @@
 /** Finds senders that use the replicas of a service in turn, and then leave one out. */
 import { madeAt } from '../../map-entries.ts';
 import type { Handlers, ProgramsPlan, Rotation } from '../../property.ts';
+import { serviceAt } from '../service-at.ts';
 
 type Services = ProgramsPlan['services'];
 
@@ -17,10 +18,6 @@ export interface Spread {
   requests: number;
   /** The replicas that got none. */
   readonly left: Set<number>;
-}
-
-function serviceAt(services: Services, host: number): Services[number] | undefined {
-  return services.find(({ hosts }) => hosts.includes(host));
 }
 
 /** @param requests of a run without faults, in order */

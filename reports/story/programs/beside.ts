@@ -63,13 +63,17 @@ function partingOf(failing: readonly Row[], holding: readonly Row[]): number {
   return at < 0 ? Math.max(0, failing.length - 1) : at;
 }
 
+/** Rows with a lower rank are shown first. */
+const RANK = { pinned: 0, message: 1, other: 2, messageOfCheck: 3, common: 4 };
+
 /** What the condition names, the first row and the last, then what the other run lacks. Early rows first. */
 function mostDifferent(rows: readonly Row[], others: readonly Row[], isNamed: IsPinned): readonly Row[] {
   const common = new Set(others.map(wordsOf));
   const rankOf = (row: Row, i: number): number => {
-    if (isNamed(row) || i === 0 || i === rows.length - 1) return 0;
-    if (common.has(wordsOf(row))) return 4;
-    return row.kind === 'request' || row.kind === 'data' ? (row.strand?.kind === 'check' ? 3 : 1) : 2;
+    if (isNamed(row) || i === 0 || i === rows.length - 1) return RANK.pinned;
+    if (common.has(wordsOf(row))) return RANK.common;
+    if (row.kind !== 'request' && row.kind !== 'data') return RANK.other;
+    return row.strand?.kind === 'check' ? RANK.messageOfCheck : RANK.message;
   };
   const ranked = rows.map((row, i) => ({ row, rank: rankOf(row, i) })).sort((a, b) => a.rank - b.rank);
   const chosen = new Set(ranked.slice(0, stepsMax).map(({ row }) => row));

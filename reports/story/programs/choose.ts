@@ -4,6 +4,9 @@ import type { Focus } from './focus.ts';
 import type { EntryKind } from './log/entry.ts';
 import type { IsPinned, Row } from './rows.ts';
 
+/** The points of a row besides the worth of its kind and the bonuses in `scoreOf`. */
+const points = { pinned: 1_000, evidence: 100, onCitedData: 15, early: -15, perLaterAlike: -6 };
+
 /** How much a row of each kind usually tells. */
 const worth: { readonly [K in EntryKind]: number } = {
   fault: 150,
@@ -40,11 +43,10 @@ export function mostTelling(rows: readonly Row[], count: number, interest: Inter
   const scored = rows.toReversed().map((row) => {
     const alike = seen.get(row.shape) ?? 0;
     seen.set(row.shape, alike + 1);
-    const isEarly = row.at < beginUs;
-    return {
-      row,
-      score: scoreOf(row, interest) - 6 * alike - (isEarly ? 15 : 0) + (isOnCitedData(row) ? 15 : 0),
-    };
+    let score = scoreOf(row, interest) + points.perLaterAlike * alike;
+    if (row.at < beginUs) score += points.early;
+    if (isOnCitedData(row)) score += points.onCitedData;
+    return { row, score };
   });
   return new Set(
     scored
@@ -55,7 +57,7 @@ export function mostTelling(rows: readonly Row[], count: number, interest: Inter
 }
 
 function scoreOf(row: Row, { focus, isPinned, differs }: Interest): number {
-  if (isPinned(row)) return 1_000 + (row.isEvidence === true ? 100 : 0);
+  if (isPinned(row)) return row.isEvidence === true ? points.pinned + points.evidence : points.pinned;
   const { kind, strand, request, place, isBad, folded } = row;
   const bonuses: readonly (readonly [boolean, number])[] = [
     [focus.names(row), 20],

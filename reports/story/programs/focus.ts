@@ -104,9 +104,12 @@ function failingCall(record: RunRecord, log: readonly Line[], finding: Finding):
   return open.toSorted((a, b) => heard(a) - heard(b)).at(-1)?.strand?.call ?? null;
 }
 
+/** A race on data counts as much as a fault and an error together. */
+const POINTS = { hasRivals: 2, isHit: 1, isBad: 1 };
+
 /**
- * A few calls out of many: those that met a fault or an error, or overlapped another one on the same data. Of
- * equal ones, the latest.
+ * Picks a few calls that met a fault or an error, or overlapped another one on the same data. In a
+ * tie, the latest call wins.
  */
 function mostDisturbed(
   record: RunRecord,
@@ -119,7 +122,11 @@ function mostDisturbed(
     const rivals = near.filter((other) => other !== call && overlapsOnData(call, other));
     const isHit = record.faults.some((fault) => isTouched(call.lines, fault));
     const isBad = call.lines.some((one) => one.isBad === true || one.text.includes('. It replaced '));
-    return { call, rivals, score: Number(rivals.length > 0) * 2 + Number(isHit) + Number(isBad) };
+    let score = 0;
+    if (rivals.length > 0) score += POINTS.hasRivals;
+    if (isHit) score += POINTS.isHit;
+    if (isBad) score += POINTS.isBad;
+    return { call, rivals, score };
   });
   const chosen = new Set(cited);
   for (const { call, rivals } of scored.reverse().sort((a, b) => b.score - a.score)) {

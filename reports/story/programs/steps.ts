@@ -6,6 +6,8 @@ import type { Line } from './log/line.ts';
 import { cut } from './request-words.ts';
 import type { Row } from './rows.ts';
 
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+
 /** Letters for strands, by their keys. Empty if there is nothing to tell apart. */
 export type Letters = ReadonlyMap<string, string>;
 
@@ -32,7 +34,7 @@ export function lettersFor(lines: readonly Line[]): Letters {
     lines.flatMap(({ strand }) => (strand === null || strand.kind === 'check' ? [] : [strand.key])),
   );
   return new Map(
-    keys.size < 2 ? [] : [...keys].slice(0, 26).map((key, i) => [key, String.fromCharCode(65 + i)]),
+    keys.size < 2 ? [] : [...keys].slice(0, ALPHABET.length).map((key, i) => [key, ALPHABET[i]!]),
   );
 }
 

@@ -6,6 +6,12 @@ import type { Variables } from './env-files.ts';
 import type { Project } from './project.ts';
 import { serverOfContainer, unsupportedContainer } from './server-kinds.ts';
 
+/** The most parts that the path of a candidate has. */
+const maxDepth = 3;
+const maxCandidates = 20;
+/** Candidates with a lower sum of these come first. */
+const penalty = { unusualName: 1, forTests: 10, perPathPart: 2 };
+
 export interface Compose {
   readonly files: readonly string[];
   readonly containers: readonly Container[];
@@ -39,14 +45,18 @@ export function chooseCompose(project: Project, known: Variables, given: readonl
 }
 
 function candidates(project: Project): string[] {
-  const near = project.files.filter((path) => composeName.test(path) && path.split('/').length <= 3);
+  const near = project.files.filter((path) => composeName.test(path) && path.split('/').length <= maxDepth);
   const above = project.foldersUp.flatMap((folder) => standardNames.map((name) => posix.join(folder, name)));
-  const rank = (path: string): number =>
-    (isStandard(path) ? 0 : 1) + (isForTests(path) ? 10 : 0) + 2 * path.split('/').length;
+  const rank = (path: string): number => {
+    let sum = penalty.perPathPart * path.split('/').length;
+    if (!isStandard(path)) sum += penalty.unusualName;
+    if (isForTests(path)) sum += penalty.forTests;
+    return sum;
+  };
   return [...new Set([...above, ...near])]
     .filter((path) => project.has(path) && !project.isPrivate(path) && !path.includes('.override.'))
     .sort((a, b) => rank(a) - rank(b))
-    .slice(0, 20);
+    .slice(0, maxCandidates);
 }
 
 const isStandard = (path: string): boolean => standardNames.includes(posix.basename(path));

@@ -116,13 +116,20 @@ const code = /\.([cm]?[jt]sx?|json|ya?ml|md|sh|vault|keys|me|enc|gpg|bak|orig)$/
 const example = /example|sample|template|tmpl|tpl|dist|default|schema/i;
 const otherUse = new RegExp(String.raw`test|e2e|(^|[._-])ci\b|${documentVariant}|mysql|maria|sqlite`, 'i');
 
+/** Among env files, the one with the lowest sum of these serves as the example. */
+const penalty = { local: 10, plain: 20, otherUse: 30, deployed: 2, nested: 1 };
+
 /** The file in a folder that shows best which variables the application needs. */
 export function exampleFile(project: Project): string | undefined {
-  const rank = (path: string): number =>
-    (example.test(posix.basename(path)) ? 0 : /dev|local|docker/.test(path) ? 10 : 20) +
-    (otherUse.test(path) ? 30 : 0) +
-    (/prod|stag/.test(path) ? 2 : 0) +
-    (path.includes('/') ? 1 : 0);
+  const rank = (path: string): number => {
+    let sum = 0;
+    if (!example.test(posix.basename(path)))
+      sum += /dev|local|docker/.test(path) ? penalty.local : penalty.plain;
+    if (otherUse.test(path)) sum += penalty.otherUse;
+    if (/prod|stag/.test(path)) sum += penalty.deployed;
+    if (path.includes('/')) sum += penalty.nested;
+    return sum;
+  };
   const [best] = envFiles(project)
     .filter((path) => !project.isPrivate(path))
     .sort((a, b) => rank(a) - rank(b) || a.length - b.length);

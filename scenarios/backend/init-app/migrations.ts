@@ -90,11 +90,16 @@ function firstFound<T>(...searches: readonly (() => T[])[]): T[] {
   return [];
 }
 
+/** The script with the shortest name wins, and these count as so many more characters. */
+const penalty = { withoutVerb: 100, deployed: 200 };
+
 function fromScripts({ manifest, finder }: Reading, name: RegExp, isWanted: (step: Step) => boolean): Step[] {
-  const rank = (script: string): number =>
-    (/run|up|latest|deploy|all/.test(script) ? 0 : 100) +
-    (/prod|docker/.test(script) ? 200 : 0) +
-    script.length;
+  const rank = (script: string): number => {
+    let sum = script.length;
+    if (!/run|up|latest|deploy|all/.test(script)) sum += penalty.withoutVerb;
+    if (/prod|docker/.test(script)) sum += penalty.deployed;
+    return sum;
+  };
   const scripts = Object.keys(manifest.scripts)
     .filter((script) => name.test(script) && !undoing.test(script) && !/^(pre|post)(?!gres)/.test(script))
     .sort((a, b) => rank(a) - rank(b));

@@ -1,6 +1,5 @@
 /** Lists the steps of a calm run: each distinct route, statement, command and script. */
 import { group } from 'd3-array';
-import type { KnownObservation } from '../../../core/observe.ts';
 import { requestsOf, type Request } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { StepTaken } from '../../../properties/services/steps.ts';
@@ -8,6 +7,7 @@ import { fileAndLine } from '../../../reports/story/step.ts';
 import { wordsOfStep } from '../../../sim/request-match.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { stepsOf } from '../../engine/run/request-triggers.ts';
+import { notesOf } from './notes-of-run.ts';
 
 export interface CalmStep {
   /** As in `Pattern.step`. */
@@ -65,12 +65,7 @@ function seenIn(system: System, record: RunRecord): readonly Seen[] {
   const requests = new Map(requestsOf(record).map((one) => [one.id, one]));
   const seen: Seen[] = [];
   const lastOn = new Map<string, Seen>();
-  for (const { step, observation } of record.observations) {
-    const [note, node, atUs] = [
-      observation as KnownObservation,
-      record.steps.host[step]!,
-      record.steps.at[step]!,
-    ];
+  for (const { note, host: node, atUs } of notesOf(record)) {
     const streaming =
       note.kind === 'dataSent' && note.form === 'body' ? lastOn.get(note.connection) : undefined;
     if (streaming?.taken.server === node) streaming.streamsUs = atUs - streaming.atUs;
@@ -96,10 +91,9 @@ function firstWaitsIn(seen: readonly Seen[], { servers }: RunRecord): ReadonlySe
 }
 
 /** A timer that a call sets and that never runs is its time limit. One that runs is a pause. */
-function callsWithLimit({ observations }: RunRecord): ReadonlySet<string> {
+function callsWithLimit(record: RunRecord): ReadonlySet<string> {
   const open = new Map<string, number>();
-  for (const { observation } of observations) {
-    const note = observation as KnownObservation;
+  for (const { note } of notesOf(record)) {
     if (note.kind !== 'timerSet' && note.kind !== 'timerRan') continue;
     const { cause = '' } = note;
     open.set(cause, (open.get(cause) ?? 0) + (note.kind === 'timerSet' ? 1 : -1));

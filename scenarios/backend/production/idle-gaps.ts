@@ -2,39 +2,45 @@
  * Lets the clients rest for just as long as a program keeps an idle connection. With short delays, a request
  * then crosses the end of its connection. Calls at random times hardly ever meet that moment.
  */
-import type { KnownObservation } from '../../../core/observe.ts';
 import type { Random } from '../../../core/ports.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { ClientPlan } from '../../engine/author/scenario.ts';
+import { notesOf } from './notes-of-run.ts';
 
 /** A connection that ends sooner after its last answer was not kept for later. */
 const IDLE_LEAST_US = 900_000;
 const RESTS = 6;
 /** The first calls after the start open the connections. */
 const FIRST_US = 2_000_000;
+/** Times that round to the same multiple of this count as one limit. */
+const SAME_LIMIT_US = 500_000;
+/** Bursts are spread over two round trips, which cross a link four times. */
+const SPREAD_IN_DELAYS = 4;
 
 /** The distinct times, from its last request, after which a server closed a connection of a calm run. */
-export function idleLimitsOf({ observations, steps }: RunRecord): readonly number[] {
+export function idleLimitsOf(record: RunRecord): readonly number[] {
   const lastUse = new Map<string, { readonly atUs: number; readonly server: number }>();
   const limits = new Map<number, number>();
-  for (const { step, observation } of observations) {
-    const note = observation as KnownObservation;
-    const [atUs, host] = [steps.at[step]!, steps.host[step]!];
+  for (const { note, host, atUs } of notesOf(record)) {
     if (note.kind === 'requestTaken' && note.via !== undefined) lastUse.set(note.via, { atUs, server: host });
     if (note.kind !== 'connectionChanged' || note.change === 'connects' || note.change === 'connected')
       continue;
     const used = lastUse.get(note.connection);
     lastUse.delete(note.connection);
     if (used?.server !== host || atUs - used.atUs < IDLE_LEAST_US) continue;
-    limits.set(Math.round((atUs - used.atUs) / 500_000), atUs - used.atUs);
+    limits.set(Math.round((atUs - used.atUs) / SAME_LIMIT_US), atUs - used.atUs);
   }
   return [...limits.values()];
 }
 
-/** When all clients call at once. @param delayUs of each link: the window is a round trip wide */
+/**
+ * Draws the times at which all clients call at once. @param delayUs the delay of each link: the window is a
+ * round trip wide
+ */
 export function burstsUs(limitUs: number, delayUs: number, random: Random): readonly number[] {
   const bursts = [FIRST_US];
-  while (bursts.length <= RESTS) bursts.push(bursts.at(-1)! + limitUs + random.between(0, 4 * delayUs));
+  while (bursts.length <= RESTS)
+    bursts.push(bursts.at(-1)! + limitUs + random.between(0, SPREAD_IN_DELAYS * delayUs));
   return bursts;
 }
 

@@ -1,4 +1,5 @@
 /** Draws what the run of a seed tries: short delays only, pairs of the sweep, or a storm. */
+import { oneOf } from '../../../sim/distributions.ts';
 import type { DrawContext } from '../../../sim/faults.ts';
 import { slow } from '../../../sim/nemesis/links.ts';
 import { serversNamed } from '../../../sim/nemesis/only.ts';
@@ -10,6 +11,11 @@ import { firstThemes, harmless, storms, themes, type Storm, type StormName, type
 import type { Survey } from './survey.ts';
 import { dealt, sweepEpisodes } from './sweep.ts';
 import { turnOf } from './turns.ts';
+
+/** The range of the delay of each link in a gentle run. */
+const GENTLE_DELAY_US = [20_000, 60_000] as const;
+/** In the first rounds of storms, each theme comes alone. */
+const ROUNDS_ALONE = 2;
 
 export interface Choices {
   readonly context: DrawContext;
@@ -42,7 +48,7 @@ export function drawRun(seed: number, choices: Choices): Drawn {
 function gentleRun(turn: number, choices: Choices): Drawn {
   const { context, survey } = choices;
   const { idleLimitsUs } = survey;
-  const delayUs = context.random.between(20_000, 60_000);
+  const delayUs = context.random.between(...GENTLE_DELAY_US);
   const limitUs = idleLimitsUs[turn % idleLimitsUs.length];
   const bursts = limitUs === undefined ? [] : burstsUs(limitUs, delayUs, context.random);
   const delayed: Draft = {
@@ -64,9 +70,10 @@ function stormRun(turn: number, choices: Choices): readonly Draft[] {
   if (later.length === 0) return [];
   if (turn < first.length) return first[turn]!.flatMap((name) => draw(name, false, choices));
   const round = Math.floor((turn - first.length) / later.length);
-  const second = round < 2 ? [] : later[random.below(later.length)]!;
+  const isAlone = round < ROUNDS_ALONE;
+  const second = isAlone ? [] : oneOf(later, random);
   const names = new Set([...later[(turn - first.length) % later.length]!, ...second]);
-  return [...names].flatMap((name) => draw(name, round < 2 ? round === 1 : random.below(3) === 0, choices));
+  return [...names].flatMap((name) => draw(name, isAlone ? round === 1 : random.below(3) === 0, choices));
 }
 
 /** The distinct themes that are left for this system. */

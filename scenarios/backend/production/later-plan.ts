@@ -12,6 +12,7 @@ import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
 import { calmRunOf } from './calm-run.ts';
 import { longerLoad } from './longer-load.ts';
+import { notesOf } from './notes-of-run.ts';
 
 /** Rounds cost time, so only the seeds 1, 5, 9 … have them. */
 const ROUNDS_EVERY = 4;
@@ -60,18 +61,14 @@ function freshCalls(
   count: number,
 ): Map<string, PlannedOperation[]> {
   const used = plan.clients[client]?.operations.length ?? 0;
-  const byName = (operations: readonly PlannedOperation[]): Map<string, PlannedOperation[]> =>
-    group(operations.slice(used), ({ op }) => functionOf(op));
-  const load = longerLoad(workload, plan, client, (operations) => {
-    const found = byName(operations);
+  let found = new Map<string, PlannedOperation[]>();
+  longerLoad(workload, plan, client, (operations) => {
+    found = group(operations.slice(used), ({ op }) => functionOf(op));
     const names = workload.functions ?? [...found.keys()];
     return names.length > 0 && names.every((name) => (found.get(name)?.length ?? 0) >= 2 * count);
   });
   return new Map(
-    [...byName(load)].map(([name, all]) => [
-      name,
-      all.slice(-count).map(({ waitUs, op }) => ({ waitUs, op })),
-    ]),
+    [...found].map(([name, all]) => [name, all.slice(-count).map(({ waitUs, op }) => ({ waitUs, op }))]),
   );
 }
 
@@ -88,11 +85,10 @@ function usualIn(context: AmendContext): Usual {
   if (!known.has(record)) {
     const calls = new Calls(String);
     const requests: { from: number; to: number }[] = [];
-    for (const { step, observation } of record.observations) {
-      const one = observation as CustomObservation;
-      const [at, node] = [record.steps.at[step]!, record.steps.host[step]!];
-      calls.on[one.kind]?.(one, { at, node, group: 0, boot: 0, seq: 0 });
-      if (one.kind === 'requestTaken') requests.push({ from: one['from'] as number, to: node });
+    for (const { note, host: node, atUs: at } of notesOf(record)) {
+      const observation = note as CustomObservation;
+      calls.on[observation.kind]?.(observation, { at, node, group: 0, boot: 0, seq: 0 });
+      if (note.kind === 'requestTaken') requests.push({ from: note.from, to: node });
     }
     const rotations = rotationsIn(requests, context.scenario.system.services ?? []);
     known.set(record, { working: new Set(calls.firstWorkedUs.keys()), rotations });

@@ -9,6 +9,7 @@ const DOUBLINGS_MAX = 9;
 /**
  * A longer draw of the same workload begins with the calls of the plan, and its counters go on. So its later
  * calls have ids that no other call has.
+ * @param isEnough sees every draw, also the one that is returned
  * @returns the first draw that is enough, or the longest one
  */
 export function longerLoad(
@@ -23,6 +24,6 @@ export function longerLoad(
     const { operations } = inUtc(() =>
       workload.draw({ servers, client, clients, weatherUs: phases.weatherUs, totalUs, random, common }),
     );
-    if (doublings === DOUBLINGS_MAX || isEnough(operations)) return operations;
+    if (isEnough(operations) || doublings === DOUBLINGS_MAX) return operations;
   }
 }

@@ -1,6 +1,5 @@
 /** What `production()` needs to know of a scenario. It comes from the calm run. */
 import { group } from 'd3-array';
-import type { KnownObservation } from '../../../core/observe.ts';
 import { idOfCall } from '../../../core/text/causes.ts';
 import { requestsOf } from '../../../properties/run/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
@@ -9,6 +8,7 @@ import type { AmendContext } from '../../engine/author/amend-plan.ts';
 import { calmRunOf } from './calm-run.ts';
 import { calmStepsOf } from './calm-steps.ts';
 import { idleLimitsOf } from './idle-gaps.ts';
+import { notesOf } from './notes-of-run.ts';
 import { pairsOf, type Pair } from './pairs.ts';
 
 export interface Survey {
@@ -49,11 +49,8 @@ export function surveyOf(context: AmendContext, hosts: readonly number[], repeat
   };
 }
 
-function callIdsIn({ observations }: RunRecord): CallIds {
-  const invoked = observations.flatMap(({ observation }) => {
-    const one = observation as KnownObservation;
-    return one.kind === 'invoked' ? [one] : [];
-  });
+function callIdsIn(record: RunRecord): CallIds {
+  const invoked = notesOf(record).flatMap(({ note }) => (note.kind === 'invoked' ? [note] : []));
   const byName = group(invoked, ({ op }) => functionOf(op));
   return new Map([...byName].map(([name, all]) => [name, all.map(({ id }) => id)]));
 }
@@ -71,9 +68,8 @@ function callsSpeakHttp(record: RunRecord, calls: CallIds): boolean {
   );
 }
 
-function scriptsIn({ observations, steps }: RunRecord): readonly number[] {
-  return observations.flatMap(({ step, observation }) => {
-    const one = observation as KnownObservation;
-    return one.kind === 'exited' && one.code === 0 && one.restarts !== true ? [steps.host[step]!] : [];
-  });
+function scriptsIn(record: RunRecord): readonly number[] {
+  return notesOf(record)
+    .filter(({ note }) => note.kind === 'exited' && note.code === 0 && note.restarts !== true)
+    .map(({ host }) => host);
 }

@@ -3,6 +3,7 @@
  * pays for its start only once. Later runs combine pairs.
  */
 import type { Random } from '../../../core/ports.ts';
+import { oneOf } from '../../../sim/distributions.ts';
 import { episodeOf, slotUsOf, type Draft, type Pair } from './pairs.ts';
 
 /** The programs start before the first pair, and the last one still has calls to meet. */
@@ -86,15 +87,14 @@ function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () => number
 /** Two or three pairs at a time: the later ones meet the retries and the recovery from the first. */
 function combined(pairs: readonly Pair[], weatherUs: number, random: Random): Draft[] {
   const usual = pairs.filter(({ step }) => step.gapUs !== null);
-  const drawFrom = (some: readonly Pair[]): Pair => some[random.below(some.length)]!;
   const drafts: Draft[] = [];
   let restarts = 0;
   let atUs = firstPairUs(weatherUs);
   do {
-    const first = drawFrom(usual.length > 0 ? usual : pairs);
+    const first = oneOf(usual.length > 0 ? usual : pairs, random);
     // The start comes again after a crash.
     const next = first.how === 'crash' || usual.length === 0 ? pairs : usual;
-    const companions = Array.from({ length: random.between(1, COMPANIONS_MAX) }, () => drawFrom(next));
+    const companions = Array.from({ length: random.between(1, COMPANIONS_MAX) }, () => oneOf(next, random));
     const allowed = [first, ...companions].filter(({ how }) => {
       if (how !== 'crash') return true;
       restarts += 1;

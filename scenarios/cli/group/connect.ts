@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { GroupClient, HostError, OperationError } from '../../../core/host/index.ts';
 import type { ConnectOptions } from '../../../core/host/index.ts';
 import { InputError } from '../../engine/input/input-error.ts';
+import { parseDigits } from '../../engine/input/whole-number.ts';
 import { networkOf } from './network-flags.ts';
 import type { NetworkArguments } from './network-flags.ts';
 
@@ -65,9 +66,13 @@ export async function reach(client: GroupClient, signal: AbortSignal): Promise<v
   });
 }
 
-/** @throws InputError */
+/**
+ * Parses an id, a version or a duration, which may all be 0.
+ * @throws InputError
+ */
 export function wholeNumber(text: string, option: string): number {
-  if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
+  const value = parseDigits(text);
+  if (value !== null) return value;
   throw new InputError('BAD_OPTION', `${option} takes a whole number; got "${text}".`, [
     'Write digits only, such as 1000.',
   ]);

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { IncomingMessage, Server } from 'node:http';
+import { splitAddress } from '../../../core/host/address.ts';
 import { systemCode } from '../../../core/host/host-error.ts';
 import type { RunningReplica } from '../../../core/host/index.ts';
 import { InputError } from '../../engine/input/input-error.ts';
@@ -40,15 +41,15 @@ export class HttpRoutes {
 
   /** @throws InputError if the address is invalid or in use */
   static async listen(address: string, warn: (line: string) => void): Promise<HttpRoutes> {
-    const [, inBrackets, plain, port] = /^(?:\[([^\]]+)\]|([^:[\]]+)):(\d{1,5})$/.exec(address) ?? [];
-    if (port === undefined || Number(port) > 65_535) {
+    const hostAndPort = splitAddress(address);
+    if (hostAndPort === null) {
       throw new InputError('BAD_ADDRESS', `--http takes an address; got "${address}".`, [
         'Write it as 127.0.0.1:9100.',
       ]);
     }
     const routes = new HttpRoutes();
     try {
-      await once(routes.#server.listen({ host: inBrackets ?? plain, port: Number(port) }), 'listening');
+      await once(routes.#server.listen(hostAndPort), 'listening');
     } catch (error) {
       throw new InputError('ADDRESS_NOT_BOUND', `cannot listen on ${address}: ${systemCode(error)}.`, [
         'Give --http a free port, at an address of this machine.',

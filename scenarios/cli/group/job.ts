@@ -6,10 +6,12 @@ import { systemCode } from '../../../core/host/host-error.ts';
 import { complain } from './connect.ts';
 
 const hasGroups = process.platform !== 'win32';
+/** The exit codes of a shell. The number of the signal is added to `signalled`. */
+const shellCodes = { cannotRun: 126, notFound: 127, signalled: 128 } as const;
 
 /** The exit code that a shell reports for a process that this signal ended. */
 export function exitCodeAfter(signal: NodeJS.Signals): number {
-  return 128 + constants.signals[signal];
+  return shellCodes.signalled + constants.signals[signal];
 }
 
 export class Job {
@@ -25,7 +27,7 @@ export class Job {
     this.ended = new Promise<number>((resolve) => {
       child.on('error', (error) => {
         complain(`${program} cannot be run (${systemCode(error)})`);
-        resolve(systemCode(error) === 'ENOENT' ? 127 : 126);
+        resolve(systemCode(error) === 'ENOENT' ? shellCodes.notFound : shellCodes.cannotRun);
       });
       child.on('exit', (code, signal) => resolve(code ?? exitCodeAfter(signal!)));
     }).finally(() => {

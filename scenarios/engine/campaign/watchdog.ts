@@ -47,7 +47,8 @@ export class Watchdog {
     this.#countedMs = beats === this.#beats ? this.#countedMs + workedMs + slept : 0;
     this.#beats = beats;
     const isReporting = Atomics.load(this.#life, heartbeats.reporting) === 1;
-    return this.#countedMs >= this.#limitMs * (isReporting ? reportFactor : 1);
+    const limitMs = isReporting ? this.#limitMs * reportFactor : this.#limitMs;
+    return this.#countedMs >= limitMs;
   }
 }
 

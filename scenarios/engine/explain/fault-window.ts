@@ -250,7 +250,19 @@ class FaultWindow {
   }
 }
 
-/** What the fault can meet: one moment for each instant, if possible one with a line of code. */
+/** Each trait of a moment outweighs all later ones together. */
+const RANK = { outsideLoop: 8, notHeard: 4, message: 2, withPlace: 1 };
+
+function rankOf({ line, phase, isInLoop }: Moment): number {
+  let rank = 0;
+  if (!isInLoop) rank += RANK.outsideLoop;
+  if (phase !== 'heard') rank += RANK.notHeard;
+  if (line.request !== undefined || line.kind === 'data') rank += RANK.message;
+  if (line.place !== undefined) rank += RANK.withPlace;
+  return rank;
+}
+
+/** Lists the moments that the fault can meet: one for each instant, if possible one with a line of code. */
 function momentsFor(free: Trial, { hosts, cut }: RecordedFault, { host: own }: Line): readonly Moment[] {
   const isHit = ({ host, line }: Moment): boolean => {
     // Data has its moment where it arrives, but a fault of its sender can stop it.
@@ -259,11 +271,6 @@ function momentsFor(free: Trial, { hosts, cut }: RecordedFault, { host: own }: L
     if (cut === null) return ends.some((end) => hosts.includes(end ?? -1));
     return cut.some(([from, to]) => ends.includes(from) && ends.includes(to));
   };
-  const rankOf = ({ line, phase, isInLoop }: Moment): number =>
-    Number(!isInLoop) * 8 +
-    Number(phase !== 'heard') * 4 +
-    Number(line.request !== undefined || line.kind === 'data') * 2 +
-    Number(line.place !== undefined);
   const byInstant = new Map<number, Moment>();
   for (const moment of free.moments.values()) {
     const known = byInstant.get(moment.at);

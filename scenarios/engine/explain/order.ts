@@ -6,6 +6,8 @@ import type { Moment } from '../../../reports/story/programs/moments.ts';
 import { comesBefore } from './evidence.ts';
 import type { Trial } from './lab.ts';
 
+const kinship = { sameData: 9, sameHost: 6 };
+
 /** Runs fail if `first` comes before `second`. */
 export interface Order {
   readonly first: Moment;
@@ -18,8 +20,8 @@ const momentsMax = 120;
 const pointsPerRun = 6;
 
 /**
- * Of the pairs that swap places between two close runs, the one that fits all runs best. Of equal ones, the
- * pair with the most in common, and then the earliest: later swaps follow from it.
+ * Finds the pair that swaps places between two close runs and fits all runs best. In a tie, the pair with the
+ * most in common wins, and then the earliest: later swaps follow from it.
  */
 export function decidingOrder(failing: Trial, holding: Trial, all: readonly Trial[]): Order | null {
   const trials = all.filter(({ verdict }) => verdict !== 'void');
@@ -31,7 +33,8 @@ export function decidingOrder(failing: Trial, holding: Trial, all: readonly Tria
     );
     const doubt = failing.moments.has(second.id) ? 0 : pointsPerRun / 2;
     const points = pointsPerRun * fits.length + kinshipOf(order, failing, holding) - doubt;
-    const score = [points, -first.seq, Number(first.phase === 'done'), -second.seq];
+    const endBonus = first.phase === 'done' ? 1 : 0;
+    const score = [points, -first.seq, endBonus, -second.seq];
     if (best === null || isGreater(score, best.score)) best = { order, score };
   }
   return best?.order ?? null;
@@ -69,9 +72,11 @@ function kinshipOf({ first, second }: Order, failing: Trial, holding: Trial): nu
   ];
   const isOnData = ofFirst.some((a) => ofSecond.some((b) => conflicts(a, b)));
   const points = (applies: (moment: Moment) => boolean): number => both.filter(applies).length / 2;
+  let meeting = 0;
+  if (isOnData) meeting += kinship.sameData;
+  if (first.host === second.host) meeting += kinship.sameHost;
   return (
-    (isOnData ? 9 : 0) +
-    (first.host === second.host ? 6 : 0) +
+    meeting +
     points(({ line }) => line.request !== undefined || line.kind === 'data' || line.kind === 'expiry') +
     points(({ phase }) => phase !== 'heard') +
     points(({ line }) => line.place !== undefined)

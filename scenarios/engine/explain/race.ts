@@ -102,7 +102,11 @@ function byShift(
 /** Windows range from microseconds to seconds, so the bisection halves the ratio of its ends. */
 function edgeOf(lab: Lab, origin: Setup, shift: Shift): Found | null {
   const trials = [lab.run(origin)];
-  const probe = (us: number): Trial => trials[trials.push(lab.run(shift.apply(origin, us))) - 1]!;
+  const probe = (us: number): Trial => {
+    const probed = lab.run(shift.apply(origin, us));
+    trials.push(probed);
+    return probed;
+  };
   const trial = probe(shift.farUs);
   if (trial.verdict !== 'held') return null;
   const middle = ({ inside, outside }: Edge): number | null =>

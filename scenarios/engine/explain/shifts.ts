@@ -8,6 +8,9 @@ import { preciseDuration } from '../../../reports/words/figures.ts';
 import type { Lab, Trial } from './lab.ts';
 import { longer, withCallsAt, withCallsMoved, withHeldBack, type Setup } from './setup.ts';
 
+/** Calls that are moved earlier still begin this long after the calls before them have ended. */
+const gapLeftUs = 5_000;
+
 export interface Shift {
   /** The line that is moved. */
   readonly line: Line;
@@ -59,7 +62,7 @@ export function earlierCall(call: CallLines, all: readonly CallLines[]): Shift |
   if (gapUs < idleUs) return null;
   return {
     line,
-    farUs: gapUs - 5_000,
+    farUs: gapUs - gapLeftUs,
     apply: (setup, us) => withCallsMoved(setup, new Map(all.slice(at).map((one) => [one.call, -us]))),
     change: (us, letters) => `${nameOf(line, letters)} began ${preciseDuration(us)} earlier`,
   };

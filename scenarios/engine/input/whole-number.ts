@@ -2,8 +2,13 @@
 import { exact } from '../../../reports/words/figures.ts';
 import { InputError } from './input-error.ts';
 
+/** @returns null unless the text is a safe integer in decimal digits, without a sign */
+export function parseDigits(text: string): number | null {
+  return /^\d+$/.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : null;
+}
+
 /**
- * A whole number in decimal digits.
+ * Parses a number from 1 to `max`.
  * @throws InputError with the code
  */
 export function wholeNumber(
@@ -13,8 +18,8 @@ export function wholeNumber(
   max: number,
   example: string,
 ): number {
-  const value = /^\d+$/.test(text) ? Number(text) : Number.NaN;
-  if (Number.isSafeInteger(value) && value >= 1 && value <= max) return value;
+  const value = parseDigits(text);
+  if (value !== null && value >= 1 && value <= max) return value;
   throw new InputError(code, `${option} takes a whole number from 1 to ${exact(max)}; got "${text}".`, [
     `try: ${example}`,
   ]);

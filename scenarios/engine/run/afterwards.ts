@@ -4,6 +4,7 @@ import type { Ports, Process } from '../../../core/ports.ts';
 import { Calls } from '../../../properties/services/health/calls.ts';
 import { Rotations } from '../../../properties/services/health/rotations.ts';
 import { Streaks } from '../../../properties/services/health/streaks.ts';
+import { serviceAt } from '../../../properties/services/service-at.ts';
 import { Census } from '../../../sim/guest/index.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
 import type { Ask, ClientProcess, ScenarioPlan, System } from '../author/scenario.ts';
@@ -61,8 +62,7 @@ export class AfterwardsDriver {
     beginUs: number,
     nowUs: () => number,
   ) {
-    const serviceOf = (host: number): string =>
-      system.services?.find(({ hosts }) => hosts.includes(host))?.name ?? 'a client';
+    const serviceOf = (host: number): string => serviceAt(system.services ?? [], host)?.name ?? 'a client';
     this.census = hasRounds(plan) ? new Census(serviceOf) : null;
     this.#beginUs = beginUs;
     this.#withinUs = withinUs;

@@ -31,6 +31,8 @@ import { happenedAtUs, STEPS_PER_SIGN, whatLedTo, type LedTo } from './what-led-
 
 /** Most states that a linearizability search visits: about two seconds. */
 export const STATES_MAX = 8_000_000;
+/** About one in this many seeds searches although it has a witness, which tests the checker itself. */
+const SEARCH_EVERY = 16;
 /** The default of the option `eachSecond`, for runs that report their progress. */
 export const eachSecondOfAllRuns: { guard?: RunOptions['eachSecond'] } = {};
 
@@ -108,7 +110,7 @@ function runAndJudge(scenario: Scenario, seed: number, plan: ScenarioPlan, optio
       progressBoundUs: scenario.progressBoundUs,
       rhoPpm: scenario.rhoPpm,
       maxStates: STATES_MAX,
-      searchAnyway: streamOf(seed, 'judge/search').below(16) === 0,
+      searchAnyway: streamOf(seed, 'judge/search').below(SEARCH_EVERY) === 0,
       onProgress: () => options.onProgress?.(running?.nowUs ?? 0),
       thrown: () => describeThrown(running?.thrown),
       programs: programsPlanOf(scenario.system, plan, scenario.faults),

@@ -59,9 +59,11 @@ export class Tally {
   }
 }
 
+const AROUND_US = 2_000_000;
+
 /** Faults active at this time or in the two seconds before. */
 export function faultsAround(faults: readonly FaultData[], atUs: number): FaultData[] {
-  return faults.filter((fault) => fault.fromUs <= atUs && fault.toUs >= atUs - 2_000_000);
+  return faults.filter((fault) => fault.fromUs <= atUs && fault.toUs >= atUs - AROUND_US);
 }
 
 /** @param faults how often each has fired */

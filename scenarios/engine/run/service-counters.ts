@@ -2,6 +2,7 @@
 import type { ObservationOf } from '../../../core/observe.ts';
 import type { Count, Counter } from '../../../properties/counters.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';
+import { serviceAt } from '../../../properties/services/service-at.ts';
 import type { ServiceFacts } from '../../../sim/faults.ts';
 
 /** A call that is younger when its run ends may just be on its way. In a short run, half of its length. */
@@ -43,7 +44,7 @@ function callCounter(count: Count): Counter {
 /** Section `crashes`: `shop died of TypeError at shop.ts:14`, where a restart followed. */
 function crashCounter(services: readonly ServiceFacts[], count: Count): Counter {
   const died = (node: number, { name, place }: ObservationOf<'workerDied'>['error']): void => {
-    const service = services.find(({ hosts }) => hosts.includes(node))?.name;
+    const service = serviceAt(services, node)?.name;
     count('crashes', `${service} died of ${name}${place === '' ? '' : ` at ${place}`}`);
   };
   return {

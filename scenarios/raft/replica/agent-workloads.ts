@@ -1,6 +1,6 @@
 /** Agents that announce themselves, campaign, and listen to each other. */
 import { holderOf } from '../../../core/client/election.ts';
-import { drawExponential, type Words } from '../../../sim/distributions.ts';
+import { drawExponential, oneOf, type Words } from '../../../sim/distributions.ts';
 import type { PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
 import { closedLoop, drawRange } from '../../engine/author/workload.ts';
 import type { ListenOperation } from './agent-system.ts';
@@ -10,10 +10,6 @@ import type { TurnOperation } from './lock-tasks.ts';
 const keys = ['a', 'a/', 'a/1', 'a/10', 'a/2', 'a/é', 'a/\u{1f600}', 'a0', 'b/1', 'b/2', 'quiet'] as const;
 const prefixes = ['', 'a', 'a/', 'a/1', 'b/'] as const;
 const elections = ['e0', 'e1'] as const;
-
-function oneOf<T>(values: readonly T[], random: Words): T {
-  return values[random.below(values.length)]!;
-}
 
 /** An open loop, so that a client has several watches while it writes. */
 function drawing(thinkMs: Range, draw: (random: Words, client: number, at: number) => object): Workload {

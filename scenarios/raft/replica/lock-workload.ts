@@ -2,7 +2,7 @@
  * Operations of clients on locks: acquire, write under the token, release. Clients also misbehave: they
  * acquire a lock twice, never release it, write with an old token, or use a lock of another client.
  */
-import { drawExponential, type Words } from '../../../sim/distributions.ts';
+import { drawExponential, oneOf, type Words } from '../../../sim/distributions.ts';
 import { LAST_CONTEXT, LAST_CREATION, LAST_READ, LAST_TOKEN } from '../../engine/author/last-read.ts';
 import type { ClientPlan, PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
 import { drawRange, operationsMax } from '../../engine/author/workload.ts';
@@ -59,10 +59,6 @@ export const guardedChanges = [
 ] as const;
 
 export type GuardedChange = (typeof guardedChanges)[number];
-
-function oneOf<T>(values: readonly T[], random: Words): T {
-  return values[random.below(values.length)] as T;
-}
 
 export function lockTurns(options: LockTurnsOptions = {}): Workload {
   return {

@@ -25,6 +25,7 @@ import type { Outcome } from '../../../core/observe.ts';
 import type { Ports, Process, Random } from '../../../core/ports.ts';
 import { Replica } from '../../../core/replica/replica.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
+import { oneOf } from '../../../sim/distributions.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { drawRange } from '../../engine/author/workload.ts';
 import { CancelledWaits } from './cancelled-waits.ts';
@@ -166,10 +167,6 @@ const batches = [1, 1, 1, 2, 8, 64] as const;
  */
 const windowsOfSmallBatches = [2, 4, 16] as const;
 const snapshotIntervals = [20, 60, 200, 1_000] as const;
-
-function oneOf(values: readonly number[], random: Random): number {
-  return values[random.below(values.length)] as number;
-}
 
 function given(range: Range | undefined, drawn: number, random: Random): number {
   return range === undefined ? drawn : drawRange(range, random);

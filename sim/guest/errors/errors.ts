@@ -1,6 +1,7 @@
 /** Errors of programs that are caused by the simulation. Each says what to do instead. */
 import { CannotRun } from '../../cannot-run.ts';
 import { nodeErrorMark, safeString } from '../engine/node-errors.ts';
+import { uvErrors } from '../linux/numbers.ts';
 import { currentGuest } from '../program/current.ts';
 import { noteSimulatorError } from './simulator-errors.ts';
 import { realStack, shownCaller } from './stack.ts';
@@ -32,31 +33,6 @@ export function unsupported(what: string, instead: string): GuestError {
   return error;
 }
 
-/** Error numbers of the operating system, as Node reports them. */
-const numbers: { readonly [code: string]: number } = {
-  EPERM: -1,
-  ENOENT: -2,
-  ESRCH: -3,
-  EIO: -5,
-  ENXIO: -6,
-  EBADF: -9,
-  EAGAIN: -11,
-  EACCES: -13,
-  EEXIST: -17,
-  ENOTDIR: -20,
-  EISDIR: -21,
-  EINVAL: -22,
-  ENOSPC: -28,
-  EPIPE: -32,
-  ENAMETOOLONG: -36,
-  ENOTEMPTY: -39,
-  ELOOP: -40,
-  EMSGSIZE: -90,
-  EADDRINUSE: -98,
-  ECONNREFUSED: -111,
-  ENOTFOUND: -3008,
-};
-
 export interface SystemError extends Error {
   readonly code: string;
   readonly errno: number;
@@ -70,7 +46,7 @@ export function systemError(
   detail = '',
 ): SystemError {
   const error = new Error(detail === '' ? `${syscall} ${code}` : detail);
-  return Object.assign(error, { errno: numbers[code] ?? -1, code, syscall, ...about });
+  return Object.assign(error, { errno: -(uvErrors[code] ?? 1), code, syscall, ...about });
 }
 
 /** Errors of Node itself, such as `ERR_SOCKET_CLOSED`. */

@@ -1,5 +1,6 @@
 /** Notes where programs add a listener to an emitter that already has one with the same code. */
 import { EventEmitter } from 'node:events';
+import { byCodeUnit } from '../../../core/text/by-code-unit.ts';
 import { keysLeft } from '../engine/heap.ts';
 import { currentGuest } from '../program/current.ts';
 import { stackBelow } from './frames.ts';
@@ -63,7 +64,7 @@ export class ListenerWatch {
         })),
       )
       .filter(({ count }) => count > 1)
-      .sort((a, b) => a.origin.seq - b.origin.seq || Number(a.event > b.event) - Number(a.event < b.event));
+      .sort((a, b) => a.origin.seq - b.origin.seq || byCodeUnit(a.event, b.event));
   }
 }
 

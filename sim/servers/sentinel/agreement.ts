@@ -3,6 +3,9 @@ import type { Master } from './instance.ts';
 import { APART_MS, PERIODS } from './periods.ts';
 import type { Sentinel } from './sentinel.ts';
 
+/** A peer's answer counts for this many periods of asking. */
+const ANSWER_PERIODS = 5;
+
 /** Whether enough Sentinels, this one among them, say that the master is down. */
 export function agree(sentinel: Sentinel, master: Master): void {
   const agreeing = 1 + [...master.peers.values()].filter((peer) => peer.saysMasterIsDown).length;
@@ -23,7 +26,7 @@ export function ask(sentinel: Sentinel, master: Master, isUrgent: boolean): void
   const { host, port } = master.address;
   for (const peer of master.peers.values()) {
     const passedMs = Date.now() - peer.askedAtMs;
-    if (passedMs > 5 * PERIODS.ask) {
+    if (passedMs > ANSWER_PERIODS * PERIODS.ask) {
       peer.saysMasterIsDown = false;
       peer.leader = null;
     }

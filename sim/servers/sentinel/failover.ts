@@ -5,6 +5,11 @@ import { follow } from './orders.ts';
 import { PERIODS } from './periods.ts';
 import type { Sentinel } from './sentinel.ts';
 
+/** A replica is promoted only if its last answers are at most this many periods old. */
+const FRESH_PERIODS = { ping: 5, info: 3 };
+/** A replica may have lost its master this many times `downAfterMs` before the master was found down. */
+const LINK_DOWN_FACTOR = 10;
+
 /** @returns whether a failover begins */
 export function startIfNeeded(sentinel: Sentinel, master: Master): boolean {
   if (!master.isAgreedDown || master.isFailingOver) return false;
@@ -33,13 +38,13 @@ function abort(sentinel: Sentinel, master: Master, event: string): void {
 /** The replica to promote: that with the best priority, and then that with the most data. */
 export function choose(master: Master): Replica | null {
   const nowMs = Date.now();
-  const downMs = (master.isDown ? nowMs - master.downSinceMs : 0) + 10 * master.downAfterMs;
-  const infoMs = master.isDown ? 5 * PERIODS.ping : 3 * PERIODS.info;
+  const downMs = (master.isDown ? nowMs - master.downSinceMs : 0) + LINK_DOWN_FACTOR * master.downAfterMs;
+  const infoMs = master.isDown ? FRESH_PERIODS.ping * PERIODS.ping : FRESH_PERIODS.info * PERIODS.info;
   const fit = [...master.replicas.values()].filter(
     ({ isDown, link, priority, infoAtMs, linkDownMs }) =>
       !isDown &&
       !link.isDisconnected &&
-      nowMs - link.availableAtMs <= 5 * PERIODS.ping &&
+      nowMs - link.availableAtMs <= FRESH_PERIODS.ping * PERIODS.ping &&
       priority !== 0 &&
       nowMs - infoAtMs <= infoMs &&
       linkDownMs <= downMs,

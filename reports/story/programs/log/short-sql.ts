@@ -12,16 +12,21 @@ const HARD_LIMIT = 4;
 type Tokens = readonly string[];
 type Step = (tokens: Tokens) => Tokens;
 
-/** Each loses more than the one before it. */
+/** A shortened statement keeps at most this many columns of each list. */
+const columnsMax = { selected: 3, set: 3, inserted: 4 };
+
+/** Each step loses more than the one before it. */
 const steps: readonly Step[] = [
   withoutAliases,
   (tokens) =>
-    withLists(tokens, /^(select|returning)$/i, (items) => (items.length > 3 ? ['…'] : items.map(join))),
+    withLists(tokens, /^(select|returning)$/i, (items) =>
+      items.length > columnsMax.selected ? ['…'] : items.map(join),
+    ),
   (tokens) =>
     withLists(tokens, /^(set|values)$/i, (items) => items.map((item) => join(item.map(shortString)))),
   (tokens) => withLists(tokens, /^values$/i, (rows) => firstOf(rows.map(join), 1)),
   withShortInsert,
-  (tokens) => withLists(tokens, /^set$/i, (items) => firstOf(items.map(join), 3)),
+  (tokens) => withLists(tokens, /^set$/i, (items) => firstOf(items.map(join), columnsMax.set)),
 ];
 
 export function shortSql(sql: string, max: number): string {
@@ -109,7 +114,9 @@ function withShortInsert(tokens: Tokens): Tokens {
   const [columnsAt, valuesAt] = [tokens.indexOf('(') + 1, tokens.indexOf('(', word) + 1];
   if (!/^insert$/i.test(tokens[0] ?? '') || word < 0 || columnsAt > word) return tokens;
   const [columns, values] = [listAt(tokens, columnsAt), listAt(tokens, valuesAt)];
-  const kept = values.items.flatMap((item, i) => (/^(default|null)$/i.test(join(item)) ? [] : i)).slice(0, 4);
+  const kept = values.items
+    .flatMap((item, i) => (/^(default|null)$/i.test(join(item)) ? [] : i))
+    .slice(0, columnsMax.inserted);
   if (kept.length === values.items.length || columns.items.length !== values.items.length) return tokens;
   const short = ({ items }: { items: Tokens[] }): Tokens =>
     [...kept.map((i) => join(items[i]!)), '…'].join(', ').match(TOKEN)!;

@@ -114,7 +114,8 @@ export function makeWire(side: Side): Wire {
     const keep = (value: object): Wired => {
       const known = ownIds.get(value);
       if (known !== undefined) return { kind: 'mine', id: known };
-      const id = own.push(value) - 1;
+      const id = own.length;
+      own.push(value);
       ownIds.set(value, id);
       return { kind: 'mine', id, shape: shapeOf(value) };
     };
@@ -133,7 +134,8 @@ export function makeWire(side: Side): Wire {
       if (types.isNativeError(value))
         return withFields(value, { kind: 'error', name: value.name, message: value.message, fields: [] });
       if (isHelper && types.isPromise(value)) {
-        const id = own.push(value) - 1;
+        const id = own.length;
+        own.push(value);
         side.watch!(value, id);
         return { kind: 'promise', id };
       }
