@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { installPackage, root, runNode, type Ran } from '../../cli/installed-package.test-support.ts';
 
 /** Oldest first. A folder holds what is new in its commit, and its programs may import the older ones. */
-const commits = ['fff03b5', '49a797a', 'f16cced'];
+const commits = ['fff03b5', '49a797a', 'f16cced', '7ea3cc63'];
 
 const compilerOptions = {
   strict: true,
@@ -21,6 +21,8 @@ const compilerOptions = {
   module: 'nodenext',
   types: ['node'],
 };
+
+const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
 
 let folder = '';
 let compiled: Ran;
@@ -35,12 +37,24 @@ beforeAll(() => {
   }
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, include: commits }));
-  compiled = runNode(folder, [join(root, 'node_modules/typescript-native/bin/tsc')]);
+  compiled = runNode(folder, [tsc]);
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 test('all of them compile', () => {
   expect(compiled).toEqual({ code: 0, out: '', err: '' });
+});
+
+test('a new required member of an interface would break them', () => {
+  const more = `import 'stormglass'; import 'stormglass/host';
+    declare module 'stormglass' { interface FaultControl { first(): void } }
+    declare module 'stormglass/host' { interface RunningReplica { second: number } }`;
+  writeFileSync(join(folder, 'more.ts'), more);
+  const files = ['more.ts', `${commits.at(-1)}/implementations.ts`];
+  writeFileSync(join(folder, 'more.json'), JSON.stringify({ compilerOptions, files }));
+  const { out } = runNode(folder, [tsc, '--project', 'more.json', '--noEmit']);
+  expect(out).toContain("Property 'first' is missing");
+  expect(out).toContain("Property 'second' is missing");
 });
 
 /** As each printed at its commit. */
@@ -49,6 +63,7 @@ test.each([
   ['49a797a/raft-options', 'leader 1 184, follower 1 183, follower 1 183\n'],
   ['49a797a/records', 'ping\n'],
   ['f16cced/members', '0,1,2 4 a 0\n'],
+  ['7ea3cc63/doubles', '0 c1x1\n'],
 ])('%s runs', (program, out) => {
   expect(runNode(folder, [`${program}.js`])).toEqual({ code: 0, out, err: '' });
 });

@@ -1,12 +1,9 @@
-/**
- * Files of the first release still open. README.md in this folder says what each file is. `npm test` builds
- * first.
- */
+/** Files of earlier releases still open. README.md in this folder says what each is. `npm test` builds first. */
 import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { GroupClient, startReplica } from '../../../core/host/index.ts';
 import { installPackage, runCommand, runNode } from '../../cli/installed-package.test-support.ts';
 import { freePorts } from '../kill/processes.ts';
@@ -17,6 +14,8 @@ beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'stormglass-released-'));
   cpSync(fileURLToPath(new URL('./', import.meta.url)), folder, { recursive: true });
   renameSync(join(folder, 'bully.ts.txt'), join(folder, 'bully.ts'));
+  for (const name of ['charges', 'shop', 'bank', 'customer'])
+    renameSync(join(folder, `7ea3cc63/${name}.mjs.txt`), join(folder, `7ea3cc63/${name}.mjs`));
   writeFileSync(join(folder, 'package.json'), '{"private": true}');
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -91,4 +90,50 @@ test('a replica starts from the folder of a killed one, with everything that it 
   await expect(startReplica({ id: 0, peers, folder: join(folder, 'replica-folder') })).rejects.toThrow(
     'FOLDER_DAMAGED',
   );
+});
+
+describe('0.4.0', () => {
+  const inRelease = async (...words: readonly string[]): Promise<string> => {
+    const { code, out } = await runCommand(join(folder, '7ea3cc63'), words);
+    expect(code).toBe(1);
+    return out.replace(/\s+/g, ' ');
+  };
+
+  test.each([
+    ['charges-2.json', 'f07270b54e62'],
+    ['charges-1.shrunk.json', '70768bffa93f'],
+  ])('%s replays the same run of services', async (repro, hash) => {
+    const out = await inRelease('replay', repro);
+    expect(out).toContain(`Same run: 25 events, hash ${hash} as recorded. process-alive violated again at event 25.`);
+    expect(out).toContain('was charged twice');
+  });
+
+  test('a result document gives the same report', async () => {
+    const out = await inRelease('report', 'result.json');
+    expect(out).toContain('Violated: 1 kind of violation in 2 of 3 runs');
+    expect(out).toContain('condition It failed in 8 of 8 runs in which the answer of bank');
+    expect(out).toContain('pay() 5 done, 0 failed, 0 unknown');
+    expect(out).toContain('hash 6816459f9d30');
+  });
+
+  test('a replica starts from a folder of format 3, with its limits and its ephemeral keys', async () => {
+    const [port] = await freePorts(1);
+    const peers = [`127.0.0.1:${port}`];
+    const movedFrom = ['127.0.0.1:42835'];
+    const replica = await startReplica({ id: 0, peers, movedFrom, folder: join(folder, '7ea3cc63/replica-folder') });
+    const client = new GroupClient({ peers });
+    try {
+      const { entries } = await client.list('');
+      expect(Object.fromEntries(entries.map(({ key, value, version }) => [key, [value, version]]))).toEqual({
+        ...Object.fromEntries(Array.from({ length: 15 }, (_, n) => [`k${n + 1}`, [n + 1, n + 6]])),
+        'workers/a': ['before', 4],
+        'workers/b': ['after', 21],
+      });
+      expect(await client.limits()).toMatchObject({ keys: 20_000, locksHeld: 500 });
+      expect(await client.leader('door')).toEqual({ name: 'keeper', token: 24 });
+    } finally {
+      client.close();
+      await replica.stop();
+    }
+  });
 });
