@@ -107,7 +107,7 @@ export interface Refusal {
   readonly leader: number;
 }
 
-/** What clients and replicas send each other. */
+/** Clients and replicas send each other these messages. */
 export type ClientMessage =
   | Hello
   | Welcome

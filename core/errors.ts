@@ -20,7 +20,7 @@ export const sleepAfterUs = 1_000_000;
 
 /** Bounds on what the machine holds and accepts. A group can change those in `GroupLimits`. */
 const machineLimits = {
-  /** Of keys, names and actors. */
+  /** The longest key, name or actor. */
   keyBytes: 256,
   valueBytes: 128 * 1024,
   sessions: 1_024,
@@ -48,12 +48,12 @@ export const limits = {
   ...machineLimits,
   clusterSize: 51,
   uncompactedEntries: 10_000,
-  /** Of the uncompacted entries, reserved for commands that free resources (keepAlive, close). */
+  /** So many of the uncompacted entries are reserved for commands that free resources (keepAlive, close). */
   reservedEntries: 500,
   snapshotEveryEntries: 1_000,
   entriesKeptBehindSnapshot: 200,
   pendingProposals: 128,
-  /** Of the pending proposals, reserved in the same way. */
+  /** So many of the pending proposals are reserved in the same way. */
   reservedProposals: 16,
   commandsPerProposal: 64,
   batchEntries: 64,
@@ -140,7 +140,7 @@ export type CoreErrorCode =
 /** An error of the core, with a code that programs can compare. */
 export class CoreError extends Error {
   readonly code: CoreErrorCode;
-  /** What the operator or caller can do about it. */
+  /** The next step for the operator or caller. */
   readonly next: string;
   constructor(code: CoreErrorCode, message: string, next: string) {
     super(`${code}: ${message} ${next}`);

@@ -105,7 +105,7 @@ interface Row<M> {
   readonly fields: FieldsOf<M>;
   /** The order in which the digest takes the fields, if it is another one. */
   readonly digestOrder?: readonly (keyof FieldsOf<M>)[];
-  /** What follows the message's type in its text. */
+  /** Formats the part of the message's text that follows its type. */
   readonly format: (m: M) => string;
 }
 

@@ -4,7 +4,7 @@ import type { ReleasedProtocol } from './released-protocols.ts';
 
 /** Why a program did something, and where. */
 export type Origin = {
-  /** What it worked on, as in `requestTaken`. */
+  /** The work that the program was doing, as in `requestTaken`. */
   cause: string;
   /** The line in its own files: `shop.ts:14`; empty: unknown. */
   place: string;
@@ -127,7 +127,10 @@ export type ProgramObservation =
       how?: 'done' | 'exit' | 'signal' | 'threw' | 'unhandled-rejection' | 'failed-assertion';
       signal?: string;
       error?: { name: string; message: string; place: string; details: readonly string[] };
-      /** Of an exit that a restart follows: its place, the program's last lines, and what it lacked. */
+      /**
+       * If a restart follows the exit, the details have its place, the program's last lines, and what it
+       * lacked.
+       */
       details?: readonly string[];
       afterSigterm?: boolean;
       restarts?: boolean;
@@ -203,14 +206,14 @@ export type ProgramObservation =
       causedBy?: Cause;
       /** The name of its connection, in every traced run. */
       via?: string;
-      /** Of HTTP/1: the value of a header such as `Idempotency-Key`. */
+      /** The value of an HTTP/1 header such as `Idempotency-Key`. */
       idempotencyKey?: string;
       /** Names its stream of HTTP/2 within the run. */
       stream?: string;
       /** As in `dataSent`. `at`: of a request to a database, its first byte in the asker's stream. */
       connection?: string;
       at?: number;
-      /** It only prepares an SQL statement, which another request will run. */
+      /** The request only prepares an SQL statement, which another request will run. */
       isPreparation?: boolean;
     }
   /** The host has cancelled a request of HTTP/2, as gRPC does at a deadline. The server may take it later. */
@@ -238,7 +241,8 @@ export type ProgramObservation =
       sign: 'refused' | 'reset' | 'time-out' | 'server-error' | 'package' | 'own';
     }
   /**
-   * What programs held after a round of calls and a rest. `calls`: of each function, in all rounds so far.
+   * Programs held these resources after a round of calls and a rest. `calls` counts the calls of each
+   * function, in all rounds so far.
    */
   | { kind: 'rested'; calls: number; restUs: number; held: readonly OpenResources[]; isLast: boolean }
   /**
@@ -256,7 +260,10 @@ export type ProgramObservation =
       fields?: readonly string[] | undefined;
       /** The key ends by itself. */
       isTemporary?: true;
-      /** Of a file in a run that is recorded for people. `from`: its name before a rename. */
+      /**
+       * Only files have an origin, in a run that is recorded for people. `from` is the file's name before a
+       * rename.
+       */
       origin?: Origin;
       from?: string;
     }
@@ -281,7 +288,7 @@ export type ProgramObservation =
   | { kind: 'dataExpired'; key: string; value: string; agoUs: number }
   /** A stub treated a request badly, for the nth time (from 1) on this host. Only in recorded runs. */
   | { kind: 'stubFailed'; request: string; nth: number; how: 'error' | 'lost-answer' | 'late-answer' }
-  /** What the program prints next belongs to this request. */
+  /** The program's next printed lines belong to this request. */
   | { kind: 'workedOn'; request: string }
   /**
    * A function that checks the outcome of the run was called, and ended: with the problem that it found, or
@@ -298,7 +305,10 @@ export type ProgramObservation =
         readonly about?: { readonly [name: string]: string | number };
         /** The values that an assertion compared, if they are strings or numbers. */
         readonly compared?: { readonly expected: string | number; readonly actual: string | number };
-        /** It could not run in so many tries. `obstacle`, of the last one: `db refused the connection`. */
+        /**
+         * The check could not run in so many tries. `obstacle` stopped the last one:
+         * `db refused the connection`.
+         */
         readonly couldNotRun?: { readonly tries: number; readonly obstacle: string };
       } | null;
     };

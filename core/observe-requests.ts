@@ -31,39 +31,39 @@ export interface RequestFacts {
    * not change between releases.
    */
   readonly shape: string;
-  /** What it asks for. The later notes say what it really did. */
+  /** The effect that the request asks for. The later notes say what it really did. */
   readonly effect: 'reads' | 'writes';
   /** The grammar by which reports shorten its text: a name with arguments, a method call, or SQL. */
   readonly syntax: 'words' | 'call' | 'sql';
 
   /** How it writes or waits, where that matters to a story. */
   readonly action?: 'sets' | 'removes' | 'appends' | 'publishes' | 'subscribes' | 'script';
-  /** It replaces or removes a whole value without looking at it. */
+  /** The request replaces or removes a whole value without looking at it. */
   readonly isBlind?: boolean;
   /** The tables or collections that it names. The keys of a command come in the notes `dataUsed`. */
   readonly touches?: readonly Touched[];
   /** The notes `dataUsed` tell all that this statement changes, as they do for every command. */
   readonly notesChanges?: boolean;
-  /** What a simple statement does to the rows of one table. */
+  /** The effect of a simple statement on the rows of one table. */
   readonly rows?: RowFacts;
   /** Without `rows`: each table that it reads has its name in one of these. Missing: it may read any. */
   readonly identifiers?: readonly string[];
 
-  /** Its part in a transaction. The two kinds for savepoints name theirs in `savepoint`. */
+  /** The request's part in a transaction. The two kinds for savepoints name theirs in `savepoint`. */
   readonly transaction?: 'begin' | 'commit' | 'rollback' | 'savepoint' | 'rollback-to-savepoint';
   readonly savepoint?: string;
   /** Statements run inside a transaction that belongs to their connection, from `begin` to its end. */
   readonly hasConnectionTransactions?: boolean;
-  /** It neither reads nor changes data: it controls a transaction or a session. */
+  /** The request neither reads nor changes data: it controls a transaction or a session. */
   readonly isControl?: boolean;
-  /** It locks rows that it only reads, or a whole table. */
+  /** The request locks rows that it only reads, or a whole table. */
   readonly locks?: 'rows' | 'table';
-  /** It first reads and then writes, and others can act in between. */
+  /** The request first reads and then writes, and others can act in between. */
   readonly readsThenWrites?: boolean;
   /** The words with which stories tell that this statement did not run at one moment. */
   readonly pauseWords?: PauseWords;
 
-  /** It waits for data, and takes effect when it is answered. */
+  /** The request waits for data, and takes effect when it is answered. */
   readonly blocks?: boolean;
   /** After it, it matters which connection the next requests take. */
   readonly bindsConnection?: boolean;
@@ -116,7 +116,7 @@ export interface RowFacts {
 
 /** Parts of sentences about a statement that stopped. Stories fill in the names in braces. */
 export interface PauseWords {
-  /** It paused by chance: `took its snapshot, and gave way to other statements for a moment`. */
+  /** The statement paused by chance: `took its snapshot, and gave way to other statements for a moment`. */
   readonly paused: string;
   /** A fault stopped it at the first place where it can stop, or at a later one. */
   readonly stoppedFirst: string;
@@ -134,13 +134,13 @@ export interface ResultFacts {
   /** `committed`, `rolled-back`: it asked for that end of its transaction, or to go back to a savepoint. */
   readonly status: 'done' | 'failed' | 'committed' | 'rolled-back';
   readonly hasChanged: boolean;
-  /** It found or changed no row. */
+  /** The statement found or changed no row. */
   readonly isEmpty: boolean;
-  /** It only read, and returned a result. */
+  /** The statement only read, and returned a result. */
   readonly isQuery: boolean;
   /** The number of rows or documents before which a fault can stop it. */
   readonly stops: number;
-  /** Its writes that others see when its transaction commits. */
+  /** Others see these writes of the statement when its transaction commits. */
   readonly writes: readonly StatementWrite[];
 }
 

@@ -161,10 +161,7 @@ export type ReplicaObservation =
   /** A client's command was refused before it entered the log. */
   | { kind: 'refused'; code: string; client: number; attempt: number };
 
-/**
- * What observations of a lock have in common: the entry, the lock, and the session that owns it or waits for
- * it.
- */
+/** Every observation of a lock names the entry, the lock, and the session that owns it or waits for it. */
 export type OfLock = {
   index: number;
   lock: string;
@@ -172,8 +169,8 @@ export type OfLock = {
 };
 
 /**
- * What observations of a barrier have in common. `creation`: the index at which it was created, which tells
- * barriers of one name apart.
+ * Every observation of a barrier has these fields. `creation` is the index at which it was created, which
+ * tells barriers of one name apart.
  */
 export type OfBarrier = {
   index: number;
@@ -391,7 +388,7 @@ export type KnownObservation =
   | ProgramObservation
   | DetailObservation
   | WorldObservation;
-/** What `emit` accepts: a known kind, or your own. */
+/** `emit` accepts a known kind, or your own. */
 export type Observation = KnownObservation | CustomObservation;
 /** The observation type of a kind. Your own kinds are open records. */
 export type ObservationOf<K extends string> = K extends KnownObservation['kind']

@@ -72,7 +72,7 @@ export class DiskError extends Error {
 /** An open file. Valid within one boot of the process; a small integer. */
 export type FileHandle = number;
 
-/** What is at a path. */
+/** The file or folder at a path. */
 export interface DiskEntry {
   readonly isFolder: boolean;
   /** In bytes; 0 for a folder. */
@@ -139,7 +139,7 @@ export interface Disk {
 
   /** The rest is optional: a log needs none of it, ordinary programs do. */
 
-  /** What is at `path`; `null` for nothing. */
+  /** Returns the file or folder at `path`, or `null` if there is none. */
   entry?(path: string): DiskEntry | null;
   /**
    * Writes `bytes[0, length)` at `offset`, which is at most the file's size.
@@ -192,7 +192,9 @@ export interface Ports {
   readonly randomFor?: ((purpose: 'timing' | 'stub' | 'replica') => Random) | undefined;
   /** The addresses and names of a simulated world (sim/streams/lan.ts). @internal */
   readonly lan?: object | undefined;
-  /** What the machine has kept of the last process: see `Process.killed`. Absent after a power cut. */
+  /**
+   * The part that the machine has kept of the last process: see `Process.killed`. Absent after a power cut.
+   */
   readonly left?: Process | undefined;
   /**
    * Reports what happened to the world, and so to the properties. The object must not be changed afterwards.
@@ -235,7 +237,7 @@ export interface Process {
    */
   killChild?(random: Random): boolean;
   /**
-   * Of a client: a fault lets it send a call again. Called outside of its events.
+   * A fault lets a client send a call again. Called outside of its events.
    * @param onRepeated called when the call goes out for the second time
    */
   repeatCall?(which: CallToRepeat, onRepeated: () => void): void;
@@ -251,8 +253,8 @@ export interface Process {
 export type ProcessFactory = (ports: Ports) => Process;
 
 /**
- * What the world must know of messages: always a digest for the trace hash, and bytes in runs that send
- * messages as bytes. Both kinds of run must give the same digests.
+ * A codec gives the world what it needs of messages: always a digest for the trace hash, and bytes in runs
+ * that send messages as bytes. Both kinds of run must give the same digests.
  */
 export interface Codec {
   /** 32 bits that differ when any field of the message differs (with the usual probability). */

@@ -28,7 +28,7 @@ export interface Evidence {
 
 /** The client's operation whose answer is wrong. */
 export interface WrongAnswer {
-  /** Its `id` in `invoked`. */
+  /** The operation's `id` in `invoked`. */
   readonly operation: number;
   /** The right answer, and the actual one, in words: `185`, `141`. */
   readonly expected: string;
@@ -108,7 +108,7 @@ export interface Finding extends Omit<Violation, 'rule' | 'evidence'> {
   readonly evidence: readonly Evidence[];
 }
 
-/** What a user can do about a suspicion. */
+/** The advice tells a user what to do about a suspicion. */
 export interface SuspicionAdvice {
   /** The line of a scenario that makes it a rule. */
   readonly toRule: string;

@@ -29,13 +29,16 @@ interface Waiting {
   readonly invokedAt: number;
   /** The name of the operation. */
   readonly f: unknown;
-  /** It cannot succeed now: leadership cannot go to a server that is away. It must still end, in any way. */
+  /**
+   * The operation cannot succeed now: leadership cannot go to a server that is away. It must still end, in
+   * any way.
+   */
   readonly excused: boolean;
   /** How much longer it may take, because it asked to wait. */
   readonly patienceUs: number;
 }
 
-/** What went wrong with an operation, in words. */
+/** These words say what went wrong with an operation. */
 type Ending = { readonly [K in 'rule' | 'how' | 'did' | 'invoked' | 'waited']: string };
 
 /** The fields of an operation that matter here. */
@@ -129,7 +132,7 @@ function watchProgress(context: WatchContext): Watch {
     return servers.filter((one) => members.isMember(newest, one));
   };
   const isWhole = (host: number): boolean => (wholeSince[host] ?? Infinity) !== Infinity;
-  /** It lost its term and vote to disk damage, and may not take part any more. */
+  /** Such a server has lost its term and vote to disk damage, and may not take part any more. */
   const isGone = (server: number): boolean => stops[server] === 'IDENTITY_LOST' && damagedServers.has(server);
 
   const dueOf = ({ node, invokedAt, excused, patienceUs }: Waiting): number => {
@@ -196,7 +199,7 @@ function watchProgress(context: WatchContext): Watch {
 
   /** If no client asked anything in a healed phase, the verdict stays open. */
   const judgeAsked = (at: number): void => {
-    // Of several groups some may be idle, while the clients ask others.
+    // Some of several groups may be idle while the clients ask others.
     if (context.groups !== undefined) return;
     // A host that never invokes an operation (a resource that others write to) does not count as a client,
     // unless no host does.
@@ -322,7 +325,8 @@ function watchProgress(context: WatchContext): Watch {
         waiting.delete(o.id);
         const { f, invokedAt, excused } = operation;
         const since = wholeSince[e.node] ?? Infinity;
-        // Its client could ask nothing else meanwhile, and the answer shows that the system works.
+        // The operation's client could ask nothing else meanwhile, and the answer shows that the system
+        // works.
         if (o.outcome === 'ok' && operation.patienceUs > 0 && since !== Infinity) askedSince += 1;
         if (o.outcome === 'ok') broken?.succeeded(`${e.node} ${String(f)}`);
         if (o.outcome === 'ok' || excused || invokedAt < since) return;

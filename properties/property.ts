@@ -35,7 +35,7 @@ export interface ThrownError {
   readonly about?: About | undefined;
 }
 
-/** What was planned for a run of programs. */
+/** The parts of the plan of a run of programs that properties may read. */
 export interface ProgramsPlan {
   readonly services: readonly {
     readonly name: string;

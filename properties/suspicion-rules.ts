@@ -6,19 +6,19 @@ import { patternOf } from './patterns.ts';
 export interface Found {
   /** The same in every seed: a function, `INSERT INTO orders`, `POST /charges to bank`. */
   readonly subject: string;
-  /** What else an option may call it: its tables, keys, services and functions. */
+  /** An option may also name the suspicion by these: its tables, keys, services and functions. */
   readonly names: readonly string[];
   readonly violation: Violation;
 }
 
 /**
- * What becomes of one kind of suspicion. A text names a function of the clients, a table, a key, an outside
- * service, or the subject that a report gives. `*` stands for any text.
+ * The rules decide what becomes of one kind of suspicion. A text names a function of the clients, a table, a
+ * key, an outside service, or the subject that a report gives. `*` stands for any text.
  */
 export interface SuspicionRules {
-  /** These are not reported. */
+  /** These suspicions are not reported. */
   readonly except?: readonly string[];
-  /** These are violations; true: all. */
+  /** These suspicions are violations; true: all. */
   readonly rule?: boolean | readonly string[];
 }
 

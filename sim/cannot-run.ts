@@ -13,7 +13,7 @@ export class CannotRun extends Error {
     | 'UNSUPPORTED'
     | 'UNSUPPORTED_NODE'
     | 'CANNOT_RUN';
-  /** What the user can do, as a sentence. */
+  /** The user's next step, as a sentence. */
   readonly next: string;
   constructor(code: CannotRun['code'], message: string, next: string) {
     super(message);

@@ -20,13 +20,13 @@ export type EpisodeDraft = Omit<Episode, 'id' | 'fault'>;
 /** A service of ordinary programs. */
 export interface ServiceFacts {
   readonly name: string;
-  /** Of its replicas, in order. */
+  /** The hosts of the service's replicas, in order. */
   readonly hosts: readonly number[];
   /** `program`: the user's own. Else the name of the function that made the built-in server: `stub` … */
   readonly kind: string;
   /** Other servers know it by its address, so faults move it only if they are told to. */
   readonly hasFixedAddress?: boolean;
-  /** Its `run` and its `versions`, as the scenario spells them. */
+  /** The service's `run` and its `versions`, as the scenario spells them. */
   readonly versions?: readonly string[];
 }
 
@@ -130,7 +130,7 @@ export interface FaultControl {
    */
   holdConnection(name: string, on: boolean): boolean;
   /**
-   * It carries nothing for good, also after healing, as when a NAT has forgotten it.
+   * The connection carries nothing for good, also after healing, as when a NAT has forgotten it.
    * @param acknowledges TCP still gets acknowledgements, as from a stuck proxy, and so never gives up
    */
   silenceConnection(name: string, acknowledges?: boolean): boolean;

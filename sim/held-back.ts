@@ -10,7 +10,7 @@ export interface HeldBack extends Pick<Decision, 'link' | 'n'> {
 export class MessageHolder {
   readonly #held: HeldBack;
   readonly #codec: Codec;
-  /** Of the held message, once it is sent. */
+  /** The identity of the held message, once it is sent. */
   #identity: string | null = null;
   #arrivesAtUs = 0;
 

@@ -151,7 +151,7 @@ export class Host {
   }
 }
 
-/** What a simulated host gives the kernel of its programs, besides the usual ports. */
+/** A simulated host gives these to the kernel of its programs, besides the usual ports. */
 export interface HostPorts extends Ports {
   readonly supervisor?: Supervisor;
   readonly hiccups?: Hiccups;

@@ -13,7 +13,7 @@ export interface HostView {
   readonly up: boolean;
   readonly paused: boolean;
   readonly boot: number;
-  /** Its own clocks, in microseconds. */
+  /** The host's own clocks, in microseconds. */
   readonly monotonicUs: number;
   readonly wallUs: number;
   /** Deadlines on its monotonic clock. */

@@ -44,8 +44,8 @@ export interface DiskPlan {
    */
   readonly rotsAtOnce?: string;
   /**
-   * What a power cut loses of the data that no fsync has covered. `false`: all of it. `'ends'`: each file
-   * from some point on. Default: any sectors.
+   * The part that a power cut loses of the data that no fsync has covered. `false`: all of it. `'ends'`: each
+   * file from some point on. Default: any sectors.
    */
   readonly tears?: false | 'ends';
   /** Written data and names become durable after this long without an fsync. Default: never. */

@@ -3,7 +3,7 @@ import type { Pattern } from './plan.ts';
 
 /** A request whose answer a server has just sent. For a trigger on statements, it is still under way. */
 export interface AnsweredRequest {
-  /** Its id in the notes of the run. */
+  /** The request's id in the notes of the run. */
   readonly request: string;
   /** Who sent what to whom, without values: `shop → db: UPDATE jobs SET state = ? WHERE id = ?`. */
   readonly step: string;

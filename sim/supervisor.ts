@@ -1,6 +1,7 @@
 /**
- * What a platform such as Kubernetes knows of the program of each host: its version, and how far a deployment
- * has come. This outlives crashes. The kernel of the host takes the steps (guest/kernel/replacement.ts).
+ * The supervisor keeps what a platform such as Kubernetes knows of the program of each host: its version, and
+ * how far a deployment has come. This outlives crashes. The kernel of the host takes the steps
+ * (guest/kernel/replacement.ts).
  */
 import type { Ports } from '../core/ports.ts';
 

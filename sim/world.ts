@@ -96,7 +96,7 @@ export interface DeliveredMessage {
 export interface SentMessage {
   readonly from: number;
   readonly to: number;
-  /** Its position on its link, from 1. */
+  /** The message's position on its link, from 1. */
   readonly number: number;
   /**
    * Number of copies on their way; 0: lost. A copy may still be lost if its host is down or its frame
@@ -321,7 +321,7 @@ export class World {
     this.episodes.statementTaken(statement, this.now);
   }
 
-  /** It has stopped before this row, because a trigger waits for it. @internal */
+  /** The statement has stopped before this row, because a trigger waits for it. @internal */
   statementStopped(statement: AnsweredRequest, row: number): void {
     this.episodes.statementStopped(statement, row, this.now);
   }
@@ -951,7 +951,7 @@ export class World {
   }
 }
 
-/** What `killed` of a process returned: arrow functions may return anything. */
+/** Checks the result of a process's `killed`, because arrow functions may return anything. */
 function keptOf(answer: unknown): Process | null {
   const left = answer as Process | null | undefined;
   return typeof left?.receive === 'function' ? left : null;

@@ -95,14 +95,14 @@ export class PendingCall {
   firstSentUs = -1;
   roundTripUs = -1;
   reportedWaiting = false;
-  /** It has moved to the end of the queue since then. */
+  /** The call has moved to the end of the queue since then. */
   steppedBack = false;
   /** The replica of the newest attempt, and the attempt's counter (0: not sent yet). */
   peer: Peer | null = null;
   attempt = 0;
   /** Attempts that may have entered a log. */
   readonly open: Attempt[] = [];
-  /** It may still happen although a leader gave it up. */
+  /** The operation may still happen although a leader gave it up. */
   maybe = false;
   /**
    * Redirections since the last wait. Two replicas that name each other must not keep the client running in

@@ -378,8 +378,8 @@ export class Client {
     call.hops = 0;
     if (isWantOfRoom(message.code) && waitsItsTurn(call)) {
       if (call.reportedWaiting && !call.steppedBack) {
-        // It already waits in the log, and asks again every second. By its age it would take every turn from
-        // calls that are not in the log yet.
+        // The call already waits in the log, and asks again every second. By its age it would take every turn
+        // from calls that are not in the log yet.
         call.steppedBack = true;
         this.#calls.moveToEnd(call);
       }

@@ -13,7 +13,7 @@ import type { WatchClient } from './watch.ts';
 export interface Leader {
   /** The name with which it campaigned. */
   readonly name: string;
-  /** Its fencing token, which is greater than that of every earlier leader. */
+  /** The leader's fencing token, which is greater than that of every earlier leader. */
   readonly token: number;
 }
 

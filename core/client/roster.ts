@@ -30,7 +30,7 @@ interface Contact {
   isWanted: boolean;
   /** The level of its release; 0: it is not connected. */
   level: number;
-  /** It is connected, and has not let a question time out since its last message. */
+  /** The replica is connected, and has not let a question time out since its last message. */
   answers: boolean;
   /** The boot that questions name; 0: a `hello` comes first. */
   boot: number;
@@ -52,7 +52,7 @@ export class Roster {
   readonly #use: (nowUs: number, peers: readonly Peer[]) => void;
   /** By node. None is ever removed, so that no attempt at a replica gets the counter of an earlier one. */
   readonly #contacts: Contact[];
-  /** Those that get calls. */
+  /** These contacts get the calls. */
   #serving: readonly Contact[];
   #trusted: ToldMembers | null = null;
   /** The connections that the driver was told last, to compare with. */
@@ -146,7 +146,7 @@ export class Roster {
     const silent = due.filter(({ isAsked }) => isAsked);
     for (const contact of silent) {
       contact.answers = false;
-      // It may have started again, and ignores questions for its last boot.
+      // The replica may have started again, and ignores questions for its last boot.
       contact.boot = 0;
     }
     for (const contact of due) this.#ask(nowUs, contact);

@@ -49,7 +49,7 @@ export class Watch {
   readonly #client: WatchClient;
   readonly #subject: WatchSubject;
   readonly #events: WatchEvents;
-  /** It is unknown until the first answer, if the watch begins now. */
+  /** The position is unknown until the first answer, if the watch begins now. */
   #position: Position | null;
   /** The id of the poll in flight; 0 for none. */
   #pollId = 0;

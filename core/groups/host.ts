@@ -59,7 +59,7 @@ const journalBytesMax = 1 << 30;
  */
 export type MakeMember<P extends Process> = (ports: Ports, group: Group, hosts?: Hosts) => P;
 
-/** What the members of a host have in common. */
+/** All members of a host share these options. */
 export interface GroupHostOptions {
   /**
    * Members share one timer, messages and fsyncs, so that there may be thousands, and they may come and go

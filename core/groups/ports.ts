@@ -5,7 +5,7 @@ import type { Group } from './host.ts';
 import { DerivedRandom } from './random.ts';
 import type { Disk, Ports, Timers } from '../ports.ts';
 
-/** What every member gets. */
+/** Builds the ports that every member gets. */
 export function commonPorts(
   ports: Ports,
   { id, voters }: Group,

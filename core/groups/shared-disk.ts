@@ -21,7 +21,7 @@ import type { Done } from './syncs.ts';
 /** A member, as its disk sees it. */
 export interface DiskUser {
   readonly group: number;
-  /** It has left work for `start`. */
+  /** The member has left work for `start`. */
   asked(): void;
   synced(token: number, error: DiskError | null): void;
 }

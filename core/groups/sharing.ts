@@ -1,7 +1,7 @@
 /**
- * What the members of a host share, so that there may be thousands: one timer, messages to the same host
- * (post.ts), fsyncs (shared-disk.ts), and the watch of other hosts (watch.ts). No input costs more if there
- * are more groups.
+ * The members of a host share these parts, so that there may be thousands: one timer, messages to the same
+ * host (post.ts), fsyncs (shared-disk.ts), and the watch of other hosts (watch.ts). No input costs more if
+ * there are more groups.
  */
 import { timings } from '../errors.ts';
 import type { Group } from './host.ts';
@@ -156,7 +156,7 @@ export class GroupSharing {
     this.begin();
     this.#armedAt = never;
     const now = this.#ports.clock.monotonicUs();
-    // What a member sets for now comes as the next event.
+    // A timer that a member sets for now fires in the next event.
     const due: Deadline<SharedMember | null>[] = [];
     for (let one = this.#deadlines.takeDue(now); one !== null; one = this.#deadlines.takeDue(now))
       due.push(one);

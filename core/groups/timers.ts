@@ -13,7 +13,7 @@ export interface Deadline<T> {
    * come.
    */
   queuedAt: number;
-  /** Its index in the heap; −1: it is not there. */
+  /** The deadline's index in the heap; −1: it is not there. */
   place: number;
 }
 

@@ -96,7 +96,7 @@ export class ClientDriver {
       insecure: _insecure,
       ...config
     } = options;
-    // It tells the sessions of clients apart.
+    // This number tells the sessions of clients apart.
     const node = randomInt(2 ** 47);
     this.giveUpUs = config.giveUpUs ?? usualGiveUpUs;
     const servers = [...addresses.keys()];

@@ -39,7 +39,7 @@ export interface WriteOptions {
 
 /** The keys with a prefix. */
 export interface Listing {
-  /** They are sorted by the UTF-16 code units of their keys. */
+  /** The entries are sorted by the UTF-16 code units of their keys. */
   readonly entries: readonly KeyEntry[];
   /** The log index that the listing shows. A watch with this as `after` reports all later changes. */
   readonly index: number;

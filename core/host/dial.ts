@@ -54,7 +54,7 @@ export class Dial {
   readonly #leaveQueue: () => void;
   #socket: Socket | null = null;
   #deadline: NodeJS.Timeout | undefined;
-  /** These come from the certificate of the other end; `null` without TLS. */
+  /** The identities come from the certificate of the other end; `null` without TLS. */
   #identities: readonly Identity[] | null = null;
   #isAccepted = false;
   #hasEnded = false;

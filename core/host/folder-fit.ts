@@ -20,9 +20,9 @@ export interface Owner {
 
 /** The founders of a group, as a start names them. Addresses are in the form of `showAddress`. */
 export interface Founding {
-  /** Their addresses, in the order of their ids; none for a replica that joined its group. */
+  /** The founders' addresses, in the order of their ids; none for a replica that joined its group. */
   readonly peers: readonly string[];
-  /** Their addresses before the group moved. */
+  /** The founders' addresses before the group moved. */
   readonly movedFrom?: readonly string[] | undefined;
 }
 

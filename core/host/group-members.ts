@@ -9,7 +9,7 @@ export interface GroupMember {
   readonly address: string;
   /** A learner has the log and serves reads, and does not vote. */
   readonly role: 'voter' | 'learner';
-  /** It has taken part, as far as the replica that answered knows. */
+  /** The member has taken part, as far as the replica that answered knows. */
   readonly hasStarted: boolean;
 }
 

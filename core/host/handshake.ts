@@ -28,11 +28,11 @@ export interface Start {
 export interface FolderReport {
   /** How many replicas founded the group; 0: this one joined it later. */
   readonly founders: number;
-  /** Its last starts, this one included. */
+  /** The replica's last starts, this one included. */
   readonly starts: readonly Start[];
   /** Where its log ended at this start. */
   readonly lastIndex: number;
-  /** Its log was damaged, so it may end early. */
+  /** The replica's log was damaged, so it may end early. */
   readonly repairing: boolean;
   /** The level of its release (core/level.ts). */
   readonly level: number;
@@ -86,7 +86,7 @@ export type RefusalCode =
   | 'UNKNOWN_ID'
   | 'CLAIMED_ID'
   | 'OLD_BOOT'
-  /** Its folder was put back from a copy. */
+  /** The peer's folder was put back from a copy. */
   | 'OLD_COPY'
   /** One side speaks TLS, and the other one does not. */
   | 'TLS_MISMATCH'
@@ -230,7 +230,7 @@ function readGreeting(r: ByteReader): Greeting {
   };
 }
 
-/** It stands at the end, where older versions do not look. */
+/** The report stands at the end, where older versions do not look. */
 function writeReport(w: ByteWriter, report: FolderReport | null): void {
   if (report === null) return;
   w.u32(report.founders);

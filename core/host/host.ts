@@ -83,7 +83,7 @@ export class Host implements RunningReplica {
   readonly #admin: Admin;
   readonly #log: Log;
   readonly #notice: (line: string) => void;
-  /** Those that `#peers` follows. */
+  /** `#peers` follows these members. */
   #members: Members = nobody;
   /** Connections of clients, by the number that the replica uses for them. */
   readonly #clients = new Map<number, OutQueue>();
@@ -124,7 +124,7 @@ export class Host implements RunningReplica {
     this.#admin = this.#makeAdmin(cluster);
     let recovered = { lastIndex: 0, repairing: false };
     const founding = [...known.addresses.keys()];
-    // Others may have joined since. If there are any, they can repair this replica's log.
+    // Other replicas may have joined since. If there are any, they can repair this replica's log.
     const servers = [...new Set([...founding, id, ...folder.met])];
     this.#replica = new Replica(
       {

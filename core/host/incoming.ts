@@ -29,7 +29,7 @@ const ticksMax = {
 
 /** The process at the other end of a connection. */
 export interface Caller extends Greeting {
-  /** It may change the members and the limits, and take a backup. Without TLS, every client may. */
+  /** The caller may change the members and the limits, and take a backup. Without TLS, every client may. */
   readonly isOperator: boolean;
   /** Logs a line about it, with its address and the name in its certificate, but not too often. */
   complain(text: string): void;
@@ -45,7 +45,7 @@ export interface Receiver {
 export interface IncomingEvents {
   refuses(greeting: Greeting, identities: readonly Identity[] | null): Refusal | null;
   admitted(caller: Caller, queue: OutQueue): Receiver;
-  /** Its incomplete frame takes so many bytes more. */
+  /** The connection's incomplete frame takes so many bytes more. */
   grew(bytes: number): void;
   readonly notice: (text: string) => void;
   closed(): void;
@@ -53,7 +53,7 @@ export interface IncomingEvents {
 
 export class Incoming {
   readonly host: string;
-  /** Its address, and the name in its certificate: `10.0.0.7:41234, client web`. */
+  /** The caller's address, and the name in its certificate: `10.0.0.7:41234, client web`. */
   origin: string;
   /** The TLS socket, once there is one. */
   #socket: Socket;
@@ -61,7 +61,7 @@ export class Incoming {
   readonly #reader = new FrameReader(handshakeBytesMax);
   #identities: readonly Identity[] | null = null;
   #admitted: { readonly name: string; readonly queue: OutQueue; readonly receiver: Receiver } | null = null;
-  /** It was refused or closed, so nothing that it sends counts. */
+  /** The connection was refused or closed, so nothing that it sends counts. */
   #isOver = false;
   #hasSpoken = false;
   #knowsPings = false;
@@ -122,7 +122,7 @@ export class Incoming {
     this.#written = this.#socket.bytesWritten;
   }
 
-  /** They tell TLS from plain text. An idle connection costs no memory for TLS until then. */
+  /** The first bytes tell TLS from plain text. An idle connection costs no memory for TLS until then. */
   #awaitFirstBytes(tls: MutualTls | null): void {
     const socket = this.#socket;
     const look = (): void => {

@@ -15,7 +15,7 @@ import type { FolderReport, Start } from './handshake.ts';
 import { systemCode } from './host-error.ts';
 
 interface Known extends Start {
-  /** Its log was durable and committed up to here. */
+  /** The peer's log was durable and committed up to here. */
   readonly reached: number;
   /** Releases of level 2 did not write it. */
   readonly level?: number;

@@ -50,7 +50,7 @@ export interface RunningReplica {
   readonly term: number;
   /** The leader of that term as far as this replica knows; −1 for none. */
   readonly leader: number;
-  /** Its role, progress and alarms. It asks no other replica. */
+  /** Returns the role, progress and alarms of this replica, without asking another one. */
   status(): ReplicaStatus;
   /** `null` if it has no alarm and serves a linearizable read within a second, which takes a quorum. */
   whyNotReady(): Promise<string | null>;

@@ -24,7 +24,7 @@ export interface HostDisk extends Disk {
 
 /** How to start a replica that founds a group. */
 export interface HostOptions extends StartOptions {
-  /** Its index in `peers`. */
+  /** The replica's index in `peers`. */
   readonly id: number;
   /**
    * Addresses of all replicas that found the group, this one included, in the order of their ids:

@@ -1,7 +1,7 @@
 /** The answer of an operation. The session remembers it and makes a `Reply` of it. */
 export interface Answer {
   readonly value: unknown;
-  /** It only says that the request waits. The final answer comes through `Effects.answer`. */
+  /** The answer only says that the request waits. The final answer comes through `Effects.answer`. */
   readonly waits: boolean;
 }
 

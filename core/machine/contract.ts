@@ -33,8 +33,8 @@ export interface Applied {
 }
 
 /**
- * What can expire: a session, the lease of a lock, a wait, a generation of a barrier. The id names it within
- * its kind; the version is the log index of the entry that started the time.
+ * These things can expire: a session, the lease of a lock, a wait, a generation of a barrier. The id names it
+ * within its kind; the version is the log index of the entry that started the time.
  */
 export type DeadlineKind = 'session' | 'lease' | 'wait' | 'barrier';
 /** A session's id, the name of a lock or barrier, or the index at which a request began to wait. */

@@ -17,11 +17,11 @@ export type FieldKind = ValueKind | `${ValueKind}?`;
 /** The operations of one part of the machine, by `f`. */
 export interface OperationTable {
   readonly [f: string]: {
-    /** Its byte in the log: unique, and at most 127. */
+    /** The operation's byte in the log: unique, and at most 127. */
     readonly tag: number;
     /** In the order in which they are written. */
     readonly fields: { readonly [name: string]: FieldKind };
-    /** It frees resources, so a full log or window must still accept it. */
+    /** The operation frees resources, so a full log or window must still accept it. */
     readonly frees?: boolean;
   };
 }

@@ -36,7 +36,7 @@ export interface Session {
 
 export class Sessions {
   readonly #open = new Map<number, Session>();
-  /** Of all sessions, without their replies. */
+  /** The digest of all sessions, without their replies. */
   digest = 0;
   repliesDigest = 0;
 

@@ -68,7 +68,7 @@ export class MachineState {
     return digest;
   }
 
-  /** These count only while they are in use, because older releases cannot read them. */
+  /** These sections count only while they are in use, because older releases cannot read them. */
   get #newerSections(): readonly Section[] {
     return [
       ...(this.settings.areChanged ? (['settings'] as const) : []),

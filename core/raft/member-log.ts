@@ -6,7 +6,7 @@ import { nobody } from './members.ts';
 import type { Members } from './members.ts';
 
 interface Placed {
-  /** They are in force from this entry on. */
+  /** The members are in force from this entry on. */
   readonly index: number;
   readonly members: Members;
 }

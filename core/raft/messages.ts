@@ -69,7 +69,9 @@ export interface AppendReply {
   readonly type: 'appendReply';
   readonly term: number;
   readonly success: boolean;
-  /** Of the refused append. 0 on success, because an acknowledgement is true whenever it arrives. */
+  /**
+   * The epoch of the refused append. 0 on success, because an acknowledgement is true whenever it arrives.
+   */
   readonly epoch: number;
   /** Success: durable and equal to the leader's log up to here. Refusal: the `prevIndex` that was refused. */
   readonly index: number;

@@ -4,7 +4,7 @@ import type { Sending } from './snapshot-sending.ts';
 
 /** How the leader talks to one follower. */
 export type ProgressMode =
-  /** It is not known where the logs agree: one append at a time. */
+  /** The leader does not know where the logs agree: one append at a time. */
   | 'probe'
   /** The logs agree up to `match`: appends are pipelined. */
   | 'replicate'

@@ -47,7 +47,7 @@ export function startRound(s: RaftState): void {
   } else if (reads.confirming.length === 0) sendRound(s);
 }
 
-/** These reads must include `index`, and may be served. */
+/** The given reads must include `index`, and may be served. */
 function release(
   s: RaftState,
   index: number,

@@ -492,7 +492,7 @@ export const raftRules = {
     return !repairing;
   },
 
-  /** Its acknowledgements do not count for a commitment either, until it has rejoined. */
+  /** A repairing replica's acknowledgements do not count for a commitment either, until it has rejoined. */
   acknowledgementCommits(repairing: boolean): boolean {
     return !repairing;
   },

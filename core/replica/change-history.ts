@@ -18,7 +18,7 @@ export class ChangeHistory {
   from = 0;
   /** Places that were ever taken. It rises with every change, and with every restart of the history. */
   added = 0;
-  /** Those before `#first` were dropped. */
+  /** The changes before `#first` were dropped. */
   #changes: (Change | null)[] = [];
   #first = 0;
   #taken = 0;

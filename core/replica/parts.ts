@@ -6,7 +6,7 @@ import type { Wal } from '../wal/wal.ts';
 import type { Applier } from './applier.ts';
 import type { Replies } from './replies.ts';
 
-/** What the parts of a replica share. */
+/** The parts of a replica share these objects. */
 export interface Parts {
   readonly ports: Ports;
   readonly rules: RaftRules;

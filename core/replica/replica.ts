@@ -74,7 +74,7 @@ export class Replica implements Process {
   /** Recovery's own writes are durable, so votes and acknowledgements may be sent. */
   #ready = false;
   #armedAt = -1;
-  // These are missing if recovery failed. The replica has stopped then.
+  // These parts are missing if recovery failed. The replica has stopped then.
   #wal!: Wal;
   #raft!: RaftNode;
   #snapshots!: Snapshots;
@@ -82,7 +82,7 @@ export class Replica implements Process {
   #watches!: Watches;
   #transfers!: Transfers;
   #changes!: Changes;
-  /** What the world was told last; `null`: it need not know, because the members are fixed. */
+  /** The members that the world heard of last; `null`: it need not know, because the members are fixed. */
   #emittedMembers: Members | null = null;
   #emittedWish: readonly number[] | null = null;
   #emittedDecided: Members | null = null;

@@ -1,4 +1,4 @@
-/** What the log on disk gets and returns. */
+/** The log on disk takes and returns these types. */
 import type { CoreError } from '../errors.ts';
 import type { Disk, FileHandle } from '../ports.ts';
 import type { Entry } from '../raft/entry.ts';
@@ -25,11 +25,11 @@ export interface WriteBatch {
   readonly votedFor: number;
   /** Entries from this index on are removed first; 0: none are. */
   readonly truncateFrom: number;
-  /** They follow the last entry after the truncation, without a gap. */
+  /** The entries follow the last entry after the truncation, without a gap. */
   readonly entries: readonly Entry[];
 }
 
-/** What a log holds: term, vote, and entries base + 1 … base + entries.length. */
+/** A log holds term, vote, and entries base + 1 … base + entries.length. */
 export interface KeptLog {
   readonly term: number;
   /** −1 for none. */

@@ -54,7 +54,7 @@ export interface WalIdentity {
   readonly replica: number;
 }
 
-/** What the records of one batch have in common. */
+/** All records of one batch carry the same stamp. */
 export interface Stamp {
   readonly durableSequence: number;
   readonly file: number;
@@ -145,9 +145,9 @@ const sumTables = makeCrcTables(summedWords * 4);
 const sumOfZeros = crc32cOfWords(new Int32Array(summedWords), 0, summedWords);
 
 /**
- * What the word `at` (counted from `summedFrom`) adds to a header's checksum, by exclusive or. CRC32C is
- * linear, so this depends only on the word and its place. The common words of several records are summed
- * once, and zeros add nothing.
+ * Computes what the word `at` (counted from `summedFrom`) adds to a header's checksum, by exclusive or.
+ * CRC32C is linear, so this depends only on the word and its place. The common words of several records are
+ * summed once, and zeros add nothing.
  */
 function shareOf(at: number, word: number): number {
   const last = (summedWords - 1 - at) * 1024;
@@ -313,7 +313,8 @@ export class RecordHeaders {
 
   /** Checksum of a header with this log's group and replica. */
   #sumOf(words: Int32Array, at: number): number {
-    // These words are all zero in the entry of a command: upper words of numbers, the kinds, and padding.
+    // The following words are all zero in the entry of a command: upper words of numbers, the kinds, and
+    // padding.
     const seldom =
       (words[at + 3] as number) |
       (words[at + 5] as number) |

@@ -70,7 +70,7 @@ export interface CorruptLog {
   readonly file: number;
   readonly sequence: number;
   /**
-   * What is left: term and vote of the last good record (or of the newest segment's header), and the log
+   * The log keeps term and vote of the last good record (or of the newest segment's header), and the log
    * before the first bad record. If a segment's header is bad, no entries are kept, because base and cut are
    * lost. `null` if term and vote are lost.
    */

@@ -83,7 +83,7 @@ export function restartWith(
   };
 }
 
-/** What the replica had acknowledged and lost; `null` for nothing. */
+/** Describes what the replica had acknowledged and lost; `null` for nothing. */
 function lossOf(log: ReadableLog | CorruptLog, snapshot: Snapshot | null, damaged: number): CoreError | null {
   if (log.verdict === 'corrupt') {
     const where = log.sequence === 0 ? 'its header' : `record ${log.sequence}`;

@@ -59,7 +59,7 @@ interface Segment {
 interface NextSegment extends Segment {
   /** Number of the oldest segment that still counts. */
   readonly oldest: number;
-  /** What to report when it has its name; `null` at start. */
+  /** This event is reported when the segment has its name; `null` at start. */
   readonly event: WalEvent | null;
 }
 

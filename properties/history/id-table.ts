@@ -65,7 +65,7 @@ export class IdTable<V extends object | number> {
       const value = values[place];
       if (value === undefined) break;
       const other = ids[place]!;
-      // Its home is at or before the gap.
+      // The other entry's home is at or before the gap.
       if (((place - this.#homeOf(other)) & mask) >= ((place - gap) & mask)) {
         ids[gap] = other;
         values[gap] = value;

@@ -97,7 +97,7 @@ class Holders {
   readonly #releasedAs: NoteNames;
   /** The notes of the holders, by key, the oldest first. */
   readonly #held = new Map<string, Note[]>();
-  /** They count no more, but their release is still theirs. */
+  /** Excused holders no longer count, but a later release still belongs to them. */
   readonly #excused = new Set<Note>();
   readonly #paused = new Set<number>();
   #overlaps: Overlap[] = [];
@@ -138,7 +138,7 @@ class Holders {
   hostEnded(host: number): void {
     const isThere = ({ evidence }: Note): boolean => evidence.node === host;
     this.drop(isThere);
-    // It never woke up, so it did nothing beside the others.
+    // The paused host never woke up, so it did nothing beside the others.
     if (this.#paused.delete(host))
       for (const overlap of this.#overlaps) overlap.notes = overlap.notes.filter((one) => !isThere(one));
   }

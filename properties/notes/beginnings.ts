@@ -31,12 +31,15 @@ export class Beginnings {
     crashed: (_, { at, node }) => void this.#ended.set(node, at),
   };
 
-  /** Of the work that handed in a job: the call that names it, or else the oldest one that is open. */
+  /**
+   * Returns when the work began that handed in a job: the call that names it, or else the oldest one that is
+   * open.
+   */
   ofJob(value: string, { evidence: { at } }: Note): number {
     return this.#asked.get(value) ?? this.#open.values().next().value?.at ?? at;
   }
 
-  /** Of a read: the oldest open call of its client, or the start of its service. */
+  /** Returns when a read began: with the oldest open call of its client, or the start of its service. */
   ofRead({ evidence: { node } }: Note): number {
     for (const call of this.#open.values()) if (call.node === node) return call.at;
     return this.#ended.get(node) ?? 0;

@@ -60,7 +60,7 @@ export function checkNotes(id: string, check: NotesCheck): Property {
     settleMs,
     watch(run) {
       const all: Note[] = [];
-      /** It must not reach the program whose note is being checked. */
+      /** A mistake of the check must not reach the program whose note is being checked. */
       let mistake: Error | null = null;
       const failureOf = (name: string, call: () => unknown): Failure | null => {
         const found = mistake === null ? outcomeOf(id, name, call) : null;

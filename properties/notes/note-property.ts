@@ -1,4 +1,4 @@
-/** What the properties over notes share: they pick notes by name, and count what they have judged. */
+/** The properties over notes all pick notes by name, and count what they have judged. */
 import type { Envelope } from '../../core/observe.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { missingNote } from '../../core/text/note-words.ts';
@@ -14,7 +14,7 @@ import type { NoteNames } from './options.ts';
 export interface NoteSpec {
   readonly id: string;
   readonly sentence: string;
-  /** What it counts as judged, in the plural: `accepted jobs`. */
+  /** The things that the property counts as judged, in the plural: `accepted jobs`. */
   readonly judges: string;
   /** Without these notes it judges nothing. Of each list, one is enough. */
   readonly needs: readonly NoteNames[];
@@ -70,7 +70,7 @@ export class NoteRun {
       for (const listener of this.#listeners.get(name) ?? []) listener(note);
   }
 
-  /** It has judged something. Without that, no report says that it held. */
+  /** The property has judged something. Without that, no report says that it held. */
   tried(): void {
     this.context.count('judged', this.#counter);
   }

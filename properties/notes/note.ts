@@ -3,7 +3,7 @@ import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { noteWords } from '../../core/text/note-words.ts';
 import type { About, Evidence } from '../finding.ts';
 
-/** What a program has said with `record(name, fields)`. */
+/** A program makes a note with `record(name, fields)`. */
 export interface Note {
   readonly name: string;
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- only its author knows the types

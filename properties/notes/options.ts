@@ -5,7 +5,7 @@ import { badProperty } from '../property.ts';
 /** The name of a note, or of several that mean the same. */
 export type NoteNames = string | readonly string[];
 
-/** What all properties over notes take. */
+/** All properties over notes take these options. */
 export interface NoteOptions {
   /** The id of the property in reports, for a scenario that has two of a kind. */
   readonly id?: string;

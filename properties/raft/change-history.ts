@@ -20,7 +20,9 @@ export interface Request extends Roles {
   readonly id: number;
   readonly replaces: number;
   readonly invoked: Evidence;
-  /** Its caller heard that it never began (`failed`), or that the leader stopped it (`given-up`). */
+  /**
+   * The request's caller heard that it never began (`failed`), or that the leader stopped it (`given-up`).
+   */
   denied: { readonly how: 'failed' | 'given-up'; readonly heard: Evidence } | null;
 }
 

@@ -31,7 +31,7 @@ interface Pending {
   file: string;
   end: number;
   lastIndex: number;
-  /** It is also durable when the first `end` bytes of this file of the journal are. */
+  /** The write is also durable when the first `end` bytes of this file of the journal are. */
   copy: { readonly file: string; readonly end: number } | null;
 }
 

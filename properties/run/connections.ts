@@ -28,7 +28,7 @@ export interface Connection {
   readonly port: number;
   /** Counts the client's connections to that server, from 1. Undefined: the attempt did not succeed. */
   number: number | undefined;
-  /** Of both ends. The first one is the attempt to connect. */
+  /** The changes at both ends. The first one is the attempt to connect. */
   readonly changes: Change[];
   readonly ofClient: Flow;
   readonly ofServer: Flow;
@@ -98,7 +98,10 @@ export function isStreamed(message: HttpMessage): boolean {
   return !isComplete(message) || filled.some(({ step }) => step !== filled[0]!.step);
 }
 
-/** Its first line and its body. Of a streamed body, only what came with the head. */
+/**
+ * Returns the first line and the body of a message. A streamed body shows only the part that came with the
+ * head.
+ */
 export function textOfMessage(message: HttpMessage): string {
   const { head, pieces } = message;
   const isCut = isStreamed(message);

@@ -1,5 +1,5 @@
 /**
- * What requests read and write, in the terms of the server that has the data: keys, files, rows of
+ * Finds what requests read and write, in the terms of the server that has the data: keys, files, rows of
  * tables, resources of HTTP services.
  */
 import type { Request } from './requests.ts';
@@ -12,11 +12,11 @@ export interface Access {
   /** The columns that select the rows, with their values; empty: all rows, or no table. */
   readonly where: Readonly<Record<string, string>>;
   readonly writes: boolean;
-  /** It puts a value in place of another, whatever that was: `SET`, but not `INCR` or `RPUSH`. */
+  /** The access puts a value in place of another, whatever that was: `SET`, but not `INCR` or `RPUSH`. */
   readonly replaces: boolean;
   /** The order of the request after which others see what it wrote: the end of its transaction. */
   readonly seen: number;
-  /** Of a key: its value before and after. */
+  /** The value of a key before and after. */
   readonly before?: string | null;
   readonly after?: string | null;
   /** The key ends by itself. */
@@ -24,7 +24,7 @@ export interface Access {
 }
 
 /**
- * What a task reads and writes, in order. What it has rolled back is left out, and what it has not committed.
+ * Lists the reads and writes of a task, in order. Work that it has rolled back or not committed is left out.
  * @param isLeaf whether a request led to no others, so that its server has the data itself
  */
 export function accessesOf(

@@ -25,7 +25,7 @@ export interface DataUse {
   readonly key: string;
   readonly before: string | null;
   readonly after: string | null;
-  /** Of a hash, if it used only these. */
+  /** The fields of a hash, if the request used only these. */
   readonly fields?: readonly string[];
   /** The key ends by itself. */
   readonly isTemporary?: true;
@@ -49,9 +49,12 @@ export interface Request {
   readonly result?: ResultFacts;
   readonly answerFacts?: AnswerFacts;
   readonly text: string;
-  /** Of the parameters of an SQL statement. */
+  /** The values of the parameters of an SQL statement. */
   readonly values: readonly string[];
-  /** Its place among all requests, in the order in which servers took them. One step may take several. */
+  /**
+   * The request's place among all requests, in the order in which servers took them. One step may take
+   * several.
+   */
   readonly order: number;
   /** The indexes in `record.observations` of its taking, and of its answer. */
   readonly observed: number;
@@ -80,7 +83,7 @@ export interface Request {
   readonly wrapper?: string;
   /** A handshake or other chatter of a driver, which went well. */
   readonly isRoutine?: boolean;
-  /** Of HTTP, the short headers that the programs set themselves: `x-tenant: acme, if-match: 7`. */
+  /** The short HTTP headers that the programs set themselves: `x-tenant: acme, if-match: 7`. */
   readonly headers?: string;
   readonly answerHeaders?: string;
   /**
@@ -232,7 +235,7 @@ class Reader {
     if (facts.hasConnectionTransactions === true) request.inTransaction = this.#inTransaction.has(connection);
   }
 
-  /** What both ends wrote says more than the server knew when it took the request. */
+  /** The bytes that both ends wrote say more than the server knew when it took the request. */
   #completeHttp(request: Found, connection: Connection): void {
     const index = this.#taken.get(connection) ?? 0;
     this.#taken.set(connection, index + 1);

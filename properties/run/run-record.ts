@@ -30,11 +30,11 @@ export interface MessageColumns {
   /** The step during which it was sent. */
   readonly step: readonly number[];
   readonly to: readonly number[];
-  /** Its number on its link, from 1. With sender and receiver, this identifies it. */
+  /** The message's number on its link, from 1. With sender and receiver, this identifies it. */
   readonly number: readonly number[];
   /** The number of copies that were sent; 0: lost. */
   readonly copies: readonly number[];
-  /** Its type in one word: `append`. */
+  /** The message's type in one word: `append`. */
   readonly label: readonly string[];
 }
 
@@ -77,7 +77,7 @@ export interface RecordedFault {
   readonly toUs: number;
   /** The event that ended it. */
   readonly endSeq?: number;
-  /** Its number in the plan, and the amounts that the plan gives it. */
+  /** The fault's number in the plan, and the amounts that the plan gives it. */
   readonly episode?: number;
   readonly args?: { readonly [name: string]: number | readonly number[] };
   /** One-way links, `[from, to]`, that were cut; null: unknown. */

@@ -26,7 +26,7 @@ export interface Task {
   readonly isCheck: boolean;
   /** All requests that it led to, in the order in which servers took them. */
   readonly requests: readonly Request[];
-  /** What programs printed while they worked on it. */
+  /** Programs printed these lines while they worked on the task. */
   readonly printed: readonly Line[];
   /** Steps. */
   readonly from: number;

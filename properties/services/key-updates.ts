@@ -45,7 +45,7 @@ function undone(data: string, use: Use, write: Step, uses: readonly Use[], isFil
   const { before, after, how, host } = use;
   if (how !== 'replaced' || before === after) return [];
   const isOwn = ({ step }: Use): boolean => step?.task.id === write.task.id;
-  // What the task itself has written is no base for another value.
+  // A value that the task itself has written is no base for another value.
   const since = uses.findLastIndex((one) => isOwn(one) && one.how !== 'read') + 1;
   const readings = uses.slice(since).filter(isOwn);
   if (readings.length === 0) return [];

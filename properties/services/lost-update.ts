@@ -20,7 +20,7 @@ export function stepOf(task: Task, observation: Observation, envelope: Envelope,
 export interface LostUpdate {
   /** A key, a table or a file. */
   readonly data: string;
-  /** Its column or field. Empty: all of it. */
+  /** The column or field that was lost. Empty: the whole value. */
   readonly part: string;
   /** The columns that identify the row. */
   readonly row: { readonly [column: string]: string };
@@ -32,7 +32,10 @@ export interface LostUpdate {
   /** Where it had read the value itself, and which one. */
   readonly otherRead: readonly [Step, string | undefined] | null;
   readonly write: Step;
-  /** What the task read, what the other one made of it, and what the task wrote. Undefined: nothing. */
+  /**
+   * The value that the task read, the value that the other task made of it, and the value that the task
+   * wrote. Undefined: nothing.
+   */
   readonly values: readonly [
     read: string | undefined,
     changed: string | undefined,

@@ -15,8 +15,8 @@ import { Tasks } from './tasks.ts';
 /** Options of `lostUpdates()`. */
 export interface LostUpdatesOptions {
   /**
-   * What may be overwritten: keys (`last-seen:*`), tables (`sessions`), columns (`members.last_seen`), fields
-   * (`cart:*.note`) and files. `*` stands for any text.
+   * These data may be overwritten: keys (`last-seen:*`), tables (`sessions`), columns (`members.last_seen`),
+   * fields (`cart:*.note`) and files. `*` stands for any text.
    */
   readonly except?: readonly string[];
 }

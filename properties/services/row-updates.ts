@@ -28,7 +28,7 @@ interface Change {
   readonly step: Step | null;
   readonly host: number;
   readonly statement: RowFacts;
-  /** What its task had read. */
+  /** The earlier reading of the task that made the change. */
   readonly reading: Reading | undefined;
   /** The end of its transaction. Null: it had none. */
   commit: Step | null;
@@ -51,7 +51,7 @@ interface Snapshot {
 
 const RESULTS_MAX = 200;
 
-/** What a transaction has done so far. */
+/** The work of a transaction so far. */
 interface Transaction {
   readonly changes: Change[];
   readonly lost: LostUpdate[];
@@ -137,7 +137,7 @@ export class RowUpdates {
     this.#results.push({ host, since, mayRead });
     if (this.#results.length > RESULTS_MAX) this.#results.shift();
     if (task === null || step === null) return;
-    // What the task writes next may depend on the latest result.
+    // The task's next write may depend on the latest result.
     const kept = known.filter((one) => !mayRead(one));
     const read =
       statement?.kind !== 'select'

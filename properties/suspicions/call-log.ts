@@ -27,7 +27,7 @@ export interface Call {
   readonly began: Evidence;
   readonly requests: Request[];
   readonly writes: Write[];
-  /** Of its last copy; null while one is open. */
+  /** The end of the call's last copy; null while one is open. */
   end: Evidence | null;
   outcome: Outcome | null;
   copies: number;
@@ -41,7 +41,7 @@ export interface Request extends IndexedRequest {
   readonly copy: number | null;
   answeredAt: number | null;
   status: number | null;
-  /** It got an error that is not its own fault, or a fault hit its answer. */
+  /** The request got an error that is not its own fault, or a fault hit its answer. */
   hasFailed: boolean;
 }
 
@@ -64,7 +64,7 @@ export interface Trouble {
   readonly hosts: readonly number[];
   readonly fromUs: number;
   toUs: number;
-  /** It only delays or splits messages. */
+  /** The fault only delays or splits messages. */
   readonly isMild?: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** What a system does in a calm run, as plain data. Plans keep it, so that a repro judges as its run did. */
+/**
+ * Habits are what a system does in a calm run, as plain data. Plans keep them, so that a repro judges as its
+ * run did.
+ */
 import type { Envelope, Observation, ObservationOf } from '../../core/observe.ts';
 import type { RequestHabits } from './amplified.ts';
 import { learnRequests } from './amplified.ts';

@@ -19,7 +19,7 @@ export interface Part {
   readonly servers: readonly number[];
   /** The positions of the parts that always come after it. */
   readonly before: readonly number[];
-  /** It may come after the end of the call, as the work of a queue does. */
+  /** The part may come after the end of the call, as the work of a queue does. */
   readonly isLate: boolean;
 }
 

@@ -20,7 +20,7 @@ export interface OnceHabits {
 const WITHOUT_FAULT =
   'No fault explains it: background work ran twice. Does it outlast its lock, or block the event loop?';
 const SAMPLES_LEAST = 3;
-/** Of background work, whose values may be equal by chance. */
+/** Background work needs more samples, because its values may be equal by chance. */
 const BACKGROUND_LEAST = 8;
 /** Two calls this far apart may both be meant. */
 const RETRY_US = 10_000_000;

@@ -1,6 +1,6 @@
 /**
- * What readers of a CI report need, who have a checkout and not the files of the run: where the check failed,
- * the step that decided, and a command that finds the violation again.
+ * Readers of a CI report have a checkout, but not the files of the run. They need the place where the check
+ * failed, the step that decided, and a command that finds the violation again.
  */
 import type { Finding } from '../../properties/finding.ts';
 import { goOnCommand, rerunCommand } from '../words/commands.ts';

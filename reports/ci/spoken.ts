@@ -43,7 +43,7 @@ export function spokenIn({ node, text, message }: DiagramStep, run: RunHosts): S
   const answer = /^was answered: (.*)$/.exec(text)?.[1];
   if (answer !== undefined) return { from, to: node, arrow: '-->>', text: answer };
   if (label === 'request' && carriedOut.test(text)) return { from, to: node, text };
-  // What a program does on a message is its own affair: the message is a step of the story if it matters.
+  // A program's reaction to a message is its own affair: the message is a step of the story if it matters.
   if (run.hostNames !== undefined) return note;
   const [, did = text] = caused.exec(text) ?? [];
   return { from, to: node, text: `${label} → ${did}` };

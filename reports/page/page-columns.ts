@@ -224,7 +224,7 @@ const derive: { readonly [D in Derived]: (events: EventTable, messages: MessageT
 
 const derivable = Object.keys(derive) as Derived[];
 
-/** Those that are as the others tell. */
+/** Finds the columns that follow from the others. */
 function derivedOf(events: EventTable, messages: MessageTable): Derived[] {
   const columns: { readonly [D in Derived]: readonly number[] } = { ...messages, previous: events.previous };
   return derivable.filter((name) => {

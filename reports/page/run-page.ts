@@ -25,11 +25,11 @@ export interface RunPage {
   /** The two observations that do not fit; null where nothing was violated, or they say nothing new. */
   readonly pair: ConflictPair | null;
   readonly story: Story;
-  /** Of programs: what runs with one change each have shown. */
+  /** The results of runs with one change each. Only runs of programs have them. */
   readonly explanation?: Explanation;
   /** The command that goes on with these experiments, if their budget ended. */
   readonly goOn?: string;
-  /** What to do about it, if transactions that overlap are the cause. */
+  /** Advice for the user, if transactions that overlap are the cause. */
   readonly isolation?: string;
   /**
    * By step of the story, its place in `timeline.events`; -1 where it is none (a fault that was a step of no
@@ -38,7 +38,7 @@ export interface RunPage {
   readonly storyEvents: readonly number[];
   readonly timeline: Timeline;
   readonly linearizability: PlacedHistory | null;
-  /** What programs did around the violation; absent if the run had none. */
+  /** The work of programs around the violation; absent if the run had none. */
   readonly services?: ServiceWork;
   readonly whatIf: WhatIf | null;
   /** Why not, as the rest of a sentence, where there is more to say than that nobody asked. */
@@ -265,7 +265,7 @@ export interface OperationTable {
  */
 export interface FaultSpan {
   readonly fault: string;
-  /** Of programs: what it did, in plain words with its amount. */
+  /** In a run of programs, the label says what the fault did, in plain words with its amount. */
   readonly label?: string;
   readonly hosts: readonly number[];
   readonly sides: readonly (readonly number[])[] | null;

@@ -1,4 +1,4 @@
-/** What runs have counted, by section and key. `../terminal/counter-lines.ts` puts them into words. */
+/** Runs keep counters, by section and key. `../terminal/counter-lines.ts` puts them into words. */
 import { withFewErrors } from './call-errors.ts';
 
 /** The counts of one section, by key. */
@@ -6,7 +6,7 @@ export interface Counts {
   readonly [key: string]: number;
 }
 
-/** What runs have counted, such as the results of calls and the pairs of a sweep. */
+/** The counts of runs, such as the results of calls and the pairs of a sweep. */
 export interface Counters {
   readonly [section: string]: Counts;
 }

@@ -195,7 +195,7 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     reach,
     unserved,
     virtualUs: Math.round(document.virtualMs * 1000),
-    // Of schema 4 nothing else is known than that a fault fired, and that there was a run.
+    // Schema 4 says only that a fault fired, and that there was a run.
     touched: document.touched ?? { ...faults },
     counts: { ...document.counts, activeRuns: document.counts.activeRuns ?? seeds },
     counters: document.counters,
@@ -232,7 +232,7 @@ function fromViolationRun(
     file,
     test,
     ...ignoredIn(counters),
-    // What JSON does not hold is absent, never undefined.
+    // A field that JSON does not hold is absent, never undefined.
     finding: reported.finding as Finding,
     inForce: reported.inForce.map((fault) => ({ ...fault, toUs: fault.toUs ?? Infinity })),
   };

@@ -190,7 +190,7 @@ export const repro = z.looseObject({
    * How often the same faults and operations showed the violation with other seeds, when the repro was made.
    */
   otherSeeds: z.looseObject({ runs: count, violated: count }).optional(),
-  /** What experiments have shown about a run of programs. A replay of the same code prints it again. */
+  /** The results of experiments on a run of programs. A replay of the same code prints them again. */
   explained: z.looseObject({ story, explanation }).optional(),
 });
 

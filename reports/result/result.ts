@@ -33,7 +33,7 @@ const violation = z.strictObject({
 
 const side = z.looseObject({ answer: z.string(), reason: z.string(), entry: count.optional() });
 
-/** What broke, with the observations that prove it. Properties of users may say more. */
+/** A finding says what broke, with the observations that prove it. Properties of users may say more. */
 const finding = z.looseObject({
   property: z.string(),
   rule: z.string().optional(),
@@ -148,7 +148,7 @@ const scenario = z.strictObject({
   /** The user's file that holds it, and the line; null for the catalogue's. */
   file: z.string().nullable(),
   line: z.int().positive().nullable(),
-  /** Of the built files and the user's own. */
+  /** The digest of the built files and the user's own. */
   digest: z.string().nullable(),
   firstSeed: seed,
   /** Seeds asked for, of this shard. */
@@ -171,7 +171,7 @@ const scenario = z.strictObject({
   optionalFaults: z.array(z.string()).optional(),
   /** Bound of `progress`; null where that is not watched. */
   progressBoundUs: us.nullable(),
-  /** What it means to have reached what it names, of those that say so. */
+  /** A sentence explains each reach that has one. */
   reachSentences: z.array(z.strictObject({ name: z.string(), sentence: z.string() })),
   violations: z.array(violation),
   /** The test that ran it, of those that no `run` did. */
@@ -184,9 +184,9 @@ const scenario = z.strictObject({
   elapsedMs: z.number().nonnegative(),
   hash,
   counts,
-  /** What runs have counted, by section and key. */
+  /** The counts of the runs, by section and key. */
   counters: named(byName).optional(),
-  /** They change no verdict. */
+  /** Suspicions change no verdict. */
   suspicions: z.array(suspicion).optional(),
   /** Why no operation succeeded, in the lowest seed that knows. */
   unserved: z.strictObject({ seed, why: z.string() }).optional(),

@@ -69,7 +69,7 @@ export interface SeedOutcome extends Readonly<
   readonly findings: readonly Finding[];
   /** The first of each kind, in order of detection. */
   readonly suspicions?: readonly Suspicion[] | undefined;
-  /** What its properties and the run itself have counted. */
+  /** The counts of the run and of its properties. */
   readonly counters?: Counters | undefined;
   /** Properties whose search ran out of budget, with the sentence. */
   readonly undecided: readonly { readonly property: string; readonly message: string }[];
@@ -82,12 +82,12 @@ export interface SeedOutcome extends Readonly<
   readonly lastEvents: readonly EventData[];
   /** The story of the first finding, if its run could be recorded. */
   readonly story?: Story | undefined;
-  /** What experiments have shown, if a repro has kept it. */
+  /** The results of experiments, if a repro has kept them. */
   readonly explanation?: Explanation | undefined;
-  /** What to do about it, if transactions that overlap are its cause. */
+  /** Advice for the user, if transactions that overlap are the cause. */
   readonly isolation?: string | undefined;
   /**
-   * Of programs: the operations of clients that the story is about.
+   * The story of a run of programs is about these operations of clients.
    * @internal
    */
   readonly calls?: StoryCalls | undefined;
@@ -100,11 +100,11 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly lastEvents: readonly EventData[];
   /** The story. If a run has several findings, only the first one has it. */
   readonly story?: Story | undefined;
-  /** Of programs: the operations of clients that the story is about. */
+  /** The story of a run of programs is about these operations of clients. */
   readonly calls?: StoryCalls | undefined;
-  /** What to do about it, if transactions that overlap are the cause. */
+  /** Advice for the user, if transactions that overlap are the cause. */
   readonly isolation?: string | undefined;
-  /** Of programs: what runs with one change each have shown. */
+  /** The results of runs with one change each. Only runs of programs have them. */
   readonly explanation?: Explanation | undefined;
   /** Set if this run was shrunk: the run in which the violation was found. */
   readonly shrunkFrom?: ShrunkFrom;

@@ -15,11 +15,11 @@ export interface ConflictStep {
   readonly observation: Observation | null;
 }
 
-/** What a violation is about: numbers and names in the finding, and in the observations that prove it. */
+/** A violation is about the numbers and names in the finding, and in the observations that prove it. */
 const nothing = () => ({
   /** The hosts of the conflict, the senders of its messages, and the clients that requested its entries. */
   hosts: new Set<number>(),
-  /** Of the log. */
+  /** The indexes of log entries. */
   indexes: new Set<number>(),
   terms: new Set<number>(),
   /** Locks, barriers and keys. */
@@ -40,7 +40,7 @@ export interface Subject extends Readonly<Gathered> {
   readonly ofElection: boolean;
 }
 
-/** What the rules of a story look at. */
+/** The rules of a story read these sources. */
 export interface StorySources {
   readonly record: RunRecord;
   readonly causes: Causes;

@@ -1,4 +1,4 @@
-/** What experiments have shown about a violation in a run of programs, as plain data. */
+/** An explanation holds what experiments have shown about a violation in a run of programs, as plain data. */
 import type { Story } from './step.ts';
 
 /** Something that had not ended when the violation was found. */
@@ -16,7 +16,7 @@ export interface Wait {
 
 /** The nearest run that holds, from where it parts from the failing run. */
 export interface Beside {
-  /** What was changed: `worker crashes 310 ms later`. */
+  /** The change between the two runs: `worker crashes 310 ms later`. */
   readonly change: string;
   /**
    * The steps of both runs, each in its own order of time. A failing step has its number in the story, or 0.

@@ -149,7 +149,7 @@ const lossLingersUs = 500_000;
 interface Silence {
   readonly place: number;
   readonly silentUs: number;
-  /** It lasted until the end of the conflict. */
+  /** The silence lasted until the end of the conflict. */
   readonly goesOn: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** What experiments have shown: both runs side by side, what still waits, and the condition. */
+/** Prints the results of experiments: both runs side by side, what still waits, and the condition. */
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Beside, Explanation, Wait } from '../story/explanation.ts';
 import { cut } from '../story/programs/request-words.ts';

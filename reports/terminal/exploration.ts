@@ -1,4 +1,4 @@
-/** What an exploration covered and found, in words. */
+/** Puts into words what an exploration covered and found. */
 import { columns, counted, duration, exact, hanging, instant, label, short, wrap } from '../words/figures.ts';
 import type { Style } from '../words/style.ts';
 

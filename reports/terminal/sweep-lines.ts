@@ -34,7 +34,7 @@ export function unsweptLines(counts: Counts, { counters }: Pick<ScenarioTally, '
   ]);
 }
 
-/** Its end has the line that sent it. */
+/** Cuts out the middle, because the end of a pair names the line that sent it. */
 function shortened(pair: string): string {
   return pair.length <= TEXT_MAX ? pair : `${pair.slice(0, TEXT_MAX - 42)} … ${pair.slice(-39)}`;
 }

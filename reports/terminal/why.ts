@@ -22,7 +22,7 @@ const maxSeedsNamed = 6;
 
 const maxHostsFocused = 3;
 
-/** What to type next, as the last lines. */
+/** The last lines say what to type next. */
 type NextSteps = (violation: ExplainedViolation) => readonly string[];
 
 /**
@@ -174,7 +174,7 @@ function whatLed(violation: ExplainedViolation): string[] {
   });
 }
 
-/** What to do about it, if that is known. */
+/** Says what to do about the violation, if that is known. */
 export function advice({ isolation }: ExplainedViolation): string[] {
   return isolation === undefined ? [] : hanging(label('isolation'), isolation);
 }

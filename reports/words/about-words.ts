@@ -11,7 +11,7 @@ export function formatAbout(about: About = {}): string {
     .join(', ');
 }
 
-/** Of a program that ended, "expected" and "observed" only repeat the message. */
+/** For a program that ended, "expected" and "observed" only repeat the message. */
 export function sidesRepeatMessage(
   { property }: Finding,
   { hostNames }: Pick<RunHosts, 'hostNames'>,

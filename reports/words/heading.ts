@@ -1,4 +1,4 @@
-/** What heads a violation in reports for people. */
+/** Builds the heading of a violation in reports for people. */
 import type { Finding } from '../../properties/finding.ts';
 import { oneLine } from './visible-text.ts';
 

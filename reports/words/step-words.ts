@@ -75,7 +75,7 @@ function durableIndex(record: RunRecord, step: number): number | null {
 /** Observations of all hosts that are looked through for one fsync. */
 const lookBackMax = 20_000;
 
-/** What the host of a step observed before it, the last first. */
+/** Lists what the host of a step observed before it, the last first. */
 function* observedBefore({ steps, observations }: RunRecord, step: number): Iterable<ObservedStep> {
   const before = countWhile(observations.length, (i) => observations[i]!.step < step);
   for (let i = before - 1; i >= Math.max(0, before - lookBackMax); i -= 1)

@@ -8,7 +8,7 @@ export interface Command {
   readonly about: string;
   readonly options: { readonly [name: string]: Options };
   readonly example?: readonly [command: string, about: string];
-  /** Its exit codes, if they are not the usual ones. */
+  /** The command's exit codes, if they are not the usual ones. */
   readonly exits?: string;
 }
 

@@ -13,7 +13,7 @@ import { testLine } from '../engine/project/definition-line.ts';
 
 /** A test, and its full name including its suites. */
 export interface CurrentTest {
-  /** Its own name; empty if it is not clear which of several tests it is. */
+  /** The test's own name; empty if it is not clear which of several tests it is. */
   readonly test: ScenarioTest;
   readonly fullName: string;
 }

@@ -1,4 +1,7 @@
-/** What differs between fast-check 4 and 5. Version 5 has no `stream`, no `check` and no default export. */
+/**
+ * Bridges the differences between fast-check 4 and 5. Version 5 has no `stream`, no `check` and no default
+ * export.
+ */
 import * as fc from 'fast-check';
 
 const onlyIn4: Partial<Pick<typeof fc, 'stream' | 'check'>> = fc;

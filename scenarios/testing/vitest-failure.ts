@@ -18,7 +18,7 @@ import { shrinkInTest } from './vitest-shrink.ts';
 
 export interface FailedCall {
   readonly scenario: Scenario;
-  /** It has the failing seed. */
+  /** The tally has the failing seed. */
   readonly tally: ScenarioTally;
   readonly first: number;
   readonly test: ScenarioTest | null;

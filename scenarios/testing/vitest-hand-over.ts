@@ -34,7 +34,7 @@ export interface HandOver {
   readonly shrunk?: ShrunkRun | undefined;
 }
 
-/** What is known of a call only at its end. */
+/** These facts about a call are known only at its end. */
 export type CallEnd = Pick<HandOver, 'failure' | 'hash' | 'page' | 'pageProblem' | 'shrunk'>;
 
 let calls = 0;

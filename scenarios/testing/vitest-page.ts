@@ -45,7 +45,7 @@ export function testPage(
   });
 }
 
-/** It asks for no what-if. */
+/** A test's page has no what-if. */
 export function requestOfTest(
   test: ScenarioTest,
   seed: number,

@@ -98,7 +98,7 @@ async function pageFrom(
   );
   const isSame = result.hash === (known?.hash ?? hash);
   if (finding === undefined || drawn === null || made === undefined || !isSame) return null;
-  // It is made again, because only the replay has shown this process which secrets to mask.
+  // The repro is made again, because only the replay has shown this process which secrets to mask.
   const repro =
     shrunk === undefined
       ? makeRepro(ref, { ...result, findings: [finding] }, drawn.plan, drawn.seedEpoch, ended)

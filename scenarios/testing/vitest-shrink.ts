@@ -26,7 +26,7 @@ export interface ShrunkInTest {
   readonly problem: string | null;
 }
 
-/** What the search has found so far. */
+/** The results of the search so far. */
 interface Known {
   smaller?: SmallerRun;
   shrunk?: ShrunkRun;

@@ -14,7 +14,7 @@
 export type Deviation =
   /** The message that is next is lost. */
   | { readonly point: number; readonly kind: 'lost'; readonly host: number }
-  /** What is next, at this host, comes after everything else that waits for the host now. */
+  /** The next event of this host comes after everything else that waits for the host now. */
   | { readonly point: number; readonly kind: 'overtaken'; readonly host: number }
   /** This timer fires now: before what is next for its host, or before timers that are due earlier. */
   | { readonly point: number; readonly kind: 'timeout'; readonly host: number; readonly key: number }

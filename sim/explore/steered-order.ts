@@ -26,11 +26,11 @@ export interface Scout {
 
 export class SteeredOrder extends Scheduler {
   readonly world: World;
-  /** What happens next, in this order. Timers fire when it is empty. */
+  /** These entries happen next, in this order. Timers fire when the list is empty. */
   due: Entry[] = [];
   /** The number of decisions so far. */
   point = 0;
-  /** What the world handles, or has handled last. */
+  /** The entry that the world handles, or has handled last. */
   current: Entry | null = null;
   /** The host that is down. */
   down = NONE;

@@ -147,7 +147,7 @@ export function storm(options: {
       'give one kind a weight of 1',
     );
   }
-  // These two have no defaults.
+  // These two options have no defaults.
   checkSpan('everyMs', everyMs);
   checkSpan('lastMs', lastMs);
   return {
@@ -155,7 +155,7 @@ export function storm(options: {
     drawEpisodes(context) {
       const { random, weatherUs } = context;
       const drafts: (EpisodeDraft & { fault: string })[] = [];
-      /** Of the faults that are still in force. */
+      /** The ends of the faults that are still in force. */
       let endsUs: number[] = [];
       let atUs = drawUs(everyMs, random);
       while (atUs < weatherUs) {

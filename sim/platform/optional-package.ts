@@ -9,7 +9,7 @@ export function findOptional(name: string): string | null {
     try {
       return createRequire(from).resolve(name);
     } catch {
-      // It is not there.
+      // The package is not there.
     }
   }
   return null;

@@ -26,7 +26,10 @@ export function realFolder(): string {
   return slashed(cwd());
 }
 
-/** What follows the folder in a path: `/src/main.ts`, or nothing. Null: the path is elsewhere. */
+/**
+ * Returns the part that follows the folder in a path: `/src/main.ts`, or nothing. Null: the path is
+ * elsewhere.
+ */
 export function restIn(given: string, folder: string): string | null {
   if (given === folder) return '';
   const end = folder.endsWith('/') ? folder.length - 1 : folder.length;

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 
 const { lstatSync, readdirSync, readFileSync, realpathSync, statSync } = fs;
 
-/** What a read can learn of a path. Times are left out: programs do not see the real ones. */
+/** A read can learn these things about a path. Times are left out: programs do not see the real ones. */
 const looks = {
   content: (path: string): string => createHash('sha256').update(readFileSync(path)).digest('base64'),
   names: (path: string): string => readdirSync(path).sort().join('/'),

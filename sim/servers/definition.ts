@@ -14,12 +14,15 @@ export interface ServerDefinition<Request = unknown> {
      * - `third-party`: others keep it running. Only its connections and responses get faults.
      */
     readonly role: 'database' | 'third-party';
-    /** It knows the servers of these names by address, so no fault moves them while it is in the system. */
+    /**
+     * The server knows the servers of these names by address, so no fault moves them while it is in the
+     * system.
+     */
     readonly knowsByAddress?: readonly string[];
   };
   /** Missing: `init app` never writes it into a scenario. */
   readonly detection?: Detection;
-  /** It passes requests on. Stories follow them through it, as through any program. */
+  /** The server passes requests on. Stories follow them through it, as through any program. */
   readonly isProxy?: boolean;
   /** Loads what the server needs from the real machine, before a set-up runs it. */
   prepare?(): void;

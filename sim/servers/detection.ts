@@ -13,7 +13,10 @@ export interface Signs {
 }
 
 export interface Detection extends Signs {
-  /** It decides the server's place in the scenario, and whether migrations and seed scripts run for it. */
+  /**
+   * The kind of data decides the server's place in the scenario, and whether migrations and seed scripts run
+   * for it.
+   */
   readonly holds: 'tables' | 'documents' | 'keys' | 'mail';
   /** Matches the upper-case names of the variables that configure it. */
   readonly variable: RegExp;
@@ -21,7 +24,9 @@ export interface Detection extends Signs {
   readonly host: string;
   readonly port: number;
 
-  /** Of those variables, these cannot mean another server. With an address, they prove that it is used. */
+  /**
+   * The variables that match this cannot mean another server. With an address, they prove that it is used.
+   */
   readonly ownVariable?: RegExp;
   /** Matches variables that switch on another way to run it, and that a run leaves unset. */
   readonly unwantedVariable?: RegExp;

@@ -1,4 +1,4 @@
-/** What the program of a built-in server may ask of the simulator. `attach.ts` is the other side. */
+/** The program of a built-in server may ask the simulator for these things. `attach.ts` is the other side. */
 import process from 'node:process';
 import type { Tracer } from '../guest/index.ts';
 import type { HeldStatements } from '../held-statements.ts';
@@ -27,7 +27,7 @@ export interface Simulator {
   readonly below: (bound: number) => number;
   /** A value that outlives the program, as its files do. Only the first boot calls `make`. */
   kept<T extends object>(make: () => T): T;
-  /** What `save` has returned at the end of the set-up; undefined without one. */
+  /** Returns the value that `save` has returned at the end of the set-up; undefined without one. */
   setUpData(): unknown;
   /** Lets a set-up keep the server's data for the runs. */
   saveData(save: () => unknown): void;

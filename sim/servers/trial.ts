@@ -4,7 +4,7 @@
  */
 
 export interface Trial {
-  /** These transactions are SERIALIZABLE. */
+  /** The trial makes some transactions SERIALIZABLE. */
   readonly serializable?: {
     /** The requests that begin them. */
     readonly begunBy: ReadonlySet<string>;

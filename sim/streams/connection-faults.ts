@@ -1,4 +1,4 @@
-/** What faults do to single connections of programs. They act on both ends at the same instant. */
+/** These faults hit single connections of programs. They act on both ends at the same instant. */
 import type { Observation } from '../../core/ports.ts';
 import type { Host } from '../host.ts';
 import type { Connection } from './connection.ts';
@@ -82,7 +82,7 @@ export class ConnectionFaults {
     }
   }
 
-  /** Its server has closed a connection because of a fault. */
+  /** A server has closed the connection because of a fault. */
   closed(name: string): void {
     this.#report(this.#endsOf(name), 'closed');
   }

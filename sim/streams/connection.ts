@@ -191,7 +191,7 @@ export class Connection<D extends Data = Uint8Array> {
    * data causes a reset, as on Linux.
    */
   close(): void {
-    // What a fault holds has not arrived yet.
+    // Data that a fault holds have not arrived yet.
     if (this.#state === 'greeting' || this.#incoming.unread > (this.#hold?.length ?? 0)) this.reset();
     else {
       this.events = unheard;

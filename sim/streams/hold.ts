@@ -1,6 +1,6 @@
 /**
- * What has reached one end of a connection while a fault keeps it from the program. TCP has acknowledged it,
- * as a slow proxy would, so nothing times out.
+ * A hold stores what has reached one end of a connection while a fault keeps it from the program. TCP has
+ * acknowledged it, as a slow proxy would, so nothing times out.
  */
 import type { Data, Piece } from './segment.ts';
 

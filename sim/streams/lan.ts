@@ -13,15 +13,15 @@ const MOVES_MAX = 255;
 /** The id of the fault that gives hosts new addresses. */
 export const NEW_ADDRESS = 'new-address';
 
-/** What a fault does to a host for a while. */
+/** A fault gives a host this trouble for a while. */
 export type Trouble =
   /** Writes from and to it arrive in multiples of so many bytes. */
   | { readonly kind: 'splits-writes'; readonly bytes: number }
   /** Other hosts cannot connect to it. */
   | { readonly kind: 'refuses-connections' }
-  /** It closes so many connections of other hosts as soon as it has accepted them. */
+  /** The host closes so many connections of other hosts as soon as it has accepted them. */
   | { readonly kind: 'closes-connections'; readonly count: number }
-  /** Its lookups of names fail, or get no answer for so long. */
+  /** The host's lookups of names fail, or get no answer for so long. */
   | { readonly kind: 'lookups-fail' }
   | { readonly kind: 'lookups-wait'; readonly durationUs: number }
   /** The name server has no address for it. */
@@ -151,7 +151,7 @@ export class Lan {
     return active !== undefined;
   }
 
-  /** Of several, the oldest counts. */
+  /** If a host has several troubles of a kind, the oldest counts. */
   #on<K extends Trouble['kind']>(host: number, kind: K): Active<Trouble & { kind: K }> | undefined {
     const found = this.#active.find((one) => one.host === host && one.trouble.kind === kind);
     return found as Active<Trouble & { kind: K }> | undefined;

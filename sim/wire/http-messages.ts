@@ -4,9 +4,9 @@ import { joined } from './bytes.ts';
 import { formatPayload } from './format.ts';
 import type { Part } from './part.ts';
 
-/** What the two directions must know of each other. */
+/** The two directions must know these facts about each other. */
 export interface Exchange {
-  /** Of the requests that have no answer yet. */
+  /** The methods of the requests that have no answer yet. */
   readonly methods: string[];
   /** The protocol that has replaced HTTP. */
   upgrade: 'websocket' | 'other' | null;

@@ -6,8 +6,8 @@ export interface Part {
   readonly from: number;
   readonly to: number;
   readonly text: string;
-  /** Of a head: the headers that tell something about the program. */
+  /** The headers of a head that tell something about the program. */
   readonly headers?: string;
-  /** It completes an HTTP message. */
+  /** The part completes an HTTP message. */
   readonly isLast?: boolean;
 }

@@ -6,7 +6,7 @@ export interface DescribedRequest {
   readonly text: string;
   /** The values of parameters, which stand in the text as `$1`, `$2` … */
   readonly values?: readonly string[];
-  /** It only prepares a statement, which another request will run. */
+  /** The request only prepares a statement, which another request will run. */
   readonly isPreparation?: boolean;
   readonly facts: RequestFacts;
 }

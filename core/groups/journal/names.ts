@@ -1,6 +1,6 @@
 /** The names of the journal's files. */
 
-/** It stands beside the folders of the groups, whose names are numbers. */
+/** The journal's folder stands beside the folders of the groups, whose names are numbers. */
 export const journalFolder = 'journal';
 
 /** Names sort by age, and no name is used twice. */

@@ -15,7 +15,7 @@ export interface TlsFiles {
   readonly ca: string;
   /** This process's certificate, followed by those of intermediate authorities. */
   readonly cert: string;
-  /** Its private key, without a passphrase. */
+  /** The certificate's private key, without a passphrase. */
   readonly key: string;
 }
 

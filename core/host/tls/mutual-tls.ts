@@ -26,7 +26,7 @@ const handshakesInTurn = 2;
  */
 const yieldedTurnsMax = 32;
 
-/** It names the other end, or has a sentence about "its certificate" that says what is wrong. */
+/** A verdict names the other end, or has a sentence about "its certificate" that says what is wrong. */
 export type Verdict = { readonly identities: readonly Identity[] } | { readonly problem: string };
 
 export interface HandshakeEvents {
@@ -40,7 +40,7 @@ export class MutualTls {
   readonly #trusted = new Map<TLSSocket, number>();
   /** Handshakes that callers have begun, by `endsOf` their connections. */
   readonly #accepting = new Map<string, HandshakeEvents>();
-  /** Those that have not been answered yet. */
+  /** These connections have not been answered yet. */
   readonly #waiting = new Set<Socket>();
   #answering: NodeJS.Immediate | null = null;
   #hasNewcomer = false;

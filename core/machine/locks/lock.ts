@@ -39,7 +39,7 @@ export interface Lock {
   readonly name: string;
   owner: Owner | null;
   readonly queue: LockRequest[];
-  /** Its part of the digest. */
+  /** The lock's part of the digest. */
   hash: number;
 }
 

@@ -52,7 +52,7 @@ export class EphemeralKeys {
     this.digest ^= hashOf(key, session);
   }
 
-  /** They are sorted, because a replica that has restored a snapshot met them in another order. */
+  /** The keys are sorted, because a replica that has restored a snapshot met them in another order. */
   keysOf(session: number): readonly string[] {
     return [...(this.#keysOf.get(session) ?? [])].sort(byCodeUnit);
   }

@@ -59,7 +59,7 @@ export function isRegisterValue(value: unknown): value is RegisterValue {
 interface Register {
   value: RegisterValue;
   version: number;
-  /** Its part of the digest. */
+  /** The register's part of the digest. */
   hash: number;
   readonly keyHash: number;
 }
@@ -113,7 +113,7 @@ export class Registers {
     for (const key of this.ephemeral.keysOf(session)) this.#remove(index, key, effects);
   }
 
-  /** It looks at every key, so its cost grows with the size of the group. */
+  /** A listing looks at every key, so its cost grows with the size of the group. */
   list(prefix: string, after: string | undefined): Page {
     const keys: string[] = [];
     for (const key of this.#keys.keys()) if (this.#rules.isListed(key, prefix, after)) keys.push(key);

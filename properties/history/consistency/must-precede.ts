@@ -17,9 +17,9 @@ export type Why =
   | 'same process'
   | 'shown'
   | 'version'
-  /** It precedes `via`, which shows the other. */
+  /** The earlier item precedes `via`, which shows the later one. */
   | 'not shown'
-  /** It shows `via`, which the other overwrote. */
+  /** The earlier item shows `via`, which the later one overwrote. */
   | 'overwritten';
 
 /** One item that must precede another, by position. */
@@ -61,7 +61,7 @@ const workMax = 400_000_000;
 interface LaneWrites {
   readonly lane: number;
   readonly items: readonly number[];
-  /** Their positions in the lane. */
+  /** The writes' positions in the lane. */
   readonly ats: readonly number[];
 }
 

@@ -9,7 +9,7 @@ import type { Operation } from '../history.ts';
 export interface Item extends Placed {
   /** −1: it need not take effect. */
   readonly lane: number;
-  /** Its position in its lane. */
+  /** The item's position in its lane. */
   readonly at: number;
   /** How many operations of other lanes precede it. */
   readonly needs: readonly { readonly lane: number; readonly count: number }[];

@@ -19,7 +19,7 @@ export interface Version {
   readonly object: number;
   /** The value as answers show it; `undefined` for the initial one. */
   readonly value: unknown;
-  /** Its rank among the versions of the object, if known. */
+  /** The version's rank among the versions of the object, if known. */
   rank: number | undefined;
 }
 

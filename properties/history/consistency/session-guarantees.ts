@@ -79,7 +79,7 @@ export type SessionGuarantees<Op = unknown, Value = unknown> = Readonly<
   Record<Guarantee, GuaranteeResult<Op, Value>>
 >;
 
-/** Their names in messages, in the order in which they are listed. */
+/** The names of the guarantees in messages, in the order in which they are listed. */
 export const guaranteeNames: Readonly<Record<Guarantee, string>> = {
   readYourWrites: 'read your writes',
   monotonicReads: 'monotonic reads',

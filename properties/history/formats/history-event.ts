@@ -23,7 +23,7 @@ export const formatTitles: { readonly [F in HistoryFormat]: string } = {
   'json-lines': 'JSON Lines',
 };
 
-/** What a reader has found besides the format. */
+/** The traits of a history that a reader has found besides the format. */
 export interface HistoryLayout {
   /** The documents of JSON Lines are the elements of one array. */
   readonly isArray: boolean;

@@ -11,7 +11,7 @@ export interface JsonElement {
   readonly place: TextPlace;
 }
 
-/** What may come next between the elements, in words. */
+/** These words name the tokens that may come next between the elements. */
 const expected = {
   array: '"["',
   first: 'an event in braces, or "]"',

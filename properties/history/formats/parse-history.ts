@@ -8,7 +8,7 @@ import { OperationCollector } from './operation-collector.ts';
 /** A history with its format and its model. */
 export interface ParsedHistory {
   readonly format: HistoryFormat;
-  /** What the reader has found besides the format. */
+  /** The traits of the history that the reader has found besides the format. */
   readonly layout?: HistoryLayout;
   /** In order of invocation. Whole operations of JSON Lines keep the order of the file. */
   readonly operations: readonly Operation[];

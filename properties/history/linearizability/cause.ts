@@ -12,12 +12,12 @@ import type { AnyModel, HindsightRules } from './model.ts';
 export type Cause =
   /** No operation wrote it. `refused`: one that would have written it is recorded as failed. */
   | { readonly why: 'never written'; readonly refused: Operation | null }
-  /** It was written only after the answer; this was the first such write. */
+  /** The value was written only after the answer; this was the first such write. */
   | { readonly why: 'not yet written'; readonly writer: Operation }
   /**
-   * It was written, and then overwritten before the answer was asked for. `writer`: the last write of it, as
-   * far as is known. `by`: the write that followed. `shownBy`: the answer that shows that `by` had taken
-   * effect; null if `by` itself had completed.
+   * The value was written, and then overwritten before the answer was asked for. `writer`: the last write of
+   * it, as far as is known. `by`: the write that followed. `shownBy`: the answer that shows that `by` had
+   * taken effect; null if `by` itself had completed.
    */
   | {
       readonly why: 'overwritten';

@@ -18,9 +18,9 @@ interface LeaderQuery {
   readonly sinceUs: number;
   /** The client has heard of the election up to this log index, or must not hear of an earlier state. */
   index: number;
-  /** It reads the leader instead of following: at first, and after its watch has fallen behind. */
+  /** The client reads the leader instead of following: at first, and after its watch has fallen behind. */
   maySkip: boolean;
-  /** It has heard of a leader, or that there is none. */
+  /** The client has heard of a leader, or that there is none. */
   hasHeard: boolean;
 }
 

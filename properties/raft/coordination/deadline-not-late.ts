@@ -14,13 +14,13 @@ import { SessionClients } from './session-clients.ts';
 /** How to tell that a deadline is late. */
 interface Wording {
   readonly about: About;
-  /** What went on, as a clause: `session 7 of c1 was still open`. */
+  /** The state that lasted too long, as a clause: `session 7 of c1 was still open`. */
   readonly still: string;
   /** The name of the time that was over. */
   readonly time: string;
-  /** What the leader had to end. */
+  /** The thing that the leader had to end. */
   readonly ends: string;
-  /** What the entry did that set the deadline. */
+  /** The action of the entry that set the deadline. */
   readonly began: string;
 }
 

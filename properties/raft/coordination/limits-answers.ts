@@ -1,4 +1,4 @@
-/** What the judges of limits share: the answer that they judge, and how they report it. */
+/** The judges of limits share the answer that they judge, and the way in which they report it. */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type About, type Evidence } from '../../finding.ts';
 import type { WatchContext } from '../../property.ts';
@@ -32,7 +32,7 @@ export interface Limit {
 /** When and where a client got an answer. */
 export type Place = Pick<Envelope, 'at' | 'node'>;
 
-/** What the machine did with a request, and who says so. */
+/** The machine's decision about a request, and the witness of it. */
 export interface Decision {
   /** The error by which the request was refused; null: it was carried out. */
   readonly code: string | null;

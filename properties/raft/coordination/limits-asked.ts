@@ -13,7 +13,7 @@ import {
   type Limit,
 } from './limits-answers.ts';
 
-/** What a request asks for, and what is allowed. */
+/** The amount that a request asks for, and the range that is allowed. */
 export interface RequestedAmount {
   readonly amount: number;
   readonly from: number;

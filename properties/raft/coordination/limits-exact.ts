@@ -17,7 +17,7 @@ import { LogOrder } from './log-order.ts';
 const second = 1_000_000;
 const names = ['key', 'lock', 'holder', 'barrier', 'participant', 'actor'];
 
-/** What transitions say about sessions and barriers, and judges need. */
+/** The judges need these facts about sessions and barriers, which come from transitions. */
 interface Known {
   readonly ttlOfSession: Map<number, number>;
   /** By creation of the barrier. */

@@ -8,7 +8,7 @@ import type { WatchContext } from '../../property.ts';
 import { decisionOf, refusedBelowLimit } from './limits-answers.ts';
 import type { Answer, Decision, Fields, Limit } from './limits-answers.ts';
 
-/** What an entry did: it wrote or deleted a key, or refused to write one. */
+/** An entry wrote or deleted a key, or refused to write one. */
 interface Step {
   readonly key: unknown;
   readonly did: 'wrote' | 'deleted' | 'refused';

@@ -16,7 +16,7 @@ import { SessionClients } from './session-clients.ts';
 
 /** A request for a lock, and the answers to it and to its cancel. */
 interface AcquireAttempt {
-  /** Its session and number, once an answer has shown them. Session 0: that of the cancel. */
+  /** The request's session and number, once an answer has shown them. Session 0: that of the cancel. */
   request?: { readonly session: number; readonly number: number };
   cancel?: SeenKind<'completed'>;
 }
@@ -56,7 +56,7 @@ export const noLateGrant: Property = {
     const asked = new Map<number, AcquireAttempt>();
     /** By the operation that cancels. */
     const cancels = new Map<number, AcquireAttempt>();
-    /** These three by session and number. */
+    /** These three maps are keyed by session and number. */
     const waits = new Map<string, Wait>();
     const grants = new Map<string, SeenKind<'lockGranted'>>();
     /** The answer that said *no*. */

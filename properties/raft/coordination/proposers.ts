@@ -13,7 +13,7 @@ interface Replica {
   leads: number;
   /** Since when it has led without a pause and been able to propose; Infinity: it cannot. */
   readyAt: number;
-  /** It is transferring its leadership, and proposes nothing meanwhile. */
+  /** The replica is transferring its leadership, and proposes nothing meanwhile. */
   transferring: boolean;
 }
 

@@ -7,7 +7,7 @@ import type { Handlers, Watch, WatchContext } from '../../property.ts';
 export interface StartedCall {
   readonly id: number;
   readonly client: number;
-  /** Of its function. */
+  /** The name of the called function. */
   readonly name: string;
   readonly fromUs: number;
 }
@@ -25,7 +25,7 @@ export interface EndedCall extends StartedCall {
   readonly result: 'worked' | 'declined' | 'broken';
   /** Why it is broken. */
   readonly trouble: Trouble | null;
-  /** Its first answer with a 5xx, whatever the client made of it. */
+  /** The call's first answer with a 5xx, whatever the client made of it. */
   readonly serverError: Answer | null;
 }
 

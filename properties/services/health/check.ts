@@ -1,4 +1,4 @@
-/** What the checks of `healthy()` have in common. */
+/** The checks of `healthy()` share these parts. */
 import type { Property, WatchContext } from '../../property.ts';
 import { patternOf } from '../../patterns.ts';
 import { serviceAt } from '../service-at.ts';

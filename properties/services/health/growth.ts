@@ -13,13 +13,13 @@ const PLENTY = 30;
 const ENOUGH = 12;
 /** No pool is meant to hold open transactions, and a leak ends at its size. */
 const ENOUGH_TRANSACTIONS = 3;
-/** What fills up, such as a timer for each of 50 keys, grows slower and slower. A leak keeps its rate. */
+/** A bounded store, such as a timer for each of 50 keys, grows slower and slower. A leak keeps its rate. */
 const RATE_KEPT = 0.75;
 
 /** Less than this share is left of something that ends by itself. */
 const LEFT = 0.9;
 
-/** What a host held of one kind at each rest. */
+/** A series counts the resources of one kind that a host held at each rest. */
 export interface Series {
   readonly held: OpenResources;
   readonly counts: readonly number[];

@@ -64,7 +64,7 @@ export function noLeaks(options: Exceptions): Property {
         const hasOpener = leaks.some(({ held }) => held.resource === 'connections');
         for (const leak of leaks) {
           const { host, resource, place, within } = leak.held;
-          // What the clients' own module keeps is part of the test.
+          // Resources that the clients' own module keeps are part of the test.
           if ((isClient(leak.held) && within === '') || (resource === 'accepted' && hasOpener)) continue;
           const names = [
             serviceOf(context, host),

@@ -55,7 +55,7 @@ export class Rotations {
     this.#plan = plan;
   }
 
-  /** Those that have not reached every replica yet. */
+  /** The spreads that have not reached every replica yet. */
   get uneven(): readonly Spread[] {
     return [...this.#spreads.values()].filter(({ left }) => left.size > 0);
   }

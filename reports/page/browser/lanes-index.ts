@@ -134,7 +134,7 @@ function lockIndexOf({ holdings, beliefs, queue }: LockLane): LockIndex {
 function endsOf({ host, lane, fromUs, toUs }: OperationTable, untilUs: number): Float64Array {
   const ends = Float64Array.from(toUs);
   const next = new Map<string, number>();
-  // They stand in the order of asking.
+  // The operations stand in the order of asking.
   for (let place = toUs.length - 1; place >= 0; place -= 1) {
     const key = `${host[place]!}/${lane[place]!}`;
     if (toUs[place]! < 0) ends[place] = next.get(key) ?? untilUs;

@@ -234,7 +234,7 @@ export class Pen {
     while (line.length > spanTextMin && this.width(line, style) > widest)
       line = oneLine(line, line.length - 4);
     const place = widths.findIndex((width) => this.width(line, style) <= width);
-    // It draws the text only if that fits on the line.
+    // `dimension` draws the text only if that fits on the line.
     this.dimension(from, to, y, line, style, 'begin');
     if (place === 1) return to + 6 + this.text(line, to + 6, y, style);
     if (place === 2) this.text(line, from - 6, y, style, 'right');

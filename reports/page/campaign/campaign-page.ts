@@ -103,7 +103,7 @@ export interface ShownKind {
   readonly message: string;
   /** The message of a failed assertion, which heads it instead of the property. */
   readonly heading?: string;
-  /** What experiments have shown, in a sentence. */
+  /** The condition that experiments have shown, in a sentence. */
   readonly condition?: string;
   readonly command: string;
   /** If the violation was shrunk: how much of the whole run is left, in a sentence. */

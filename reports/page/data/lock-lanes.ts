@@ -59,7 +59,7 @@ function believe(
     const belief = open.get(key);
     if (!asks && (f === 'acquire' || f === 'renew') && isGrant(one)) {
       const ttlUs = numberOf(one.value, 'ttlUs');
-      // It reckons from when it asked: one that waited cannot know when it was granted.
+      // The client reckons from when it asked: one that waited cannot know when it was granted.
       const deadlineUs = ttlUs === 0 || isQueued(one) ? null : one.fromUs + ttlUs;
       if (belief !== undefined) belief.deadlineUs = deadlineUs ?? belief.deadlineUs;
       else if (f === 'acquire') {

@@ -83,7 +83,7 @@ function verdictOf({ finding, undecided, rule, judged }: RunPageInput, known: Pa
     // A finding that was made after the run is about what happened in it.
     const { steps } = known.sources.record;
     const step = known.sources.conflict.at(-1)?.step ?? -1;
-    // Its last evidence may name an instant at which its host did nothing.
+    // The finding's last evidence may name an instant at which its host did nothing.
     const at = finding.evidence.at(-1)?.at ?? steps.at[step] ?? finding.at;
     const seq = steps.seq[step] ?? finding.seq;
     const assertion = assertionOf(finding);

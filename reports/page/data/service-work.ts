@@ -131,7 +131,7 @@ function rowOf(
   };
 }
 
-/** What the programs of these calls printed meanwhile. */
+/** Lists the lines that the programs of these calls printed meanwhile. */
 function linesOf(
   record: RunRecord,
   calls: readonly ServiceCall[],

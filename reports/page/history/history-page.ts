@@ -42,6 +42,9 @@ export interface HistoryViolation {
 export interface ShownOperation extends PlacedOperation {
   readonly when: string;
   readonly outcome: 'ok' | 'failed' | 'unknown';
-  /** Its number in the order that explains what came before the violation; 0 where it is not in it. */
+  /**
+   * The operation's number in the order that explains what came before the violation; 0 where it is not in
+   * it.
+   */
   readonly place: number;
 }

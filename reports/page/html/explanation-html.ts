@@ -1,4 +1,4 @@
-/** What experiments have shown: the condition, both runs side by side, and what still waits. */
+/** Renders the results of experiments: the condition, both runs side by side, and what still waits. */
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Explanation, Wait } from '../../story/explanation.ts';
 import { placesOf, type Story, type StoryStep } from '../../story/step.ts';

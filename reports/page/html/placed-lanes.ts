@@ -31,7 +31,7 @@ interface Bar {
   readonly place: number;
   /** Where its linearization point is drawn, in columns. */
   readonly point: number;
-  /** It has no place in any order. */
+  /** The operation has no place in any order. */
   readonly isOdd: boolean;
 }
 

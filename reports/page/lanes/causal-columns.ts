@@ -125,7 +125,7 @@ export function timeAt(columns: CausalColumns, x: number): number {
 export interface GapLabel {
   readonly text: string;
   readonly bold: boolean;
-  /** It is so long that the scale breaks here. */
+  /** The gap is so long that the scale breaks here. */
   readonly fold: boolean;
 }
 

@@ -32,7 +32,7 @@ function changing<T>(of: (atUs: number) => T, { nowUs, beforeUs }: Instants): { 
   return same(now, before) ? { now } : { now, before };
 }
 
-/** Those that the verdict is about first. */
+/** Puts the states first that the verdict is about. */
 function inOrder<T extends { readonly violating: boolean }>(states: readonly T[]): T[] {
   return [...states.filter((one) => one.violating), ...states.filter((one) => !one.violating)];
 }

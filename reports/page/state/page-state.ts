@@ -61,13 +61,13 @@ export interface LogCell {
   readonly state: 'committed' | 'uncommitted';
   /** Another server has, at this index, an entry of a later term. */
   readonly conflicts: boolean;
-  /** It was appended or committed here since the stop before. */
+  /** The entry was appended or committed here since the stop before. */
   readonly fresh: boolean;
   /** The verdict is about it, and it is there from now on. */
   readonly violating: boolean;
 }
 
-/** What a lock, a barrier or a key shows of its lane. */
+/** The state of a lock, a barrier or a key takes these fields from its lane. */
 type StateOf<Lane extends LockLane | BarrierLane | KeyLane> = Pick<Lane, 'name' | 'group' | 'violating'>;
 
 /** A holding of a lock. `nth` decides the colour. */

@@ -20,7 +20,7 @@ export function besideOf(
 ): Beside {
   const isNamed = ({ id }: Line): boolean => named.includes(id);
   const [allFailing, allHolding] = [rowsOf(logs.failing, isNamed), rowsOf(logs.holding, isNamed)];
-  // What a race has moved may keep its place among these rows, and still come at another time.
+  // A row that a race has moved may keep its place among these rows, and still come at another time.
   const moved = allFailing.findIndex(({ id, kind }) => id === named[0] && kind !== 'fault');
   const from = Math.min(partingOf(allFailing, allHolding), moved < 0 ? Infinity : moved);
   const rest = (rows: readonly Row[]): readonly Row[] =>
@@ -48,7 +48,7 @@ function rowsOf(log: readonly Line[], isNamed: IsPinned): readonly Row[] {
   return withoutEchoes(joinToFaults(log.filter(isKept)));
 }
 
-/** They move with every change, and the requests beside them say more. */
+/** Such lines move with every change, and the requests beside them say more. */
 function isOnlyTiming({ kind, isBad }: Line): boolean {
   return kind === 'call' || (kind === 'result' && isBad !== true);
 }
@@ -66,7 +66,10 @@ function partingOf(failing: readonly Row[], holding: readonly Row[]): number {
 /** Rows with a lower rank are shown first. */
 const RANK = { pinned: 0, message: 1, other: 2, messageOfCheck: 3, common: 4 };
 
-/** What the condition names, the first row and the last, then what the other run lacks. Early rows first. */
+/**
+ * Picks the rows that the condition names, the first row and the last, and then rows that the other run
+ * lacks. Early rows come first.
+ */
 function mostDifferent(rows: readonly Row[], others: readonly Row[], isNamed: IsPinned): readonly Row[] {
   const common = new Set(others.map(wordsOf));
   const rankOf = (row: Row, i: number): number => {

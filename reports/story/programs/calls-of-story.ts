@@ -12,7 +12,7 @@ export interface Kill {
 }
 
 export interface StoryCalls {
-  /** Of operations, as in `invoked`. */
+  /** The ids of operations, as in `invoked`. */
   readonly ids: readonly number[];
   /** When the last of them began. */
   readonly fromUs: number;

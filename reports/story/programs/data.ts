@@ -4,7 +4,7 @@ import { commitsConnection, type Request } from '../../../properties/run/request
 
 const known = new WeakMap<Request, readonly Access[]>();
 
-/** What a request reads and writes. For a request of HTTP, that is its path. */
+/** Lists the data that a request reads and writes. For a request of HTTP, that is its path. */
 export function dataOf(request: Request): readonly Access[] {
   let accesses = known.get(request);
   if (accesses === undefined) known.set(request, (accesses = accessesOf([request], () => true)));

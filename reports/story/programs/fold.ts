@@ -81,7 +81,7 @@ export function foldAlike(rows: readonly Row[], isPinned: IsPinned): readonly Ro
     kind === 'fault' || kind === 'call' ? null : `${strand?.key}|${host}|${shape}`;
   const lasts = new Set(new Map(rows.map((row) => [keyOf(row), row])).values());
   const counts = rollup(rows, ({ length }) => length, keyOf);
-  // Their values and their order may be the bug.
+  // The values and the order of a few writes may be the bug.
   const isOneOfFewWrites = (row: Row): boolean =>
     row.request !== undefined && changesData(row.request) && counts.get(keyOf(row))! <= namedMax;
   return foldBy(

@@ -19,7 +19,7 @@ export interface Moment {
   readonly at: number;
   readonly order: number;
   readonly host: number | null;
-  /** It is one round of many with the same words, as in polling. */
+  /** The moment is one round of many with the same words, as in polling. */
   readonly isInLoop: boolean;
   /** `worker sent XACK jobs 7` */
   readonly clause: string;

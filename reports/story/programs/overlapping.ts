@@ -29,7 +29,7 @@ export function overlappingIn(record: RunRecord, story: Story): readonly Transac
 }
 
 /**
- * What to do about transactions that overlap.
+ * Says what to do about transactions that overlap.
  * @param refused the database refuses its statement if they are SERIALIZABLE
  */
 export function isolationAdvice(record: RunRecord, refused: Request): string {

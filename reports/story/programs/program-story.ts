@@ -23,7 +23,7 @@ const faultsMax = 4;
 /** Work that a call leaves behind, such as a job in a queue, may meet a fault this much later. */
 const lingersUs = 1_000_000;
 
-/** What experiments have found, by the ids of lines. */
+/** The results of experiments, by the ids of lines. */
 export interface Findings {
   /** The lines that the condition names. */
   readonly named: readonly string[];
@@ -140,7 +140,7 @@ function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned
   // A silence outlasts its fault.
   for (const seq of silencesMet(record, fromUs).slice(0, faultsMax)) faults.add(seq);
   const printed = log.filter((line) => isOwn(line) && line.kind === 'printed' && line.at >= fromUs);
-  // What a full disk has left behind may show much later.
+  // Damage that a full disk has left behind may show much later.
   const refused = log
     .filter((line) => line.kind === 'fault' && (isPinned(line) || faults.has(line.seq)))
     .flatMap(({ seq }) => log.find((line) => line.isDiskError === true && line.seq > seq) ?? []);
@@ -155,7 +155,9 @@ function inFocus(record: RunRecord, log: readonly Line[], focus: Focus, isPinned
   );
 }
 
-/** What programs did by themselves with the data of these calls, while the calls ran and right after. */
+/**
+ * Finds what programs did by themselves with the data of these calls, while the calls ran and right after.
+ */
 function aroundCalls(own: readonly Line[], { calls }: Focus): readonly Line[] {
   return calls.flatMap(({ lines, fromUs, toUs }) => {
     const used = someRequests(lines);

@@ -34,7 +34,7 @@ export function followersBehind({ record, exchanges, until, group }: Standstill,
   return behind.sort((a, b) => lastOf(a) - lastOf(b) || a - b);
 }
 
-/** What the leader sent to a follower, and what it answered. */
+/** Finds the leader's messages to a follower, and the follower's answers. */
 export function sentToFollower(still: Standstill, leader: number, follower: number): Candidate[] {
   const { record, past, exchanges, fromUs, until } = still;
   const toFollower = exchanges.filter(

@@ -7,17 +7,17 @@ import { serverKinds } from './server-kinds.ts';
 import type { Sources } from './sources.ts';
 
 export interface Addons {
-  /** What replaces each package: another package, or a file that `init app` writes. */
+  /** The replacement of each package: another package, or a file that `init app` writes. */
   readonly modules: ReadonlyMap<string, string>;
   readonly allowed: readonly string[];
-  /** What the stand-ins need. */
+  /** The stand-ins need these packages. */
   readonly packages: readonly string[];
   readonly notes: readonly string[];
 }
 
 const standIns = new Map([
   ['bcrypt', { module: './bcrypt.cjs', needs: 'bcryptjs' }],
-  // It is no addon, but at its usual cost it takes most of a seed's time.
+  // `bcryptjs` is no addon, but at its usual cost it takes most of a seed's time.
   ['bcryptjs', { module: './bcrypt.cjs', needs: 'bcryptjs' }],
   ['@node-rs/bcrypt', { module: './bcrypt.cjs', needs: 'bcryptjs' }],
   ['argon2', { module: './argon2.cjs', needs: 'hash-wasm' }],
@@ -27,7 +27,7 @@ const computing =
   /^(sharp|canvas|re2|lz4|snappy|iconv|libxmljs2?|sodium-native|farmhash|xxhash(-addon)?|@css-inline\/css-inline|@resvg\/resvg-js|@napi-rs\/(canvas|image|snappy|lzma|blake-hash)|@node-rs\/(crc32|xxhash|jieba|jsonwebtoken))$/;
 const onlyComputes = (name: string): boolean =>
   computing.test(name) || serverKinds.some(({ addons }) => addons?.computing?.includes(name));
-/** Their users work without them. */
+/** Packages that use these addons also work without them. */
 const optional = new Set([
   'bufferutil',
   'utf-8-validate',

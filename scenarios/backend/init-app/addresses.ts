@@ -7,7 +7,7 @@ import type { Server } from './servers.ts';
 export interface Self {
   readonly host: string;
   readonly port: string;
-  /** Its names in the compose file, and the ports at which a developer reaches it. */
+  /** The application's names in the compose file, and the ports at which a developer reaches it. */
   readonly aliases: readonly string[];
   readonly ports: readonly string[];
 }

@@ -25,7 +25,9 @@ const showing = new RegExp(
   'i',
 );
 
-/** What a framework makes from the code is preferred, because a file may be older than the code. */
+/**
+ * A document that a framework makes from the code is preferred, because a file may be older than the code.
+ */
 export function findApiDocument(
   project: Project,
   sources: Sources,

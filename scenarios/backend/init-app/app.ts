@@ -1,4 +1,7 @@
-/** What `init app` knows of an application. It holds no secret. Paths are relative to the project. */
+/**
+ * `init app` knows these facts about an application. They include no secret. Paths are relative to the
+ * project.
+ */
 import type { ServerOptions, SqlClient } from '../../../sim/servers/index.ts';
 import type { PackageManager } from './manifest.ts';
 
@@ -41,7 +44,7 @@ export interface App {
   /** `http://api:3000` */
   readonly url: string;
   readonly ready: string | true;
-  /** What the first client asks for. */
+  /** The first client asks for this path. */
   readonly firstPath: string;
   readonly document: { readonly file: string } | { readonly path: string } | undefined;
   /** SQL files that `migrate.mjs` applies, before the other jobs. */
@@ -54,10 +57,10 @@ export interface App {
   readonly addons: readonly string[];
   readonly node: number;
   readonly manager: PackageManager;
-  /** What a run needs and the project lacks. */
+  /** A run needs these packages, and the project lacks them. */
   readonly missingPackages: readonly string[];
   /** Commands that make files which a run needs. */
   readonly builds: readonly { readonly command: string; readonly isDone: boolean }[];
-  /** What could not be used, and what to do. */
+  /** The notes say what could not be used, and what to do. */
   readonly notes: readonly string[];
 }

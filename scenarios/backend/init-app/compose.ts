@@ -123,7 +123,7 @@ function parseFile(project: Project, path: string, known: Variables) {
   throw badFile(path, lineOf(at), `${at.join('.') || 'the file'} does not have a form that Compose takes`);
 }
 
-/** It has its services at the top. */
+/** The first version of the format has its services at the top. */
 function isFirstVersion(file: object): boolean {
   const isService = ([name, one]: [string, unknown]): boolean =>
     !name.startsWith('x-') && typeof one === 'object' && ('image' in one! || 'build' in one!);

@@ -1,4 +1,4 @@
-/** What the image of a Dockerfile starts, and with which variables. */
+/** Finds what the image of a Dockerfile starts, and with which variables. */
 import { Arg, DockerfileParser, Env, From, JSONInstruction, type Instruction } from 'dockerfile-ast';
 import type { CommandLine } from './compose.ts';
 import { isSecretName } from '../../engine/secrets/signs.ts';

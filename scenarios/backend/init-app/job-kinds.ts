@@ -18,7 +18,7 @@ export const applying = new Map<string, readonly string[]>([
   ...serverKinds.flatMap(({ migrationTools = {} }) => Object.entries(migrationTools)),
 ]);
 
-/** These need a native binary. Their migrations are files of plain SQL. */
+/** These tools need a native binary. Their migrations are files of plain SQL. */
 export const nativeTool = /^(prisma|drizzle-kit|dbmate|flyway|atlas|goose|psql|supabase)$/;
 
 export const undoing = new RegExp(

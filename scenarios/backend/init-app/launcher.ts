@@ -33,7 +33,7 @@ export interface Found {
 }
 
 export class Launcher {
-  /** What all programs share. */
+  /** All programs share this environment. */
   readonly environment: Environment;
   readonly url: string;
   /** Undefined if the application needs no help with localhost. */
@@ -131,7 +131,10 @@ export class Launcher {
   }
 }
 
-/** These load the project's TypeScript only under ts-node. In a run, its preload only marks the process. */
+/**
+ * Some packages load the project's TypeScript only under ts-node. In a run, the preload of ts-node only marks
+ * the process.
+ */
 function looksForCompiler({ manifest, programs }: Found): boolean {
   const looking =
     /^(typeorm-(extension|seeding)|@mikro-orm\/core|@fastify\/autoload|fastify-(autoload|cli))$/;
@@ -143,6 +146,6 @@ function argumentsOf(project: Project, { tool, args }: Step): string[] {
   const words = args
     .filter((word) => !/^(--watch|-w)$/.test(word))
     .map((word) => (/^[^-].*\.[cm]?js$/.test(word) ? (sourceOf(project, word) ?? word) : word));
-  // Its default is localhost, which no other host reaches.
+  // Fastify's default is localhost, which no other host reaches.
   return tool === 'fastify' ? [words[0]!, '--address', '0.0.0.0', ...words.slice(1)] : words;
 }

@@ -8,7 +8,7 @@ function bytesOf(label: string, count: number): Buffer {
   return createHash('shake256', { outputLength: count }).update(`made up for ${label}`).digest();
 }
 
-/** Of the secret, only its kind, a well-known prefix and a length of 16 or more reach the result. */
+/** Only the secret's kind, a well-known prefix and a length of 16 or more reach the result. */
 export function madeUp(label: string, secret: string): string {
   const prefix = (keyPrefix.exec(secret)?.[0] ?? usualPrefix(label)).replace('_live_', '_test_');
   const rest = secret.replace(keyPrefix, '');

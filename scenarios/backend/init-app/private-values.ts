@@ -12,7 +12,7 @@ export function madeUpFor(project: Project, privateFiles: readonly string[]): Va
   return merged(...all.map((file) => new Map(file.map(([name, value]) => [name, standIn(name, value)]))));
 }
 
-/** Its host is a valid name for a `stub()`, which speaks no TLS. */
+/** The URL's host is a valid name for a `stub()`, which speaks no TLS. */
 export function madeUpUrl(name: string, scheme = 'http'): string {
   return `${scheme === 'https' ? 'http' : scheme}://${madeUpHost(name)}`;
 }

@@ -38,7 +38,7 @@ const nestProject = z.object({
 });
 const nestSettings = nestProject.extend({ projects: z.record(z.string(), nestProject).default({}) });
 
-/** What `nest start` starts. */
+/** Finds the file that `nest start` starts. */
 export function nestEntry(project: Project, args: readonly string[]): string {
   const settings =
     nestSettings.safeParse(jsonIn(project.peek('nest-cli.json'))).data ?? nestSettings.parse({});

@@ -22,7 +22,7 @@ import { optionIn } from './shell.ts';
 import { Sources } from './sources.ts';
 import { StepFinder } from './steps.ts';
 
-/** What the user has named on the command line. */
+/** The user has made these choices on the command line. */
 export interface Choices {
   readonly compose?: readonly string[] | undefined;
   readonly entry?: string | undefined;

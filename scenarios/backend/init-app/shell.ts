@@ -43,7 +43,7 @@ function notUnderstood(cause: string): never {
 
 function commandsIn(tokens: readonly parse.ParseEntry[], given: readonly string[]): string[][] {
   const commands: string[][] = [[]];
-  // What stands behind a pipe or a redirection is no part of the application.
+  // Text behind a pipe or a redirection is no part of the application.
   let isOutput = false;
   for (const token of tokens) {
     if (typeof token === 'object' && 'comment' in token) break;

@@ -34,7 +34,7 @@ export class Sources {
   readonly texts = new Map<string, string>();
   /** The variables that the code reads, with the defaults that it has for them. */
   readonly variables = new Map<string, string | null>();
-  /** Those without which it fails. */
+  /** The code fails without these variables. */
   readonly required: ReadonlySet<string>;
 
   constructor(project: Project) {

@@ -13,7 +13,7 @@ export interface Step {
   readonly file?: string;
   readonly tool?: string;
   readonly args: readonly string[];
-  /** What the command sets. */
+  /** The command sets these variables. */
   readonly env: Variables;
   /** The variables of files that it loads. They replace no others. */
   readonly loaded: Variables;

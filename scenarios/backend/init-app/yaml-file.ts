@@ -31,7 +31,7 @@ export function parseYaml(path: string, given: string): YamlFile {
   const document = parseDocument(text, { merge: true, prettyErrors: false, uniqueKeys: false, customTags });
   const [error] = document.errors;
   if (error?.code === 'RESOURCE_EXHAUSTION') refuse(error.pos[0], `it is nested more than ${maxDepth} deep`);
-  // What follows a colon is text of the file, which may be a secret.
+  // The text after a colon comes from the file, which may be a secret.
   if (error !== undefined) refuse(error.pos[0], `this is not valid YAML: ${error.message.split(/[:;] /)[0]}`);
   keepSpelling(document);
   checkAliases(document, refuse);

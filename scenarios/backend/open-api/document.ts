@@ -33,7 +33,7 @@ export function listOf(value: unknown): readonly unknown[] {
 }
 
 export class ApiDocument {
-  /** Its file or address, for messages. */
+  /** The document's file or address, for messages. */
   readonly place: string;
   readonly root: Part;
   /** Null: it came from an address. */

@@ -22,7 +22,7 @@ const VALUES_MAX = 5_000;
 /** Only the service can make these. */
 const GIVEN =
   /(^|[_-])(ids?|uuid|guid|slug|token|hash|cursor)$|[a-z](Ids?|IDs?|Uuid|Slug|Token|Hash|Cursor)$/;
-/** These name what an earlier call has made, as in a login. They also compete with it. */
+/** Such fields name what an earlier call has made, as in a login, and so compete with that call. */
 const REUSED = /e-?mail$|user_?name$|^login$|password$/i;
 
 /** Where a value stands. */

@@ -30,7 +30,7 @@ export interface CalmStep {
   readonly calls: readonly number[];
   /** In several calls, it is the first answer that a program waits for. */
   readonly isFirstWait: boolean;
-  /** Its sender is a client that sets no time limit. */
+  /** The step's sender is a client that sets no time limit. */
   readonly waitsForEver: boolean;
 }
 
@@ -78,7 +78,7 @@ function seenIn(system: System, record: RunRecord): readonly Seen[] {
   return seen;
 }
 
-/** What built-in servers do by themselves, such as replication, is not the user's work. */
+/** The own requests of built-in servers, such as replication, are not the user's work. */
 function isOfBuiltIn({ services = [] }: System, { sender, call }: StepTaken): boolean {
   return call === null && services.some(({ kind, hosts }) => kind !== 'program' && hosts.includes(sender));
 }

@@ -50,7 +50,7 @@ export interface HealthyOptions extends SuspicionOptions {
    */
   readonly drops?: boolean | SuspicionRules;
   /**
-   * What "never" means: how long a call may hang, and a function may fail, after the faults are over. In
+   * The meaning of "never": how long a call may hang, and a function may fail, after the faults are over. In
    * milliseconds of virtual time, from 1,000 to 3,600,000. Default: 120,000.
    */
   readonly withinMs?: number;
@@ -99,7 +99,7 @@ export function healthy(options: HealthyOptions = {}): Property[] {
   };
   const amender: PlanAmender = { amendPlan: (plan, context) => withLaterCalls(plan, context, later) };
   return [
-    // These share the calls after the healing, so one of them plans for all.
+    // These checks share the calls after the healing, so one of them plans for all.
     ...(first === undefined ? [] : [{ ...first, ...amender }, ...others]),
     ...check('crashes', noCrashes),
     ...check('shutdown', stopsInTime),

@@ -162,7 +162,7 @@ export const firstThemes: readonly Theme[] = [
   ['deployments'],
   ['silentConnections', 'lateAnswers'],
   ['startTrouble', 'crashes'],
-  // What a full disk has left in a file shows when the program starts again, as it does after a move.
+  // Damage that a full disk has left in a file shows when the program starts again, as it does after a move.
   ['fullDisks', 'newAddresses'],
   ['outages'],
 ];

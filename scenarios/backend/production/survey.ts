@@ -1,4 +1,4 @@
-/** What `production()` needs to know of a scenario. It comes from the calm run. */
+/** `production()` learns these facts about a scenario from the calm run. */
 import { group } from 'd3-array';
 import { idOfCall } from '../../../core/text/causes.ts';
 import { requestsOf } from '../../../properties/run/requests.ts';

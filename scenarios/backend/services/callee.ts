@@ -11,7 +11,7 @@ import type { Awaited } from './readiness.ts';
 import { Readiness } from './readiness.ts';
 
 export interface ClientSettings {
-  /** Its number, from 0. */
+  /** The client's number, from 0. */
   readonly number: number;
   readonly awaited: readonly Awaited[];
   /** The name of the export that logs it in. */

@@ -75,8 +75,8 @@ export class CheckTraffic implements SegmentWatcher {
   }
 
   /**
-   * What kept the check from running: `db refused the connection`. Null if its error is a verdict. Call it
-   * during the program's event, because a stack is computed when it is first read.
+   * Says what kept the check from running: `db refused the connection`. Null if its error is a verdict. Call
+   * it during the program's event, because a stack is computed when it is first read.
    */
   obstacleOf(error: unknown): string | null {
     const causes = withCauses(error);

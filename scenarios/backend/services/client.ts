@@ -97,7 +97,7 @@ export function clientOf(
       };
       kernel.call(() => {
         void workOn(client, idOfCheck(name), () => callee.call(name, {})).then(
-          // Its last requests begin after this promise.
+          // The call's last requests begin after this promise.
           () => client.immediate(() => endWithRequests(LOOKS_MAX)),
           (error: unknown) => {
             blameSimulatorFor(client, error);

@@ -1,4 +1,4 @@
-/** What the error of a call says of its reason. */
+/** Reads the reason of a failed call from its error. */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { errorText, framesIn, withCauses } from '../../../sim/guest/index.ts';

@@ -6,7 +6,7 @@ import type * as Http from 'node:http';
 import type { Guest, Kernel } from '../../../sim/guest/index.ts';
 import { formatError, isAssertion } from '../../../sim/guest/index.ts';
 
-/** It is below 1024, and assigned to nothing. */
+/** This port is below 1024, and assigned to nothing. */
 export const EXPORTS_PORT = 914;
 /** An error of the function is its own answer, and no failure of the server. */
 const REJECTED = 422;

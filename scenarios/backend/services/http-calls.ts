@@ -8,7 +8,7 @@ interface Fields {
 
 /** The argument of a call whose name is a route. Any value may be a `Known`. */
 export interface HttpCall {
-  /** What stands before the path of the route. */
+  /** The part of the URL before the path of the route. */
   readonly base: string;
   readonly path?: Fields;
   readonly query?: Fields;
@@ -66,7 +66,7 @@ export class HttpCalls {
   /** @param session what the login has returned */
   logIn(session: unknown): void {
     const { headers = {}, ...values } = (session ?? {}) as { readonly headers?: Fields };
-    // They may also be `Headers`, or a list of pairs.
+    // The headers may also be `Headers`, or a list of pairs.
     this.#headers = lowerCased(
       Symbol.iterator in headers ? Object.fromEntries(headers as Headers & Fields) : headers,
     );

@@ -6,7 +6,7 @@ import { supervisorOf } from '../../../sim/supervisor.ts';
 /** A service with `ready`. */
 export interface Awaited {
   readonly replicas: readonly { readonly name: string; readonly host: number }[];
-  /** Its health route; null: it only has to listen. */
+  /** The service's health route; null: it only has to listen. */
   readonly path: string | null;
   /** Null: any port. */
   readonly port: number | null;

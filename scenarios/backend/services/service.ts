@@ -134,7 +134,7 @@ export function checkJob(name: string, given: string | SetupJob): SetupJob {
   return job;
 }
 
-/** What all replicas of a service run. @param from the folder for relative paths */
+/** Finds the files that all replicas of a service run. @param from the folder for relative paths */
 export function filesOf(name: string, service: Service, from: string): ProgramFiles {
   const entry = fileAt(from, service.run, `service "${name}"`);
   const later = (service.versions ?? []).map((one) => fileAt(from, one, `a version of "${name}"`));

@@ -100,7 +100,7 @@ function cached(file: string): SetUpResult | null {
     const result = deserialize(inMemory.all.get(file) ?? readFileSync(file)) as SetUpResult;
     return 'data' in result && result.reads.every(isUnchanged) ? result : null;
   } catch {
-    // It is missing or damaged.
+    // The cached file is missing or damaged.
     return null;
   }
 }

@@ -40,7 +40,7 @@ const run = { servers: 3 };
 /** Kinds that change which servers are up, and which lead. */
 const changing: readonly string[] = ['leaderElected', 'steppedDown', 'crashed', 'stopped', 'started'];
 
-/** What to say of an observation, if anything. */
+/** The narrator's remark on an observation, if anything. */
 type Remark = string | readonly [text: string, mood: Line['mood']] | false | undefined;
 type Narration = {
   readonly [K in KnownObservation['kind']]?: (observation: ObservationOf<K>, envelope: Envelope) => Remark;

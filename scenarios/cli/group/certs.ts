@@ -80,7 +80,7 @@ function daysOf(text: string): number {
   );
 }
 
-/** It begins an hour ago, for machines whose clocks are behind. */
+/** The period begins an hour ago, for machines whose clocks are behind. */
 function periodOf(days: number): Period {
   const now = Math.floor(Date.now() / 1_000) * 1_000;
   return { notBefore: new Date(now - hourMs), notAfter: new Date(now + days * 24 * hourMs) };

@@ -56,7 +56,7 @@ export class Metrics {
     ...this.#named('fsync_duration_seconds', 'How long an fsync of the log or of a snapshot took.'),
     buckets: [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10],
   });
-  /** These happen for each request, so they are counted in plain numbers until the next scrape. */
+  /** These events happen for each request, so they are counted in plain numbers until the next scrape. */
   #since = { applied: 0, reads: 0 };
 
   constructor() {

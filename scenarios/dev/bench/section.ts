@@ -1,4 +1,4 @@
-/** What a section of the benchmark is, what it returns, and how it measures. */
+/** Defines a section of the benchmark, its result, and how it measures. */
 import { spreadOf } from './spread.ts';
 import type { Bin, LongSpread, Spread } from './spread.ts';
 
@@ -8,7 +8,7 @@ export interface Section {
   readonly name: string;
   /** Says above the table what is measured, and how. */
   readonly about: string;
-  /** It needs a folder for files. */
+  /** The section needs a folder for files. */
   readonly needsFolder?: true;
   /** Flags of Node for its process. */
   readonly nodeFlags?: readonly string[];

@@ -119,7 +119,7 @@ class Torment {
   readonly #options: KillOptions;
   /** All that ever ran. */
   readonly #replicas: ReplicaProcess[];
-  /** Those that are members now. */
+  /** These replicas are members now. */
   #members: readonly ReplicaProcess[];
   readonly #load: Load;
   kills = 0;

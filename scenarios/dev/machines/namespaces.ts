@@ -38,7 +38,7 @@ export class Machine {
   readonly name: string;
   /** The words that run a command on this machine. */
   readonly enter: readonly string[];
-  /** Its name stands for one of its two addresses. */
+  /** The machine's name stands for one of its two addresses. */
   addresses = { IPv4: '', IPv6: '', named: '' };
   #drops = false;
 

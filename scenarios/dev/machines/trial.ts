@@ -42,7 +42,7 @@ const upToDateUs = 100_000;
 
 const now = (): number => systemClock.monotonicUs();
 
-/** It must run in namespaces of its own. @param folder an empty folder; the caller removes it */
+/** The trial must run in namespaces of its own. @param folder an empty folder; the caller removes it */
 export async function trial(folder: string, rounds: number): Promise<TrialReport> {
   const site = new Site(folder, names);
   execFileSync(process.execPath, [cli, 'certs', '--dir', folder]);

@@ -3,7 +3,7 @@ import type { Fix, Role } from './fixes.ts';
 
 export interface NamedLine {
   readonly role: Role;
-  /** Of the function. */
+  /** The name of the function. */
   readonly name: string;
   /** `event_handler.js:143` */
   readonly place: string;
@@ -33,7 +33,7 @@ function bestLine(paragraphs: string, fix: Fix): Omit<NamedLine, 'isInSteps'> | 
   return roles.flatMap((role) => named.filter((one) => one.role === role))[0];
 }
 
-/** Of the last violation, which is the smallest run. Late steps are left out. */
+/** Reads the last violation, which is the smallest run. Late steps are left out. */
 function paragraphsIn(output: string, label: RegExp): string {
   const violation = output.split(/^✗ /m).at(-1)!;
   const lateSteps = new RegExp(String.raw`^ {2}(decides)? +${STEPS_MAX + 1} +[\d,]+\.\d{3} s [^]*`, 'm');

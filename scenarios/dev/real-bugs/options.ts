@@ -36,9 +36,9 @@ Names:
 ${names.map((name) => `  ${name}`).join('\n')}`;
 
 export interface Options {
-  /** These run with their own faults and checks. */
+  /** These bugs run with their own faults and checks. */
   readonly bugs: readonly RealBug[];
-  /** These run with `production()` and `healthy()`. */
+  /** These bugs run with `production()` and `healthy()`. */
   readonly unaided: readonly UnaidedBug[];
   readonly seeds: number;
   readonly isOnlyBad: boolean;

@@ -94,7 +94,7 @@ export interface ExactFault {
     /** From the event to the fault. Default: 0. */
     readonly afterMs?: number;
   };
-  /** What the fault class needs to know: numbers, and lists of hosts. */
+  /** The arguments of the fault class: numbers, and lists of hosts. */
   readonly args?: { readonly [name: string]: number | readonly (string | number)[] };
 }
 

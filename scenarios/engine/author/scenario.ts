@@ -79,7 +79,7 @@ export interface System<C = unknown> {
    * Names of its servers, in order; its clients are then client-1, client-2 … Default: n0, n1 … and c0, c1 …
    */
   readonly hostNames?: readonly string[];
-  /** Its services, if it is a system of ordinary programs. */
+  /** The system's services, if it is a system of ordinary programs. */
   readonly services?: readonly ServiceFacts[];
   /** Most servers that it can run; absent: any number. */
   readonly serversMax?: number;
@@ -128,7 +128,7 @@ export interface PlannedOperation {
   readonly ifHeld?: string;
   /** Group that the operation is for, if the system runs several (default 0). */
   readonly group?: number;
-  /** It does not begin earlier than this, counted from the start of the client. */
+  /** The operation does not begin earlier than this, counted from the start of the client. */
   readonly notBeforeUs?: number;
   /** Where its author wrote it, for errors: `operations[1]`. */
   readonly entry?: string;
@@ -138,7 +138,7 @@ export interface PlannedOperation {
 export interface ClientPlan {
   readonly mode: 'closed' | 'open';
   readonly operations: readonly PlannedOperation[];
-  /** Its calls after the healing, in a plan that settles. */
+  /** The client's calls after the healing, in a plan that settles. */
   readonly afterwards?: Afterwards;
 }
 
@@ -259,7 +259,7 @@ export interface ScenarioPlan {
   readonly atEnd?: readonly string[];
   /** Findings with one of these texts do not end the run. */
   readonly ignore?: readonly string[];
-  /** What the suspicions have learnt from the calm run. @internal */
+  /** The suspicions have learnt these habits from the calm run. @internal */
   readonly habits?: Habits;
   /** Outcomes of single messages. A repro keeps them beside its plan. */
   readonly decisions?: readonly Decision[];

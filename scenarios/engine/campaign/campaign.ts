@@ -150,7 +150,7 @@ interface PendingStory {
   readonly tally: ScenarioTally;
   readonly ref: ScenarioRef;
   readonly seed: number;
-  /** Its first one. */
+  /** The first finding of the seed. */
   readonly finding: Finding;
 }
 
@@ -224,7 +224,7 @@ class Campaign {
       const workers = Math.max(1, Math.min(this.#options.workers, this.#tasks));
       const first = this.#work();
       await Promise.all([first, this.#help(first, workers - 1)]);
-      // They have loaded the scenarios, which a search for smaller runs needs, too.
+      // The workers have loaded the scenarios, which a search for smaller runs needs, too.
       if (!this.#leaving) for (const worker of this.#workers) worker.release();
       this.#workers.clear();
     } finally {
@@ -292,7 +292,7 @@ class Campaign {
 
   async #askForStory(worker: RunWorker, { tally, ref, seed, finding }: PendingStory): Promise<boolean> {
     const { watchdogMs, willShrink } = this.#options;
-    // It takes less time in the smallest run.
+    // The test of isolation takes less time in the smallest run.
     const findIsolation = willShrink !== true;
     const request = { type: 'tell-seed', ref, seed, finding, findIsolation } as const;
     const reply = await orLost(worker.ask(request, watchdogMs));

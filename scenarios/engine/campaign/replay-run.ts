@@ -126,7 +126,7 @@ function requestOf(options: ReplayOptions, pinned: Pinned | null, plan: Scenario
   };
 }
 
-/** Its lines of code are only right while the code is the same. */
+/** The lines of code in an explanation are only right while the code is the same. */
 function explainedIn({ repro, ref, isOtherSeed }: ReplayOptions): ReplayRequest['explained'] {
   if (repro?.explained === undefined || isOtherSeed === true) return undefined;
   return repro.parts?.own === digestsOf(ref).parts?.own

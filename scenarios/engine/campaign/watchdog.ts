@@ -17,7 +17,7 @@ const sleepPart = 1 / 4;
 /** How often a worker is looked at within its time limit. */
 const looksPerLimit = 20;
 
-/** What a thread did since it was looked at last, in milliseconds. */
+/** The time that a thread has spent since it was looked at last, in milliseconds. */
 interface Spent {
   readonly workedMs: number;
   readonly sleptMs: number;

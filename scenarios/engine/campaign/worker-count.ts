@@ -2,7 +2,7 @@
 import { availableParallelism, totalmem } from 'node:os';
 import { maxWorkers } from './campaign.ts';
 
-/** What a worker may need for a large application with its database. */
+/** A worker may need this much memory for a large application with its database. */
 const workerBytes = 2e9;
 
 export interface Machine {

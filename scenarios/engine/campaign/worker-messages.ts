@@ -90,7 +90,7 @@ export type Request =
       readonly page?: PageRequest | undefined;
       /** With `trace`: also report the values of these expressions, as events of the kind `value`. */
       readonly print?: readonly PrintPoint[] | undefined;
-      /** What experiments have shown about the run with this hash. */
+      /** The results of experiments on the run with this hash. */
       readonly explained?: (Explained & { readonly hash: string | null }) | undefined;
       /** As in `run`. */
       readonly locate?: boolean;
@@ -152,7 +152,7 @@ export type Reply =
       readonly whatIf?: WhatIfQuestion | undefined;
       /** Sentences about expressions of `print` that have no value. */
       readonly notPrinted?: readonly string[] | undefined;
-      /** Of a replay: what led to each of its first suspicions. */
+      /** A replay also says what led to each of its first suspicions. */
       readonly suspected?: readonly LedTo[] | undefined;
       /** The `atEnd()` functions that the plan does not call. */
       readonly uncalled?: readonly string[] | undefined;

@@ -87,7 +87,7 @@ class WorkerThread implements RunWorker {
   #onPart: ((part: Part) => void) | undefined;
   /** Why its thread ended, if that was between two requests. */
   #death: string | null = null;
-  /** Its thread may still run what a process left to the runtime. */
+  /** The worker's thread may still run what a process left to the runtime. */
   #isBusy = false;
   #onRest: (() => void) | undefined;
   #thread = this.#begin();
@@ -200,7 +200,7 @@ class WorkerThread implements RunWorker {
   async #giveUp(): Promise<void> {
     const asked = this.#settle;
     const frames = await whereBusy(this.#thread);
-    // It answered meanwhile.
+    // The worker answered meanwhile.
     if (this.#settle !== asked) return;
     this.#lost('silent', 'it showed no sign of life', frames);
     void this.#thread.terminate();

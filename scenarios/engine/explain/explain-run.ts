@@ -26,7 +26,7 @@ export interface ExplainOptions {
 /** The share of the budget that the search for what waits may take. */
 const waitsShare = 0.2;
 
-/** What the experiments have shown so far. */
+/** The results of the experiments so far. */
 interface Known {
   waits: readonly Wait[];
   added: readonly Line[];

@@ -35,7 +35,7 @@ export function noRace(lab: Lab, serial: Setup): Result | null {
   };
 }
 
-/** What one call adds shows best in a leak. If the only call is gone, nothing is left to compare. */
+/** A leak shows best in what one call adds. If the only call is gone, nothing is left to compare. */
 function withOneCallLess(lab: Lab): Result['nearest'] {
   const calls = callsIn(lab.base.log);
   const others = calls.length < 2 ? [] : calls.filter(({ call }) => call !== lab.focus.failing);

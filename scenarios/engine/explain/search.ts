@@ -28,7 +28,7 @@ import {
   wholeStubSwitches,
 } from './switches.ts';
 
-/** Of more calls, only those in the focus of the story are moved. */
+/** If there are more calls than this, only those in the focus of the story are moved. */
 const callsMax = 4;
 
 /** Null if no change removes the violation. @throws OutOfRuns */

@@ -24,7 +24,7 @@ export interface Switch {
   readonly off: (setup: Setup) => Setup;
 }
 
-/** Of each kind, only the last ones are tried. */
+/** Only so many of the last switches of each kind are tried. */
 const switchesMax = 4;
 /** Runs that show that the violation needs a further thing. */
 const furtherRuns = 3;

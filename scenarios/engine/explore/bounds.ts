@@ -3,7 +3,7 @@ import type { Scenario } from '../author/scenario.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { runtimeOf } from '../runtimes/runtime-of.ts';
 
-/** What an exploration covers. */
+/** The bounds limit the schedules that an exploration covers. */
 export interface Bounds {
   /** The number of servers. Default: 3, or the nearest that the scenario allows. */
   readonly servers: number;

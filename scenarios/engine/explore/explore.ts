@@ -5,7 +5,7 @@ import { boundsFor, type Bounds } from './bounds.ts';
 import { Explorer, type Violating } from './explorer.ts';
 import { search, type Found } from './search.ts';
 
-/** What was covered, and the first schedule that violates a property. */
+/** The coverage of an exploration, and the first schedule that violates a property. */
 export interface Exploration extends Omit<Found, 'level' | 'violation'> {
   /** The bounds with their defaults. */
   readonly bounds: Bounds;

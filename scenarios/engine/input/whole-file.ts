@@ -41,7 +41,7 @@ export function remove(path: string): void {
   try {
     unlinkSync(path);
   } catch {
-    // It was never created.
+    // The file was never created.
   }
 }
 

@@ -97,7 +97,7 @@ export async function writeRunPages(
   };
 }
 
-/** What the campaign knows of a violation. */
+/** The campaign knows these facts about a violation. */
 interface Found {
   /** The user's file that holds the scenario; null for the catalogue's. */
   readonly file: string | null;

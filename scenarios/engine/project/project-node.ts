@@ -48,7 +48,7 @@ function fromManifest(text: string): string | undefined {
   }
 }
 
-/** Of a range, such as `>=22 <25`, the oldest version. */
+/** Returns the oldest major version of a range, such as `>=22 <25`. */
 function majorIn(text: string): number | undefined {
   const [, number] = /^[\s>=^~v]*(\d+)/.exec(text) ?? [];
   return number === undefined ? lines[text.toLowerCase().replace('lts/', '')] : Number(number);

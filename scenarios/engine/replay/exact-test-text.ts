@@ -13,12 +13,12 @@ export interface ExactTest {
   readonly first: number;
 }
 
-/** What the text says beside the run. */
+/** The text of the test says these things beside the run. */
 export interface TestAbout {
   readonly property: string;
-  /** What must hold, as a sentence. */
+  /** The rule that must hold, as a sentence. */
   readonly rule: string;
-  /** What happened instead. */
+  /** The message says what happened instead. */
   readonly message: string;
   /** `3 of 41 faults, 4 of 2,180 operations, 3 of 5 servers` */
   readonly share: string;

@@ -17,7 +17,7 @@ export interface ShrunkRun {
   readonly smallest: { readonly run: Pinned; readonly before: RunSize; readonly after: RunSize };
   readonly result: SeedResult;
   readonly isSmallest: boolean;
-  /** What experiments have shown about it. */
+  /** The results of experiments on this run. */
   readonly explained?: Explained | undefined;
   /** How often it shows the violation with other seeds; missing if the search was stopped before. */
   readonly otherSeeds?: { readonly runs: number; readonly violated: number };
@@ -70,7 +70,7 @@ export function shrunkViolation(
   };
 }
 
-/** What a run itself tells of a violation. The story is that of the first one. */
+/** Collects what a run itself tells of a violation. The story is that of the first one. */
 export function violationOf(
   { scenario, seed, findings, inForce, lastEvents, story, isolation, explanation }: SeedResult,
   run: RunHosts,

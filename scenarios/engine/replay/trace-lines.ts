@@ -10,7 +10,7 @@ import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/
 import { TraceMessages, type TracedMessage } from './trace-messages.ts';
 
 export interface TraceLine extends RecordedEvent {
-  /** It tells what happened during its event. Files of traces only have the events themselves. */
+  /** The line tells what happened during its event. Files of traces only have the events themselves. */
   readonly isDetail?: true;
   /** An acknowledgement, or a wake-up of a program's machine. */
   readonly isMinor?: true;

@@ -1,4 +1,4 @@
-/** What a trace of programs knows about their messages: their connections, and what they say. */
+/** Describes the messages in a trace of programs: their connections, and what they say. */
 import type { Codec } from '../../../core/ports.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
 import { isSegment } from '../../../sim/streams/segment.ts';

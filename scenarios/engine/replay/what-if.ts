@@ -1,7 +1,7 @@
 /**
- * What if: repeats a run that violated a property under other circumstances. One run leaves out each fault of
- * the plan in turn. Others replay the beginning up to an instant and continue with other random numbers. If
- * all runs from an instant fail, the violation had become inevitable.
+ * Asks "what if": repeats a run that violated a property under other circumstances. One run leaves out each
+ * fault of the plan in turn. Others replay the beginning up to an instant and continue with other random
+ * numbers. If all runs from an instant fail, the violation had become inevitable.
  *
  * All runs stop `graceUs` after the violation: a violation that another fault causes a minute later says
  * nothing about this one. For `progress` they continue for the scenario's bound, because it is only detected
@@ -105,7 +105,7 @@ export interface WhatIfFacts {
   readonly story: Story;
   /** The scenario's bound for operations in a healed phase. */
   readonly progressBoundUs: number;
-  /** Its recorded events, in order. */
+  /** The run's recorded events, in order. */
   readonly steps: Pick<StepColumns, 'seq' | 'at'>;
   readonly decisions?: readonly Decision[];
   /** Whether every second reseeded run has no more faults. */

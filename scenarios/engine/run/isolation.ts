@@ -20,9 +20,9 @@ export interface Again {
   readonly judge: () => readonly string[];
 }
 
-/** What to tell the user; null if transactions are not the cause, or that is not certain. */
+/** Returns advice for the user; null if transactions are not the cause, or that is not certain. */
 export function isolationOf(record: RunRecord, story: Story, finding: Finding, again: Again): string | null {
-  // Others stay as they are. If one of them were refused first, the run would go another way.
+  // Other transactions stay as they are. If one of them were refused first, the run would go another way.
   const begunBy = new Set(overlappingIn(record, story).map(({ requests }) => requests[0]!));
   if (begunBy.size === 0) return null;
   const refused = firstRefused(record, begunBy, again);

@@ -1,7 +1,6 @@
 /**
- * What one client does after the healing: it calls each function until it works, and then makes rounds of
- * calls and rest. The plan and the outcomes decide this, never a property, so every world of a plan does the
- * same.
+ * After the healing, a client calls each function until it works, and then makes rounds of calls and rest.
+ * The plan and the outcomes decide this, never a property, so every world of a plan does the same.
  */
 import type { EndedCall } from '../../../properties/services/health/calls.ts';
 import {
@@ -27,10 +26,10 @@ const idleRestUs = (withinUs: number): number => Math.max(REST_US, Math.ceil((2 
 /** By default 6 minutes: a timer that polls for a result often gives up after five. */
 const longRestUs = (withinUs: number): number => Math.max(REST_US, 3 * withinUs);
 
-/** It yields how long it wants to sleep. The end of one of its calls wakes it sooner. */
+/** A script yields how long it wants to sleep. The end of one of its calls wakes it sooner. */
 export type Script<T = void> = Generator<number, T, void>;
 
-/** What a script can do. */
+/** A script acts through its stage. */
 export interface Stage {
   nowUs(): number;
   /** Waits for the end of the call. Null: it hangs, or its client crashed. */
@@ -46,7 +45,7 @@ export interface Stage {
 
 export interface Tried {
   readonly result: EndedCall['result'];
-  /** Its function has failed often and long enough. */
+  /** The called function has failed often and long enough. */
   readonly isHopeless: boolean;
 }
 

@@ -9,7 +9,7 @@ import type { WorldPlan } from '../../../sim/plan.ts';
 import { hostName } from '../../../sim/plan.ts';
 import { usedMs } from './thread-time.ts';
 
-/** Of processor time, because on a busy machine any callback may take long. */
+/** This limit is in processor time, because on a busy machine any callback may take long. */
 const LONG_MS = 500;
 /** Reading the processor time is dear, so a reading serves for this long. */
 const READING_MS = 50;

@@ -1,4 +1,4 @@
-/** What properties may know of the plan of a run of programs. */
+/** Picks what properties may know of the plan of a run of programs. */
 import type { ProgramsPlan } from '../../../properties/property.ts';
 import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
 

@@ -83,7 +83,7 @@ function watchLeaders(toLeader: HistogramRecorder, unavailable: HistogramRecorde
     },
     leaderElected(o, e) {
       leaders.observe(o, e);
-      // It was elected in an older term than the newest leader, so it leads no longer.
+      // This host was elected in an older term than the newest leader, so it leads no longer.
       if (leaders.current !== e.node) return;
       const begun = candidacyAt === never ? e.at : candidacyAt;
       const since = searchingSince === never ? begun : searchingSince;
@@ -105,7 +105,7 @@ function watchLeaders(toLeader: HistogramRecorder, unavailable: HistogramRecorde
       pausedAt = at;
       search(at);
     },
-    /** It still leads, unless another leader was elected in the meantime. */
+    /** The host still leads, unless another leader was elected in the meantime. */
     resumed(_o, { node, at }) {
       if (node !== leaders.current || pausedAt === never) return;
       searchingSince = never;

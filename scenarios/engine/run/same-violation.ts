@@ -1,6 +1,6 @@
 /** Decides whether two runs show the same violation. */
 
-/** What makes two violations the same: data of the finding, not its sentence. */
+/** Two violations are the same if these data of their findings agree. The sentences may differ. */
 export interface Sought {
   readonly property: string;
   /** Undefined: any. Older repro files name none. */

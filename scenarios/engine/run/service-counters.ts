@@ -1,4 +1,4 @@
-/** What every run of services counts, so that "All held" hides no failed calls and no crashes. */
+/** Every run of services keeps these counters, so that "All held" hides no failed calls and no crashes. */
 import type { ObservationOf } from '../../../core/observe.ts';
 import type { Count, Counter } from '../../../properties/counters.ts';
 import { functionOf } from '../../../properties/services/health/calls.ts';

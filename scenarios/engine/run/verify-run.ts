@@ -18,7 +18,7 @@ export type Verification =
   | { readonly same: true }
   | { readonly same: false; readonly message: string; readonly divergence: Divergence | null };
 
-/** What decides a run, as in a repro. */
+/** These choices decide a run, as in a repro. */
 export type RunChoices = Pick<RunOptions, 'decisions' | 'resolutions'> & { readonly plan: ScenarioPlan };
 
 /**

@@ -26,10 +26,10 @@ const ignore = (): void => {};
 export const STEPS_PER_SIGN = 4_096;
 
 export interface LedTo {
-  /** Of each host involved. */
+  /** The last events of each host involved. */
   readonly lastEvents: readonly TracedEvent[];
   readonly story: Story;
-  /** Of programs: the operations of clients that the story is about. */
+  /** The story of a run of programs is about these operations of clients. */
   readonly calls?: StoryCalls | undefined;
   /** Advice, if transactions that overlap are the cause. */
   readonly isolation?: string;

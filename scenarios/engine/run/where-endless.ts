@@ -25,7 +25,7 @@ export function whereEndless(again: () => void): string | null {
     try {
       again();
     } catch {
-      // It was stopped, as expected.
+      // The run was stopped, as expected.
     }
     session.post('Profiler.stop', (error, { profile }) => {
       if (error === null) place = busiestPlace(profile);

@@ -40,7 +40,7 @@ function rememberedSelfTest(): string | null {
     if (folder !== null)
       return (JSON.parse(readFileSync(join(folder, name), 'utf8')) as { problem: string | null }).problem;
   } catch {
-    // It has not run yet.
+    // The self-test has not run yet.
   }
   const { status, signal, stdout, stderr, error } = spawnSync(process.execPath, [main], {
     encoding: 'utf8',
@@ -54,7 +54,7 @@ function rememberedSelfTest(): string | null {
   try {
     if (folder !== null) writeWhole(folder, name, JSON.stringify({ problem }));
   } catch {
-    // It runs again next time.
+    // The self-test runs again next time.
   }
   return problem;
 }

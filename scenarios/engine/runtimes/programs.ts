@@ -24,8 +24,8 @@ const WORK_PER_HOST = 15_000;
 const WORK_PER_EVENT = 300;
 
 export const programRuntime: SystemRuntime = {
-  // Their timeouts are right in a data centre whose clocks follow NTP. Only faults may break what they rely
-  // on.
+  // The timeouts of programs are right in a data centre whose clocks follow NTP. Only faults may break what
+  // they rely on.
   conditions: {
     ratePpm: 100,
     offsetUs: 2_000,
@@ -48,7 +48,7 @@ export const programRuntime: SystemRuntime = {
 };
 
 function beginWorld(listener: Handlers | undefined): WorldReview {
-  // Those of an earlier world do not count.
+  // Errors of an earlier world do not count.
   takeSimulatorError();
   const later = listener === undefined ? null : new LaterListener(listener);
   return {

@@ -1,4 +1,7 @@
-/** What depends on how the processes of a system run: synchronously on ports, or as ordinary programs. */
+/**
+ * A runtime decides all that depends on how the processes of a system run: synchronously on ports, or as
+ * ordinary programs.
+ */
 import type { Count } from '../../../properties/counters.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';

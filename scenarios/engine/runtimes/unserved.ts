@@ -7,7 +7,7 @@ import { NOT_READY } from '../../../reports/result/tally.ts';
 import type { MachineState } from '../../../sim/guest/index.ts';
 import type { World } from '../../../sim/world.ts';
 
-/** What keeps a client from its calls. */
+/** These obstacles keep a client from its calls. */
 export interface ClientObstacles {
   /** A service that is not ready, and a sentence that says so. */
   readonly waitsFor?: { readonly host: number; readonly what: string };

@@ -24,7 +24,7 @@ export type ShrinkAnswer =
   | {
       readonly answer: 'shrunk';
       readonly smallest: SmallerRun;
-      /** Of the smallest run, with its story. */
+      /** The result of the smallest run, with its story. */
       readonly result: SeedResult;
       /** Nothing more can be removed; else a limit ended the search. */
       readonly isSmallest: boolean;

@@ -61,7 +61,7 @@ export interface ShrinkOptions {
   readonly onProgress?: () => void;
 }
 
-/** What ended a search before nothing more could be removed: its limit of events, or of time. */
+/** The limit that ended a search before nothing more could be removed: its limit of events, or of time. */
 export type ShrinkLimit = 'work' | 'time';
 
 export interface Shrunk {
@@ -381,7 +381,7 @@ class Shrinking {
   #fewerServices(): void {
     const { servers, absent = [] } = this.#plan.world;
     const all = Array.from({ length: servers }, (_, host) => host);
-    // Of equal replicas, the first one is left.
+    // If replicas are equal, the first one is kept.
     const present = all.filter((host) => !absent.includes(host)).reverse();
     fewest(present, (rest) => {
       if (rest.length === 0) return false;

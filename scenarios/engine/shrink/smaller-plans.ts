@@ -28,7 +28,7 @@ export function endingAt(plan: ScenarioPlan, untilUs: number): ScenarioPlan {
   return withWorld(plan, { phases, episodes: faultsOf(plan).filter((fault) => startOf(fault) < untilUs) });
 }
 
-/** These servers never start, and faults that hit no other host are left out. */
+/** The absent servers never start, and faults that hit no other host are left out. */
 export function withoutServers(plan: ScenarioPlan, absent: readonly number[]): ScenarioPlan {
   const isLeft = ({ target }: Episode): boolean =>
     !('hosts' in target) || target.hosts.length === 0 || target.hosts.some((host) => !absent.includes(host));
@@ -100,7 +100,7 @@ export function operationsOf({ taken }: Shown): BegunOperation[] {
     .sort((a, b) => a.fromUs - b.fromUs || a.client - b.client || a.position - b.position);
 }
 
-/** Those of the operations with these ids that began. */
+/** Finds the operations with these ids, as far as they began. */
 export function operationsNamed(shown: Shown, ids: readonly number[]): readonly BegunOperation[] {
   return operationsOf(shown).filter(({ client, position }) => ids.includes(plannedId(client, position)));
 }

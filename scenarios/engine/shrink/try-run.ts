@@ -30,7 +30,7 @@ export interface Shown {
 
 export interface Held {
   readonly events: number;
-  /** It violates something else, or in another way. */
+  /** The run violates something else, or in another way. */
   readonly hasOther: boolean;
 }
 

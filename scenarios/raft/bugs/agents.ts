@@ -19,7 +19,7 @@ export const watchSkipsLostHistory: PlantedBug = {
   parts: { options: { watchRules: { reachesBack: () => true } } },
 };
 
-/** It reads the leader, and then watches from the present instead of the index of that read. */
+/** This observer reads the leader, and then watches from the present instead of the index of that read. */
 class LateObserver extends Client {
   readonly #justRead = new Set<string>();
 

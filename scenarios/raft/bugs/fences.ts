@@ -41,7 +41,7 @@ export const casUnfenced: PlantedBug = {
   parts: unguarded('cas'),
 };
 
-/** These writes came later than the plain registers, in code of their own. */
+/** Writes of siblings have code of their own, apart from the plain registers. */
 export const siblingsUnfenced: PlantedBug = {
   id: 'siblings-unfenced',
   mistake: 'Writes to registers with concurrent values ignore their fencing token.',

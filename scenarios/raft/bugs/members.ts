@@ -79,7 +79,7 @@ export const jointCommitOneSide: PlantedBug = {
   }),
 };
 
-/** What only learners hold is not safe: they do not vote. */
+/** An entry that only learners hold is not safe: they do not vote. */
 export const learnerInQuorum: PlantedBug = {
   id: 'learner-in-quorum',
   mistake:
@@ -149,7 +149,10 @@ export const autoLeaveRepeats: PlantedBug = {
   }),
 };
 
-/** It takes no commands any more, and its heartbeats keep the others from electing a leader that does. */
+/**
+ * The removed leader takes no commands any more, and its heartbeats keep the others from electing a leader
+ * that does.
+ */
 export const removedLeaderStays: PlantedBug = {
   id: 'removed-leader-stays',
   mistake: 'A leader that was removed refuses commands, but goes on sending heartbeats.',
@@ -177,7 +180,7 @@ export const removedLeaderStays: PlantedBug = {
   },
 };
 
-/** It forgets its votes and what it acknowledged, but the others still count on both. */
+/** The replica forgets its votes and what it acknowledged, but the others still count on both. */
 export const reusedIdEmptyLog: PlantedBug = {
   id: 'reused-id-empty-log',
   mistake: 'A server that lost its disk comes back under its old id, with an empty log.',

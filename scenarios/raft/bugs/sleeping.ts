@@ -27,7 +27,7 @@ export const sleepsBehind: PlantedBug = {
 
 const ownRule = 'a rule of sleep, removed (core/raft/README.md)';
 
-/** Its election timeout passes, and the member that has lost the leader's host elects it. */
+/** The follower's election timeout passes, and the member that has lost the leader's host elects it. */
 export const leaderLeftAsleep: PlantedBug = {
   id: 'leader-left-asleep',
   mistake: 'A follower that wakes lets its leader sleep on, and waits for heartbeats.',
@@ -57,7 +57,7 @@ export const leaderSleepsThroughReturn: PlantedBug = {
   parts: raftRule({ followersHostWakes: () => false }),
 };
 
-/** It never steps down, and its host keeps naming it to clients. */
+/** The leader never steps down, and its host keeps naming it to clients. */
 export const leaderSleepsAlone: PlantedBug = {
   id: 'leader-sleeps-alone',
   mistake: 'A sleeping leader does not wake when it hears no quorum of hosts.',
@@ -77,7 +77,7 @@ export const goneMemberKeepsAwake: PlantedBug = {
   parts: raftRule({ memberLetsSleep: (hasWholeLog) => hasWholeLog }),
 };
 
-/** Its rules for waking are right, but nothing makes it look at them. */
+/** The member's rules for waking are right, but nothing makes it look at them. */
 export const hostsNotWatched: PlantedBug = {
   id: 'hosts-not-watched',
   mistake: 'A member that falls asleep does not ask to be told when a host changes.',
@@ -91,7 +91,7 @@ export const hostsNotWatched: PlantedBug = {
   },
 };
 
-/** It has heard no heartbeat for long, so it takes its leader for lost. */
+/** The sleeping member has heard no heartbeat for long, so it takes its leader for lost. */
 export const sleeperGrantsVotes: PlantedBug = {
   id: 'sleeper-grants-votes',
   mistake: 'A follower that a candidate wakes votes for it, although the host of its leader is heard.',
@@ -111,7 +111,7 @@ export const sleepsThroughHeartbeats: PlantedBug = {
   parts: raftRule({ heartbeatIsLate: () => true }),
 };
 
-/** Its appends wake the followers, and no heartbeat follows. */
+/** The leader's appends wake the followers, and no heartbeat follows. */
 export const leaderWorksAsleep: PlantedBug = {
   id: 'leader-works-asleep',
   mistake: 'A sleeping leader takes requests without waking.',

@@ -1,4 +1,7 @@
-/** What a leader leaves to its followers: reads, leadership itself, snapshots in chunks, a full window. */
+/**
+ * Scenarios for the work that a leader leaves to its followers: reads, leadership itself, snapshots in
+ * chunks, a full window.
+ */
 import { crashes, outages } from '../../../sim/nemesis/crashes.ts';
 import { fsyncStalls } from '../../../sim/nemesis/disks.ts';
 import { duplicatingLinks, lossyLinks, reorderingLinks, slowLinks } from '../../../sim/nemesis/links.ts';
@@ -106,9 +109,9 @@ export const followers: readonly Scenario[] = [
     reach: ['snapshot-installed', 'snapshot-resumed', 'snapshot-begun-anew', 'snapshot-superseded'],
   }),
   /**
-   * Its links, its disk or the server itself are slow. The leader’s window for it is small and runs full, and
-   * bursts of clients reach the limit of uncommitted entries. The other servers must not wait for the slow
-   * one.
+   * One follower is slow, or its links or its disk are. The leader’s window for it is small and runs full,
+   * and bursts of clients reach the limit of uncommitted entries. The other servers must not wait for the
+   * slow one.
    */
   replicated({
     name: 'slow-follower',

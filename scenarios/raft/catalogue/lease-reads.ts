@@ -26,7 +26,7 @@ const rhoPpm = 400_000;
  */
 const electionMs = [300, 900] as const;
 
-/** What reads promise. A plan with worse clocks switches it off. */
+/** Reads under a lease promise this property. A plan with worse clocks switches it off. */
 const leasedRegister: Property = { ...linearizable('register'), assumes: ['damage<=f', 'drift<=rho'] };
 
 /** Whatever the clocks do, only reads may be wrong. */

@@ -23,7 +23,7 @@ export const steadyReplica = {
   chunkBytes: 65_536,
 };
 
-/** Its network and disks. */
+/** The network and disks of the standard chaos. */
 export const steadyWorld = {
   network: {
     delay: { minUs: 300, maxUs: 1_000, tailPpm: 20_000, tailMaxUs: 20_000 },

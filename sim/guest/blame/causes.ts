@@ -15,7 +15,7 @@ import { withCauses } from './advice.ts';
 import { missingName } from './missing-names.ts';
 import { aboutUndefined, undefinedUses } from './undefined-uses.ts';
 
-/** What V8 says about a mistake in code. Our code throws none of these on purpose. */
+/** V8 has these messages for a mistake in code. Our code throws none of these on purpose. */
 const ofEngine =
   /is not (a function|a constructor|defined|iterable)|^Cannot (read|set) propert|^Cannot destructure/;
 /**

@@ -2,7 +2,7 @@
 import { caughtRefusal } from '../errors/simulator-errors.ts';
 import type { Setbacks } from '../program/setbacks.ts';
 
-/** Of each kind. */
+/** At most so many setbacks of each kind are named. */
 const NAMED_MAX = 4;
 
 /** Without its full stop. */

@@ -10,7 +10,7 @@ export type Use = readonly [holder: string, name: string];
 /** A longer line is minified, and names too much. */
 const LINE_MAX = 300;
 
-/** What the engine and Node say about a value that is undefined. */
+/** The engine and Node have these messages for a value that is undefined. */
 export const aboutUndefined =
   / is not (defined|a function|a constructor)|(properties of|value|Received) undefined\b/;
 

@@ -25,7 +25,7 @@ export function makeShownIn(mounts: readonly Mount[]): (text: string) => string 
     });
 }
 
-/** Its only group is the rest of a path of Windows, whose backslashes must go, too. */
+/** The pattern's only group is the rest of a path of Windows, whose backslashes must go, too. */
 function patternOf(folder: string): string {
   const names = folder.split('/').map((name) => `(?:${literal(name)}|${literal(encodeURI(name))})`);
   if (/^\/[^/]/.test(folder)) return `${names.join('/')}${AFTER}()`;

@@ -8,7 +8,7 @@ export interface RealFile {
   readonly size: number;
   /** Windows has no such permission, so the content decides: a script with `#!`, or a program for Linux. */
   readonly isExecutable: boolean;
-  /** Its content with the line ends of Linux; null: as on the disk. */
+  /** The file's content with the line ends of Linux; null: as on the disk. */
   readonly converted: Uint8Array | null;
 }
 

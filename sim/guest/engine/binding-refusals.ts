@@ -1,6 +1,7 @@
 /**
- * What Node's bindings have, and the simulated ones lack. A new version of Node may call it. Then the run
- * ends without a verdict: the call neither reaches the real machine, nor looks like an error of the program.
+ * Refuses the functions that Node's bindings have and the simulated ones lack. A new version of Node may call
+ * one. Then the run ends without a verdict: the call neither reaches the real machine, nor looks like an
+ * error of the program.
  */
 import { unsupportedNode } from '../../platform/supported-nodes.ts';
 import { currentGuest } from '../program/current.ts';

@@ -1,5 +1,5 @@
 /**
- * What Node's library is made of: the sources of its modules, and the bindings through which they ask the
+ * Finds the parts of Node's library: the sources of its modules, and the bindings through which they ask the
  * operating system. Programs get an instance of their own (`own-library.ts`).
  *
  * Node gives no public access to the bindings. The inspector does: it shows the scopes of functions, and
@@ -31,7 +31,7 @@ export function internals(): Internals {
   if (known !== null) return known;
   const require = requireOfNode();
   const { emitWarning } = process;
-  // It warns that it is not meant for programs.
+  // This module of Node warns that it is not meant for programs.
   process.emitWarning = () => {};
   try {
     const { internalBinding, primordials } = require('internal/test/binding') as Pick<

@@ -36,7 +36,7 @@ const ofThread = new Set([
   ...['stream', 'stream/consumers', 'stream/promises', 'stream/web'],
 ]);
 
-/** These are globals, or another module under a second name. */
+/** These modules are globals, or another module under a second name. */
 const same: { readonly [module: string]: Make } = {
   process: ({ globals }) => globals['process'] as object,
   console: ({ globals }) => globals['console'] as object,

@@ -24,7 +24,7 @@ export function fetchClasses(): Classes {
 const guest = (): Guest => currentGuest()!;
 
 function makeClasses(): Classes {
-  // These are loaded, but a request that has an agent uses none of their state.
+  // These modules are loaded, but a request that has an agent uses none of their state.
   const unused = ['net', privateIds.httpAgent, privateIds.timers];
   const require = instantiateLibrary({
     bindings: (real) => ({ http_parser: () => makeHttpParser(guest, real('http_parser')) }),

@@ -44,7 +44,7 @@ export function traceModule(guest: Guest, id: string, exports: object): void {
   }
 }
 
-/** What follows from a request belongs to it. */
+/** All work that follows from a request belongs to that request. */
 function traceRequests(guest: Guest, server: Server): void {
   const value = function (this: Server, event: string, ...args: unknown[]): boolean {
     // The program may have replaced it meanwhile, for all emitters.

@@ -12,7 +12,7 @@ import type { Guest } from '../program/guest.ts';
 
 /** How long the start of a program lasts, unless it listens earlier. */
 const STARTS_IN_MS = 1_000;
-/** Of the refusals that reports name. */
+/** Reports name at most so many refusals. */
 const KEPT_MAX = 8;
 
 /** By the text of the error, because programs wrap errors, and send their texts to others. */
@@ -64,7 +64,7 @@ export function noteHarmless(text: string): void {
   refusalsOfRun.delete(text);
 }
 
-/** Those of all programs, as `caughtRefusal` tells them. */
+/** Lists the refusals of all programs, as `caughtRefusal` tells them. */
 export function caughtRefusals(): readonly string[] {
   return [...refusalsOfRun.values()].slice(0, KEPT_MAX).map(caughtRefusal);
 }

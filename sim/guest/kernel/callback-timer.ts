@@ -10,7 +10,7 @@ export interface CallbackTimer {
 
 let timer: CallbackTimer | null = null;
 
-/** It stays until the next call. */
+/** The timer stays until the next call. */
 export function timeCallbacks(given: CallbackTimer | null): void {
   timer = given;
 }

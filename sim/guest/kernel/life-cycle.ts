@@ -20,24 +20,24 @@ import type { Life, ProgramEnd, Uncaught } from '../program/life.ts';
 import type { ProgramFailure } from '../program/program-failure.ts';
 
 type State =
-  /** It has not run yet. */
+  /** The program has not run yet. */
   | { readonly name: 'new' }
   | { readonly name: 'running' }
   /**
-   * It has begun to end, but its listeners of `exit` wait for the end of the current callback. Only promises
-   * of that callback still run.
+   * The program has begun to end, but its listeners of `exit` wait for the end of the current callback. Only
+   * promises of that callback still run.
    */
   | { readonly name: 'postponed'; readonly exit: () => void; readonly call: Error }
   /** The postponed exit goes on. `call` has the stack of its beginning. */
   | { readonly name: 'exiting'; readonly call: Error }
-  /** Its listeners of `exit` run after an error. They cannot change why it ends. */
+  /** The program's listeners of `exit` run after an error. They cannot change why it ends. */
   | { readonly name: 'failing' }
-  /** Its parent has been notified. None of its callbacks runs. */
+  /** The program's parent has been notified. None of its callbacks runs. */
   | { readonly name: 'ended'; readonly code: number }
-  /** Its machine has stopped, so nobody is notified. */
+  /** The program's machine has stopped, so nobody is notified. */
   | { readonly name: 'killed' };
 
-/** What the life cycle needs of the running program. */
+/** The life cycle needs these parts of the running program. */
 export interface Owner {
   /** Describes the failure. Call it during the program's event. */
   failureOf(error: unknown, ending: Ending): ProgramFailure;

@@ -1,5 +1,5 @@
 /**
- * What a program waits for: the callbacks in its event loop, and work that the machine does for it. It is
+ * A program waits for the callbacks in its event loop, and for work that the machine does for it. All this is
  * dropped as a whole when the program ends.
  */
 import type { DiskError, Ports } from '../../../core/ports.ts';

@@ -1,4 +1,4 @@
-/** What a running program needs of the kernel. */
+/** A running program needs these parts of the kernel. */
 import type { DiskError, Ports } from '../../../core/ports.ts';
 import type { CannotRun } from '../../cannot-run.ts';
 import type { Hiccups } from '../../hiccups.ts';

@@ -26,7 +26,10 @@ export function printLines(guest: Guest, level: 'log' | 'warn' | 'error', text: 
   }
 }
 
-/** They often give the reason why a program ends. They have the last message of an error, and no frames. */
+/**
+ * The last printed lines often give the reason why a program ends. They have the last message of an error,
+ * and no frames.
+ */
 export function lastLinesOf({ printed }: Machine): readonly string[] {
   const lines = printed.map((line) => plain(line).slice(0, LINE_MAX));
   const from = Math.max(0, lines.length - LAST_LINES);

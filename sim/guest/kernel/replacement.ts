@@ -16,7 +16,7 @@ const REQUEST_WAIT_US = 1_000_000;
 /** By then the program has usually read the request, and not yet answered it. */
 const AFTER_REQUEST_US = 200;
 
-/** What a replacement needs of the kernel. */
+/** A replacement needs these parts of the kernel. */
 export interface Replaced {
   readonly ports: Ports;
   readonly networkStack: MachineNetwork;

@@ -56,7 +56,7 @@ export class RunningProgram implements ChildGuest {
 
   readonly program: Program;
   readonly ports: Ports;
-  /** Its state says which of the following fields hold. */
+  /** The state of `life` says which of the following fields hold. */
   readonly life: LifeCycle;
   readonly #host: ProgramHost;
   readonly #clock: ProgramClock;

@@ -103,7 +103,8 @@ function aliasesIn(folder: string): Aliases | null {
       paths(specifier).filter((path) => !/\.d\.[mc]?ts$/.test(path));
     return { config: config!, match };
   } catch {
-    // It extends a file that is not there. Node does not need it, and neither does a program without aliases.
+    // The configuration extends a file that is not there. Node does not need it, and neither does a program
+    // without aliases.
     return null;
   }
 }

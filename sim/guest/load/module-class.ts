@@ -223,7 +223,8 @@ export function makeModuleClass(loader: Loader): Made {
   };
 
   const requireOf = (module: Module): Require => {
-    // Their names come from here. To define a name makes a function slow, and each file has these three.
+    // The functions get their names from here. To define a name makes a function slow, and each file has
+    // these three.
     const { require, resolve, paths } = {
       require: (id: string): unknown => module.require(id),
       resolve: (request: string, options?: ResolveOptions): string => {

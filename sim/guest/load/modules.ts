@@ -36,7 +36,7 @@ export interface Module {
 }
 
 interface EsModule extends Module {
-  /** Its file. Hooks may add a query. */
+  /** The module's file. Hooks may add a query. */
   readonly target: string;
   ready: Promise<void> | null;
   /** The error that ended it. Each later import gets the same one. */

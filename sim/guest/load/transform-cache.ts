@@ -74,7 +74,7 @@ function write(entry: string, text: string): void {
     if (!tidy.has(dirname(entry))) removeOld(dirname(entry), statSync(entry).mtimeMs - CACHED_MS);
     tidy.add(dirname(entry));
   } catch {
-    // It will be written again next time.
+    // The entry will be written again next time.
   }
 }
 

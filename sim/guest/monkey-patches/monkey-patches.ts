@@ -46,7 +46,7 @@ export type MonkeyPatches = readonly MonkeyPatch[];
 
 export const noPatches: MonkeyPatches = [];
 
-/** They cannot be replaced by an assignment. */
+/** These properties cannot be replaced by an assignment. */
 const ofFunctions: readonly Key[] = ['length', 'name', 'prototype'];
 /** The kernel restores these after each callback. */
 const ofKernel: readonly Key[] = ['prepareStackTrace', 'stackTraceLimit'];

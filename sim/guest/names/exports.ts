@@ -10,14 +10,14 @@ type Names = Record<string, unknown>;
 
 const real = createRequire(import.meta.url);
 
-/** What to do instead of a refused call, by module or by name. */
+/** The advice for a refused call, by module or by name. */
 const instead: { readonly [name: string]: string } = {
   'worker_threads.moveMessagePortToContext': 'Send messages through a MessagePort.',
 };
 
 const ON_OLDER_NODE = 'The running Node has removed it: run Stormglass on Node 22.';
 
-/** What every function has. */
+/** Every function has these properties. */
 const ofFunctions = ['length', 'name', 'prototype', 'arguments', 'caller'];
 
 /**

@@ -4,7 +4,7 @@ import { isJudgedModule, moduleNames } from './verdicts.ts';
 
 const prefixed = [...Object.keys(refusedModules), 'sea', 'test', 'test/reporters'];
 
-/** Those that need no `node:` before their names. */
+/** These modules need no `node:` before their names. */
 export const builtinModules: readonly string[] = moduleNames.filter((name) => !prefixed.includes(name));
 const unprefixed = new Set(builtinModules);
 

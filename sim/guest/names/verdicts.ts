@@ -8,9 +8,9 @@ import { aliases, modules, refusedModules, streamClasses } from './modules.ts';
 
 /** Names, separated by white space. `Z_*` stands for all names that begin so. */
 interface Names {
-  /** They touch no clock, random numbers, disk, network or thread. */
+  /** These names touch no clock, random numbers, disk, network or thread. */
   readonly pure?: string;
-  /** They reach such things only through its `Guest`. */
+  /** These names reach such things only through the program's `Guest`. */
   readonly simulated?: string;
   /** A call is refused by name. */
   readonly refused?: string;

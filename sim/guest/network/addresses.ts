@@ -1,4 +1,4 @@
-/** What addresses stand for. The world knows which one a host has now (`Lan`). */
+/** Says what addresses stand for. The world knows which one a host has now (`Lan`). */
 import type { Ports } from '../../../core/ports.ts';
 import { lanOf } from '../../streams/lan.ts';
 

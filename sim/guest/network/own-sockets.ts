@@ -63,7 +63,7 @@ export class OwnSockets {
     return once;
   }
 
-  /** It is lost if no host has the address. */
+  /** The datagram is lost if no host has the address. */
   send(to: number, datagram: Datagram): void {
     this.#networkStack.send(to, datagram);
   }

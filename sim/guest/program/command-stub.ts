@@ -5,15 +5,15 @@ import type { Buffer } from 'node:buffer';
 export interface CommandCall {
   /** The words after the name of the command. */
   readonly args: readonly string[];
-  /** Its environment. */
+  /** The command's environment. */
   readonly env: { readonly [name: string]: string };
-  /** Its working directory. */
+  /** The command's working directory. */
   readonly cwd: string;
-  /** Its standard input. A stub that reads it waits until the program has ended that input. */
+  /** The command's standard input. A stub that reads it waits until the program has ended that input. */
   readonly input: Buffer;
 }
 
-/** What a command prints, and how it ends. */
+/** The answer says what a command prints, and how it ends. */
 export interface CommandAnswer {
   /** Default: nothing. */
   readonly stdout?: string | Uint8Array;

@@ -11,7 +11,7 @@ export interface OsProcess {
   readonly descriptors: Descriptors;
   /** An ended process stays in the table until its parent has heard of it. */
   readonly hasEnded: boolean;
-  /** Its main thread, if `cluster.fork` has started it. */
+  /** The process's main thread, if `cluster.fork` has started it. */
   readonly clusterWorker?: Guest;
   /** Delivers a signal. It calls code of the process only through `io`. */
   signal(name: string): void;

@@ -1,4 +1,4 @@
-/** What a machine is asked to run. */
+/** Describes the program that a machine is asked to run. */
 import type { CommandStub } from './command-stub.ts';
 import type { Guest } from './guest.ts';
 import type { OsProcess } from './process-table.ts';
@@ -23,7 +23,7 @@ export interface Program {
   readonly modules?: readonly StandIn[] | undefined;
   /** The packages whose native addons it may load. */
   readonly addons?: readonly string[] | undefined;
-  /** Its machine lacks the env files of the project. */
+  /** The program's machine lacks the env files of the project. */
   readonly hideEnvFiles?: boolean | undefined;
   /** The child process that it is, or is a thread of. Default: the process of the service. */
   readonly process?: OsProcess | undefined;
@@ -31,9 +31,9 @@ export interface Program {
   readonly node?: SeenNode | undefined;
   /** The time after which an ended program is started again on the same machine; null: never. */
   readonly restartMs: number | null;
-  /** It stays down after `process.exit(0)`, unless it listened on a port. */
+  /** The program stays down after `process.exit(0)`, unless it listened on a port. */
   readonly restartsOnlyOnFailure?: boolean;
-  /** Others call its functions, so it does not end when it has nothing left to do. */
+  /** The program's functions are called from outside, so it does not end when it has nothing left to do. */
   readonly staysAlive?: boolean;
   /** Runs as the program, before its first module. A parent gives a process or a thread its channels here. */
   readonly prepare?: ((guest: Guest) => void) | undefined;
@@ -56,7 +56,7 @@ export interface StandIn {
 export interface SetUpData {
   /** Differs between different data. */
   readonly id: string;
-  /** What `Machine.saveData` has returned. */
+  /** Returns the value that `Machine.saveData` has returned. */
   read(): unknown;
 }
 

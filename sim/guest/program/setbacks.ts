@@ -1,4 +1,4 @@
-/** What the programs of a machine have asked for in vain, since its service last started. */
+/** Keeps what the programs of a machine have asked for in vain, since its service last started. */
 import type { CannotRun } from '../../cannot-run.ts';
 
 export class Setbacks {

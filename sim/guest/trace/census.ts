@@ -28,7 +28,7 @@ interface Timeout {
 export interface CountedSocket {
   /** @param peer null: the program has accepted the connection */
   uses(conversation: Conversation, peer: number | null, port: number): void;
-  /** It sends something, which may begin a transaction. */
+  /** The socket sends something, which may begin a transaction. */
   writes(): void;
 }
 

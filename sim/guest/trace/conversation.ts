@@ -1,4 +1,4 @@
-/** What both ends of a connection know about it in a recorded run. */
+/** A conversation holds what both ends of a connection know about it in a recorded run. */
 import { Splitter } from '../../wire/splitter.ts';
 import type { Writer } from './origins.ts';
 import { knownProtocols } from './protocols.ts';
@@ -16,7 +16,7 @@ interface Coming {
   readonly to: number;
   /** The request that it answers. */
   readonly answers?: string;
-  /** What the reader works on then. */
+  /** The reader works on this cause when it reads the data. */
   readonly cause: string;
 }
 

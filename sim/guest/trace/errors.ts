@@ -44,7 +44,7 @@ export function caught(error: unknown, by: 'catch' | 'listener' | 'throw'): void
     noteError(guest, error, by, currentStack(guest, caught).frames[0]);
 }
 
-/** Their `throw` statements assign to this. */
+/** The `throw` statements of programs assign to this property. */
 Object.defineProperty(caught, 'thrown', { set: (error: unknown) => caught(error, 'throw') });
 
 /** `TypeError: fetch failed (ECONNRESET)` */

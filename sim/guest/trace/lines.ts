@@ -78,7 +78,7 @@ export function wholeStack(
 
 /** A function of the program that a package has called. */
 interface Callback {
-  /** Its first line. */
+  /** The callback's first line. */
   readonly start: string;
   /** The name of that package. */
   readonly caller: string;
@@ -126,7 +126,7 @@ export function withinIn(frames: readonly Frame[]): string {
 }
 
 interface File {
-  /** Of a package's file, only the part from the package's name on. */
+  /** The path of a package's file begins at the package's name. */
   readonly path: string;
   readonly owner: string;
 }

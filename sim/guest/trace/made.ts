@@ -1,4 +1,4 @@
-/** What a told run knows of a promise. */
+/** Keeps what a recorded run knows of a promise. */
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import type { Frame } from './lines.ts';

@@ -12,7 +12,7 @@ import { currentLines, type PackageLines } from './package-lines.ts';
 import { inheritedPlace, promisesSoFar } from './promises.ts';
 import { bootOf, contexts, isBuiltIn, toldCause } from './tracing.ts';
 
-/** What is known at a write. */
+/** These facts are known at a write. */
 export interface Writer extends Readonly<Pick<Origin, 'cause' | 'place'>> {
   readonly lines: PackageLines;
   readonly guest: Guest;

@@ -1,4 +1,4 @@
-/** What the program of a built-in server reports of its work in a recorded run. */
+/** The program of a built-in server reports its work through a tracer, in a recorded run. */
 import type { DescribedRequest, NamedProtocol } from '../../wire/protocol.ts';
 import { plainAnswer } from '../../wire/protocol.ts';
 import type { Guest } from '../program/guest.ts';

@@ -139,10 +139,13 @@ export interface DataUse {
    * it.
    */
   readonly how?: 'read' | 'replaced' | undefined;
-  /** Of a hash, if it used only these. */
+  /** The fields of a hash, if the request used only these. */
   readonly fields?: readonly string[] | undefined;
   readonly isTemporary?: true;
-  /** Of a file in a told run. `from`: its name before a rename. */
+  /**
+   * Only files have an origin, in a run that is recorded for people. `from` is the file's name before a
+   * rename.
+   */
   readonly origin?: Origin;
   readonly from?: string;
 }

@@ -8,7 +8,7 @@ import { frameAt } from '../trace/lines.ts';
 export interface CodeLine {
   /** The same on every machine: `rpc.ts:26`, `pg-pool/index.js:39`. */
   readonly place: string;
-  /** Of its function; empty: it has none. */
+  /** The name of the line's function; empty: it has none. */
   readonly name: string;
   readonly isOwn: boolean;
 }

@@ -8,7 +8,7 @@ import type { Origin, Origins } from './origin.ts';
 
 /** Listeners with the same code, for one event of one emitter. */
 export interface ListenerPile {
-  /** Of the second listener. */
+  /** The origin of the second listener. */
   readonly origin: Origin;
   readonly event: string;
   readonly count: number;

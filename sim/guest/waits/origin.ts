@@ -13,13 +13,13 @@ export interface Moment {
 export interface WatchedProcess {
   readonly node: number;
   readonly began: Moment;
-  /** It has exited, or failed. A crash of its host is not noted here. */
+  /** The process has exited, or failed. A crash of its host is not noted here. */
   hasEnded: boolean;
 }
 
 export interface Origin extends Moment {
   readonly process: WatchedProcess;
-  /** What the program worked on, as `requestTaken` names causes. */
+  /** The work that the program was doing, as `requestTaken` names causes. */
   readonly cause: string;
   readonly stack: Stack;
 }

@@ -29,7 +29,7 @@ export class PromiseProbe {
     this.#stop = null;
   }
 
-  /** It collects garbage. */
+  /** This method collects garbage. */
   isLost(): boolean {
     if (!this.#isMade) return false;
     collectGarbage();

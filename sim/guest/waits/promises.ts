@@ -15,7 +15,7 @@ export interface OpenPromise {
   readonly waiting: readonly CodeLine[];
   /** Only races wait for it, and others have won them; the last one at this time. */
   readonly outrunAt: number | undefined;
-  /** It was collected, so nothing holds its `resolve`. */
+  /** The promise was collected, so nothing holds its `resolve`. */
   readonly isLost: boolean;
   /** How many earlier promises of the same lines in this process have settled. */
   readonly settledBefore: number;
@@ -83,7 +83,7 @@ export class PromiseWatch {
     this.#settled.set(key, (this.#settled.get(key) ?? 0) + 1);
   }
 
-  /** Those that something waits for. Collect garbage first. */
+  /** Lists the promises that something waits for. Collect garbage first. */
   open(): OpenPromise[] {
     const held = new Set(keysLeft(this.#noted).map((promise) => this.#noted.get(promise)));
     return [...this.#pending].flatMap(([noted, source]) => {

@@ -9,11 +9,11 @@ import { type CodeLine, codeLine } from './frames.ts';
 
 /** A statement that is about to run. */
 export interface Statement {
-  /** Its line, and then those of its callers. */
+  /** The statement's line, and then those of its callers. */
   readonly lines: readonly CodeLine[];
   /** Where the function of each of these lines begins. */
   readonly functions: readonly string[];
-  /** Its function is about to return. */
+  /** The statement's function is about to return. */
   readonly isReturn: boolean;
   /** Finds it again in another run: its position, and how often that had been passed in the event. */
   readonly position: Position;

@@ -13,7 +13,7 @@ export interface WatchedTimer {
   readonly isChained: boolean;
   /** The promise in whose executor it was set. */
   readonly promise: Origin | undefined;
-  /** It has neither run nor been cleared. */
+  /** The timer has neither run nor been cleared. */
   readonly isOpen: boolean;
 }
 

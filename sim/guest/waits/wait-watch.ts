@@ -6,7 +6,7 @@ import { type Moment, Origins } from './origin.ts';
 import { type OpenPromise, PromiseWatch } from './promises.ts';
 import { TimerWatch, type WatchedTimer } from './timers.ts';
 
-/** What the programs of a run have begun. It includes those that have ended since. */
+/** The work that the programs of a run have begun. It includes programs that have ended since. */
 export interface Begun {
   readonly promises: readonly OpenPromise[];
   readonly timers: readonly WatchedTimer[];

@@ -1,7 +1,7 @@
 /** The headers that a proxy passes on (RFC 9110, section 7.6.1). Lists are flat: name, value, name … */
 import type { IncomingMessage } from 'node:http';
 
-/** They are about one connection. */
+/** These headers are about one connection. */
 const hopByHop = ['connection', 'keep-alive', 'proxy-connection', 'te', 'trailer', 'upgrade'];
 
 export function requestHeaders(request: IncomingMessage, isUpgrade: boolean): string[] {

@@ -1,4 +1,4 @@
-/** What `balancer()` passes to its program. `BalancerOptions` explains the fields. */
+/** `balancer()` passes these settings to its program. `BalancerOptions` explains the fields. */
 export interface BalancerSettings {
   readonly to: string;
   readonly port: number;

@@ -58,7 +58,7 @@ export function vote(
     master.leaderEpoch = sentinel.epoch;
     sentinel.save();
     sentinel.announce('+vote-for-leader', null, `${candidate} ${master.leaderEpoch}`);
-    // It leaves the other one time before it tries itself.
+    // This sentinel gives the candidate time before it tries itself.
     if (candidate !== sentinel.id) master.failoverAtMs = Date.now() + apart();
   }
   return { leader: master.leader, epoch: master.leaderEpoch };

@@ -77,7 +77,7 @@ function leads(sentinel: Sentinel, replica: Replica): void {
     for (const one of [master, ...master.replicas.values(), ...master.peers.values()]) one.publishedAtMs = 0;
     return;
   }
-  // Others may have promoted it, and tell that soon.
+  // Other sentinels may have promoted the replica, and tell that soon.
   const waitMs = 4 * PERIODS.publish;
   if (replica.isPromoted || !isSane(master) || !wasUpFor(replica, waitMs)) return;
   if (Date.now() - replica.roleSinceMs <= waitMs) return;

@@ -41,7 +41,7 @@ export class Peer extends Instance {
   saysMasterIsDown = false;
   askedAtMs = Date.now();
   greetedAtMs = Date.now();
-  /** Its vote. */
+  /** The peer's vote. */
   leader: string | null = null;
   leaderEpoch = 0;
 

@@ -63,7 +63,7 @@ export class Sentinel {
     return this.tiltedAtMs !== null;
   }
 
-  /** Others have seen a later epoch. */
+  /** Other sentinels have seen a later epoch. */
   reach(epoch: number): void {
     if (epoch <= this.epoch) return;
     this.epoch = epoch;

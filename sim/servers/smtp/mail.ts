@@ -4,7 +4,7 @@ export interface Mail {
   readonly from: string;
   readonly to: readonly string[];
   readonly subject: string;
-  /** Its decoded bodies; empty if it has none of that kind. */
+  /** The mail's decoded bodies; empty if it has none of that kind. */
   readonly text: string;
   readonly html: string;
   /** By their names in lower case. */

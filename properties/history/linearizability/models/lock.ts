@@ -317,8 +317,8 @@ function granted(s: LockCase, op: LockOp, reply: Fields | undefined): readonly L
 /** The remaining queue once `op` has acquired the free lock; `null` if another waiter was first. */
 function queueBefore(s: LockCase, op: LockOp, isHeard: boolean): readonly LockWaiter[] | null {
   if (op.f === 'grant' && isHeard) return s.queue[0]?.id === op.waiter ? s.queue.slice(1) : null;
-  // It may have waited without being told. Then it was queued before every waiter that had not been told when
-  // it was invoked.
+  // The request may have waited without being told. Then it was queued before every waiter that had not been
+  // told when it was invoked.
   const mayHaveWaited = op.waitUs > 0 && s.queue.every((w) => op.invokedAt <= w.heardAt);
   return s.queue.length === 0 || mayHaveWaited ? s.queue : null;
 }

@@ -9,7 +9,7 @@ export interface Owned extends Keyed {
 }
 
 /**
- * What the models of these locks share.
+ * Builds the model of a lock that has an owner.
  * @param demand what is wrong with an operation; `null` if nothing is
  */
 export function ownedLock<Op extends Owned & { readonly f: string }>(

@@ -64,7 +64,7 @@ export function foreseePresence(operations: readonly Operation[], doubted: numbe
     const [put, take] = [enqueues[0]!, dequeues[0]!];
     const { invokedAt, completedAt } = operations[put]!;
     const taken = operations[take]!;
-    // It was dequeued before it was enqueued. The search must find this violation.
+    // The value was dequeued before it was enqueued. The search must find this violation.
     if (invokedAt >= taken.completedAt) continue;
     if (completedAt >= taken.invokedAt) {
       write(put, 'none');

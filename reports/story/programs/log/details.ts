@@ -1,4 +1,6 @@
-/** What happens inside a program, where no request shows it: cancelled timers, and reads of a clock. */
+/**
+ * Describes what happens inside a program, where no request shows it: cancelled timers, and reads of a clock.
+ */
 import type { ObservationOf } from '../../../../core/observe.ts';
 import { causeWithId } from '../../../../core/text/causes.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';

@@ -33,14 +33,15 @@ export interface Entry {
   /** The number of its event, and its virtual time in microseconds. */
   readonly seq: number;
   readonly at: number;
-  /** Its place among the observations of the record. It orders the entries of one event. */
+  /** The entry's place among the observations of the record, which orders the entries of one event. */
   readonly order: number;
   /** Null for a fault that hits no single host. */
   readonly host: number | null;
   /** The rest of a sentence that begins with the name of the host. No full stop. */
   readonly text: string;
   /**
-   * What the program worked on: the id of a request, `call 12`, `check NAME`, `timer 3.1.4` or `boot 3.1`.
+   * The work that the program was doing: the id of a request, `call 12`, `check NAME`, `timer 3.1.4` or
+   * `boot 3.1`.
    */
   readonly cause?: string;
   /** Only for the kind `call`. `words`: `pay(order: 7)`. */
@@ -58,7 +59,8 @@ export interface Entry {
   /** The disk refused a write or an fsync. */
   readonly isDiskError?: true;
   /**
-   * It happens in every healthy run and says nothing: a handshake, a ping, an idle connection that closes.
+   * The event happens in every healthy run and says nothing: a handshake, a ping, an idle connection that
+   * closes.
    */
   readonly isRoutine?: boolean;
 }

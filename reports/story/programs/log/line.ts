@@ -19,11 +19,14 @@ export interface Draft extends Entry {
   readonly request?: Request;
   /** The event in which the request was sent. */
   readonly sentIn?: number;
-  /** What happened in this event, without when, and without what became of it. Default: the text. */
+  /**
+   * The gist says what happened in this event, without when, and without what became of it. Default: the
+   * text.
+   */
   readonly gist?: string;
-  /** Of an HTTP request: the text that has its answer, too. */
+  /** The text of an HTTP request together with its answer. */
   readonly withAnswer?: string;
-  /** Of the beginning of a fault: its episode, and a clause that names it: `worker crashed`. */
+  /** The beginning of a fault has its episode, and a clause that names it: `worker crashed`. */
   readonly fault?: { readonly episode: number; readonly clause: string; readonly kills: boolean };
   /** One of two statements that raced. It is not folded into its like. */
   readonly hasRaced?: true;
@@ -34,7 +37,7 @@ export interface Draft extends Entry {
 export interface Line extends Draft {
   /** Null: a program did it by itself, or it is a fault. */
   readonly strand: Strand | null;
-  /** What lines have in common that differ only in their numbers. */
+  /** Lines that differ only in their numbers have the same shape. */
   readonly shape: string;
   /** The same in all runs of an experiment in which this happens. */
   readonly id: string;
@@ -55,7 +58,7 @@ export function timeless({ text, gist = text }: Pick<Draft, 'text' | 'gist'>): s
   );
 }
 
-/** What a fault did: `[subject, what]`. Without a host, the subject is a part of the text. */
+/** The effect of a fault: `[subject, what]`. Without a host, the subject is a part of the text. */
 export interface Effect {
   readonly host: number | null;
   readonly what: string;

@@ -1,4 +1,4 @@
-/** What entries take from the notes of a record. */
+/** Reads what entries need from the notes of a record. */
 import type { KnownObservation, ObservationOf, Origin } from '../../../../core/observe.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import type { Entry } from './entry.ts';

@@ -1,4 +1,7 @@
-/** What programs did besides their requests: calls of clients, printed lines, timers, ends and restarts. */
+/**
+ * Describes what programs did besides their requests: calls of clients, printed lines, timers, ends and
+ * restarts.
+ */
 import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
 import type { Observation, ObservationOf } from '../../../../core/observe.ts';
 import { idOfCall, idOfCheck } from '../../../../core/text/causes.ts';

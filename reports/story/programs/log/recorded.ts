@@ -1,4 +1,4 @@
-/** What programs have said of themselves, with `record()` and `sometimes()`. */
+/** Describes what programs have said of themselves, with `record()` and `sometimes()`. */
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import { formatObservation } from '../../../words/observation-words.ts';
 import type { Entry } from './entry.ts';

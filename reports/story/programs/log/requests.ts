@@ -55,7 +55,7 @@ export function requestEntries(
   });
 }
 
-/** It is no request of its own: other runs of an experiment need not have it. */
+/** The beginning is no request of its own: other runs of an experiment need not have it. */
 function beginningOf(record: RunRecord, request: Request, { step, observed, how }: Stopped): Draft {
   const { seq, at, host, place, within } = aboutRequest(record, request, step, request.answer);
   return {
@@ -116,7 +116,7 @@ function entriesOf(record: RunRecord, request: Request, isStateful: boolean, not
   const fate = fateOf(record, request);
   if (facts.kind !== 'http') {
     const after = isSlow ? `, after ${preciseDuration(waitedUs)}${lockWords(record, request)}` : '';
-    // What waits for a lock or for data takes effect when it is answered.
+    // A request that waits for a lock or for data takes effect when it is answered.
     const hasWaited = isSlow || actsAtEnd(request) || facts.blocks === true;
     return [entry('request', hasWaited, `answered ${asker}${after}: ${words} → ${answer}${fate}${note}`)];
   }
@@ -201,7 +201,7 @@ function isFinal({ steps, untilUs }: RunRecord, since: number): boolean {
   return untilUs - steps.at[since]! > finalUs;
 }
 
-/** What became of an answer, if it did not simply arrive. */
+/** Says what became of an answer, if it did not simply arrive. */
 function fateOf(record: RunRecord, { asker, answered, heard, cancelled }: Request): string {
   const { at } = record.steps;
   const name = hostName(asker, record);

@@ -73,7 +73,7 @@ function countOf(sent: readonly Sent[], first: Sent, last: Sent): number {
   return first === last ? 1 : sent.indexOf(last) - sent.indexOf(first) + 1;
 }
 
-/** What `Request` does not show of an HTTP message. */
+/** Describes the parts of an HTTP message that `Request` does not show. */
 function http(way: Way, message: HttpMessage, index: number): Entry[] {
   const { connection, flow } = way;
   const { head, pieces } = message;

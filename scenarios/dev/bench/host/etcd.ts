@@ -41,7 +41,7 @@ async function connectToLeader(addresses: readonly string[], files: TlsFiles): P
   for (let tries = 0; tries < 100; tries += 1) {
     for (const address of addresses) {
       const connection = await connectToEtcd(address, files);
-      // It fails while the member does not listen yet.
+      // The call fails while the member does not listen yet.
       const status = await connection.call<Status>('status', {}).catch(() => null);
       if (status !== null && status.leader === status.header.member) return connection;
       connection.close();

@@ -1,4 +1,4 @@
-/** What the simulator costs without a system: for each event, and for each world. */
+/** Measures what the simulator costs without a system: for each event, and for each world. */
 import { runBareLoop } from '../../../../sim/bare-loop.ts';
 import { standardChaosLasting } from '../../../raft/catalogue/standard-chaos.ts';
 import { runSeeds } from '../pass.ts';

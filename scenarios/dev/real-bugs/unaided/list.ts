@@ -17,11 +17,11 @@ export interface UnaidedBug {
   readonly symptom?: RegExp | undefined;
   /** The CPU time for the search. */
   readonly budgetSeconds: number;
-  /** Its scenario has faults and checks of its own, which are replaced. */
+  /** The bug's scenario has faults and checks of its own, which are replaced. */
   readonly hasOwnChecks?: true;
 }
 
-/** Their only scenario has `production()` and `healthy()`. */
+/** The only scenario of each of these bugs has `production()` and `healthy()`. */
 export const productionBugs: readonly UnaidedBug[] = [
   {
     name: 'keepalive-502',

@@ -1,4 +1,7 @@
-/** What `production()` and `healthy()` found of a bug, whether the list expects it, and the table. */
+/**
+ * Compares what `production()` and `healthy()` found of a bug with what the list expects, and prints the
+ * table.
+ */
 import type { Verdict } from '../../../../reports/result/verdict.ts';
 import { counted } from '../../../../reports/words/figures.ts';
 import type { Campaign } from '../campaign.ts';

@@ -1,4 +1,4 @@
-/** What the finders of waits share: ranks, the signs of health, and words for lines of code. */
+/** The finders of waits share ranks, the signs of health, and words for lines of code. */
 import { causeWithId } from '../../../../core/text/causes.ts';
 import type { Wait } from '../../../../reports/story/explanation.ts';
 import type { CodeLine, OpenPromise, Origin } from '../../../../sim/guest/index.ts';
@@ -17,7 +17,7 @@ export interface Candidate extends Wait {
   readonly lost?: readonly OpenPromise[] | undefined;
 }
 
-/** What has waited for less than this has just begun. */
+/** A wait that is shorter than this has just begun. */
 export const OLD_US = 1_000_000;
 
 export function isOld(look: Look, { at }: { readonly at: number }): boolean {

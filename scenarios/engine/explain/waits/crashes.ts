@@ -1,4 +1,4 @@
-/** What a process was waiting for when a crash killed it. */
+/** Finds what a process was waiting for when a crash killed it. */
 import { instant } from '../../../../reports/words/figures.ts';
 import type { Origin } from '../../../../sim/guest/index.ts';
 import { type Candidate, folded, isBackground, ownLine } from './candidate.ts';

@@ -16,7 +16,7 @@ import { stepsOf } from './steps.ts';
 import { openTimers } from './timers.ts';
 
 const WAITS_MAX = 6;
-/** Of those that healthy programs have, too. */
+/** The limit for waits that healthy programs have, too. */
 const USUAL_MAX = 2;
 /** For how many lost promises it looks where they were dropped. Only so many waits have steps. */
 const DROPS_MAX = 2;
@@ -32,8 +32,8 @@ export interface WaitsFound {
 }
 
 /**
- * It takes one run, and a few more for each promise that nothing can settle. Like `runSeed`, it must not be
- * called inside a promise. The garbage collector decides a part of the result, so it is no verdict.
+ * The search takes one run, and a few more for each promise that nothing can settle. Like `runSeed`, it must
+ * not be called inside a promise. The garbage collector decides a part of the result, so it is no verdict.
  */
 export function findWaits(
   scenario: Scenario,

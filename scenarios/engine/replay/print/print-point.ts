@@ -1,4 +1,4 @@
-/** What `replay --print` takes: `wallet.ts:12 balance`. */
+/** Parses the argument of `replay --print`: `wallet.ts:12 balance`. */
 import { transform } from '../../../../sim/guest/index.ts';
 import { slashed } from '../../../../sim/platform/real-paths.ts';
 import { InputError } from '../../input/input-error.ts';

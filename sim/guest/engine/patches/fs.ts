@@ -1,4 +1,4 @@
-/** What newer versions of Node changed in their modules for files, and how to undo it: see `apply.ts`. */
+/** Undoes what newer versions of Node changed in their modules for files: see `apply.ts`. */
 import type { Patch } from './patch.ts';
 import { always, since } from './patch.ts';
 
@@ -38,7 +38,7 @@ export const fsPatches: readonly Patch[] = [
     /if \(!opts\.filter && !opts\.dereference/,
     'if (false',
   ],
-  // They read folders below others in the background, in another order, and follow links.
+  // Newer versions read folders below others in the background, in another order, and follow links.
   [
     'fs',
     'recursive readdir at once',
@@ -60,7 +60,8 @@ export const fsPatches: readonly Patch[] = [
     /(?<=return )readdirRecursive\((?=path, options\))/,
     'binding.listTree(readdir, ',
   ],
-  // They look at files more or less often when they copy them, and copy into existing folders less often.
+  // Newer versions look at files more or less often when they copy them, and copy into existing folders less
+  // often.
   [
     'internal/fs/cp/cp-sync',
     'looks take no time',
@@ -75,7 +76,7 @@ export const fsPatches: readonly Patch[] = [
     /opts\.errorOnExist && !opts\.force/,
     'false',
   ],
-  // Their streams read in the pieces of other streams, whose size the simulation sets.
+  // The file streams of newer versions read in the pieces of other streams, whose size the simulation sets.
   ['internal/fs/streams', 'size of reads', since('26.15.1'), /getUserDefaultHighWaterMark\(\) \?\? /, ''],
   // `truncate` does not take open files.
   [
@@ -86,7 +87,7 @@ export const fsPatches: readonly Patch[] = [
     "$& if (typeof path === 'number') return fs.ftruncate$1(path, len$2);",
     2,
   ],
-  // They warn of more.
+  // Newer versions give more warnings.
   [
     'fs',
     'no warning of existsSync',
@@ -94,7 +95,7 @@ export const fsPatches: readonly Patch[] = [
     /let showExistsDeprecation = true/,
     'let showExistsDeprecation = false',
   ],
-  // They hide these names, and warn of them.
+  // Newer versions hide these names, and warn of them.
   [
     'fs',
     'constants of access',

@@ -1,6 +1,4 @@
-/**
- * What other versions of Node do differently in their modules for HTTP/2, and how to undo it: see `apply.ts`.
- */
+/** Undoes what other versions of Node do differently in their modules for HTTP/2: see `apply.ts`. */
 import type { Patch } from './patch.ts';
 import { since } from './patch.ts';
 

@@ -1,6 +1,6 @@
 /**
- * What other versions of Node do differently in their modules for timers, sockets and HTTP, and how to undo
- * it: see `apply.ts`.
+ * Undoes what other versions of Node do differently in their modules for timers, sockets and HTTP: see
+ * `apply.ts`.
  */
 import type { Patch } from './patch.ts';
 import { always, since } from './patch.ts';

@@ -1,4 +1,4 @@
-/** What decides which build of an addon the real machine can load. */
+/** Finds the traits of the real machine that decide which build of an addon it can load. */
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
 

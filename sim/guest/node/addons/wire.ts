@@ -36,7 +36,7 @@ export interface Outcome {
   readonly value: Wired;
 }
 
-/** What an addon did after a call had returned. */
+/** An action of an addon after a call had returned. */
 export type Later = Invocation | ({ readonly kind: 'settle'; readonly id: number } & Outcome);
 
 export interface Answer extends Outcome {

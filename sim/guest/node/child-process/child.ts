@@ -1,4 +1,4 @@
-/** What both kinds of child processes have in common: programs of Node, and stubs. */
+/** Both kinds of child processes share this code: programs of Node, and stubs. */
 import type { Descriptors } from '../../program/descriptors.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { OsProcess } from '../../program/process-table.ts';

@@ -41,7 +41,7 @@ export function makeExchanges(fill: Fill): Record<string, unknown> {
     drawn(exchange, () => bytesOf(drawExponent(fill, numberOf(exchange.getPrime()))));
   const createECDH = (curve: string): Exchange => {
     const exchange = real.createECDH(curve);
-    // It makes a new key each time. Node computes the public one as soon as the private one is set.
+    // Each call makes a new key. Node computes the public one as soon as the private one is set.
     const generateKeys = (...encoding: []): unknown => {
       const order = orderOf(curve);
       exchange.setPrivateKey(bytesOf(drawBelow(fill, order), Math.ceil(bitsOf(order) / 8)));

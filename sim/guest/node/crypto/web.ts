@@ -236,7 +236,7 @@ export function makeSubtle(seeded: Seeded, wait: () => Promise<void>): object {
         );
       }
     });
-  // It computes nothing that takes time.
+  // An import computes nothing that takes time.
   define('importKey', (...args: Parameters<Subtle['importKey']>) => node.importKey(...args));
   return own;
 }

@@ -41,7 +41,7 @@ export function makeNameQueries({ guest, code }: Surroundings): Binding {
       nameCaller(request);
       completes(guest, request, code(hasFailed ? 'EAI_AGAIN' : 'EAI_NONAME'));
     };
-    // These two are in /etc/hosts.
+    // These two names are in /etc/hosts.
     if (isLocal(name) || name === guest.program.name) answer(false);
     else whenAnswered(guest, answer);
     return 0;

@@ -8,7 +8,7 @@ const PROBE_AFTER_MS = 60_000;
 /** How long an idle connection is kept if the server does not say, and at most. */
 const IDLE_MS = 4_000;
 const IDLE_MAX_MS = 600_000;
-/** It is closed this much earlier than the server would close it. */
+/** An idle connection is closed this much earlier than the server would close it. */
 const MARGIN_MS = 2_000;
 
 type UsedSocket = Socket & { readonly _httpMessage?: ClientRequest & { readonly res?: IncomingMessage } };

@@ -1,6 +1,6 @@
 /** Reads the arguments of `fetch`. */
 
-/** What `fetch` needs of a `Request`. */
+/** `fetch` needs these parts of a `Request`. */
 interface Plain extends Pick<Request, 'url' | 'method' | 'headers' | 'redirect'> {
   readonly body: null;
 }

@@ -9,7 +9,7 @@ const SILENCE_MS = 300_000;
 export function limitTime(request: ClientRequest): void {
   let answer: IncomingMessage | null = null;
   request.on('response', (given) => (answer = given));
-  // It applies once the socket is connected.
+  // The timeout applies once the socket is connected.
   request.setTimeout(SILENCE_MS);
   request.once('socket', (socket) => {
     const timedOut = (): void => {

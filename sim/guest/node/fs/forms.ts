@@ -15,7 +15,7 @@ export interface FileRequest {
 export type Start = (...args: never[]) => Steps<unknown>;
 export type BindingFunction = (...args: unknown[]) => unknown;
 
-/** They change nothing. */
+/** These system calls change nothing. */
 const looks = /^(l?stat|access|readlink|opendir|scandir|closedir)$/;
 
 export interface Forms {

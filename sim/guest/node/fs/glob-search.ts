@@ -39,7 +39,7 @@ export interface SearchOptions {
 }
 
 interface Visit extends Found {
-  /** What the patterns still ask for below this path. */
+  /** The parts of the patterns that are left to match below this path. */
   readonly rests: (readonly Part[])[];
   /** With `followSymlinks`: the real paths of the folders that lead here. */
   readonly above: readonly string[];

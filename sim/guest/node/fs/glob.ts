@@ -24,7 +24,7 @@ interface Matcher {
 
 type Match = string | Fs.Dirent;
 
-/** What the functions need of their program. */
+/** The functions need these parts of their program. */
 export interface Surroundings {
   readonly fs: () => typeof Fs;
   readonly cwd: () => string;

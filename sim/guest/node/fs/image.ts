@@ -32,7 +32,7 @@ const usual = [
   ...['/links', '/node_modules', '/outside'],
 ];
 
-/** They contain the name of the machine. */
+/** These files contain the name of the machine. */
 const ofHost = ['/etc/hostname', '/proc/sys/kernel/hostname'];
 const devices = ['/dev/null', '/dev/stdin', '/dev/stdout', '/dev/stderr'];
 /** The file managers of macOS and Windows leave these. */

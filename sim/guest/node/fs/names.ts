@@ -37,7 +37,7 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
     yield* call(name, () => act(fullSource, fullTarget), source, target);
   }
 
-  /** What `act` does to a file, in a recorded run. */
+  /** Traces what `act` does to a file, in a recorded run. */
   function tracing<A extends [...string[], string]>(
     act: (...paths: A) => void,
     how?: 'replaced',
@@ -109,7 +109,7 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
   }
 
   /**
-   * It takes no time, because versions of Node call it more or less often.
+   * The call takes no time, because versions of Node call it more or less often.
    * @returns 0: a file; 1: a folder; negative: neither
    */
   function internalModuleStat(...given: unknown[]): number {

@@ -32,12 +32,15 @@ interface OpenFile {
   readonly use: Use | null;
 }
 
-/** What a request does with an open file. */
+/** A request's use of an open file. */
 interface Use {
   readonly user: User;
   readonly before: string | null;
   hasRead: boolean;
-  /** What it has made of the file; undefined: nothing. Others may change it before it is closed. */
+  /**
+   * The content that the request has given the file; undefined: none. Other requests may change the file
+   * before it is closed.
+   */
   after: string | null | undefined;
 }
 

@@ -48,7 +48,7 @@ export function systemCall<T>(name: string, act: () => T, path?: string, dest?: 
 export function named(code: ProblemCode, name: string, path?: string, dest?: string): Error {
   const about = { ...(path !== undefined && { path }), ...(dest !== undefined && { dest }) };
   const where = `${path === undefined ? '' : ` '${path}'`}${dest === undefined ? '' : ` -> '${dest}'`}`;
-  // Those who throw it add the stack. An error that a callback gets has none, as on Node.
+  // The code that throws the error adds the stack. An error that a callback gets has none, as on Node.
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 0;
   const error = systemError(code, name, about, `${code}: ${texts[code]}, ${name}${where}`);

@@ -1,4 +1,6 @@
-/** What Node's library makes its `Stats` and entries of folders of: numbers, in the order of its binding. */
+/**
+ * Node's library makes its `Stats` and entries of folders from these numbers, in the order of its binding.
+ */
 import { constants } from './constants.ts';
 import type { Kind } from './notes.ts';
 import type { Found } from './walk.ts';
@@ -26,7 +28,7 @@ function secondsOf(ms: number): [number, number] {
   return [seconds, Math.round((ms - seconds * 1000) * 1000) * 1000];
 }
 
-/** Of a file system with 40 GB, half of them free unless a fault has filled it. */
+/** Describes a file system with 40 GB, half of them free unless a fault has filled it. */
 export function fileSystemStats(freeBytes: number, bigint: boolean): Float64Array | BigInt64Array {
   const free = Math.min(5e6, Math.floor(freeBytes / BLOCK_BYTES));
   const numbers = [61267, BLOCK_BYTES, 1e7, free, free, 1e6, 9e5];

@@ -31,7 +31,7 @@ interface WatchEvent {
 export class Watches {
   #all: Watched[] = [];
   readonly #soon: (callback: () => void) => void;
-  /** What was not read yet. */
+  /** These events have not been read yet. */
   readonly #unread: WatchEvent[] = [];
 
   /** @param soon schedules a callback of the program */

@@ -9,7 +9,7 @@ import type { Guest } from '../../program/guest.ts';
 
 /** A write or another request of Node's library. */
 export interface Request {
-  /** What went wrong, in more words than the number of the error. */
+  /** The text says what went wrong, in more words than the number of the error. */
   error?: string;
   oncomplete(status: number, ...more: unknown[]): void;
 }

@@ -1,6 +1,6 @@
 /**
- * What all streams of the operating system have in common, as Node's library sees them: sockets, TLS over
- * them, and streams of JavaScript.
+ * The base of all streams of the operating system, as Node's library sees them: sockets, TLS over them, and
+ * streams of JavaScript.
  */
 import { Buffer } from 'node:buffer';
 import { nodeError } from '../../errors/errors.ts';
@@ -16,7 +16,7 @@ export type Arrival = Uint8Array | number;
 const bytesOf: (text: string, encoding?: BufferEncoding) => Buffer = Buffer.from.bind(Buffer);
 
 export abstract class Stream extends Handle {
-  /** What a recorded run knows of its socket. */
+  /** The trail holds what a recorded run knows of the stream's socket. */
   trail: Trail | null = null;
   reading = false;
   onread: ((bytes: ArrayBuffer | undefined) => Uint8Array | undefined) | undefined;
@@ -30,7 +30,7 @@ export abstract class Stream extends Handle {
   protected isReading = false;
   /** Whether one read may take the data of several arrivals. */
   protected readonly joinsData: boolean = false;
-  /** What has arrived and was not read. */
+  /** These data have arrived, and have not been read. */
   #arrived: Arrival[] = [];
   /** The program's own buffer (`onread`), if it gave one. */
   #buffer: Uint8Array | null = null;

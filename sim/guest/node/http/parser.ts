@@ -12,7 +12,7 @@ import { chunksOf, joinsChunks } from './body-chunks.ts';
 
 type Callback = (...args: unknown[]) => unknown;
 
-/** Its callbacks are properties with these numbers. */
+/** A parser's callbacks are properties with these numbers. */
 interface Parser extends Resource {
   [event: number]: unknown;
   initialize(type: number, resource: object, ...more: unknown[]): void;
@@ -72,7 +72,7 @@ export function makeHttpParser(guestOf: () => Guest, real: Binding): Binding {
     readonly #guest = guestOf();
     #list: ConnectionsList | null = null;
     readsItself = false;
-    /** What it is parsing. */
+    /** The bytes that are being parsed. */
     raw: Buffer | null = null;
 
     override initialize(type: number, resource: object, ...more: unknown[]): void {

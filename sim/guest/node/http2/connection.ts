@@ -1,6 +1,5 @@
 /**
- * What one end of an HTTP/2 connection knows: its streams, the settings of both ends, and how much each may
- * send.
+ * One end of an HTTP/2 connection knows its streams, the settings of both ends, and how much each may send.
  */
 import type { Buffer } from 'node:buffer';
 import type { Headers } from '../../../wire/http2-message.ts';
@@ -17,7 +16,7 @@ import { CONNECTION_WINDOW, Receiving } from './windows.ts';
  */
 export type Category = 0 | 1 | 2 | 3;
 
-/** What a stream sends in one frame. */
+/** The data that a stream sends in one frame. */
 export interface Piece {
   readonly chunks: readonly Uint8Array[];
   /** There is no more, except perhaps trailers. */
@@ -59,7 +58,7 @@ export interface StreamState {
   hasHeaders: boolean;
   hasSentAll: boolean;
   hasReceivedAll: boolean;
-  /** It is being reset, so nothing else is sent. */
+  /** The stream is being reset, so nothing else is sent. */
   isClosing: boolean;
 }
 

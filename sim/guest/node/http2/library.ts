@@ -1,5 +1,5 @@
 /**
- * What Node's library for HTTP/2 gives its binding: callbacks, and arrays through which both exchange
+ * Node's library for HTTP/2 provides its binding with callbacks, and arrays through which both exchange
  * numbers.
  */
 import type { Http2Session } from './session.ts';

@@ -187,7 +187,7 @@ export class Receiver {
       this.#fails(ERR_PROTO);
       return false;
     }
-    // It will learn from that frame that this end takes no more.
+    // The other end will learn from the GOAWAY frame that this end takes no more.
     if (sentGoaway) return false;
     const limits = changes.flat().filter(([number]) => number === MAX_CONCURRENT_STREAMS);
     const isTooMany = limits.some(([, most]) => count >= most);

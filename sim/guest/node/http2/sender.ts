@@ -97,7 +97,7 @@ export class Sender {
       if (this.#connection.window <= 0) return null;
       ready.delete(stream);
       const room = Math.min(this.#connection.window, stream.window, remote.maxFrameSize, DATA_MAX);
-      // It resumes when the other end has used something.
+      // The stream resumes when the other end has used something.
       const piece = room > 0 ? stream.source!(room) : null;
       if (piece === null) continue;
       if (piece.isLast) stream.source = null;
@@ -158,7 +158,7 @@ export class Sender {
     if (this.#connection.gotGoaway) return ERR_START_STREAM_NOT_ALLOWED;
     return block.length > this.#connection.limits.blockMax ? ERR_FRAME_SIZE : 0;
   }
-  /** Its headers were sent. @param source null: they were all */
+  /** The stream's headers were sent. @param source null: they were all */
   #sends(stream: StreamState, source: Source | null): void {
     stream.source = source;
     if (source === null) this.#sentAll(stream);

@@ -13,7 +13,7 @@ export interface Settings {
 
 const UNLIMITED = 0xffff_ffff;
 
-/** Its number in frames. */
+/** The setting's number in frames. */
 export const MAX_CONCURRENT_STREAMS = 3;
 
 /** The names in the order of Node's array, with their numbers in frames. */
@@ -32,7 +32,7 @@ const known: readonly (readonly [name: keyof Settings, id: number])[] = [
  */
 const CUSTOM_AT = known.length + 1;
 
-/** Those that apply before the other end has sent any. */
+/** These settings apply before the other end has sent any. */
 export function initialSettings(): Settings {
   return {
     headerTableSize: 4096,

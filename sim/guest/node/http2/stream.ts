@@ -179,7 +179,7 @@ export class Http2Stream extends Stream {
     if (code === CANCEL) this.#session.cancelled(this.#id);
     this.#transport.resets(this);
   }
-  /** What was written before was sent. */
+  /** The earlier writes have been sent. */
   sendReset(): void {
     this.#transport.sender.reset(this.#id, this.#resetCode);
     this.#transport.schedule();

@@ -43,7 +43,7 @@ export class Transport {
   #isClosing = false;
   #isClosed = false;
   /**
-   * What the current write completes: writes of streams, and, in a recorded run, requests that it answers.
+   * The current write completes these writes of streams, and, in a recorded run, requests that it answers.
    */
   #completed: (readonly [Request, Http2Stream])[] = [];
   #answered: (readonly [request: string, status: number | undefined])[] = [];

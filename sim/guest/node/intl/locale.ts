@@ -42,8 +42,8 @@ function classesOf(holder: object): readonly string[] {
 }
 
 /**
- * It goes last in the list, because the thread's locale also stands in for `[]` and for unknown ones such as
- * `'default'`.
+ * The language goes last in the list, because the thread's locale also stands in for `[]` and for unknown
+ * ones such as `'default'`.
  */
 function withLanguage(args: readonly unknown[], at: number): readonly unknown[] {
   if (currentGuest() === null || args[at] === null) return args;

@@ -31,7 +31,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
   #isConnecting = false;
   /** A write that waits for buffer space. */
   #written: Request | null = null;
-  /** What has arrived, and waits for its turn in the event loop. */
+  /** These data have arrived, and wait for their turn in the event loop. */
   readonly #coming: Arrival[] = [];
   /** Set for a pipe, and for a connection that other processes may hold, too. */
   #transfer: Transfer | null = null;

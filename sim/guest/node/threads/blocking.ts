@@ -49,7 +49,8 @@ const stalled = new WeakMap<Thread, number>();
  */
 export function runOthers(thread: Thread): Reason | null {
   const { guest } = thread;
-  // Its promises had to wait, and now run in the callback of another thread, which must not get a turn.
+  // The thread's promises had to wait, and now run in the callback of another thread, which must not get a
+  // turn.
   if (currentGuest() !== guest) return 'promises';
   const isExiting = (guest.globals['process'] as { _exiting?: boolean })._exiting === true;
   const hasPromises = canRunPromises(isExiting);

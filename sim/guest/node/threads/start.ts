@@ -57,7 +57,7 @@ export function startThread(
         done();
       },
     });
-  /** Its input keeps a thread running from the first read. */
+  /** A thread's input keeps it running from the first read. */
   let endInput = (): void => {};
   let hasBooted = false;
 
@@ -116,7 +116,7 @@ export function startThread(
     });
   const terminate = (): void => {
     const { hasEnded } = thread;
-    // Its own end was ahead of the parent's clock, and no longer counts.
+    // The thread's own end was ahead of the parent's clock, and no longer counts.
     if (thread.terminate(parent) && hasEnded) notify(() => listener.exited(1));
   };
   return { thread, input, terminate };

@@ -26,7 +26,8 @@ export function inheritedFrom(
 ): object {
   const { pid, ppid, cwd, umask, uptime } = parent;
   const env = options.env === SHARE_ENV ? parent.env : makeEnvironment(textsOf(options.env ?? parent.env));
-  // Its threads block between tasks, which cannot be simulated. With its own switch, they wait for messages.
+  // Piscina's threads block between tasks, which cannot be simulated. With its own switch, they wait for
+  // messages.
   if (entryModule.file.includes('/piscina/dist/')) Object.assign(env, { PISCINA_DISABLE_ATOMICS: '1' });
   const script = entryModule.text === undefined ? entryModule.file : '[worker eval]';
   return {

@@ -27,7 +27,7 @@ export interface Subscriber {
 
 /** The state that the threads of one process share. */
 export class Threads {
-  /** Those that have not ended, oldest first. */
+  /** The threads that have not ended, oldest first. */
   readonly all = new Set<Thread>();
   /** In the order in which they began to wait. */
   readonly waiters = new Set<Waiter>();
@@ -40,7 +40,7 @@ export class Thread {
   readonly process: Threads;
   /** 0 for the main thread. */
   readonly id: number;
-  /** It runs nothing before this time. */
+  /** The thread runs nothing before this time. */
   readonly startsAtUs: number;
   hasEnded = false;
   /** Set while it is inside `Atomics.wait`: the time at which it could go on. */
@@ -51,7 +51,9 @@ export class Thread {
   resourceLimits: object = {};
   /** The time at which its last signal reaches each other thread. Signals keep their order. */
   #arrivals = new WeakMap<Thread, number>();
-  /** Its clock may be ahead when it is terminated. What it has sent after this time does not count. */
+  /**
+   * The thread's clock may be ahead when it is terminated. What it has sent after this time does not count.
+   */
   #terminatedAtUs = Infinity;
 
   constructor(guest: ChildGuest, process: Threads, id: number, startsAtUs: number) {

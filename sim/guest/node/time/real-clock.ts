@@ -10,7 +10,7 @@ import { interceptTemporal } from './temporal.ts';
 export const sinceStartMs = (guest: Guest): number => guest.uptimeUs() / 1000;
 
 export function interceptClock(): void {
-  // It replaces `Date`.
+  // This call replaces `Date`.
   interceptTimeZones();
   interceptTemporal(zoneOf);
   interceptFormats();

@@ -5,7 +5,7 @@
 import { X509Certificate } from 'node:crypto';
 import { rootCertificates } from 'node:tls';
 
-/** What a program trusts. */
+/** The certificates that a program trusts. */
 export interface Trust {
   readonly own: readonly X509Certificate[];
   /** Whether it also trusts the authorities that come with Node. */

@@ -103,7 +103,7 @@ export function makeTlsWrap(around: Surroundings): Binding {
     #peer: readonly X509Certificate[] = [];
     /** Messages of the handshake that wait for an earlier write. */
     readonly #greetings: Uint8Array[] = [];
-    /** What waits for the handshake, or for an earlier write. */
+    /** These writes wait for the handshake, or for an earlier write. */
     #out: Waiting[] = [];
     #isWriting = false;
 

@@ -2,7 +2,7 @@
 import type net from 'node:net';
 import type { Guest } from '../../program/guest.ts';
 
-/** Its classes are made when a program asks for them, because many packages only ask `isatty`. */
+/** The module's classes are made when a program asks for them, because many packages only ask `isatty`. */
 export function makeTerminal(guest: Guest): object {
   const socket = (): typeof net.Socket => guest.builtin('net').Socket;
   return {

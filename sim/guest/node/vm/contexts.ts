@@ -10,7 +10,7 @@ const ofProgram = ['Date', 'Atomics', 'WebAssembly', 'WeakRef', 'FinalizationReg
 /** During an event, they act for the current program. */
 const ofThread = ['Intl', 'Temporal'];
 
-/** It uses no global name, because the program's object may hide any. */
+/** The script uses no global name, because the program's object may hide any. */
 const inside = new vm.Script(`({
   set: (name, value) => { if (name in this) this[name] = value; },
   prototypes: ['', 0, 0n, []].map((sample) => sample.__proto__),

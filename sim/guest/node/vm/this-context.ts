@@ -16,7 +16,7 @@ export function ownGlobals({ globals }: Guest): Holder {
   return Object.fromEntries(globalNames.map((name) => [name, global[name]]));
 }
 
-/** Its variables and functions become globals of the program when it has run. */
+/** The code's variables and functions become globals of the program when it has run. */
 export function runAsProgram(guest: Guest, code: string): unknown {
   const global = guest.globals['globalThis'] as Holder;
   const keep = (declared: Holder): void => {

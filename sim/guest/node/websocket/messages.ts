@@ -1,6 +1,6 @@
 /**
- * What the frames of a server mean: messages, which may be in fragments and compressed (RFC 7692), and the
- * status of a close.
+ * Decodes what the frames of a server mean: messages, which may be in fragments and compressed (RFC 7692),
+ * and the status of a close.
  */
 import { isUtf8 } from 'node:buffer';
 import { constants, inflateRawSync } from 'node:zlib';

@@ -9,7 +9,7 @@ import { defineHandler, type CloseEvent, type ErrorEvent } from './events.ts';
 import { shakeHands, type Upgraded } from './handshake.ts';
 import type { Status } from './messages.ts';
 
-/** What the class needs of its program. */
+/** The class needs these parts of its program. */
 export interface Surroundings {
   readonly module: (name: 'http' | 'https') => typeof Http;
   readonly randomBytes: (length: number) => Buffer;
