@@ -5,6 +5,7 @@ import type { Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
 import { Calls, type StartedCall } from './calls.ts';
 import { exceptedBy, healthCheck, howToAllow, wholeSeconds, type Exceptions } from './check.ts';
+import { collectSilences, type Silence } from './silences.ts';
 
 /** @param withinUs counted from the healing, or from the start of a later call */
 export function callsEnd(options: Exceptions, withinUs: number): Property {
@@ -21,7 +22,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
       let healedUs = Infinity;
       let hasHadFaults = false;
       const moved = new Set<number>();
-      const silenced: { readonly client: number; readonly server: number }[] = [];
+      const silenced: Silence[] = [];
       /** A client stands for the users. Its own connection to an old address says nothing of the services. */
       const isLeftBehind = ({ client }: StartedCall): boolean => {
         const at = silenced.findIndex((one) => one.client === client && moved.has(one.server));
@@ -62,7 +63,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
             hasHadFaults = true;
             if (fault === 'new-address') for (const host of targets) moved.add(host);
           },
-          connectionHit: ({ how, client, server }) => how === 'silenced' && silenced.push({ client, server }),
+          ...collectSilences(silenced),
           healed: ({ phase }, { at }) => {
             if (phase === 'all') healedUs = at;
           },

@@ -19,12 +19,11 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
     settleMs: 0,
     watch(context) {
       const calls = Calls.of(context);
+      const nameOf = namesOf(context);
       const streaks = new Streaks(withinUs);
       const judged = judgedBy(context, id, 'calls after the faults, of a function that works');
       let healedUs = Infinity;
       let hasHadFaults = false;
-      /** The ends of the first connection that went silent: `from shop to db`. */
-      let silence: string | null = null;
       /** Null: it may never have worked. */
       const proofOfWork = (name: string): string | null => {
         const workedUs = calls.firstWorkedUs.get(name);
@@ -35,19 +34,20 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
       const report = (streak: readonly EndedCall[], proof: string): void => {
         const [first, last] = [streak[0]!, streak.at(-1)!];
         const { name, client } = last;
-        const tried = `${namesOf(context)(client)} tried it ${streak.length} times in ${wholeSeconds(last.toUs - first.fromUs)}`;
+        const tried = `${nameOf(client)} tried it ${streak.length} times in ${wholeSeconds(last.toUs - first.fromUs)}`;
         const lastCall = `The last call ${last.trouble!.text}`.replace(/\.?$/, '.');
         const when = hasHadFaults ? 'After the faults were over' : 'Without any fault';
+        const { firstSilence: silence } = streaks;
         // Many programs keep a silent connection. As a kind of its own, that hides no other cause.
         const failure =
-          silence === null
+          silence === undefined
             ? {
                 rule: 'never-works-again',
                 message: `${shownCall(name)} never works again. ${when}, ${tried}. ${lastCall}`,
               }
             : {
                 rule: 'after-silence',
-                message: `${shownCall(name)} does not recover after a connection ${silence} has gone silent. ${when}, ${tried}. ${lastCall}`,
+                message: `${shownCall(name)} does not recover after a connection from ${nameOf(silence.client)} to ${nameOf(silence.server)} has gone silent. ${when}, ${tried}. ${lastCall}`,
               };
         context.fail({
           ...failure,
@@ -64,11 +64,6 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
         on: {
           ...streaks.on,
           faultStarted: () => (hasHadFaults = true),
-          connectionHit(o, e) {
-            streaks.on['connectionHit']?.(o, e);
-            if (o.how === 'silenced')
-              silence ??= `from ${namesOf(context)(o.client)} to ${namesOf(context)(o.server)}`;
-          },
           healed: ({ phase }, { at }) => {
             if (phase === 'all') healedUs = at;
           },

@@ -1,6 +1,7 @@
 /** Decides when calls that fail again and again will never work. */
 import type { Handlers } from '../../property.ts';
 import type { EndedCall } from './calls.ts';
+import { collectSilences, type Silence } from './silences.ts';
 
 /** A connection that a fault broke may fail once, and a pool has several. */
 const TRIES_LEAST = 8;
@@ -11,25 +12,25 @@ export const TRIES_MAX = 40;
 export class Streaks {
   readonly #withinUs: number;
   readonly #streaks = new Map<string, EndedCall[]>();
-  /** Each of these may use up a whole time limit. */
-  #silenced = 0;
+  /** Each silent connection may use up a whole time limit. */
+  readonly #silences: Silence[] = [];
 
   constructor(withinUs: number) {
     this.#withinUs = withinUs;
   }
 
-  readonly on: Handlers = {
-    connectionHit: ({ how }) => {
-      if (how === 'silenced') this.#silenced += 1;
-    },
-  };
+  readonly on: Handlers = collectSilences(this.#silences);
+
+  get firstSilence(): Silence | undefined {
+    return this.#silences[0];
+  }
 
   /** Takes each call that began after the healing. @returns its streak, once that is long enough */
   add(call: EndedCall): readonly EndedCall[] | null {
     const key = `${call.client} ${call.name}`;
     const streak = call.result === 'broken' ? [...(this.#streaks.get(key) ?? []), call] : [];
     const isHopeless =
-      streak.length >= Math.min(TRIES_MAX, TRIES_LEAST + this.#silenced) &&
+      streak.length >= Math.min(TRIES_MAX, TRIES_LEAST + this.#silences.length) &&
       call.fromUs - streak[0]!.fromUs >= this.#withinUs;
     this.#streaks.set(key, isHopeless ? [] : streak);
     return isHopeless ? streak : null;

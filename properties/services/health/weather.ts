@@ -1,6 +1,7 @@
 /** Decides what the faults of a run excuse. Each fault says its kind, and its episode the amount. */
 import type { FaultExcuse } from '../../../core/observe.ts';
 import type { Handlers, ProgramsPlan, Watch, WatchContext } from '../../property.ts';
+import { collectSilences, type Silence } from './silences.ts';
 
 /** The longest delay that is short. */
 export const SHORT_US = 500_000;
@@ -21,10 +22,9 @@ interface Spell {
 
 export class Weather implements Watch {
   readonly #plan: ProgramsPlan | undefined;
-  /** By episode. */
+  /** The spells, by the ids of their episodes. */
   readonly #spells = new Map<number, Spell>();
-  /** The two hosts of each connection that is silent for good. */
-  readonly #silenced: (readonly number[])[] = [];
+  readonly #silenced: Silence[] = [];
   #hasBroken: boolean;
   #hasStubFailed = false;
   #upsetUntilUs = -Infinity;
@@ -49,9 +49,7 @@ export class Weather implements Watch {
       const spell = this.#spells.get(episode);
       if (spell !== undefined) spell.toUs = at;
     },
-    connectionHit: ({ how, client, server }) => {
-      if (how === 'silenced') this.#silenced.push([client, server]);
-    },
+    ...collectSilences(this.#silenced),
     // A program that ends closes its connections, as in a crash. A script that has done its work does not.
     exited: ({ code, restarts }) => (this.#hasBroken ||= code !== 0 || restarts === true),
     stubFailed: (_, { at }) => {
@@ -83,8 +81,10 @@ export class Weather implements Watch {
 
   /** Whether another fault than a deployment may have kept this host from ending since then. */
   hasHeldUp(fromUs: number, host: number, peers: readonly number[]): boolean {
-    const isSilent = (ends: readonly number[]): boolean =>
-      ends.includes(host) && ends.some((end) => end !== host && peers.includes(end));
+    const isSilent = ({ client, server }: Silence): boolean => {
+      const ends = [client, server];
+      return ends.includes(host) && ends.some((end) => end !== host && peers.includes(end));
+    };
     const isHard = ({ kind }: Spell): boolean => kind === 'broken-connections' || kind === 'long-delay';
     return this.#silenced.some(isSilent) || this.#since(fromUs).some(isHard);
   }
