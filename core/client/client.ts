@@ -198,7 +198,7 @@ export class Client {
   }
 
   /**
-   * For a client that follows the members: a connection is ready, for the first time or again.
+   * Tells a client that follows the members that a connection is ready, for the first time or again.
    * @param id of the replica that answered
    * @param level of its release (core/level.ts)
    */

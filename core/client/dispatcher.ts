@@ -40,7 +40,8 @@ export class Dispatcher {
     this.#random = random;
     this.#calls = calls;
     this.#outputs = outputs;
-    // Not a product for the first boot: V8 would store 0 as a floating-point number, and all nonces after it.
+    // The first boot avoids the product: V8 would store 0 as a floating-point number, and all nonces after
+    // it.
     const nonce = boot === 1 ? 0 : (boot - 1) * attemptsPerBoot;
     this.#nonce = nonce;
     this.#firstNonce = nonce;

@@ -30,7 +30,7 @@ export interface LockClient {
 
 /** Why the holder has no lock. */
 export type LockEnd =
-  /** Not acquired: busy, timed out, cancelled or refused. */
+  /** The lock was not acquired: busy, timed out, cancelled or refused. */
   | 'not-granted'
   /** The lease or the session is over. The work must stop at once. */
   | 'lost'

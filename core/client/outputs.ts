@@ -4,8 +4,8 @@ import type { Operation } from '../machine/operations.ts';
 import type { Outcome } from '../observe.ts';
 
 /**
- * By the numbers of `send` and `receive`: an address, and the replica that the client expects there. A number
- * always means the same address.
+ * Each number of `send` and `receive` stands for an address, and the replica that the client expects there. A
+ * number always means the same address.
  */
 export type Connections = ReadonlyMap<number, { readonly address: string; readonly id: number }>;
 
@@ -70,7 +70,7 @@ export class OutputQueue {
   readonly #waits: { readonly id: number; readonly place: number }[] = [];
   /** Completions, and reports of the client's own operations, in their order. */
   readonly #completions: (Parameters<ClientOutputs['done']> | ((outputs: ClientOutputs) => void))[] = [];
-  /** Each is delivered: a connection that was dropped and is wanted again must be made anew. */
+  /** Each change is delivered: a connection that was dropped and is wanted again must be made anew. */
   readonly #connections: Connections[] = [];
 
   connect(wanted: Connections): void {

@@ -50,7 +50,10 @@ export class Roster {
   readonly #dispatcher: Dispatcher;
   readonly #outputs: OutputQueue;
   readonly #use: (nowUs: number, peers: readonly Peer[]) => void;
-  /** By node. None is ever removed, so that no attempt at a replica gets the counter of an earlier one. */
+  /**
+   * The contacts, by node. No contact is ever removed, so that no attempt at a replica gets the counter of an
+   * earlier one.
+   */
   readonly #contacts: Contact[];
   /** These contacts get the calls. */
   #serving: readonly Contact[];

@@ -47,7 +47,7 @@ export class Session {
   }
 
   /**
-   * Until when the session certainly lives.
+   * Returns the time until which the session certainly lives.
    * @param rhoPpm bound of the clocks' drift, in parts per million
    */
   untilUs(rhoPpm: number): number {

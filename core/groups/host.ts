@@ -87,7 +87,7 @@ interface Member<P> {
 export class GroupHost<P extends Process = Process> implements Process {
   readonly #ports: Ports;
   readonly #make: MakeMember<P>;
-  /** By the number of the group. */
+  /** The members, by the number of their group. */
   readonly #members = new Map<number, Member<P>>();
   /** Groups whose members have left in this boot. */
   readonly #removed = new Set<number>();

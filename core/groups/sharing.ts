@@ -19,7 +19,7 @@ const sharedTimer = 0;
 /** The deadline of a member that comes when a watched host changes: a replica has no other. */
 const memberTimer = 0;
 const never = Number.MAX_SAFE_INTEGER;
-/** For members that never sleep. */
+/** Members that never sleep get these hosts. */
 const awake: Hosts = { stayAwake: true, bootOf: () => 0, heardAt: () => -1, watch: () => {} };
 
 /** A member, as the host sees it. */

@@ -236,7 +236,7 @@ export class ClientDriver {
     const refusal = refusalToSend(message, frame.length, link.isUp ? link.level : null);
     if (refusal !== null) return void setImmediate(() => this.#frame(to, replicaCodec.encode(refusal)));
     if (link.send(frame) || link.isUp) return;
-    // Not connected. The client must know at once, but it may be in the middle of a call now.
+    // The link is not connected. The client must know at once, but it may be in the middle of a call now.
     setImmediate(() => {
       if (!link.isUp && this.#connected) this.#lost(to);
     });

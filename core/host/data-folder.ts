@@ -337,7 +337,7 @@ function readJson(path: string, name: string): unknown {
     const value: unknown = JSON.parse(text);
     if (typeof value === 'object' && value !== null) return value;
   } catch {
-    // Not JSON: reported below.
+    // A file that is not JSON is reported below.
   }
   throw damaged(path, name);
 }

@@ -42,7 +42,7 @@ export function levelOf(report: FolderReport | null): number {
   return report?.level ?? levels.first;
 }
 
-/** From the process that connects: a replica or a client. */
+/** The process that connects sends the greeting. It is a replica or a client. */
 export interface Greeting {
   readonly kind: 'greeting';
   readonly protocol: number;
@@ -59,7 +59,7 @@ export interface Greeting {
   readonly report: FolderReport | null;
 }
 
-/** From the replica that accepts. */
+/** The replica that accepts sends this answer. */
 export interface Accepted {
   readonly kind: 'accepted';
   readonly id: number;

@@ -65,7 +65,7 @@ const cancelMs = 1_000;
 export class HeldLocks {
   readonly #host: HeldHost;
   readonly #rhoPpm: number;
-  /** With a function for each that the end of the client calls. */
+  /** Each lock has a function that is called when the client ends. */
   readonly #locks = new Map<HeldLock, () => void>();
   #holders = 0;
   isClosed = false;

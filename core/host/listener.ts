@@ -21,7 +21,7 @@ const clientsMax = 4_000;
 /** Removed replicas and new ones may connect beside the members. */
 const replicasMax = 256;
 const mebibyte = 1024 * 1024;
-/** For the incomplete frames and the unsent answers of all clients together. */
+/** The limit for the incomplete frames and the unsent answers of all clients together. */
 const clientBytesMax = 64 * mebibyte;
 
 export interface ListenerEvents {

@@ -40,7 +40,7 @@ export function parseHolder(text: string): Holder | null {
   }
 }
 
-/** For people: `process 12`, and its container or machine if it is another one. */
+/** Names a holder for people: `process 12`, and its container or machine if it is another one. */
 export function nameOf(holder: Holder | null): string {
   if (holder === null) return 'another process';
   const { pid, machineBoot: boot, pidNamespace: namespace = '', host = '' } = holder;

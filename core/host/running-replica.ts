@@ -21,7 +21,7 @@ export interface ReplicaStatus {
   readonly lastIndex: number;
   /** The digest of its state after `applied`: eight hexadecimal digits. */
   readonly digest: string;
-  /** Each begins with its code, and says what to do. */
+  /** Each alarm begins with its code, and says what to do. */
   readonly alarms: readonly string[];
   /** The number of connected clients. */
   readonly clients: number;

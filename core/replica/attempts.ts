@@ -12,7 +12,7 @@ const windowWidth = 128;
 
 interface Seen {
   highest: number;
-  /** By attempt modulo the width: whether it was handled. */
+  /** The byte at an attempt modulo the width says whether that attempt was handled. */
   readonly handled: Uint8Array;
 }
 

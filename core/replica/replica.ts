@@ -318,7 +318,7 @@ export class Replica implements Process {
     const raft = this.#raft;
     if (this.#emittedMembers !== null) this.#emitMembers();
     if (this.#applier.applied < raft.commitIndex) this.#applyCommitted(now);
-    // This runs after every input, and usually no part has work. These checks cost less than the calls.
+    // This code runs after every input, and usually no part has work. These checks cost less than the calls.
     if (this.#reads.areDue) this.#reads.answer(now);
     if (this.#watches.areDue) this.#watches.answer(now);
     if (this.#transfers.isAsked) this.#transfers.answer();

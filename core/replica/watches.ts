@@ -78,7 +78,8 @@ export class Watches {
     if (this.areDue) {
       const isWhole = this.#rules.reachesBack(history.from, this.#checkedIndex);
       const latest = history.after(this.#checkedIndex);
-      // After a gap they stay silent. Their next polls find out whether another replica has the changes.
+      // After a gap the watches stay silent. Their next polls find out whether another replica has the
+      // changes.
       this.#parked = isWhole ? this.#parked.filter((one) => !this.#tell(one, latest)) : [];
     }
     this.#checkedIndex = applied;

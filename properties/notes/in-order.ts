@@ -92,7 +92,7 @@ class AcceptedOrder {
   readonly #beginnings: Beginnings;
   readonly #jobs = new Map<string, Job>();
   readonly #done = new Map<string, Note>();
-  /** For each key: of its jobs that are done, the one that began last. */
+  /** Each key maps to the job that began last among its finished ones. */
   readonly #latest = new Map<string, Job>();
 
   constructor(run: NoteRun, options: InOrderOptions) {

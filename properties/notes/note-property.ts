@@ -16,7 +16,7 @@ export interface NoteSpec {
   readonly sentence: string;
   /** The things that the property counts as judged, in the plural: `accepted jobs`. */
   readonly judges: string;
-  /** Without these notes it judges nothing. Of each list, one is enough. */
+  /** The property judges nothing without these notes. One name of each list is enough. */
   readonly needs: readonly NoteNames[];
   readonly settleMs?: number | undefined;
   watch(run: NoteRun): Partial<Watch> | void;
@@ -46,7 +46,7 @@ export function noteProperty(spec: NoteSpec): Property {
 export class NoteRun {
   readonly context: WatchContext;
   readonly #counter: string;
-  /** By the name of the note; null: all. */
+  /** The listeners, by the name of the note. Those under null hear all notes. */
   readonly #listeners = new Map<string | null, ((note: Note) => void)[]>();
   readonly #heard = new Set<string>();
   /** After a note that it could not read, a violation would prove nothing. */

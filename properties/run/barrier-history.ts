@@ -23,7 +23,7 @@ export interface BarrierHistory {
       readonly participant: string;
     }[];
   }[];
-  /** After each change: the number of participants, and how many arrivals trip the barrier. */
+  /** The number of participants after each change, and how many arrivals trip the barrier. */
   readonly needed: readonly {
     readonly atUs: number;
     readonly participants: readonly string[];

@@ -88,7 +88,7 @@ export function vectorClocks(
   return clocks;
 }
 
-/** By step: the last step that it caused directly. */
+/** Finds for each step the last step that it caused directly. */
 function lastAsked({ previous, sender }: Causes): Int32Array {
   const asked = new Int32Array(previous.length).fill(-1);
   for (let step = 0; step < previous.length; step += 1) {

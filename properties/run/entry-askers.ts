@@ -11,7 +11,7 @@ export class EntryAskers {
   readonly #byRequest = new Map<string, AskedOperation>();
   readonly #byHost = new Map<number, AskedOperation[]>();
   readonly #hostOfSession = new Map<string, number>();
-  /** By group and index: the client's step that sent the request which a leader appended. */
+  /** The client's step that sent the request which a leader appended, by group and index. */
   readonly #senders = new Map<string, number>();
 
   constructor(record: RunRecord, asked: readonly AskedOperation[], times: EntryTimes) {

@@ -12,13 +12,13 @@ export interface Request {
 }
 
 export class EntryTimes {
-  /** By group and index: when the first replica applied it, in virtual microseconds. */
+  /** The time at which the first replica applied an entry, in virtual microseconds, by group and index. */
   readonly #first = new Map<number, number[]>();
   readonly #requests = new Map<string, { readonly atUs: number; readonly index: number }>();
   readonly #ofEntry = new Map<string, Request>();
 
   constructor({ steps, log, observations }: RunRecord) {
-    /** By host and group: the last applied index. */
+    /** The last applied index, by host and group. */
     const upTo = new Map<string, number>();
     for (let row = 0; row < log.step.length; row += 1) {
       const change = log.change[row];

@@ -30,7 +30,7 @@ export interface HostSpan {
   readonly host: number;
   readonly what: Exclude<HostState, 'up'>;
   readonly fromUs: number;
-  /** After the end of the run if it lasted until then. */
+  /** This time lies after the end of the run if the state lasted until then. */
   readonly toUs: number;
 }
 

@@ -3,7 +3,7 @@
 /** Hosts from number `servers` on are clients. */
 export interface RunHosts {
   readonly servers: number;
-  /** By host. Default: servers n0, n1 …, clients c0, c1 … */
+  /** The name of each host. Default: servers n0, n1 …, clients c0, c1 … */
   readonly hostNames?: readonly string[] | undefined;
 }
 

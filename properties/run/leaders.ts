@@ -8,7 +8,7 @@ import { roleAfter } from './roles.ts';
 export class Leaders {
   /** The kinds of observations that it needs. */
   static readonly kinds = ['leaderElected', 'steppedDown', 'stopped', 'crashed'] as const;
-  /** By host: the term that it believes to lead; 0: none. */
+  /** The term that each host believes to lead; 0: none. */
   readonly #terms: number[] = [];
   #newestTerm = 0;
   /** The leader of the newest term; -1: it was lost, or none was elected yet. */

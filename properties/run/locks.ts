@@ -14,7 +14,7 @@ export interface LockState {
   readonly holder: number;
   /** How often the owner has acquired it. */
   readonly count: number;
-  /** In the order of the queue. A new array after each change. */
+  /** The waiters stand in the order of the queue. Each change makes a new array. */
   readonly waiting: readonly Waiter[];
 }
 

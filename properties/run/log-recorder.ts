@@ -17,7 +17,7 @@ export class LogRecorder {
     term: [] as number[],
   };
 
-  /** By host and group: the last index of the log. */
+  /** The last index of the log, by host and group. */
   readonly #lasts: (Map<number, number> | undefined)[] = [];
 
   /** The rows so far. This object grows. */

@@ -40,7 +40,7 @@ const rowsPerPoint = 256;
 type Logs = ReadonlyMap<string, ServerLog>;
 
 export class LogStates {
-  /** By change: its moment, which is the position of an event, or a step. Ascending. */
+  /** The moment of each change is the position of an event, or a step. The moments ascend. */
   readonly #moments: readonly number[];
   readonly #table: Changes;
   /** The state before row `i * rowsPerPoint`. */

@@ -31,7 +31,7 @@ export interface AskedOperation {
 /** All operations, in order of invocation. An operation ends once: a second answer changes nothing. */
 export function askedOperations({ steps, messages, observations }: RunRecord): AskedOperation[] {
   const byId = new Map<unknown, AskedOperation>();
-  /** By host: which lanes are in use. */
+  /** The lanes that are in use, by host. */
   const busy = new Map<number, boolean[]>();
   for (const { step, group, observation } of observations) {
     const { kind, id, op, outcome, value } = observation as Record<string, unknown>;

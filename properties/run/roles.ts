@@ -53,7 +53,7 @@ export function roleSpans(record: RunRecord): RoleSpan[] {
   const { steps, observations } = record;
   type Open = { -readonly [K in keyof RoleSpan]: RoleSpan[K] };
   const spans: Open[] = [];
-  /** By host and group. */
+  /** The open roles, by host and group. */
   const open: Map<number, Open>[] = [];
   for (const { step, group, observation } of observations) {
     const host = steps.host[step]!;

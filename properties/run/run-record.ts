@@ -97,15 +97,15 @@ export interface RunRecord extends RunHosts {
   readonly steps: StepColumns;
   readonly messages: MessageColumns;
   /**
-   * In the order of their steps. Of a long run, frequent kinds (of every entry and every fsync) are left out
-   * at the beginning.
+   * Observations stand in the order of their steps. At the beginning of a long run, frequent kinds (of every
+   * entry and every fsync) are left out.
    */
   readonly observations: readonly ObservedStep[];
   readonly faults: readonly RecordedFault[];
   readonly log: LogColumns;
-  /** By step: its text in a trace. Of a long run, only for the last steps. */
+  /** The text of each step in a trace. A long run keeps only the last ones. */
   readonly texts: ReadonlyMap<number, string>;
-  /** By index: the texts of lost messages. Of a long run, only for the last ones. */
+  /** The texts of lost messages, by index. A long run keeps only the last ones. */
   readonly lostTexts: ReadonlyMap<number, string>;
   /** By index, for messages that a sender may repeat: the index of the first one. */
   readonly firstCopies: ReadonlyMap<number, number>;

@@ -110,7 +110,7 @@ function callEnds({ observations }: RunRecord): ReadonlyMap<number, number> {
 }
 
 /**
- * By task: the lines that programs printed for it. What a program prints in its own loop belongs to no task.
+ * Finds the lines that programs printed for each task. A line from a program's own loop belongs to no task.
  */
 function linesOf(
   record: RunRecord,

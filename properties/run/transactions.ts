@@ -13,7 +13,7 @@ export interface Transaction {
 export function transactionsOf({ observations }: RunRecord): readonly Transaction[] {
   const open = new Map<string, { requests: string[]; from: number; to: number }>();
   const found: Transaction[] = [];
-  /** By request. A script may begin its transaction, and then wait. */
+  /** The stops, by request. A script may begin its transaction, and then wait. */
   const stops = new Map<string, number>();
   for (const { step, observation } of observations) {
     if (observation.kind === 'statementPaused' || observation.kind === 'statementWaited') {

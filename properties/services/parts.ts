@@ -59,7 +59,7 @@ function plain(text: string): string {
   }
 }
 
-/** With the fields in the order of their names. */
+/** Puts the fields of a value in the order of their names. */
 function inOrder(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(inOrder);
   if (!isDocument(value)) return value;

@@ -60,9 +60,9 @@ interface Transaction {
 }
 
 export class RowUpdates {
-  /** By connection. */
+  /** The open transaction of each connection. */
   readonly #transactions = new Map<string, Transaction>();
-  /** By task. */
+  /** The readings of each task. */
   readonly #readings = new Map<string, readonly Reading[]>();
   readonly #committed: Change[] = [];
   /** The latest ones, of all tasks. */

@@ -6,7 +6,7 @@ import { evidenceOf } from './call-log.ts';
 import type { Found } from '../suspicion-rules.ts';
 import { timeless } from './writes.ts';
 
-/** By function: the most requests that one call has caused. */
+/** The most requests that one call of each function has caused. */
 export type RequestHabits = readonly { readonly name: string; readonly most: number }[];
 
 const FACTOR = 10;
@@ -42,7 +42,7 @@ function repeatsOf(log: CallLog, call: Call): number {
   ).length;
   const seen = new Set<string>();
   const attempts = new Map<string, { readonly count: number; readonly latest: Request }>();
-  /** With all that they led to. */
+  /** The set also holds all requests that these led to. */
   const patient = new Set<Request | null>();
   let repeats = 0;
   for (const request of call.requests) {

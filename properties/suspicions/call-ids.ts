@@ -4,7 +4,7 @@ const WORDS_MAX = 6;
 const DEPTH_MAX = 3;
 
 export class CallIds<Call> {
-  /** By the words of the value. Null: several calls have it. */
+  /** The ids, by the words of their value. Null: several calls have that value. */
   readonly #ids = new Map<string, { readonly value: string; readonly call: Call } | null>();
   #wordsMax = 0;
 

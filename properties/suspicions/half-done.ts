@@ -133,7 +133,7 @@ interface Half {
   readonly missing: readonly Part[];
 }
 
-/** As things stand. Later writes may finish what it finds. */
+/** Judges the log as it stands. Later writes may finish what it finds. */
 export function findHalfDone(log: CallLog, habits: PartHabits, nowUs: number): readonly Found[] {
   return habits.functions.flatMap(({ name, parts, calls: calmCalls }) => {
     const halves = log.calls.flatMap((call) => (call.name === name ? (halfOf(call, parts) ?? []) : []));

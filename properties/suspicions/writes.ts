@@ -10,7 +10,7 @@ export interface Written {
   readonly step: string;
   /** The table, the shape of the key, or the service. */
   readonly target: string;
-  /** For people: `INSERT INTO orders`, `POST /charges to bank`. */
+  /** The label is for people: `INSERT INTO orders`, `POST /charges to bank`. */
   readonly label: string;
   /** The request with its values. */
   readonly text: string;

@@ -16,6 +16,8 @@ import { BadFaultError, drawUs, onEachHost, shown, startsAt, storm, withDefaults
 const PACKET_BYTES = [1_400, 1_460] as const;
 const CLOSED_MAX = 3;
 const PICKS = 1 << 30;
+/** A TCP segment carries this much data on Ethernet. */
+const SEGMENT_BYTES = 1_448;
 
 function numberIn({ args }: Episode, name: string, otherwise: number): number {
   const value = args[name];
@@ -94,7 +96,7 @@ export const writesSplit: Fault = {
   ...disturbing(
     'split-writes',
     'Writes that are larger than a packet arrive in several chunks.',
-    (episode) => ({ kind: 'splits-writes', bytes: Math.max(1, numberIn(episode, 'bytes', 1_448)) }),
+    (episode) => ({ kind: 'splits-writes', bytes: Math.max(1, numberIn(episode, 'bytes', SEGMENT_BYTES)) }),
   ),
   excuses: 'nothing',
 };

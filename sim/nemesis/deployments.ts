@@ -18,6 +18,10 @@ import type { Span } from './storm.ts';
 const START_US = 10_000_000;
 /** Time between the end of a grace time and that of the run. It covers the drift of clocks. */
 const SLACK_US = 1_000_000;
+/** One in this many deployments does not wait to meet a request. */
+const UNAIMED_EVERY = 4;
+/** Kubernetes waits this long after SIGTERM by default. */
+const USUAL_GRACE_US = 30_000_000;
 
 export const deployment: Fault = {
   id: 'deployment',
@@ -26,7 +30,7 @@ export const deployment: Fault = {
   start(control, targets, { args }) {
     control.deploy?.(targets, {
       drainUs: Number(args['drainUs'] ?? 0),
-      graceUs: Number(args['graceUs'] ?? 30_000_000),
+      graceUs: Number(args['graceUs'] ?? USUAL_GRACE_US),
       version: args['version'] === undefined ? null : Number(args['version']),
       meetsRequest: args['meetsRequest'] === 1,
       isQuiet: args['quiet'] === 1,
@@ -39,7 +43,7 @@ export const deployment: Fault = {
 export interface DeploymentOptions {
   /** The services or replicas that it may hit. Default: all that run your own programs. */
   readonly only?: Only;
-  /** From the start of one deployment to that of the next (default 3–8 s). */
+  /** The time from the start of one deployment to that of the next (default 3–8 s). */
   readonly everyMs?: Span;
   /** From SIGTERM to SIGKILL (default 30 s, as in Kubernetes). */
   readonly graceMs?: Span;
@@ -129,7 +133,7 @@ function draftDeployment(
     args: {
       graceUs,
       drainUs,
-      meetsRequest: random.below(4) === 0 ? 0 : 1,
+      meetsRequest: random.below(UNAIMED_EVERY) === 0 ? 0 : 1,
       quiet: random.below(2),
       ...(versions.length > 1 && { version }),
     },

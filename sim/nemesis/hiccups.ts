@@ -10,7 +10,7 @@ import { serversNamed } from './only.ts';
 import { BadFaultError, drawUs, onEachHost, storm, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
 
-/** In milliseconds. Each range is as likely as the others. */
+/** The lengths are in milliseconds. Each range is as likely as the others. */
 const USUAL_LENGTHS: readonly Span[] = [
   [0.1, 2],
   [2, 100],
@@ -31,7 +31,7 @@ export const hiccup = onEachHost(
 export interface HiccupOptions {
   /** The services or replicas that it may hit. Default: all that run your own programs. */
   readonly only?: Only;
-  /** From the start of one period with hiccups to that of the next (default 1–3 s). */
+  /** The time from the start of one period with hiccups to that of the next (default 1–3 s). */
   readonly everyMs?: Span;
   /** How long such a period lasts (default 1–2 s). */
   readonly lastMs?: Span;

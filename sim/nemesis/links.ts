@@ -70,7 +70,7 @@ export const reordering = weathered(
   (reorderPpm) => ({ reorderPpm }),
 );
 
-/** By world: the flapping episodes whose links are currently cut. */
+/** The flapping episodes of each world whose links are currently cut. */
 const cutNow = new WeakMap<FaultControl, Set<number>>();
 
 function flapTo(control: FaultControl, targets: readonly number[], episode: Episode, cut: boolean): void {

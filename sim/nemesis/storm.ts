@@ -9,6 +9,9 @@ import type { Episode } from '../plan.ts';
 import { earliestUs } from '../targets.ts';
 import { wrongName } from './option-names.ts';
 
+/** A triggered fault may start this much later than its earliest time. */
+const TRIGGER_SLACK_US = 250_000;
+
 /** Milliseconds: a number, or a range [min, max] to draw from. */
 export type Span = number | readonly [min: number, max: number];
 
@@ -165,8 +168,7 @@ export function storm(options: {
         endsUs = endsUs.filter((us) => us > atUs);
         if (endsUs.length < atOnceMax) {
           drafts.push({ ...draft, fault: kind.fault.id });
-          // A triggered fault may start late. Leave it a quarter of a second.
-          const slackUs = 'atUs' in draft.when ? 0 : 250_000;
+          const slackUs = 'atUs' in draft.when ? 0 : TRIGGER_SLACK_US;
           endsUs.push(earliestUs(draft.when) + slackUs + draft.durationUs);
         }
         // At least a millisecond later, or an interval of 0 would never end.

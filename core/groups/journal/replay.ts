@@ -94,7 +94,8 @@ export class Replay {
       },
       (next) => {
         for (const name of this.#segments) this.#ports.disk.unlink(journalPath(name));
-        // Also without segments: the last boot may have removed them only in the page cache.
+        // The folder is synced even without segments: the last boot may have removed them only in the page
+        // cache.
         syncs.folder(journalFolder, next);
       },
     ];

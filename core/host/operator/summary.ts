@@ -35,7 +35,7 @@ export interface GroupStatus {
   readonly leader: number | null;
   readonly term: number | null;
   readonly voters: { readonly all: number; readonly reachable: number; readonly needed: number };
-  /** Each begins with its code, and says what to do. */
+  /** Each alarm begins with its code, and says what to do. */
   readonly alarms: readonly string[];
   readonly replicas: readonly MemberStatus[];
   /** If false, no replica could name the members, and the given addresses stand for the voters. */

@@ -39,7 +39,9 @@ export function drains(rules: SuspicionRules): Property {
       const weather = Weather.of(context);
       const suspect = reporter(context, 'drops', rules);
       const open = new Map<string, Open>();
-      /** By route: how many requests went well. A route that was once slow or failed counts no more. */
+      /**
+       * Counts the requests that went well, by route. A route that was once slow or failed counts no more.
+       */
       const served = new Map<string, number>();
       const judge = (
         { node, line, shape, route, fromUs, sigtermUs }: Open,

@@ -16,7 +16,7 @@ export function stopsInTime(options: Exceptions): Property {
     settleMs: 0,
     watch(context) {
       const weather = Weather.of(context);
-      /** By host. */
+      /** The SIGTERM that each host got. */
       const sigterms = new Map<number, Evidence>();
       return {
         on: {

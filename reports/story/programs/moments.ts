@@ -27,7 +27,7 @@ export interface Moment {
 
 const wordsMax = 70;
 
-/** In the order of the run. Those of final checks are left out. */
+/** Lists the moments in the order of the run. The moments of final checks are left out. */
 export function momentsOf(record: RunRecord, log: readonly Line[]): readonly Moment[] {
   const wordsOf = (line: Line): string => `${line.strand?.key} ${line.host} ${timeless(line)}`;
   const counts = new Map<string, number>();

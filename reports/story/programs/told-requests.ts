@@ -6,8 +6,8 @@ import type { Story } from '../step.ts';
 import { requestWords } from './request-words.ts';
 
 /**
- * By request: the first step of the story that tells it. One event may take several requests, so the words
- * decide.
+ * Finds for each request the first step of the story that tells it. One event may take several requests, so
+ * the words decide.
  */
 export function toldRequests(
   record: RunRecord,

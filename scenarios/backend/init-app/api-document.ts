@@ -4,6 +4,9 @@ import type { Project } from './project.ts';
 import { joinedPath, mountOf } from './routes.ts';
 import type { Sources } from './sources.ts';
 
+/** An expression is followed through about this many constants. */
+const maxDepth = 3;
+
 export type ApiDocument =
   { readonly file: string } | { readonly path: string } | { readonly unknownIn: string };
 
@@ -95,7 +98,7 @@ function valueOf(given: string, scope: Scope, depth: number): string | undefined
   const { file, sources, variables } = scope;
   const expression = given.trim().replace(/ as \w+$|[,!]$/, '');
   const inner = (text: string | undefined): string | undefined =>
-    text === undefined || depth > 3 ? undefined : valueOf(text, scope, depth + 1);
+    text === undefined || depth > maxDepth ? undefined : valueOf(text, scope, depth + 1);
   const [, literal] = /^['"`]([^'"`]*)['"`]$/.exec(expression) ?? [];
   if (literal !== undefined) {
     const parts = literal.split(/\$\{(.*?)\}/).map((part, at) => (at % 2 === 0 ? part : inner(part)));

@@ -38,7 +38,7 @@ function readRules(top: string): (path: string) => boolean {
     });
 }
 
-/** For `a/b/c`: the empty path, `a/` and `a/b/`. */
+/** The folders above `a/b/c` are the empty path, `a/` and `a/b/`. */
 function foldersAbove(path: string): string[] {
   return ['', ...[...path.matchAll(/\/(?=.)/g)].map(({ index }) => path.slice(0, index + 1))];
 }

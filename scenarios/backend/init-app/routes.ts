@@ -6,6 +6,9 @@ import type { Programs } from './programs.ts';
 import { optionIn } from './shell.ts';
 import type { Sources } from './sources.ts';
 
+/** The imports of a router are followed this far. */
+const maxDepth = 4;
+
 const portVariables = [
   'PORT',
   ...['APP', 'API', 'SERVER', 'HTTP', 'NODE', 'BACKEND', 'APPLICATION', 'SERVICE', 'WEB'].map(
@@ -71,7 +74,7 @@ export function mountOf(sources: Sources, file: string, depth = 0): string {
   for (const {
     file: user,
     groups: [name, path],
-  } of depth < 4 ? sources.all(imports) : []) {
+  } of depth < maxDepth ? sources.all(imports) : []) {
     if (stem(posix.join(posix.dirname(user), path!)) !== stem(file)) continue;
     const mount = new RegExp(
       String.raw`(?:\.use\(|path: )(?:['"\x60]([\w./-]*)['"\x60],\s*)?(?:route: )?${name}\b`,

@@ -3,6 +3,8 @@ import { decoded, isSecret, looksRandom, pair } from '../../engine/secrets/signs
 import { madeUp, madeUpKey } from './made-up.ts';
 
 const placeholder = /^(|[*.x?-]+|<.*>|\[.*\])$/i;
+/** A shorter secret would also match by chance. */
+const minSecretLength = 6;
 
 const urlPassword = /(:\/\/[^:/\s]{0,99}:)(?!\d+(?:[/,\s]|$))((?:(?![,\s]\w+:\/\/).){1,999})@/g;
 const urlKey = /(https?:\/\/)([^:/@\s]+)@(?![^/\s]*@)/g;
@@ -59,7 +61,10 @@ export class Secrets {
     const results = [...this.#madeUp.values()];
     if (results.includes(text)) return text;
     return [...this.#madeUp]
-      .filter(([secret]) => secret.length >= 6 && !/^[a-z]{1,11}$/.test(secret) && !this.#hosts.has(secret))
+      .filter(
+        ([secret]) =>
+          secret.length >= minSecretLength && !/^[a-z]{1,11}$/.test(secret) && !this.#hosts.has(secret),
+      )
       .filter(([secret]) => text.includes(secret) && !results.some((result) => result.includes(secret)))
       .sort(([a], [b]) => b.length - a.length)
       .reduce((result, [secret, other]) => result.replaceAll(secret, other), text);

@@ -11,6 +11,8 @@ import {
 import { simpleCommands } from './shell.ts';
 import type { Sources } from './sources.ts';
 
+const maxNameLength = 40;
+
 export interface Server {
   readonly kind: ServerKind;
   readonly host: string;
@@ -24,7 +26,7 @@ export function hostName(wanted: string, taken: Set<string>): string {
       .toLowerCase()
       .replace(/[^a-z\d]+/g, '-')
       .replace(/^[^a-z]+|-$/g, '')
-      .slice(0, 40) || 'host';
+      .slice(0, maxNameLength) || 'host';
   let name = plain;
   for (let number = 2; taken.has(name); number += 1) name = `${plain}${number}`;
   taken.add(name);

@@ -7,7 +7,7 @@ export interface Route {
   readonly name: string;
   readonly method: string;
   readonly path: string;
-  /** From `servers` of its own; null: those of the document count. */
+  /** The base path comes from the route's own `servers`; null: the document's count. */
   readonly basePath: string | null;
   readonly parameters: readonly Parameter[];
   readonly body: { readonly type: string; readonly schema: Part } | null;
@@ -33,7 +33,7 @@ const separators: { readonly [style: string]: string } = {
   tsv: '\t',
 };
 const methods = ['get', 'post', 'put', 'patch', 'delete', 'head'];
-/** In the order of preference. */
+/** The types stand in the order of preference. */
 const bodyTypes = [/json/, /x-www-form-urlencoded/, /multipart\/form-data/, /./];
 
 export function routesOf(document: ApiDocument): readonly Route[] {

@@ -39,7 +39,7 @@ export class Values {
   readonly #document: ApiDocument;
   readonly #random: Words;
   readonly #id: string;
-  /** In halves: how many of the optional fields it sends, and how many examples it takes. */
+  /** The shares of optional fields that are sent, and of examples that are taken, count in halves. */
   readonly #optional: number;
   readonly #examples: number;
   readonly #reuses: boolean;

@@ -10,7 +10,7 @@ import { stepsOf } from '../../engine/run/request-triggers.ts';
 import { notesOf } from './notes-of-run.ts';
 
 export interface CalmStep {
-  /** As in `Pattern.step`. */
+  /** The step is spelled as in `Pattern.step`. */
   readonly step: string;
   /** The line that sent it: `shop.ts:14`; empty: unknown. */
   readonly place: string;
@@ -24,7 +24,7 @@ export interface CalmStep {
   readonly gapUs: number | null;
   /** A handshake or other chatter of a driver. */
   readonly isRoutine: boolean;
-  /** From the head of an HTTP answer to the last part of its body. 0: it is written at once. */
+  /** The time from the head of an HTTP answer to the last part of its body. 0: it is written at once. */
   readonly streamsUs: number;
   /** The ids of the clients' calls that led to it. None: a program sends it by itself. */
   readonly calls: readonly number[];
@@ -46,7 +46,7 @@ const SHAPES_MAX = 8;
 /** A step that no host sent more often than this belongs to its start. */
 const AT_START_MAX = 2;
 
-/** In the order in which they first occurred. */
+/** Lists the steps in the order in which they first occurred. */
 export function calmStepsOf(system: System, record: RunRecord): readonly CalmStep[] {
   const seen = seenIn(system, record);
   const general = generalSteps(seen);

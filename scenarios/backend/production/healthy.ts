@@ -37,7 +37,7 @@ export interface HealthyOptions extends SuspicionOptions {
   readonly leaks?: HealthCheckOption;
   /** A 5xx, a reset or a time-out under only short delays. Exceptions: functions, routes, statuses. */
   readonly errors?: HealthCheckOption;
-  /** As `lostUpdates()`. If the scenario lists that too, its own options count. */
+  /** Checks the same as `lostUpdates()`. If the scenario lists that too, its own options count. */
   readonly lostUpdates?: HealthCheckOption;
   /**
    * A suspicion: a sender that uses replicas in turn never uses one of them again after the faults.

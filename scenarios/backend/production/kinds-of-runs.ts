@@ -16,6 +16,8 @@ import { turnOf } from './turns.ts';
 const GENTLE_DELAY_US = [20_000, 60_000] as const;
 /** In the first rounds of storms, each theme comes alone. */
 const ROUNDS_ALONE = 2;
+/** In later rounds, one in this many storms is long. */
+const LONG_EVERY = 3;
 
 export interface Choices {
   readonly context: DrawContext;
@@ -73,7 +75,9 @@ function stormRun(turn: number, choices: Choices): readonly Draft[] {
   const isAlone = round < ROUNDS_ALONE;
   const second = isAlone ? [] : oneOf(later, random);
   const names = new Set([...later[(turn - first.length) % later.length]!, ...second]);
-  return [...names].flatMap((name) => draw(name, isAlone ? round === 1 : random.below(3) === 0, choices));
+  return [...names].flatMap((name) =>
+    draw(name, isAlone ? round === 1 : random.below(LONG_EVERY) === 0, choices),
+  );
 }
 
 /** The distinct themes that are left for this system. */

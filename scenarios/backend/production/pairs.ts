@@ -37,7 +37,7 @@ export interface Reach {
 /** Time for the head of an answer to arrive. */
 const HEAD_US = 2_000;
 const LASTS_US = { lose: 1_000, hold: 600_000, pause: 600_000, leave: 100_000, crash: 300_000, stop: 1_000 };
-/** From the end of a fault until the system works again. */
+/** The time from the end of a fault until the system works again. */
 const RECOVERS_US = {
   lose: 250_000,
   hold: 200_000,
@@ -120,7 +120,7 @@ export function isEpisodeOf({ step, fault, row }: Pair, { fault: id, when }: Dra
   return id === fault.id && 'match' in when && when.match.step === step.step && when.match.row === row;
 }
 
-/** For the summary: `lose the answer: shop → db: COMMIT after … (shop.ts:14)`. */
+/** Names a pair for the summary: `lose the answer: shop → db: COMMIT after … (shop.ts:14)`. */
 export function nameOf({ step: { step, place }, how, fault, row }: Pair): string {
   const what = {
     lose: 'lose the answer',

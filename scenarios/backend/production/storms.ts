@@ -93,7 +93,7 @@ function withArgs({ faults, drawEpisodes }: Nemesis, argsOf: (random: Random) =>
   };
 }
 
-/** By the name of the function that makes the same faults. */
+/** Each storm has the name of the function that makes the same faults. */
 export const storms = {
   deployments: {
     hits: own,

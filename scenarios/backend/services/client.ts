@@ -51,7 +51,7 @@ export function clientOf(
     client.print('warn', `${called}: ${name}: ${message}`);
   };
   const callee = new Callee(client, settings, warn);
-  /** By function: its last error, or null once it has succeeded. */
+  /** The last error of each function, or null once it has succeeded. */
   const errors = new Map<string, string | null>();
   const [start, describe] = [kernel.start.bind(kernel), kernel.describe.bind(kernel)];
   return Object.assign(kernel, {

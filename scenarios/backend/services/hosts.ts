@@ -14,7 +14,7 @@ type CommonSettings = Pick<Program, 'node' | 'hideEnvFiles'>;
 
 export interface Hosts {
   readonly common: CommonSettings;
-  /** By host. */
+  /** The program of each host. */
   readonly programs: readonly Program[];
   readonly names: Program['names'];
 }

@@ -53,9 +53,9 @@ const PNG =
 export class HttpCalls {
   readonly #client: Guest;
   readonly #known = new KnownValues();
-  /** By the planned request. A fault that repeats a call must send the same values. */
+  /** The filled requests, by the planned ones. A fault that repeats a call must send the same values. */
   readonly #filled = new Map<string, HttpCall>();
-  /** By route: how many calls in a row have found nothing at a path that no answer had given. */
+  /** Counts for each route how many calls in a row have found nothing at a path that no answer had given. */
   readonly #badGuesses = new Map<string, number>();
   #headers: Record<string, string> = {};
 

@@ -4,6 +4,11 @@
  * a `userid`, and so is a field `user_id` anywhere.
  */
 
+/** A quarter of the calls take what others have made, so that clients compete. */
+const BOLD_EVERY = 4;
+/** The lowest bits of a pick choose the manner, and the higher ones the value. */
+const MANNERS = 8;
+
 /** Stands in a planned request for a value that is known only in the run. */
 export interface Known {
   /** Where to look, best first. */
@@ -98,14 +103,15 @@ export class KnownValues {
   }
 
   #valueOf({ $known: keys, pick, otherwise }: Known, deletes: boolean): unknown {
-    // A quarter of the calls take what others have made, so that clients compete.
-    const isBold = pick % 4 === 0;
+    const isBold = pick % BOLD_EVERY === 0;
     for (const key of keys) {
       const [made = [], seen = []] = [this.#made.get(key), this.#seen.get(key)];
       const spares = deletes && (made.length > 0 || !isBold);
       const values = spares || (made.length > 0 && !isBold) ? made : seen;
+      if (values.length === 0) continue;
       // Half of the calls take the newest, because a token may be valid only once.
-      if (values.length > 0) return values[pick % 8 < 4 ? values.length - 1 : (pick >> 3) % values.length];
+      const takesNewest = pick % MANNERS < MANNERS / 2;
+      return takesNewest ? values.at(-1) : values[Math.floor(pick / MANNERS) % values.length];
     }
     return otherwise;
   }

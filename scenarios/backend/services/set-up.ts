@@ -107,10 +107,11 @@ function cached(file: string): SetUpResult | null {
 
 function made(order: SetUpOrder, file: string): SetUpOutcome {
   removeOldSecrets(dirname(file));
-  // Not on its standard input: after a stat of a socket, Node's `realpathSync` does not follow links.
+  // The order goes into a file, not to the standard input: after a stat of a socket, Node's `realpathSync`
+  // does not follow links.
   const ordered = `${file}.${randomUUID()}`;
   writeFileSync(ordered, serialize(order), { mode: 0o600 });
-  // Without a time limit: the process stops a job that loops for ever.
+  // No time limit is needed: the process stops a job that loops for ever.
   const { status, signal, stderr, output, error } = spawnSync(process.execPath, [main, ordered, file], {
     cwd: realFolder(),
     stdio: ['ignore', 'ignore', 'pipe', 'pipe'],

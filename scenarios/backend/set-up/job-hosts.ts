@@ -14,7 +14,7 @@ const LOOK_US = 100_000;
 export class JobHosts {
   readonly system: System;
   readonly #order: SetUpOrder;
-  /** By host. A job has one from its start on. */
+  /** The kernels, by host. A job has one from its start on. */
   readonly #kernels = new Map<number, Kernel>();
 
   constructor(order: SetUpOrder) {

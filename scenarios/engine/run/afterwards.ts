@@ -38,10 +38,10 @@ export class AfterwardsDriver {
   readonly #calls = new Calls(String);
   readonly #streaks: Streaks;
   readonly #rotations: Rotations;
-  /** By host: the clients that have not finished, and those of them that are alive. */
+  /** The clients that have not finished, by host, and those of them that are alive. */
   readonly #unfinished = new Map<number, LaterCalls>();
   readonly #busy = new Set<number>();
-  /** By id: hears the end of a call. */
+  /** Each listener hears the end of the call with its id. */
   readonly #listeners = new Map<number, (tried: Tried) => void>();
 
   /** Null if the plan has no such calls. @param beginUs when the load is closed, and hosts have booted */

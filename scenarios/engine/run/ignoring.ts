@@ -16,7 +16,7 @@ export function ignoring(scenario: Scenario, texts: readonly string[] = []): Sce
  * findings would only say that it is gone.
  */
 export class Revival {
-  /** By host. */
+  /** The time at which each host is started again. */
   readonly #dueUs = new Map<number, number>();
 
   observe({ kind }: Observation, { node, at }: Envelope): void {

@@ -16,7 +16,7 @@ import { inTrial, type Trial } from '../../../sim/servers/index.ts';
 export interface Again {
   /** Up to the violation, or until this is true. */
   readonly runUntil: (isOver: () => boolean) => void;
-  /** To its end. @returns the messages of all violations, also of doubtful ones */
+  /** Runs to the end. @returns the messages of all violations, also of doubtful ones */
   readonly judge: () => readonly string[];
 }
 

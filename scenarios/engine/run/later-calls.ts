@@ -21,9 +21,9 @@ const pauseUs = (tries: number, withinUs: number): number => Math.ceil((tries * 
 const THINK_MAX_US = 2_000_000;
 /** Longer than Node keeps idle connections, and than `pg` does. */
 const REST_US = 12_000_000;
-/** By default 80 s: longer than the idle limits of usual servers and balancers. */
+/** This rest takes 80 s by default, which is longer than the idle limits of usual servers and balancers. */
 const idleRestUs = (withinUs: number): number => Math.max(REST_US, Math.ceil((2 * withinUs) / 3));
-/** By default 6 minutes: a timer that polls for a result often gives up after five. */
+/** This rest takes 6 minutes by default: a timer that polls for a result often gives up after five. */
 const longRestUs = (withinUs: number): number => Math.max(REST_US, 3 * withinUs);
 
 /** A script yields how long it wants to sleep. The end of one of its calls wakes it sooner. */
@@ -55,7 +55,7 @@ export function* sleep(stage: Pick<Stage, 'nowUs'>, us: number): Script {
 
 export class LaterCalls {
   readonly #plan: Afterwards;
-  /** By function. They outlive a restart of the client, so that no id is used twice. */
+  /** The unused calls of each function outlive a restart of the client, so that no id is used twice. */
   readonly #unused: Map<string, PlannedOperation[]>;
 
   constructor(plan: Afterwards) {

@@ -89,7 +89,7 @@ export interface SeedResult extends SeedOutcome {
   readonly lastEvents: readonly TracedEvent[];
   /** State of the hosts in `dump` after the last event. */
   readonly views?: readonly HostView[];
-  /** For each pattern of `dumpData`. @internal */
+  /** The data found for each pattern of `dumpData`. @internal */
   readonly data?: readonly FoundData[];
 }
 

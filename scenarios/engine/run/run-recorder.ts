@@ -119,7 +119,7 @@ export class RunRecorder {
     this.#labelOf = (message) => codec.label?.(message) ?? labelOf(message, this.#describe);
   }
 
-  /** For the `observe` option of a world. */
+  /** Serves as the `observe` option of a world. */
   observe(observation: Observation, { seq, at, node, group }: Envelope): void {
     if (worldWide.has(observation.kind)) {
       this.#observeWorld(observation, seq, at);
@@ -133,7 +133,7 @@ export class RunRecorder {
     if (this.#frequent > 2 * frequentKept) this.#leaveOut();
   }
 
-  /** For the `onSend` option of a world. */
+  /** Serves as the `onSend` option of a world. */
   sent({
     seq,
     at,
@@ -164,7 +164,7 @@ export class RunRecorder {
     if (copies === 0) this.#keepLost(place, message);
   }
 
-  /** For the `onEvent` option of a world. */
+  /** Serves as the `onEvent` option of a world. */
   event({ seq, at, host, kind, text }: RecordedEvent, delivered: DeliveredMessage | null): void {
     this.#events = seq;
     this.#untilUs = at;

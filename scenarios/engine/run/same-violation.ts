@@ -20,7 +20,9 @@ export function soughtOf({ property, rule, details }: FoundViolation): Sought {
   return { property, rule, frame: details?.find((line) => line.startsWith('at ')) };
 }
 
-/** For the violation of a repro file: the code may have moved to another folder or another line since. */
+/**
+ * Describes the violation of a repro file: the code may have moved to another folder or another line since.
+ */
 export function recordedSought(found: FoundViolation): Sought {
   const sought = soughtOf(found);
   return { ...sought, frame: sought.frame && withoutPlace(sought.frame) };

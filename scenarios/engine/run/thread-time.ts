@@ -17,7 +17,7 @@ export function ownThread(): number {
 }
 
 /**
- * In milliseconds since the thread began; null where the system does not tell.
+ * Returns the processor time in milliseconds since the thread began; null where the system does not tell.
  * @param thread of this process, as `ownThread` gave it
  */
 export function threadTimeMs(thread: number): number | null {

@@ -19,7 +19,7 @@ export function whereEndless(again: () => void): string | null {
     session.connect();
     session.post('Profiler.enable');
     session.post('Profiler.setSamplingInterval', { interval: SAMPLE_US });
-    // This turns off inlining, which would hide the called functions.
+    // Coverage turns off inlining, which would hide the called functions.
     session.post('Profiler.startPreciseCoverage', { callCount: true });
     session.post('Profiler.start');
     try {

@@ -26,7 +26,7 @@ export function checkNode(): void {
   trustNode();
 }
 
-/** For the self-test itself. */
+/** The self-test itself calls this. */
 export function trustNode(): void {
   isTrusted = true;
 }

@@ -48,7 +48,7 @@ export interface Conditions {
 }
 
 export interface WorldReview {
-  /** To use in place of the user's listener. */
+  /** The run uses this in place of the user's listener. */
   readonly listener: Handlers | undefined;
   /**
    * Decides which findings stand.

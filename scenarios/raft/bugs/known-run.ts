@@ -8,7 +8,7 @@ import { catalogued } from './catch.ts';
 import { others, proofs, wrongAnswers } from './known-seeds.ts';
 
 export interface KnownRun {
-  /** With the bug in its replicas. */
+  /** The scenario has the bug in its replicas. */
   readonly scenario: Scenario;
   readonly seed: number;
   readonly plan: ScenarioPlan;

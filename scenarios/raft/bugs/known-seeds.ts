@@ -1,5 +1,6 @@
 /**
- * For each planted bug: the property that reports it, the bug, a scenario, and a seed in which it happens.
+ * Each planted bug has a row: the property that reports it, the bug, a scenario, and a seed in which it
+ * happens.
  */
 
 /** One for each property of the catalogue. */

@@ -10,8 +10,8 @@ import { replicated } from './standards.ts';
 
 export const disks: readonly Scenario[] = [
   /**
-   * This shows what was said before it was durable: a vote given twice, an acknowledgement for an entry that
-   * is lost.
+   * This scenario shows what was said before it was durable: a vote given twice, an acknowledgement for an
+   * entry that is lost.
    */
   replicated({
     name: 'crash-during-fsync',

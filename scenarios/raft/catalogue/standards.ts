@@ -20,14 +20,14 @@ import { scenario } from '../../engine/author/define.ts';
 import type { Scenario, ScenarioSpec } from '../../engine/author/scenario.ts';
 import { replica } from '../replica/replica-system.ts';
 
-/** For a replicated register. */
+/** The safety properties of a replicated register. */
 export const safety: readonly Property[] = [...raftSafety, linearizable('register')];
 
 /** The same, and operations finish once a quorum is healed, and once all servers are. */
 export const safetyAndProgress: readonly Property[] = [...safety, progress];
 
 /**
- * For locks and the data that they guard.
+ * The safety properties of locks and the data that they guard.
  * @param sessionTtlUs how long sessions live
  */
 export function lockSafetyWithSessionsOf(sessionTtlUs: number): readonly Property[] {
@@ -44,7 +44,7 @@ export function lockSafetyWithSessionsOf(sessionTtlUs: number): readonly Propert
 export const lockSafety = lockSafetyWithSessionsOf(30_000_000);
 
 /**
- * For barriers.
+ * The safety properties of barriers.
  * @param sessionTtlUs how long sessions live
  */
 export function barrierSafetyWithSessionsOf(sessionTtlUs: number): readonly Property[] {
@@ -65,7 +65,7 @@ const usualStrategies = defaultConflicts.strategies.map(({ prefix, strategy, mer
   merge === undefined ? { prefix, strategy } : { prefix, strategy, merge: builtInMerges[merge]! },
 );
 
-/** For locks that guard both kinds of register. */
+/** The safety properties of locks that guard both kinds of register. */
 export const guardedDataSafety: readonly Property[] = [
   ...lockSafety.filter(({ id }) => id !== 'linearizable-register'),
   linearizable(anyRegister(usualStrategies)),

@@ -1,4 +1,4 @@
-/** For worlds whose clients follow the members: what core/host does with sockets and processes. */
+/** Simulates what core/host does with sockets and processes, for worlds whose clients follow the members. */
 import type { ClientConfig, Connections } from '../../../core/client/client.ts';
 import type { ToldMembers } from '../../../core/client-messages.ts';
 import type { KnownObservation } from '../../../core/observe.ts';
@@ -7,7 +7,7 @@ import type { Ports, Process, Random } from '../../../core/ports.ts';
 /** The connections of a client. The address of a server is the number of its host. */
 export class FollowingLinks {
   readonly config: Pick<ClientConfig, 'servers' | 'following'>;
-  /** By the client's number for a connection. */
+  /** The hosts, by the client's number for a connection. */
   readonly #hosts: number[] = [];
   #open: Connections = new Map();
 

@@ -16,7 +16,7 @@ interface Timeout {
 }
 
 const setters = new WeakMap<object, Setter>();
-/** By the keys of `kindsOf`: who set the latest such timer, and the note if that was cancelled. */
+/** Each key of `kindsOf` maps to who set the latest such timer, and the note if that was cancelled. */
 const latestOf = perBoot(() => new Map<string, { set: Setter; noted?: Note<'timerCancelled'>['timer'] }>());
 
 export function noteTimerSet(guest: Guest, timer: object, set: Setter): void {

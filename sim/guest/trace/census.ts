@@ -46,7 +46,7 @@ export class Census {
   /** Timers and listeners are many, and their stacks cost time. They only count once this is set. */
   countsAll = false;
   readonly #nameOf: (host: number) => string;
-  /** By host: the entries of each of its processes and threads. */
+  /** Each host has a set of entries for each of its processes and threads. */
   readonly #hosts = new Map<number, Set<Set<Entry>>>();
   /** The connections that are counted. TLS has two sockets for one. */
   readonly #opened = new WeakSet<Conversation>();

@@ -6,7 +6,7 @@ import { hasLines, note, toldCause } from './tracing.ts';
 
 /** Smaller steps are rounding and drift. */
 const JUMP_MIN_US = 20_000;
-/** After each jump. Each read costs a stack. */
+/** These limits apply after each jump. Each read costs a stack. */
 const READS_MAX = 100;
 const LINES_MAX = 3;
 

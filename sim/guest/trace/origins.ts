@@ -18,7 +18,7 @@ export interface Writer extends Readonly<Pick<Origin, 'cause' | 'place'>> {
   readonly guest: Guest;
   /** The packages between the program and the socket. */
   readonly packages: readonly string[];
-  /** As in `Work`. */
+  /** The sender is named as in `Work`. */
   readonly sender: string;
   readonly senderLines: PackageLines | undefined;
   readonly isShared: boolean;

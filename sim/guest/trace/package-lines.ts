@@ -13,7 +13,7 @@ const CALLERS_MAX = 3;
 /** The packages that the program's own files import. A reader knows these, and not their dependencies. */
 const imported = perBoot(() => new Set<string>());
 
-/** Both are real paths. */
+/** `parent` and `target` are real paths. */
 export function noteImport(guest: Guest, parent: string, target: string): void {
   if (frameAt(guest, parent, 0)?.owner !== '') return;
   const owner = frameAt(guest, target, 0)?.owner;

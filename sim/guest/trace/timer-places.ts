@@ -5,7 +5,7 @@ import type { Guest } from '../program/guest.ts';
 export interface TimerRun {
   /** The line that set it: `shop.ts:14`, or `undici/lib/core/request.js:210` in a package. */
   readonly place: string;
-  /** For a timer of a package: the program's own line that led to it, if the stack still has one. */
+  /** The program's own line that led to a package's timer, if the stack still has one. */
   readonly ownPlace: string | null;
   readonly ms: number;
   readonly repeats: boolean;

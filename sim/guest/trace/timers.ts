@@ -16,7 +16,7 @@ export interface Setter {
   readonly cause: string;
 }
 
-/** As in the note 'connectionChanged'. */
+/** The fields are those of the note 'connectionChanged'. */
 export interface RunningTimer {
   readonly timerMs: number;
   readonly timerLine?: string;

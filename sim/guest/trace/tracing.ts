@@ -150,7 +150,7 @@ export interface DataUse {
   readonly from?: string;
 }
 
-/** Before a program prints: a recorded run also notes for which request. */
+/** Before a program prints, a recorded run notes which request the text belongs to. */
 export function printsFor(guest: Guest): void {
   if (isTraced(guest)) note(guest, { kind: 'workedOn', request: toldCause(guest) });
 }

@@ -26,7 +26,10 @@ export interface Origin extends Moment {
 
 export class Origins {
   now: Moment = { seq: 0, at: 0 };
-  /** By the cache of a boot. It keeps crashed programs in memory, so that their timers can still be read. */
+  /**
+   * The processes, by the cache of a boot. The map keeps crashed programs in memory, so that their timers can
+   * still be read.
+   */
   readonly #processes = new Map<object, WatchedProcess>();
 
   of(guest: Guest, stack: Stack): Origin {

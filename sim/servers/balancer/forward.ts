@@ -6,7 +6,7 @@ import type { Socket } from 'node:net';
 import { answerHeaders, headOf, requestHeaders } from './headers.ts';
 import type { Replica } from './replica.ts';
 
-/** As long as an Application Load Balancer waits for a connection. */
+/** An Application Load Balancer waits this long for a connection. */
 const CONNECT_MS = 10_000;
 
 export interface Exchange {

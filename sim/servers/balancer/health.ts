@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Replica } from './replica.ts';
 import type { BalancerSettings } from './settings.ts';
 
-/** As long as an Application Load Balancer waits. */
+/** An Application Load Balancer waits this long. */
 const TIMEOUT_MS = 5_000;
 /** No deployment is over sooner. */
 const LOOK_MS = 100;

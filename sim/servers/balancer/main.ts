@@ -34,7 +34,7 @@ server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) =>
   socket.setTimeout(0).unshift(head);
   // Node no longer looks after this socket. 'close' follows an error.
   socket.on('error', () => {}).on('end', () => socket.end());
-  // For any other answer than 101.
+  // This response carries any other answer than 101.
   const response = new ServerResponse(request);
   response.shouldKeepAlive = false;
   response.assignSocket(socket);

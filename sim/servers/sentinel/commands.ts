@@ -130,7 +130,7 @@ function monitor(sentinel: Sentinel, [, , name, host, port, ...[quorum]]: Words)
   if (least <= 0) throw new RedisError('ERR Quorum must be 1 or greater.');
   if (!/^\d+(\.\d+){3}$/.test(host)) throw new RedisError('ERR Invalid IP address or hostname specified');
   if (sentinel.masters.has(name)) throw new RedisError('ERR Duplicate master name.');
-  const master = new Master(name, address, least, 30_000);
+  const master = new Master(name, address, least);
   sentinel.masters.set(name, master);
   sentinel.announce('+monitor', master, ` quorum ${least}`);
   return saved(sentinel);

@@ -3,6 +3,9 @@
  */
 import { Link } from './link.ts';
 
+/** The default of `down-after-milliseconds`. */
+const USUAL_DOWN_AFTER_MS = 30_000;
+
 export interface Address {
   readonly host: string;
   readonly port: number;
@@ -86,7 +89,7 @@ export class Replica extends DataServer {
   }
 }
 
-/** As `SENTINEL MASTER` names them. */
+/** The states have the names that `SENTINEL MASTER` shows. */
 export type FailoverState =
   | 'none'
   | 'wait_start'
@@ -118,7 +121,7 @@ export class Master extends DataServer {
   isForced = false;
   promoted: Replica | null = null;
 
-  constructor(name: string, address: Address, quorum: number, downAfterMs: number) {
+  constructor(name: string, address: Address, quorum: number, downAfterMs = USUAL_DOWN_AFTER_MS) {
     super('master', name, address, downAfterMs);
     this.quorum = quorum;
   }

@@ -52,7 +52,7 @@ async function configure(sentinel: Sentinel, words: readonly string[]): Promise<
       const { address } = await dns.lookup(host, { family: 4 });
       name = own;
       const at = { host: address, port: Number(port) };
-      sentinel.masters.set(name, new Master(name, at, Number(quorum), 30_000));
+      sentinel.masters.set(name, new Master(name, at, Number(quorum)));
     } else change(sentinel, sentinel.masters.get(name)!, setting, [words[i + 1]!]);
   }
 }

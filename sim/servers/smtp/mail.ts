@@ -7,7 +7,7 @@ export interface Mail {
   /** The mail's decoded bodies; empty if it has none of that kind. */
   readonly text: string;
   readonly html: string;
-  /** By their names in lower case. */
+  /** The headers, by their names in lower case. */
   readonly headers: { readonly [name: string]: string };
   /** The names of the attached files. */
   readonly attachments: readonly string[];

@@ -50,7 +50,10 @@ export function actsAtEnd(request: Request): boolean {
   return waitedFor !== undefined || stopped.by === 'trigger' || !isPlainRead || !result.isEmpty;
 }
 
-/** By request. A short pause in which nothing happened to the statement's data is left out. */
+/**
+ * Finds where statements stopped, by request. A short pause in which nothing happened to the statement's data
+ * is left out.
+ */
 export function stoppedIn(record: RunRecord, requests: readonly Request[]): ReadonlyMap<string, Stopped> {
   const stopped = requests.filter(actsAtEnd);
   if (stopped.length === 0) return new Map();
@@ -118,7 +121,7 @@ function meanwhileWords(
   return (isBlind ? overtakenUnseen : overtaken).replaceAll(/\{(\w+)\}/g, (_, name: string) => names[name]!);
 }
 
-/** In their order. */
+/** Lists the commits in their order. */
 function commitsIn(requests: readonly Request[]): readonly Commit[] {
   const open = new Map<string, Request[]>();
   const commits: Commit[] = [];

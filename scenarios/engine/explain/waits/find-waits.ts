@@ -24,7 +24,7 @@ const DROPS_MAX = 2;
 export interface WaitsFound {
   /** The most telling first. */
   readonly waits: readonly Wait[];
-  /** For the story. */
+  /** The story shows these steps. */
   readonly steps: readonly Line[];
   readonly runs: number;
   /** False if `runsMax` ended the search. */

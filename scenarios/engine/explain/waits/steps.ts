@@ -6,7 +6,7 @@ import type { Candidate } from './candidate.ts';
 import type { Drop } from './dropped.ts';
 import type { Look } from './look.ts';
 
-/** Each stands at the end of its event, before a violation in it. */
+/** Each step stands at the end of its event, before a violation in it. */
 const ORDER = Number.MAX_SAFE_INTEGER - 1;
 
 export function stepsOf(look: Look, candidate: Candidate, drop: Drop | undefined): readonly Line[] {

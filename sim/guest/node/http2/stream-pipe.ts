@@ -19,7 +19,7 @@ export function makeStreamPipe({ guest }: Surroundings): Binding {
         const { source, sink } = this;
         const stop = guest.bound(() => this.onunpipe());
         const { onread } = source;
-        // It learns of the end, and of errors.
+        // The source's own reader learns of the end, and of errors.
         source.onread = () => {
           onread!.call(source, undefined);
           sink.shutdown({ oncomplete() {} });

@@ -12,7 +12,7 @@ import { makeDebuglog } from './debuglog.ts';
 
 export function makeUtil(guest: Guest): object {
   const nodes = real as unknown as Record<string, (...args: unknown[]) => unknown>;
-  /** Its module is loaded on first use. */
+  /** The module of such a function is loaded on first use. */
   const withTimers =
     (name: string) =>
     (...args: unknown[]): unknown =>
