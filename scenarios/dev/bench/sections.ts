@@ -13,10 +13,11 @@ import * as services from './sections/services.ts';
 import * as shrink from './sections/shrink.ts';
 import * as simulator from './sections/simulator.ts';
 import * as standardChaos from './sections/standard-chaos.ts';
+import * as stores from './sections/stores.ts';
 
 /** The sections of `npm run bench`. Some need files of the repository. */
 export const allSections: readonly Section[] = [
-  ...[standardChaos, coordinationChaos, simulator, manyWorlds, services, application],
+  ...[standardChaos, coordinationChaos, simulator, manyWorlds, services, stores, application],
   ...coreSections,
   ...[checker, groups, host, etcd, shrink, profile],
 ];

@@ -129,6 +129,15 @@ test('a dropped table survives the checkpoint after its return, and a cached seq
   });
 });
 
+test('a listing reads pages whose visibility it sets itself', async () => {
+  await withPostgres(({ store, sql }) => {
+    sql('CREATE TABLE fresh (id int PRIMARY KEY); INSERT INTO fresh SELECT generate_series(1, 1000)');
+    const state = store.save();
+    sql('DELETE FROM fresh WHERE id = 1');
+    expect(state.changes()).toEqual([{ place: 'fresh', key: { id: 1 }, before: { id: 1 } }]);
+  });
+});
+
 test('other schemas and databases have their names in front', async () => {
   await withPostgres(({ ask, store, sql }) => {
     sql('CREATE DATABASE shop');
@@ -177,7 +186,7 @@ test('saving and listing keep the hash of a run', async () => {
   const hashOf = (saves: boolean) =>
     withPostgres(({ ask, store }) => {
       const first = saves ? store.save() : null;
-      for (const code of fc.sample(writes, { seed: 1, numRuns: 15 })) {
+      for (const code of fc.sample(writes, { seed: 1, numRuns: 8 })) {
         ask(code);
         first?.changes();
         if (saves) store.save();

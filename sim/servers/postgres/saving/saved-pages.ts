@@ -190,31 +190,37 @@ export class SavedPages implements Store {
       this.#putBack(state);
       this.#shared.resetCaches([OWN_PID]);
     };
-    const tablesThen =
-      state.tables.get(oid) ??
-      this.#apart(database, (run) => {
-        goBack();
-        return tablesIn(run);
-      });
-    state.tables.set(oid, tablesThen);
     const pathOf = ({ file }: Table): string => `base/${oid}/${file}`;
-    const known = new Set(tablesThen.map(pathOf));
-    // Any other file is a catalog, or a new table.
-    const hasSameSchema = [...suspects.keys()].every((path) => known.has(path));
-    const wantedOf = (tables: readonly Table[], others: readonly Table[]): Wanted[] => {
-      const unchanged = new Set(hasSameSchema ? [] : others.map((table) => JSON.stringify(table)));
-      return tables.map((table) => {
-        const isSame = hasSameSchema || unchanged.has(JSON.stringify(table));
-        return [table, isSame ? (suspects.get(pathOf(table)) ?? []) : 'all'];
-      });
+    // A change of the schema touches a catalog, which is none of these tables.
+    const hasSameSchema = (tables: readonly Table[]): boolean => {
+      const paths = new Set(tables.map(pathOf));
+      return [...suspects.keys()].every((path) => paths.has(path));
     };
-    return this.#apart(database, (run) => {
-      const tablesNow = hasSameSchema ? tablesThen : tablesIn(run);
-      const after = rowsIn(run, wantedOf(tablesNow, tablesThen));
-      if (hasSameSchema) this.#putBack(state);
-      else goBack();
-      return { before: rowsIn(run, wantedOf(tablesThen, tablesNow)), after };
+    const rowsOf = (run: Query, tables: readonly Table[], others: readonly Table[]): Row[] => {
+      const unchanged = new Set(others.map((table) => JSON.stringify(table)));
+      const tuplesOf = (table: Table): Wanted[1] =>
+        unchanged.has(JSON.stringify(table)) ? (suspects.get(pathOf(table)) ?? []) : 'all';
+      return rowsIn(
+        run,
+        tables.map((table) => [table, tuplesOf(table)]),
+      );
+    };
+    const sides = this.#apart(database, (run) => {
+      const known = state.tables.get(oid);
+      const tablesNow = known !== undefined && hasSameSchema(known) ? known : tablesIn(run);
+      const tablesThen = known ?? (hasSameSchema(tablesNow) ? tablesNow : undefined);
+      if (tablesThen === undefined) {
+        goBack();
+        state.tables.set(oid, tablesIn(run));
+        return null;
+      }
+      state.tables.set(oid, tablesThen);
+      const after = rowsOf(run, tablesNow, tablesThen);
+      goBack();
+      return { before: rowsOf(run, tablesThen, tablesNow), after };
     });
+    // The first session could only learn the old schema.
+    return sides ?? this.#read(state, oid, suspects);
   }
 
   /** Even a read prunes pages and evicts buffers, which would change the run. So all of it is undone. */
