@@ -19,7 +19,7 @@ interface Cursor {
   readonly id: bigint;
   readonly namespace: string;
   readonly docs: Iterator<Doc>;
-  /** It was read, but the last batch had no room for it. */
+  /** This document was read, but the last batch had no room for it. */
   ahead: Doc | undefined;
   left: number;
   usedAtMs: number;

@@ -19,7 +19,7 @@ export interface ParsedCommand {
   readonly where: { readonly [field: string]: string };
   readonly isWrite: boolean;
   readonly isUpsert: boolean;
-  /** It sets fields, or replaces a whole document. */
+  /** The command sets fields, or replaces a whole document. */
   readonly replaces: boolean;
 }
 

@@ -15,7 +15,7 @@ const READS_MAX = 100;
 export class Trace implements Watcher {
   /** The id of the request. */
   readonly id: string;
-  /** Those at which it could give way. */
+  /** The number of places at which the command could give way. */
   places = 0;
   readonly #tracer: Tracer<ParsedCommand>;
   readonly #socket: object;

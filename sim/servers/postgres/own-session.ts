@@ -6,7 +6,7 @@ import { DEFAULT_NAME } from './processes/login.ts';
 import { Signal } from './processes/process.ts';
 import { copyFailure, messagesOf, query, startMessage } from './protocol.ts';
 
-/** It is below the ids of the clients' backends, and does not change them. */
+/** This id is below the ids of the clients' backends, and does not change them. */
 export const OWN_PID = 41;
 
 export type Query = (text: string) => Uint8Array;
@@ -27,7 +27,7 @@ export function inOwnSession<T>(
     else backend.input.push(message);
     const answer: Buffer[] = [];
     while (cluster.processes.has(OWN_PID)) {
-      // It must not use up the random numbers of the host.
+      // This session must not use up the random numbers of the host.
       const { bytes, wait, timeoutMs } = kernel.run(cluster, backend, { ...noWorld, wallMs, monotonicMs });
       answer.push(bytes);
       if (wait?.kind === 'client') break;

@@ -7,7 +7,7 @@ const ROWS_MAX = 10;
 /** … and of a table that was asked for by name. */
 const WANTED_ROWS_MAX = 1_000;
 
-/** Its session cancels a query that meets a lock. */
+/** The simulator's session cancels a query that meets a lock. */
 const [CANCELLED, LOCKED] = ['57014', 'a transaction has locked this table'];
 
 type InDatabase = <T>(database: string, work: (run: Query) => T) => T;

@@ -4,7 +4,7 @@ import { errorField, messagesOf } from './protocol.ts';
 
 export interface Schema {
   readonly text: string;
-  /** Its path, for messages. */
+  /** The path of the file, for messages. */
   readonly file: string;
 }
 

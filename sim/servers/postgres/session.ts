@@ -117,7 +117,7 @@ export class Session {
       if (step.isDurable) await this.#shared.commit();
       write();
       for (const pid of step.woken) this.#shared.sessions.get(pid)?.wake(request ?? null);
-      // It stays at work, so nothing wakes it again.
+      // The session stays at work, so nothing wakes it again.
       if (step.wait === null) return this.#end();
       if (this.#state === 'I') this.#shared.turns.transactionEnded();
     }

@@ -58,7 +58,7 @@ export function statementIn(data: Uint8Array): Statement | null {
   return { name: name.text, text, values: bind === undefined ? [] : boundValues(bind.body) };
 }
 
-/** What a statement has done, and the first rows of its result. */
+/** The outcome of a statement, with the first rows of its result. */
 export interface Result {
   /** `UPDATE 1`. Empty: it failed, or it was only prepared. */
   readonly done: string;

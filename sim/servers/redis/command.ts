@@ -12,11 +12,11 @@ export interface Command {
   readonly arity: number;
   /** @returns undefined if the answer comes later, or was already sent */
   readonly run: (client: Client, words: Words) => Reply | undefined;
-  /** It may increase the memory that the server uses. */
+  /** The command may increase the memory that the server uses. */
   readonly grows?: true;
   /** Scripts may not call it. */
   readonly noScript?: true;
-  /** Its first argument names the subcommand: `config|get`. */
+  /** The first argument names the subcommand: `config|get`. */
   readonly hasSubcommands?: true;
 }
 

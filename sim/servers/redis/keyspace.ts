@@ -241,7 +241,7 @@ export class Keyspace {
     this.sweep();
     return this.shown([...this.#values.keys()]);
   }
-  /** Those that clients see. */
+  /** Leaves out the keys that a replica hides from clients. */
   shown(keys: string[]): string[] {
     return this.#events.hidesEnded ? keys.filter((key) => !this.#expire(key)) : keys;
   }

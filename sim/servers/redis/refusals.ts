@@ -16,7 +16,7 @@ const stale = new Set([
   ...['hello', 'info', 'lastsave', 'monitor', 'multi', 'psubscribe', 'publish', 'punsubscribe', 'quit'],
   ...['readonly', 'readwrite', 'replconf', 'replicaof', 'reset', 'role', 'select', 'shutdown', 'slaveof'],
   ...['spublish', 'ssubscribe', 'subscribe', 'sunsubscribe', 'time', 'unsubscribe', 'unwatch', 'watch'],
-  // Their subcommands are.
+  // Redis allows the subcommands of these families.
   ...['client', 'config', 'pubsub', 'script', 'acl', 'latency', 'slowlog', 'module', 'memory'],
 ]);
 

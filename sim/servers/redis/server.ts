@@ -38,7 +38,7 @@ export interface Journal {
 interface Recorded {
   readonly database: number;
   readonly words: readonly string[];
-  /** It changes no data, so only replicas have to know it. */
+  /** A message changes no data, so only replicas have to know it. */
   readonly isMessage: boolean;
 }
 

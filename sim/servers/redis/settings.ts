@@ -44,7 +44,7 @@ const known: { readonly [name: string]: readonly [first: string, valid: RegExp] 
   'repl-diskless-sync-delay': ['5', count],
   'repl-timeout': ['60', /^[1-9]\d*$/],
 };
-/** These can be set only before the server starts. */
+/** The settings that can be set only before the server starts. */
 const fixed = new Set(['port', 'bind', 'dir', 'databases', 'appendonly', 'appendfilename', 'replicaof']);
 /** Fixed settings that clients ask for. */
 const constants: { readonly [name: string]: string } = {

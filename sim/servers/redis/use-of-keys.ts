@@ -17,7 +17,7 @@ export const inOneStep: Use = { how: undefined, fields: null };
 const reads: Use = { how: 'read', fields: null };
 const replaces: Use = { how: 'replaced', fields: null };
 const looks: Use = { how: 'looked', fields: null };
-/** It leaves the value as it is. */
+/** The command leaves the value as it is. */
 const keeps: Use = { how: undefined, fields: null };
 const uses: { readonly [command: string]: Use | ((words: readonly string[]) => Use) } = {
   get: reads,

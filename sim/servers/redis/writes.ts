@@ -1,7 +1,7 @@
 /** Lists the commands that change keys. They are refused while the append-only file cannot be written. */
 import type { Command } from './command.ts';
 
-/** Those that do not enlarge values. */
+/** The writes that do not enlarge values. */
 const others = new Set([
   ...['del', 'unlink', 'getdel', 'getex', 'expire', 'pexpire', 'expireat', 'pexpireat', 'persist', 'rename'],
   ...['renamenx', 'move', 'flushdb', 'flushall', 'swapdb', 'hdel', 'lpop', 'rpop', 'lrem', 'ltrim'],

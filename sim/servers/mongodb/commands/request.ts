@@ -19,15 +19,15 @@ export interface Client {
 export interface Watcher {
   /** @param fields those that the client gets; undefined: all */
   read(namespace: string, doc: Doc, fields?: readonly string[]): void;
-  /** It has used the document in a way that no later write builds on. */
+  /** The command has used the document in a way that no later write builds on. */
   used(namespace: string, doc: Doc): void;
-  /** It has changed a document, perhaps in a transaction. */
+  /** The command has changed a document, perhaps in a transaction. */
   changed(): void;
-  /** It waits for a transaction. */
+  /** The command waits for a transaction. */
   waits(): void;
   /** Others can see the change now. @param overwritten the paths that got a value, whatever they had */
   wrote(namespace: string, before: Doc | null, after: Doc | null, overwritten: readonly string[]): void;
-  /** It has done its work, and may still wait for the disk. */
+  /** The command has done its work, and may still wait for the disk. */
   ran(reply: Doc): void;
 }
 

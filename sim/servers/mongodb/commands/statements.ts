@@ -21,7 +21,7 @@ export const DOC_BYTES_MAX = 16 << 20;
 const DEPTH_MAX = 180;
 
 export interface Statement {
-  /** Its place in its command. */
+  /** The position among the statements of one command. */
   readonly index: number;
   readonly namespace: string;
 }
@@ -170,7 +170,7 @@ class Changing {
     const { id, doc: before, match } = found;
     const doc = this.#update?.apply(before, match) ?? null;
     const docs = this.#statement.returnsDoc && { before, after: doc ?? undefined };
-    // It then locks nothing, also in a transaction.
+    // An update that changes nothing locks nothing, also in a transaction.
     if (doc === before) return { n: 1, modified: 0, ...docs };
     const collection = this.#selection.collection!;
     const onCommit = () =>

@@ -63,7 +63,7 @@ function translate(pattern: string, flags: string): string {
     $: flags.includes('m') ? '(?![^\\n])' : outside['\\Z']!,
   };
   let source = '';
-  /** It is undefined outside a class of characters. */
+  /** The members are undefined outside a class of characters. */
   let members: string | undefined;
   let isComment = false;
   for (const { 0: token, index } of pattern.matchAll(tokens)) {

@@ -7,7 +7,7 @@ import { fail } from './fields.ts';
 export type Leaf =
   | { readonly kind: 'named' }
   | { readonly kind: 'computed'; compute(root: Doc): Maybe }
-  /** It changes the value that the field has, as `$slice` does. */
+  /** The projection changes the value that the field has, as `$slice` does. */
   | { readonly kind: 'changed'; change(value: Value): Value };
 
 export type Shape = Map<string, Leaf | Shape>;

@@ -33,7 +33,7 @@ export interface Plan {
 
 /** A filter puts these bounds on one path. */
 export interface Bounds {
-  /** It equals one of these. */
+  /** The field equals one of these values. */
   points?: readonly Value[];
   low?: Value;
   high?: Value;

@@ -43,7 +43,10 @@ export class SortedList<T> {
 
   /** Finds the first item that is not less than this one. With `isAfter`, it must be greater. */
   #placeOf(item: T, isAfter = false): Place {
-    const isBefore = (other: T): boolean => Math.sign(this.#compare(other, item)) < Number(isAfter);
+    const isBefore = (other: T): boolean => {
+      const order = this.#compare(other, item);
+      return isAfter ? order <= 0 : order < 0;
+    };
     const block = countWhile(this.#blocks.length - 1, (i) => isBefore(this.#blocks[i]!.at(-1)!));
     const items = this.#blocks[block]!;
     return [block, countWhile(items.length, (i) => isBefore(items[i]!))];

@@ -17,7 +17,7 @@ export interface Write {
 export class Store {
   /** By their names. */
   readonly collections = new Map<string, Collection>();
-  /** Those that are open. */
+  /** Only open transactions are in this set. */
   readonly transactions = new Set<Transaction>();
   /** The number of changes so far. */
   version = 0;

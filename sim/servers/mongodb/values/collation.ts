@@ -23,7 +23,7 @@ interface Rules {
   readonly numericOrdering: boolean;
 }
 
-/** These languages do not change the default order. */
+/** The languages that do not change the default order. */
 const locales = /^(en|en_US|de|fr|it|nl|pt|id|ms|ga|sw)$/;
 const defaults = {
   caseLevel: false,

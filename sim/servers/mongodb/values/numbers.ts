@@ -41,10 +41,13 @@ export function compareNumbers(a: Numeric, b: Numeric): number {
   const [x, y] = [doubleOf(a), doubleOf(b)];
   if (x < y) return -1;
   if (x > y) return 1;
-  if (x !== y) return Number(Number.isNaN(y)) - Number(Number.isNaN(x));
+  if (Number.isNaN(x)) return Number.isNaN(y) ? 0 : -1;
+  if (Number.isNaN(y)) return 1;
   if (Number.isSafeInteger(x) && !(a instanceof Decimal128) && !(b instanceof Decimal128)) return 0;
   if (a === b) return 0;
   const [p, q] = [exactOf(a), exactOf(b)];
-  if (!p || !q) return Math.sign(x) * (Number(!p) - Number(!q)) || 0;
+  // A huge decimal is infinite as a double, but only a true infinity has no exact value.
+  if (!p) return q ? Math.sign(x) : 0;
+  if (!q) return -Math.sign(x);
   return Math.sign(Number(aligned(p, q, (m, n) => m - n).digits));
 }

@@ -66,7 +66,7 @@ const left = new FinalizationRegistry(({ files, folder }: { files: FileSystem; f
 
 export class DataFiles {
   readonly #files: FileSystem;
-  /** Their location while the files of another database are in use. */
+  /** The files stay here while those of another database are in use. */
   readonly #folder: string;
 
   private constructor(files: FileSystem) {

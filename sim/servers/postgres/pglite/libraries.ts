@@ -73,7 +73,7 @@ export class Libraries {
     return {
       _dlopen_js: (library) => {
         const result = this.#open(library!, open!);
-        // It keeps the whole file, for other threads, of which there are none.
+        // Emscripten keeps the whole file, for other threads, of which there are none.
         this.#free(this.#word(library! + FILE));
         new DataView(this.#memory().buffer).setBigUint64(library! + FILE, 0n, true);
         return result;

@@ -54,7 +54,7 @@ export interface System {
   randomByte(): number;
   /** @param ms 0: none */
   setAlarm(ms: number): void;
-  /** It has asked for a file to be durable. */
+  /** PostgreSQL has asked for a file to be durable. */
   synced(): void;
 }
 
@@ -80,7 +80,7 @@ export class PostgresModule<Wait> {
     this.#patched = patched;
   }
 
-  /** Its data directory does not exist yet, and nothing runs. */
+  /** After loading, the data directory does not exist yet, and nothing runs. */
   static async load<Wait>(system: System): Promise<PostgresModule<Wait>> {
     const { folder, main } = findPackage();
     const patched = ownWork(() => patch(readFileSync(join(folder, 'dist/pglite.wasm'))));

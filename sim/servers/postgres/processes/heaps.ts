@@ -9,7 +9,7 @@ export const CHUNK_BYTES = 1 << 18;
 
 export interface Chunk {
   readonly index: number;
-  /** Its content while another chunk has its place. */
+  /** A copy of the content, while another chunk is in this place. */
   saved: Uint8Array | null;
 }
 

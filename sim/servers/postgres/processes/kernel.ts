@@ -38,7 +38,7 @@ export interface Cluster {
 /** A step lasts until the process waits or ends. */
 export interface Step {
   readonly bytes: Buffer;
-  /** It changed data, which must be on disk before its client gets the bytes. */
+  /** The process changed data, which must be on disk before its client gets the bytes. */
   readonly isDurable: boolean;
   /** How long it has worked. That is 0, unless it has watched the clock in a loop. */
   readonly busyMs: number;
@@ -72,7 +72,7 @@ export class Kernel {
   #forked!: { readonly saved: SavedProcess; readonly files: readonly (OpenFile | null)[] };
   /** New clusters are copies of this. It is null until the first one has ended. */
   #template: { readonly shared: Saved; readonly files: DataFiles } | null = null;
-  /** These two are in memory now. The process, if there is one, belongs to the cluster. */
+  /** The cluster that is in memory now, and at most one of its processes. */
   #cluster: Cluster | null = null;
   #process: Process | null = null;
   #hasSynced = false;
@@ -100,7 +100,7 @@ export class Kernel {
 
   /** Frees all that a cluster has for itself. */
   end(cluster: Cluster): void {
-    // They lead to its world.
+    // The clock's callbacks would keep the finished run in memory.
     this.#clock.set(noWorld);
     if (this.isBroken) return;
     for (const process of cluster.processes.values()) this.#remove(cluster, process);

@@ -54,7 +54,7 @@ export class Postmaster {
     );
     // A process that ends must not take the server with it (`on_exit_reset` in ipc.c).
     module.setWord(module.addressOf('on_shmem_exit_index'), 0);
-    // It is called only at a deep stack, which a suspension moves out of the small one of the engine.
+    // This hook is called only at a deep stack, which a suspension moves out of the small one of the engine.
     module.hook('check_stack_depth', () => module.stacks.suspend(this.#nothing()));
     // The process that recovers the database would run these two at its end.
     module.hook('ShutdownXLOG', () => 0);

@@ -48,7 +48,7 @@ export class Process {
   touched = 0;
   /** Null while it is in place. */
   saved: SavedProcess | null;
-  /** Its open files and libraries, while it is not in place. */
+  /** The open files and libraries, while the process is not in place. */
   files: readonly (OpenFile | null)[];
   libraries: readonly Range[] = [];
   readonly heap: Chunk[] = [];

@@ -6,7 +6,7 @@ import type { Module, Process, Task } from './process.ts';
 /** The first byte of `wait_event_info` is the class (wait_classes.h). */
 const CLIENT_READ = 0x0600_0000;
 const LOCK_CLASS = 3;
-/** These are bits of `WaitEvent.events` (waiteventset.h). */
+/** The bits of `WaitEvent.events` (waiteventset.h). */
 const [LATCH_SET, SOCKET_READABLE, SOCKET_CLOSED] = [1, 2, 128];
 /** The offsets of `WaitEventSet.latch` and `WaitEvent.events`. */
 const [LATCH, EVENTS] = [16, 4];

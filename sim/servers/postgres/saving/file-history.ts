@@ -24,7 +24,7 @@ const watched = new WeakSet<FileSystem>();
 /** The files of dropped relations that were put back. A checkpoint must not remove them. */
 const revived = new WeakSet<FileNode>();
 
-/** Its data directory must be in place for each call. Paths are relative to that directory. */
+/** The data directory must be in place for each call. Paths are relative to that directory. */
 export class FileHistory {
   readonly #files: FileSystem;
   readonly #top: FileNode;

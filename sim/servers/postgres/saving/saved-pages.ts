@@ -64,7 +64,7 @@ export class SavedPages implements Store {
     if (backends.some(({ isOpen }) => isOpen)) return 'a transaction is open';
     if (this.#shared.hasPreparedTransactions) return 'a prepared transaction is open';
     if (this.#namesIn('pg_tblspc').length > 0) return 'it has a tablespace';
-    // Their pages are in the private memory of a backend.
+    // The pages of a temporary table are in the private memory of a backend.
     const hasTemporaryTables =
       backends.some(({ mayHaveTables }) => mayHaveTables) &&
       this.#databases().some((oid) => this.#namesIn(`base/${oid}`).some((name) => TEMPORARY_FILE.test(name)));

@@ -8,7 +8,7 @@ import { errorField, messagesOf, rowsOf } from '../protocol.ts';
 export interface Table {
   /** The name of its file. */
   readonly file: string;
-  /** Its name in SQL. Null: it has no rows of its own, as the TOAST of a table. */
+  /** The name in SQL. Null: the relation has no rows of its own, as the TOAST of a table. */
   readonly source: string | null;
   /** A partition has the name of its whole table. */
   readonly place: string;

@@ -83,7 +83,7 @@ export class Cursor extends Reader {
   op = 0;
   /** Where the instruction begins. It ends before `at`. */
   start = 0;
-  /** Its first immediate: a label, a function, a local, or the type of a block. */
+  /** The first immediate: a label, a function, a local, or the type of a block. */
   index = 0;
 
   constructor(body: Uint8Array) {

@@ -19,7 +19,7 @@ import { Frame, FRAMES_END, SAVING_LOCALS, withSaving, writeCheck, writeLocals }
 export interface Resumer {
   readonly bytes: Uint8Array;
   readonly site: CallSite;
-  /** It imports these by their indexes, and `memory` and `table` from `env`. */
+  /** The module imports these functions by their indexes, and `memory` and `table` from `env`. */
   readonly functions: readonly number[];
   readonly globals: readonly number[];
 }

@@ -61,7 +61,7 @@ function writeFunction(out: Writer, module: Rewritten, func: number): void {
   });
 }
 
-/** They follow those of the layout: the number of the site, and the address of the frame. */
+/** Two more locals follow those of the layout: the number of the site, and the address of the frame. */
 export const SAVING_LOCALS = [I32, I32];
 
 export function writeLocals(out: Writer, types: readonly number[]): void {

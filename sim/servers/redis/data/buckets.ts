@@ -6,7 +6,7 @@
 const LEAST = 4;
 
 export class Buckets {
-  /** Their number is a power of two. */
+  /** The number of buckets is a power of two. */
   #buckets: (string[] | undefined)[] = new Array(LEAST);
   #size = 0;
   /** No bucket has ever had more names. */

@@ -13,7 +13,7 @@ interface Code {
   readonly many?: true;
   /** A JavaScript condition with the same truth value. */
   readonly test?: string;
-  /** Its name in errors: `local 'x'`. */
+  /** The name that errors show: `local 'x'`. */
   readonly what?: string;
   /** Assigns a value to it. */
   readonly assign?: (value: string) => string;

@@ -26,7 +26,7 @@ export class History {
     this.id = this.#newId();
   }
 
-  /** It needs no random numbers, because nobody guesses it. */
+  /** An id needs no random numbers, because nobody guesses it. */
   #newId(): string {
     this.#made += 1;
     return hashOf(`${this.#maker} ${this.#made}`);

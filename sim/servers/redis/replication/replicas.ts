@@ -10,7 +10,7 @@ export interface Replica {
   /** Until it has a copy of all data. */
   isWaiting: boolean;
   readonly sinceMs: number;
-  /** It has confirmed the stream up to here, and when. */
+  /** The replica has confirmed the stream up to here, and when. */
   offset: number;
   heardAtMs: number;
 }
@@ -79,7 +79,7 @@ export class Replicas {
     if (this.#all.delete(client) && this.size === 0) this.goneAtMs = this.#server.nowMs;
   }
 
-  /** They ask again, and learn of another history then. */
+  /** Replicas connect again, and learn of another history then. */
   disconnectAll(): void {
     for (const client of this.#all.keys()) {
       client.closing = true;
@@ -158,7 +158,7 @@ export class Replicas {
     const has = (): number => this.countAt(offset);
     const wait = { keys: [], timeoutMs, attempt: () => undefined, otherwise: has };
     waiting.wait(client, wait);
-    // Those that have given up, or disconnected, wait no longer.
+    // Clients that have given up, or disconnected, wait no longer.
     this.#waiters = this.#waiters.filter((waiter) => waiter.client.waiting === waiter.mark);
     this.#waiters.push({ client, mark: client.waiting, count, offset });
     this.feed(null, ['REPLCONF', 'GETACK', '*']);

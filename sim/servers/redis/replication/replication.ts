@@ -54,7 +54,7 @@ export class Replication {
       this.#server.waiting.answer(client, stateChanged);
       client.closing = true;
     }
-    // It may have what the new master has, if it was that one's master until now.
+    // A former master may already have the data of the new one.
     if (before === null) this.master.db = this.#server.databases[0]!;
     this.link = new MasterLink(this.#server, this, host, port);
     this.link.downSinceMs =
