@@ -88,6 +88,7 @@ export interface Dump {
  * Runs random writes, saves, restores and releases. The changes of each state must be the difference of two
  * dumps, and a restore must bring the state's dump back.
  * @param writes expressions for the program, whose function `dump` returns a `Dump`
+ * @param numRuns of the property. The variable `STORE_RUNS` sets another number
  */
 export function checkStore({ ask, store }: Driver, writes: fc.Arbitrary<string>, numRuns: number): void {
   const step = fc.record({

@@ -33,6 +33,7 @@ export interface Cluster {
   hasReloaded?: boolean;
   /** The monotonic time to which a client's statement has last driven its clock ahead. */
   reachedMs?: number;
+  hasEnded?: boolean;
 }
 
 /** A step lasts until the process waits or ends. */
@@ -102,6 +103,7 @@ export class Kernel {
   end(cluster: Cluster): void {
     // The clock's callbacks would keep the finished run in memory.
     this.#clock.set(noWorld);
+    cluster.hasEnded = true;
     if (this.isBroken) return;
     for (const process of cluster.processes.values()) this.#remove(cluster, process);
     if (this.#cluster === cluster) {
@@ -156,6 +158,7 @@ export class Kernel {
 
   /** Puts a cluster in place, and one of its processes if that is given. Nothing runs. */
   open(cluster: Cluster, process?: Process): Machine {
+    if (cluster.hasEnded === true) throw new Error('The data of PostgreSQL has ended with its run.');
     if (process === undefined) this.#putInPlace(cluster);
     else this.#switchTo(cluster, process);
     return { module: this.#module, memory: this.#memory };

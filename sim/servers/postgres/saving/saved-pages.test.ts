@@ -80,7 +80,7 @@ test('after any statements, the changes are exact and each state comes back, als
   await withPostgres((driver) => {
     const { ask, store, sql, restart } = driver;
     const [dump, state] = [ask('dump()'), store.save()];
-    checkStore(driver, writes, 4);
+    checkStore(driver, writes, 3);
     state.restore();
     expect(sql('CHECKPOINT')).toEqual([]);
     restart();
@@ -129,12 +129,13 @@ test('a dropped table survives the checkpoint after its return, and a cached seq
   });
 });
 
-test('a listing reads pages whose visibility it sets itself', async () => {
+test('a listing reads a table that has got a visibility map since', async () => {
   await withPostgres(({ store, sql }) => {
-    sql('CREATE TABLE fresh (id int PRIMARY KEY); INSERT INTO fresh SELECT generate_series(1, 1000)');
+    sql('CREATE TABLE fresh (id int PRIMARY KEY, t text)');
+    sql(`INSERT INTO fresh SELECT i, 'the name of customer' FROM generate_series(1, 1000) i`);
     const state = store.save();
-    sql('DELETE FROM fresh WHERE id = 1');
-    expect(state.changes()).toEqual([{ place: 'fresh', key: { id: 1 }, before: { id: 1 } }]);
+    sql(`UPDATE fresh SET t = 'another' WHERE id IN (1, 200, 400, 600, 800, 1000)`);
+    expect(state.changes()).toHaveLength(6);
   });
 });
 

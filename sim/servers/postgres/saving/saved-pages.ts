@@ -101,7 +101,7 @@ export class SavedPages implements Store {
   #release(state: State): void {
     this.#states.delete(state);
     state.files.end();
-    this.#machine.memory.free(state.buffers);
+    if (this.#cluster.hasEnded !== true) this.#machine.memory.free(state.buffers);
   }
 
   /** Another server of this thread may have run meanwhile, so each use puts this one in place. */
