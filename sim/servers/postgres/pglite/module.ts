@@ -62,6 +62,9 @@ export interface System {
 export const STACK_BYTES = 8 << 20;
 const REALTIME_CLOCK = 0;
 
+/** All servers of a thread run the same binary. */
+let patched: Patched | undefined;
+
 /** @template Wait what suspended calls wait for */
 export class PostgresModule<Wait> {
   stacks!: Stacks<Wait>;
@@ -83,7 +86,7 @@ export class PostgresModule<Wait> {
   /** After loading, the data directory does not exist yet, and nothing runs. */
   static async load<Wait>(system: System): Promise<PostgresModule<Wait>> {
     const { folder, main } = findPackage();
-    const patched = ownWork(() => patch(readFileSync(join(folder, 'dist/pglite.wasm'))));
+    patched ??= ownWork(() => patch(readFileSync(join(folder, 'dist/pglite.wasm'))));
     const module = new PostgresModule<Wait>(system, patched);
     const { PGlite, MemoryFS } = evaluate(main, () => system.fileTimeMs(), module.#wasm()) as PgliteExports;
     const fs = new MemoryFS();

@@ -66,6 +66,26 @@ export function isInvoke(imported: string): boolean {
   return imported.startsWith('invoke_');
 }
 
+type Suspends = (imported: string) => boolean;
+
+interface Compiled {
+  readonly suspends: Suspends;
+  readonly rewritten: Rewritten;
+  readonly module: object;
+}
+
+/** Rewriting PostgreSQL takes most of a second, and a thread starts it once for each schema. */
+const compiled = new WeakMap<Binary, Compiled>();
+
+function compile(id: number, binary: Binary, suspends: Suspends): Compiled {
+  const known = compiled.get(binary);
+  if (known?.rewritten.id === id && known.suspends === suspends) return known;
+  const rewritten = { id, binary, canSuspend: suspendingFunctions(binary, suspends) };
+  const made = { suspends, rewritten, module: new Wasm.Module(withUnwinding(rewritten)) };
+  compiled.set(binary, made);
+  return made;
+}
+
 /** @template Wait what tasks yield */
 export class Stacks<Wait> {
   readonly #memory: Memory;
@@ -83,9 +103,8 @@ export class Stacks<Wait> {
   }
 
   /** @param suspends whether an imported function can suspend */
-  load(binary: Binary, imports: Imports, suspends: (imported: string) => boolean): Loaded {
-    const rewritten = { id: this.#modules.length, binary, canSuspend: suspendingFunctions(binary, suspends) };
-    const module = new Wasm.Module(withUnwinding(rewritten));
+  load(binary: Binary, imports: Imports, suspends: Suspends): Loaded {
+    const { rewritten, module } = compile(this.#modules.length, binary, suspends);
     const { exports: all } = new Wasm.Instance(module, {
       ...imports,
       env: this.#withInvokes(imports['env']!),
