@@ -2,12 +2,14 @@ import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import type { TestUserConfig } from 'vitest/config';
 import { compiledSources } from './build/compiled-sources.ts';
+import { SlowFirst } from './build/slow-first.ts';
 import { isQuick, testFiles } from './build/test-areas.mjs';
 import { fewThreads, forShortTests, forSweeps } from './build/v8-flags.ts';
 
 /** Tests that change their process: its working directory, its standard output, or the library of Node. */
 const changeProcess = [
-  'scenarios/{dev/documents,testing}/**/*.test.ts',
+  'scenarios/testing/**/*.test.ts',
+  'scenarios/dev/documents/architecture.test.ts',
   'scenarios/cli/check.test.ts',
   // It finds what is left in its process.
   'scenarios/engine/runtimes/leak-detector.test.ts',
@@ -70,6 +72,7 @@ export default defineConfig({
     // Many tests wait for a process, a browser or an election. One more worker than cores fills these gaps.
     // The projects do not inherit this, because then `--maxWorkers` would not reach them.
     maxWorkers: availableParallelism() + 1,
+    sequence: { sequencer: SlowFirst },
     projects: [
       project('apart', changeProcess, [long], { globalSetup, isolate: true }),
       project('long', [long], [], { globalSetup, isolate: true, execArgv: forSweeps }),

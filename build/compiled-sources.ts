@@ -6,7 +6,7 @@
 import { build } from 'esbuild';
 import type { Plugin as Compiler } from 'esbuild';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vitest/config';
 import { keepUrl } from './import-meta.mjs';
@@ -75,7 +75,7 @@ export function compiledSources(): Plugin {
       if (!isWatching) await (compiled ??= compile());
     },
     resolveId(id, importer) {
-      if (isWatching || importer === undefined || !id.startsWith('.')) return;
+      if (isWatching || importer === undefined || !(id.startsWith('.') || isAbsolute(id))) return;
       const file = relative(root, resolve(dirname(importer), id));
       return isSource(file) ? outputOf(file) : undefined;
     },

@@ -6,8 +6,11 @@ export const fewThreads = '--v8-pool-size=1';
 /** Later versions have no such flag, but a cheaper compiler for code that is only warm. */
 const optimizeLater = process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : [];
 
-/** The first three are those of a campaign (`scenarios/engine/campaign/engine.ts` says why). */
-export const forSweeps = [
+/** A short test ends before the optimizer has paid for its work. */
+export const optimizeLess = [...optimizeLater, '--no-turbo-inlining'];
+
+/** `scenarios/engine/campaign/engine.ts` explains most of these. */
+const forManyWorlds = [
   '--no-allocation-site-pretenuring',
   '--max-valid-polymorphic-map-count=16',
   '--wasm-tiering-budget=40000000',
@@ -15,8 +18,7 @@ export const forSweeps = [
   '--max-semi-space-size=32',
   '--no-flush-bytecode',
   fewThreads,
-  ...optimizeLater,
 ];
 
-/** A short test ends before inlining has paid for its compilation. */
-export const forShortTests = [...forSweeps, '--no-turbo-inlining'];
+export const forShortTests = [...forManyWorlds, ...optimizeLess];
+export const forSweeps = [...forManyWorlds, ...optimizeLater];

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inject } from 'vitest';
+import { optimizeLess } from '../../build/v8-flags.ts';
 
 /** The folder of this repository. */
 export const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -43,7 +44,11 @@ export function runNode(
   words: readonly string[],
   environment: NodeJS.ProcessEnv = process.env,
 ): Ran {
-  const ran = spawnSync(process.execPath, words, { cwd: folder, encoding: 'utf8', env: environment });
+  const ran = spawnSync(process.execPath, [...optimizeLess, ...words], {
+    cwd: folder,
+    encoding: 'utf8',
+    env: environment,
+  });
   return { code: ran.status, out: ran.stdout, err: ran.stderr };
 }
 
@@ -60,7 +65,7 @@ export async function runCommand(folder: string, words: readonly string[]): Prom
     mustBeBuilt();
     inTurn = fork(fileURLToPath(new URL('commands-in-turn.mjs', import.meta.url)), {
       env: { ...process.env, NO_COLOR: '1' },
-      execArgv: [],
+      execArgv: optimizeLess,
     });
     // It ends with this process, and does not keep it from ending.
     inTurn.unref();

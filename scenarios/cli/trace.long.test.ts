@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { stormglass, replay } from './trace.test-support.ts';
 
-test('--focus has the faults of its hosts, and what they send to others; --from leaves out the beginning', () => {
-  const { text } = replay('--focus', 'shop', '--from', '5');
+test('--focus has the faults of its hosts, and what they send to others; --from leaves out the beginning', async () => {
+  const { text } = await replay('--focus', 'shop', '--from', '5');
   expect(text).toContain('shop fault crash 1 on shop starts');
   expect(text).toMatch(/shop sent shop>redis #\d+ MSET/);
   expect(text).not.toMatch(/ s (redis|client-1) |boot 1/);
@@ -13,12 +13,12 @@ test.each([
   [['--from', '9999'], 'there is no event 9,999'],
   [['--from', '9', '--until', '3'], '--from 9 is after --until 3'],
   [['--dump', 'redis:'], '--dump takes a pattern after the colon'],
-])('%s is refused', (args, message) => {
-  expect(replay(...args)).toEqual({ code: 2, text: expect.stringContaining(message) as string });
+])('%s is refused', async (args, message) => {
+  expect(await replay(...args)).toEqual({ code: 2, text: expect.stringContaining(message) as string });
 });
 
-test('a run whose final check was not called does not say that it held', () => {
-  for (const { code, text } of [replay(), stormglass('run', '--workers', '1')]) {
+test('a run whose final check was not called does not say that it held', async () => {
+  for (const { code, text } of [await replay(), await stormglass('run', '--workers', '1')]) {
     expect(code).toBe(0);
     expect(text.replaceAll('\n', ' ')).toMatch(/Not all was checked: .* check\(\) was not called/);
     expect(text).not.toMatch(/held/i);

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
-import { installPackage, program, runNode } from './installed-package.test-support.ts';
+import { installPackage, runCommand } from './installed-package.test-support.ts';
 
 const files = {
   'node_modules/later/index.js': 'exports.later = (work) =>\n  setTimeout(work, 300);',
@@ -32,9 +32,8 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-export function stormglass(...args: string[]) {
-  const { code, out, err } = runNode(folder, [
-    program,
+export async function stormglass(...args: string[]) {
+  const { code, out, err } = await runCommand(folder, [
     ...args,
     '--scenario',
     'shop.scenario.mjs',

@@ -8,6 +8,7 @@ import { style } from '../../../reports/words/style.ts';
 import { HostGroup } from './host/group.ts';
 import { groupOf, sharedGroup } from './property-groups.ts';
 import { Interrupted, repeated } from './section.ts';
+import type { Measured } from './section.ts';
 import { slowSections, small, testSections } from './sections.test-support.ts';
 import { allSections } from './sections.ts';
 import { measure as elections } from './sections/elections.ts';
@@ -39,10 +40,14 @@ describe('each section', () => {
 });
 
 describe('elections', () => {
+  const measuring = small({ seeds: 20, work: 1 });
+  let first: Measured;
+  beforeAll(async () => {
+    first = await elections(measuring);
+  });
+
   test('take the same virtual time for the same seeds on every machine', async () => {
-    const measuring = small({ seeds: 20, work: 1 });
-    const [first, second] = [await elections(measuring), await elections(measuring)];
-    expect(second).toEqual(first);
+    expect(await elections(measuring)).toEqual(first);
     const medians = first.distributions!.map(({ id, virtualMs: { samples, median } }) => [
       id,
       samples,
@@ -84,13 +89,13 @@ describe('elections', () => {
     `);
   });
 
-  test('differ between seeds', async () => {
-    const { distributions = [] } = await elections(small({ seeds: 20 }));
+  test('differ between seeds', () => {
+    const { distributions = [] } = first;
     for (const { virtualMs } of distributions) expect(virtualMs.max).toBeGreaterThan(virtualMs.min);
   });
 
-  test('take at least the rest of an election timeout, and a commit takes longer', async () => {
-    const { distributions = [] } = await elections(small({ seeds: 20 }));
+  test('take at least the rest of an election timeout, and a commit takes longer', () => {
+    const { distributions = [] } = first;
     const of = (id: string) => distributions.find((one) => one.id === id)!.virtualMs;
     for (const nodes of [3, 5]) {
       // Clocks drift within a hundredth.

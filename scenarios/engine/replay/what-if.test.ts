@@ -118,8 +118,10 @@ test('a reseeded run has the checkpoints of the run up to its instant', () => {
   expect(pinned.checkpoints.slice(0, 5)).toEqual(checkpoints.slice(0, 5));
 });
 
+const staleWrite = violating('no-stale-write', 'no-fence', 'zombie-holder', 1);
+
 describe('bounds', () => {
-  const { scenario, facts } = violating('no-stale-write', 'no-fence', 'zombie-holder', 1);
+  const { scenario, facts } = staleWrite;
 
   test('a longer run is repeated less often, or not at all', () => {
     const cost = (eventsMax: number): number => {
@@ -206,7 +208,7 @@ test('a violation is inevitable only after the last instant with a run that hold
         (salt) => ({ outcome: salt <= n ? 'still' : 'held', property: null, atUs: null }) as const,
       ),
     );
-  const { facts } = violating('no-stale-write', 'no-fence', 'zombie-holder', 1);
+  const { facts } = staleWrite;
   const asked = askWhatIf(facts);
   const instants = [0, 1, 2, 0, 3].map((step, i) => ({ seq: 10 * i + 1, atUs: 1_000 * i, step }));
   const answer = (violated: readonly number[]) =>
@@ -218,7 +220,7 @@ test('a violation is inevitable only after the last instant with a run that hold
 });
 
 test('a reseeded run that is undecided, or that violates another property, counts as undecided', () => {
-  const { facts } = violating('no-stale-write', 'no-fence', 'zombie-holder', 1);
+  const { facts } = staleWrite;
   const outcomes = (['still', 'undecided', 'other', 'held'] as const).map((outcome) => ({
     outcome,
     property: null,
