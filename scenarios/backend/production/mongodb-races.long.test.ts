@@ -1,16 +1,5 @@
 import { expect, test } from 'vitest';
-import { inMacrotask, runSeed } from '../../index.ts';
-import type { Scenario } from '../../index.ts';
-import { mistakes, shopWith } from './mongodb-races.test-support.ts';
-
-/** @returns the seed and the message of the first violation */
-async function firstViolation(shop: Scenario, seeds: number): Promise<string | null> {
-  for (let seed = 1; seed <= seeds; seed += 1) {
-    const { findings } = await inMacrotask(() => runSeed(shop, seed, { tellStory: false }));
-    if (findings[0] !== undefined) return `seed ${seed}: ${findings[0].message}`;
-  }
-  return null;
-}
+import { firstViolation, mistakes, shopWith, testMendedForms } from './mongodb-races.test-support.ts';
 
 test.each([
   ['look then insert', /there are two documents/],
@@ -21,10 +10,4 @@ test.each([
   expect(await firstViolation(shopWith(mistakes[name], 'wrong'), 20)).toMatch(message);
 });
 
-test.each(Object.entries(mistakes))(
-  'the mended form of %s holds',
-  { timeout: 1_200_000 },
-  async (_, mistake) => {
-    expect(await firstViolation(shopWith(mistake, 'right'), 200)).toBeNull();
-  },
-);
+testMendedForms(['look then insert', 'an upsert without a unique index']);

@@ -1,6 +1,17 @@
 /** Usual mistakes with MongoDB, each with its mended form, in an ordinary service. */
+import { expect, test } from 'vitest';
 import { projectWith } from '../../../sim/guest/harness.test-support.ts';
-import { atEnd, calls, healthy, mongodb, production, scenario, services } from '../../index.ts';
+import {
+  atEnd,
+  calls,
+  healthy,
+  inMacrotask,
+  mongodb,
+  production,
+  runSeed,
+  scenario,
+  services,
+} from '../../index.ts';
 import type { Scenario } from '../../index.ts';
 
 interface Mistake {
@@ -89,5 +100,20 @@ export function shopWith({ index = '', ...forms }: Mistake, form: 'wrong' | 'rig
     workload: calls({ visit: ({ unique: id, random }) => ({ name: id(), amount: random.between(1, 99) }) }),
     faults: production(),
     properties: [...healthy({ leaks: false }), atEnd('namesAreUnique')],
+  });
+}
+
+/** @returns the seed and the message of the first violation */
+export async function firstViolation(shop: Scenario, seeds: number): Promise<string | null> {
+  for (let seed = 1; seed <= seeds; seed += 1) {
+    const { findings } = await inMacrotask(() => runSeed(shop, seed, { tellStory: false }));
+    if (findings[0] !== undefined) return `seed ${seed}: ${findings[0].message}`;
+  }
+  return null;
+}
+
+export function testMendedForms(names: readonly (keyof typeof mistakes)[]): void {
+  test.each(names)('the mended form of %s holds', { timeout: 2_400_000 }, async (name) => {
+    expect(await firstViolation(shopWith(mistakes[name], 'right'), 200)).toBeNull();
   });
 }

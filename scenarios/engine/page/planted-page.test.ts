@@ -90,7 +90,7 @@ function lockOf({ timeline }: RunPage, name: string): LockLane {
 }
 
 describe('a lock that passed on while its holder stood still', () => {
-  const { page, record } = plantedPage('no-stale-write', 'no-fence', 'zombie-holder', 1);
+  const { page, record } = pageOf('no-stale-write');
   const lock = lockOf(page, 'l0');
 
   test('is held by one at a time, under rising tokens, as often as the machine granted it', () => {
