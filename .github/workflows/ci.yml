@@ -6,7 +6,21 @@ on:
 env:
   TZ: Asia/Kolkata
 jobs:
+  # It answers in about a minute, and the longer jobs start only if it passes.
+  quick:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '20.19.0'
+          cache: npm
+      # Without `prepare`, which would build.
+      - run: npm ci --ignore-scripts --no-audit --no-fund
+      - run: npm run test:quick
   test:
+    needs: quick
     runs-on: ubuntu-latest
     timeout-minutes: 30
     strategy:
@@ -26,6 +40,7 @@ jobs:
           cache: npm
       - run: bash .ci/run ${{ matrix.parts }}
   other-systems:
+    needs: quick
     runs-on: ${{ matrix.system }}
     timeout-minutes: 30
     strategy:
