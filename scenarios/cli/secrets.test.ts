@@ -40,6 +40,10 @@ const files = {
       ),
       workload: calls({ login: { password: 'ZZ2adminZZ2' } }),
     });`,
+  'job.mjs': `throw new Error('no ' + process.env.KEY);`,
+  'given.mjs': `import { redis, scenario, services } from 'stormglass';
+    const setup = [{ run: './job.mjs', env: { KEY: 'ZZ1payZZ1pay' } }];
+    export default scenario({ name: 'given', properties: [], process: services({ cache: redis() }, { setup }) });`,
   'test.mjs': `import { expectHolds } from 'stormglass';
     import app from './s.mjs';
     await expectHolds(app, { seeds: 1, shrinkMs: 0 }).catch((error) => console.log(error));`,
@@ -104,4 +108,10 @@ test('a repro with a mask in its plan replays the same run, and traces and dumps
 
 test('expectHolds masks them', () => {
   expectMasked(runNode(folder, ['test.mjs']), 'a bug with ${PAY_KEY}');
+});
+
+test('a secret that the scenario passes on is masked, also in the error of a set-up', () => {
+  const failed = stormglass('run --scenario given.mjs --seeds 1 --debug');
+  expectMasked(failed);
+  expect(failed.err).toContain('threw: Error: no ${PAY_KEY}');
 });

@@ -12,7 +12,7 @@ export interface Found {
 
 type Start = Pick<Found, 'secret' | 'from'>;
 
-/** The shortest piece that counts. It must be the first or last one of its secret, and stand at a cut. */
+/** The shortest piece that counts. On each side it must reach a cut, or the end of its secret. */
 const PIECE_MIN = 4;
 /** From this length on, a piece counts anywhere, unless it is plain words. */
 const RANDOM_PIECE_MIN = 8;
@@ -102,5 +102,6 @@ function counts(found: Found, text: string): boolean {
   if (piece.length >= (isRandom ? RANDOM_PIECE_MIN : WORDS_PIECE_MIN)) return true;
   const isCutBehind = /^ ?(…|\.\.\.)/.test(behind) || (isRandom && /^(\r?\n|$)/.test(behind));
   const isCutBefore = /(…|\.\.\.) ?$/.test(before) || (isRandom && /(^|\n)$/.test(before));
-  return (from === 0 && isCutBehind) || (to === secret.text.length && isCutBefore);
+  const [isFirst, isLast] = [from === 0, to === secret.text.length];
+  return (isCutBehind && (isFirst || isCutBefore)) || (isCutBefore && isLast);
 }

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import type { Program } from '../../../sim/guest/index.ts';
 import { isEnvFile, noteEnvFile } from '../../../sim/platform/env-files.ts';
 import { realFolder, slashed } from '../../../sim/platform/real-paths.ts';
-import { formsIn } from './forms.ts';
+import { formsIn, type SecretForm } from './forms.ts';
+import { isPlainWords } from './parts.ts';
 
 /**
  * Notes each env file in the current folder from which these programs get a secret in `env` or `argv`.
@@ -12,12 +13,12 @@ import { formsIn } from './forms.ts';
  */
 export function noteGivenSecrets(programs: readonly Pick<Program, 'env' | 'argv'>[]): boolean {
   const given = programs.flatMap(({ env, argv }) => [...Object.values(env), ...argv].map(String));
-  const files = envFilesHere().filter(([file, content]) =>
-    formsIn(file, content).some(
-      ({ text, isDivisible }) =>
-        given.includes(text) || (isDivisible && given.some((one) => one.includes(text))),
-    ),
-  );
+  // A host or a plain word may stand in a made-up value by chance.
+  const isGiven = ({ form, text, isDivisible }: SecretForm): boolean =>
+    isDivisible && !isPlainWords(text)
+      ? given.some((one) => one.includes(text))
+      : form.startsWith('value,') && given.includes(text);
+  const files = envFilesHere().filter(([file, content]) => formsIn(file, content).some(isGiven));
   for (const [file, content] of files) noteEnvFile(file, content);
   return files.length > 0;
 }

@@ -43,6 +43,7 @@ test.each([
   [`${key.slice(0, 6)} … ${key.slice(-4)})`, '${API_KEY} … ${API_KEY})'],
   [`(${key.slice(5, 15)})`, '(${API_KEY})'],
   [`a ${key.slice(0, 15)}\n${key.slice(15)} b`, 'a ${API_KEY}\n${API_KEY} b'],
+  [`a…${key.slice(6, 11)}… b`, 'a…${API_KEY}… b'],
   ['my-dev…', '${JWT_SECRET}…'],
   [JSON.stringify({ password }), '{"password":"${ADMIN_PASSWORD}"}'],
   [`?p=${encodeURIComponent(password)}`, '?p=${ADMIN_PASSWORD}'],
