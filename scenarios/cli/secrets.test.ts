@@ -9,7 +9,8 @@ import { installPackage, program, runNode, type Ran } from './installed-package.
 
 const files = {
   'package.json': '{ "type": "module" }',
-  '.env': 'PORT=80\nPAY_KEY=ZZ1payZZ1pay\nHOOK_URL=http://hooks/services/ZZhookZZhook\n',
+  '.env':
+    'PORT=80\nDB_PASSWORD=notifier\nPAY_KEY=ZZ1payZZ1pay\nHOOK_URL=http://hooks/services/ZZhookZZhook\n',
   'config/.env.local': 'ADMIN_PASSWORD=ZZ2adminZZ2',
   'redis.mjs': `import { connect } from 'node:net';
     export const ask = (line) => new Promise((resolve) => {
@@ -35,7 +36,7 @@ const files = {
     export default scenario({
       name: 'app', clients: 1, durationMs: 1_000, faults: [], properties: [],
       process: services(
-        { cache: redis(), hooks: './hooks.mjs', api: { run: './api.mjs', ready: true } },
+        { cache: redis(), notifier: './hooks.mjs', hooks: './hooks.mjs', api: { run: './api.mjs', ready: true } },
         { client: './client.mjs', setup: ['./seed.mjs'] },
       ),
       workload: calls({ login: { password: 'ZZ2adminZZ2' } }),
@@ -81,6 +82,7 @@ function contentOf(path: string): string {
 
 test('run masks them in the terminal and in all files, and warns once', () => {
   expectMasked(ran, 'a bug with ${PAY_KEY}', 'GET ${HOOK_URL}?key=${PAY_KEY}');
+  expect(ran.out).toContain('without notifier');
   expect(ran.err).toContain('.env, config/.env.local');
   const written = readdirSync(join(folder, 'stormglass-out'), { recursive: true, encoding: 'utf8' });
   expect(written).toEqual(expect.arrayContaining(['app-1.shrunk.json', 'junit.xml', 'runs']));

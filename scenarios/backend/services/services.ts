@@ -12,6 +12,7 @@ import { checkNames } from '../../engine/author/check-names.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { programRuntime } from '../../engine/runtimes/programs.ts';
 import { noteGivenSecrets } from '../../engine/secrets/given.ts';
+import { serviceWords } from '../../engine/secrets/parts.ts';
 import { callerFolder } from './caller-folder.ts';
 import { clientsOf } from './client-hosts.ts';
 import { hostsOf, knowing } from './hosts.ts';
@@ -79,6 +80,7 @@ export function services(
   const all = Object.entries(given).map(([name, one]) => ({ ...checkService(name, one), name }));
   const hosts = hostsOf(all, from, { node, hideEnvFiles });
   const { programs, names } = hosts;
+  for (const word of [...names.keys(), ...programs.map(kindOf)]) serviceWords.set(word, true);
   noteGivenSecrets(programs);
   const kinds = programs.map(kindOf);
   const setUp = setUpOf(options.setup, hosts, from);

@@ -4,6 +4,7 @@ import { envFilesRead } from '../../../sim/platform/env-files.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { lengthOf, SecretFinder, type Found } from './finder.ts';
 import { formsIn } from './forms.ts';
+import { serviceWords } from './parts.ts';
 
 /** Code compares the values of these fields, and they come from no program. A password may equal one. */
 const ownFields = new Set(
@@ -18,7 +19,7 @@ let hasWarned = false;
 export function currentFinder(): SecretFinder | null {
   const files = envFilesRead.all;
   if (files.size === 0) return null;
-  const texts = [...files.values()];
+  const texts = [...files.values(), ...serviceWords.all.keys()];
   if (known === null || texts.some((text, i) => text !== known!.texts[i])) {
     // Threads learn of files in different orders.
     const forms = [...files.keys()].sort().flatMap((file) => formsIn(file, files.get(file)!));

@@ -1,11 +1,12 @@
 /** Finds the secret parts of the variables in an env file. */
+import { SharedMap } from '../../../sim/platform/shared-map.ts';
 import { decoded, isSecret, keyPrefix, looksRandom, pair } from './signs.ts';
 
 export interface SecretPart {
   /** Repro files store it: `value`, `password`, `segment 2`. */
   readonly part: string;
   readonly text: string;
-  /** Whether a piece of it is secret, too. Pieces of a URL, such as `postgres://`, are not. */
+  /** Whether a piece of it is secret, too. Pieces of a URL, such as `https://`, are not. */
   readonly isDivisible: boolean;
 }
 
@@ -13,24 +14,28 @@ export interface SecretPart {
 const SECRET_MIN = 4;
 const WORD_MIN = 6;
 const usualWord =
-  /^(postgres(ql)?|mongo(db)?|localhost|password|secret|default|example|testing|development|production|changeme|disabled|undefined)$/i;
+  /^(localhost|password|secret|default|example|testing|development|production|changeme|disabled|undefined)$/i;
 const nameOrPort = /^([a-z]{1,14}([_-][a-z]{1,14})*|\d{1,5})$/;
 const url = /^[\w+:.-]+:\/\/(?:([^/?#]*|[^/?#:]*:[^?]*)@)?([^/?#]*)([^?#]*)(?:\?([^#]*))?/s;
 const localHost = /^(localhost|127\.[\d.]+|0\.0\.0\.0|host\.docker\.internal|[^.]*)$/i;
 /** Whoever knows such an address can use it. */
 const secretAddress = /HOOK|SECRET|DSN/i;
 
+/** The names and kinds of the services in scenarios. Reports are full of them, so none counts as a secret. */
+export const serviceWords = new SharedMap<true>('service words');
+
 /** By the name of the variable. */
 export function secretPartsOf(
   variables: Readonly<Record<string, string>>,
 ): ReadonlyMap<string, readonly SecretPart[]> {
   const all = Object.entries(variables);
-  // A password such as `shop` is also the name of the user, the database or the service.
+  // A password such as `shop` is also the name of the user or the database.
   const known = new Set(all.flatMap(([name, value]) => publicWordsOf(name, value)));
   const isOrdinary = (text: string): boolean =>
     text.length < SECRET_MIN ||
     usualWord.test(text) ||
     known.has(text) ||
+    serviceWords.all.has(text) ||
     (text.length < WORD_MIN && isPlainWords(text));
   return new Map(
     all.map(([name, value]) => [name, partsOf(name, value).filter(({ text }) => !isOrdinary(text))]),
