@@ -7,10 +7,9 @@ import { createHash } from 'node:crypto';
 import { catalogue } from '../../raft/catalogue/index.ts';
 import { seedEpoch } from '../../engine/author/draw-plan.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
-import { inMacrotask } from '../../engine/run/macrotask.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { allNames, names, worldOf } from '../programs/packages/worlds.ts';
+import { allNames, names, runProgram } from '../programs/packages/worlds.ts';
 
 /** Seeds whose plans are hashed: the first ones, and the largest possible one. */
 const planSeeds = [1, 2, 3, Number.MAX_SAFE_INTEGER] as const;
@@ -52,7 +51,7 @@ export async function packageHashes(committed: string): Promise<string> {
       lines.push(`${committed.split('\n').find((line) => line.startsWith(`${name} `)) ?? name}\n`);
       continue;
     }
-    const { hash } = await inMacrotask(() => runSeed(worldOf(name), 1));
+    const { hash } = await runProgram(name);
     lines.push(`${name} ${hash}\n`);
   }
   return lines.join('');

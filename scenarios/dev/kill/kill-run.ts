@@ -9,11 +9,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { systemClock } from '../../../core/host/clock.ts';
 import { GroupClient, OperationError } from '../../../core/host/index.ts';
 import type { MemberChange } from '../../../core/host/member-list.ts';
+import { freePorts } from '../bench/host/free-ports.ts';
 import { hangUpInQueue } from './hang-up.ts';
 import { judge } from './judge.ts';
 import type { Judgement } from './judge.ts';
 import { Load } from './load.ts';
-import { freePorts, ReplicaProcess } from './processes.ts';
+import { ReplicaProcess } from './processes.ts';
 import type { DiskMode } from './processes.ts';
 import { copyFolder, startFromCopy, startWithWrongPeers } from './slips.ts';
 

@@ -1,10 +1,8 @@
 /** Starts, kills, pauses and resumes replica processes on this machine, always by their process id. */
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
-import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -17,35 +15,8 @@ export type DiskMode = 'real' | 'cut-back' | 'lying';
 /** The built files, also if this code runs from source. */
 const built = fileURLToPath(new URL('../../../', import.meta.url)).replace(/(dist\/)?$/, 'dist/');
 
-/**
- * Systems give ports above this one to outgoing connections, so one that was free may be in use a moment
- * later.
- */
-const portMax = 32_000;
-const portMin = 10_000;
-
 /** A process that still runs after this time was not refused. */
 const refusalMs = 15_000;
-
-/**
- * Finds free ports on loopback. If another process takes one first, the replica reports an error and ends.
- */
-export async function freePorts(count: number): Promise<readonly number[]> {
-  const found = new Set<number>();
-  while (found.size < count) {
-    const port = randomInt(portMin, portMax);
-    if (await isFree(port)) found.add(port);
-  }
-  return [...found];
-}
-
-function isFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.once('error', () => resolve(false));
-    server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
-  });
-}
 
 /** One replica of a group, across restarts of its process. */
 export class ReplicaProcess {

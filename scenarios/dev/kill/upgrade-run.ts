@@ -4,10 +4,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { GroupClient } from '../../../core/host/index.ts';
 import { groupStatus } from '../../../core/host/operator/group-status.ts';
+import { freePorts } from '../bench/host/free-ports.ts';
 import { judge } from './judge.ts';
 import { Ledger } from './ledger.ts';
 import { Load } from './load.ts';
-import { freePorts, ReplicaProcess } from './processes.ts';
+import { ReplicaProcess } from './processes.ts';
 
 const clients = 4;
 /** How long each replica leads in each mix of releases. */

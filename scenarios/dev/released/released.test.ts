@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { GroupClient, startReplica } from '../../../core/host/index.ts';
 import { installPackage, runCommand, runNode } from '../../cli/installed-package.test-support.ts';
-import { freePorts } from '../kill/processes.ts';
+import { freePorts } from '../bench/host/free-ports.ts';
 
 let folder = '';
 

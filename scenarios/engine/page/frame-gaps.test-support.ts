@@ -1,9 +1,8 @@
 /**
  * Measures what the page of a run of an hour costs in a real Chromium: how long it takes to open, and the
  * gaps between frames of a scripted pan, by the density of what is in view. Prints figures and asserts
- * nothing: a loaded machine is no defect of the page. `npx jiti scenarios/engine/page/frame-gaps.test-support.ts`
- * runs it, after `npm run build`: on drawn data with 200,000 messages; with `real` behind it on a run of an
- * hour that is simulated first, of which it prints the size too.
+ * nothing: a loaded machine is no defect of the page. Run this file with `npx jiti`, after `npm run build`.
+ * It draws data with 200,000 messages. With the argument `real`, it simulates an hour, and prints its size.
  */
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';

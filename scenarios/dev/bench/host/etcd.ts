@@ -3,10 +3,10 @@ import { spawn, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TlsFiles } from '../../../../core/host/index.ts';
-import { freePorts } from '../../kill/processes.ts';
 import { tlsFilesOf } from '../../machines/served.ts';
 import { connectToEtcd } from './etcd-calls.ts';
 import type { EtcdConnection } from './etcd-calls.ts';
+import { freePorts } from './free-ports.ts';
 import type { Rival, RivalClient } from './rival.ts';
 
 /** Version of etcd, or null if it is not installed. */

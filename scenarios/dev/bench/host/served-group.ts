@@ -2,8 +2,8 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { GroupClient } from '../../../../core/host/index.ts';
-import { freePorts } from '../../kill/processes.ts';
 import { cli, tlsFilesOf, tlsFlagsOf } from '../../machines/served.ts';
+import { freePorts } from './free-ports.ts';
 import type { Rival } from './rival.ts';
 
 /** @param folder has the files of `stormglass certs` */

@@ -1,9 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { inMacrotask } from '../../../engine/run/macrotask.ts';
-import { runSeed } from '../../../engine/run/run-seed.ts';
 import { linesOnNode } from '../../../../sim/guest/same-as-node.test-support.ts';
-import { folder, otherHosts, worldOf } from './worlds.ts';
+import { folder, otherHosts, runProgram } from './worlds.ts';
 
 /**
  * The output of programs that need other hosts, as recorded with real ones. The other programs also run on
@@ -93,7 +91,7 @@ async function runOf(name: string): Promise<Run> {
       if (node === 0) lines.push(String(text));
     },
   };
-  const { findings, hash } = await inMacrotask(() => runSeed(worldOf(name), 1, { listener }));
+  const { findings, hash } = await runProgram(name, { listener });
   return { hash, lines, violations: findings.map(({ message }) => message) };
 }
 

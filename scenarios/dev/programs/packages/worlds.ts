@@ -1,12 +1,16 @@
 /**
- * Programs that use npm packages in typical ways. Each file of this folder runs in its own world. Most need only one host and connect to themselves; these must print the
- * same as on Node.
+ * Programs that use npm packages in typical ways. Each file of this folder runs in its own world. Most need
+ * only one host and connect to themselves; these must print the same as on Node.
  */
-import { readFileSync, readdirSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { compareVersions, runningVersion } from '../../../../sim/platform/node-version.ts';
 import { scenario } from '../../../engine/author/define.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
+import { inMacrotask } from '../../../engine/run/macrotask.ts';
+import type { RunOptions, SeedResult } from '../../../engine/run/run-contract.ts';
+import { runSeed } from '../../../engine/run/run-seed.ts';
 import { postgres } from '../../../backend/servers/postgres.ts';
 import { redis } from '../../../backend/servers/redis.ts';
 import { services } from '../../../backend/services/services.ts';
@@ -45,7 +49,28 @@ function nodeOf(name: string): string | undefined {
   return /^\/\/ Node ([\d.]+)/.exec(readFileSync(resolve(folder, `${name}.mjs`), 'utf8'))?.[1];
 }
 
-export function worldOf(name: string): Scenario {
+/**
+ * The folder of the programs in the project that they see. BullMQ stores stack traces, so this path is part of
+ * golden hashes, and must stay when the real folder moves.
+ */
+const FOLDER_IN_PROJECT = 'scenarios/services/packages';
+
+/** Runs the first seed of a program, in a temporary project. */
+export async function runProgram(name: string, options: RunOptions = {}): Promise<SeedResult> {
+  const project = mkdtempSync(join(tmpdir(), 'stormglass-packages-'));
+  try {
+    const from = join(project, FOLDER_IN_PROJECT);
+    cpSync(folder, from, { recursive: true });
+    cpSync(join(folder, '../certificates'), join(from, '../certificates'), { recursive: true });
+    cpSync('package.json', join(project, 'package.json'));
+    symlinkSync(resolve('node_modules'), join(project, 'node_modules'), 'junction');
+    return await inMacrotask(() => runSeed(worldOf(name, from), 1, options));
+  } finally {
+    rmSync(project, { recursive: true });
+  }
+}
+
+function worldOf(name: string, from: string): Scenario {
   const hosts = { program: `./${name}.mjs`, ...otherHosts[name] };
   const node = nodeOf(name);
   return scenario({
@@ -53,7 +78,7 @@ export function worldOf(name: string): Scenario {
     nodes: hostsOf(hosts),
     durationMs: 10_000,
     properties: [],
-    process: services(hosts, { from: folder, ...(node !== undefined && { node }) }),
+    process: services(hosts, { from, ...(node !== undefined && { node }) }),
   });
 }
 
