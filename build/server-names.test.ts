@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { serverNames } from './server-names.mjs';
 
 const root = join(import.meta.dirname, '..');
-const config = {
+const config: Linter.Config = {
   files: ['**/*.ts'],
   plugins: { own: { rules: { names: serverNames } } },
   rules: { 'own/names': 'error' },
-} as const;
+};
 const problemsIn = (file: string, code: string) =>
   new Linter({ cwd: root }).verify(code, config, join(root, file)).length;
 
