@@ -138,8 +138,7 @@ describe('the command line', () => {
 
 describe('errors', () => {
   /** Programs get Node's errors and those of their servers, which are not Stormglass's. */
-  const others =
-    /\.test(-support)?\.ts$|^sim\/(guest|servers|wire|platform)\/|\/(programs|packages)\//;
+  const others = /\.test(-support)?\.ts$|^sim\/(guest|servers|wire|platform)\/|\/(programs|packages)\//;
   const source = ['core', 'sim', 'properties', 'reports', 'scenarios']
     .flatMap((top) =>
       readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map(
