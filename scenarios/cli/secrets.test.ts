@@ -10,11 +10,11 @@ import { installPackage, program, runNode, type Ran } from './installed-package.
 const files = {
   'package.json': '{ "type": "module" }',
   '.env':
-    'PORT=80\nDB_PASSWORD=notifier\nPAY_KEY=ZZ1payZZ1pay\nHOOK_URL=http://hooks/services/ZZhookZZhook\n',
+    'PORT=80\nDB_PASSWORD=keystore\nPAY_KEY=ZZ1payZZ1pay\nHOOK_URL=http://hooks/services/ZZhookZZhook\n',
   'config/.env.local': 'ADMIN_PASSWORD=ZZ2adminZZ2',
   'redis.mjs': `import { connect } from 'node:net';
     export const ask = (line) => new Promise((resolve) => {
-      const socket = connect(6379, 'cache', () => socket.write(line + '\\r\\n'));
+      const socket = connect(6379, 'keystore', () => socket.write(line + '\\r\\n'));
       socket.once('data', (data) => { socket.end(); resolve(String(data).trim().split('\\n').at(-1)); });
     });`,
   'seed.mjs': `import { readFile } from 'node:fs/promises';
@@ -36,7 +36,7 @@ const files = {
     export default scenario({
       name: 'app', clients: 1, durationMs: 1_000, faults: [], properties: [],
       process: services(
-        { cache: redis(), notifier: './hooks.mjs', hooks: './hooks.mjs', api: { run: './api.mjs', ready: true } },
+        { keystore: redis(), hooks: './hooks.mjs', api: { run: './api.mjs', ready: true } },
         { client: './client.mjs', setup: ['./seed.mjs'] },
       ),
       workload: calls({ login: { password: 'ZZ2adminZZ2' } }),
@@ -82,7 +82,7 @@ function contentOf(path: string): string {
 
 test('run masks them in the terminal and in all files, and warns once', () => {
   expectMasked(ran, 'a bug with ${PAY_KEY}', 'GET ${HOOK_URL}?key=${PAY_KEY}');
-  expect(ran.out).toContain('without notifier');
+  expect(ran.out).toContain('keystore answered api');
   expect(ran.err).toContain('.env, config/.env.local');
   const written = readdirSync(join(folder, 'stormglass-out'), { recursive: true, encoding: 'utf8' });
   expect(written).toEqual(expect.arrayContaining(['app-1.shrunk.json', 'junit.xml', 'runs']));
@@ -103,7 +103,7 @@ test('a repro with a mask in its plan replays the same run, and traces and dumps
   expectMasked(traced, 'Same run', 'process-alive violated again', 'Basic bWU6${PAY_KEY} ${ADMIN_PASSWORD}');
   expect(contentOf('trace.json')).not.toMatch(/ZZ[12h]/);
   expectMasked(
-    stormglass('replay stormglass-out/app-1.shrunk.json --until 5 --dump cache:*'),
+    stormglass('replay stormglass-out/app-1.shrunk.json --until 5 --dump keystore:*'),
     '${ADMIN_PASSWORD}',
   );
 });
