@@ -58,13 +58,21 @@ const spreadLiteral = {
 /** Tests of checkers and stories get the servers' real facts for their notes from here. */
 const statedFacts = 'sim/servers/notes.test-support.ts';
 
+/** The package exports the types of the first file. Those of the others may still change. */
+const observations = [
+  'core/observe.ts',
+  'core/observe-requests.ts',
+  'core/fault-excuse.ts',
+  'core/released-protocols.ts',
+];
+
 /** What each top-level folder may import besides itself. Tests obey as well. */
 const allowed = {
   core: [],
-  sim: ['core/ports.ts', 'core/observe-requests.ts', 'core/text'],
-  properties: ['core/observe.ts', 'core/text', statedFacts],
+  sim: ['core/ports.ts', 'core/observe-requests.ts', 'core/fault-excuse.ts', 'core/text'],
+  properties: [...observations, 'core/text', statedFacts],
   reports: [
-    'core/observe.ts',
+    ...observations,
     'core/text',
     'properties/data',
     'properties/run',

@@ -11,9 +11,9 @@ const changeProcess = [
   'scenarios/testing/**/*.test.ts',
   'scenarios/dev/documents/architecture.test.ts',
   'scenarios/cli/check.test.ts',
-  // It finds what is left in its process.
+  // This test finds what is left in its process.
   'scenarios/engine/runtimes/leak-detector.test.ts',
-  // It needs built-in classes that no program of another test has changed.
+  // This test needs built-in classes that no program of another test has changed.
   'sim/guest/load/tables.test.ts',
   'sim/guest/names/names.test.ts',
   'sim/guest/engine/changed-node.test.ts',

@@ -16,7 +16,7 @@ import { buildBrowser } from '../reports/page/build-browser.mjs';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
-/** What `package.json` names. */
+/** The files that `package.json` names. */
 const published = [...Object.values(bin), ...Object.values(exports).flatMap((entry) => entry.default ?? [])];
 const inFolder = (folder) =>
   readdirSync(join(root, folder)).map((file) => `${folder}/${file.replace(/\.ts$/, '')}`);
@@ -131,7 +131,7 @@ if (process.env.JEST_WORKER_ID !== undefined) {
 module.exports = load('./${name}.js');
 `;
 
-/** Its types. For `module: node16` TypeScript refuses a line that Node 20.19 can execute. */
+/** The types of an entry. For `module: node16` TypeScript refuses a line that Node 20.19 can execute. */
 const typesOfEntry = (name, hasDefault) =>
   [`export * from './${name}.js';`, ...(hasDefault ? [`export { default } from './${name}.js';`] : [])]
     .map((line) => `// @ts-ignore\n${line}\n`)

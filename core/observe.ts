@@ -8,9 +8,6 @@
 import type { DetailObservation, ProgramObservation } from './observe-programs.ts';
 
 export type * from './observe-programs.ts';
-export type * from './observe-requests.ts';
-export type { FaultExcuse } from './fault-excuse.ts';
-export type { ReleasedProtocol } from './released-protocols.ts';
 /** The limits of the replicated machine, for the checker that judges them all. */
 export type { MachineLimit } from './errors.ts';
 

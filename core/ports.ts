@@ -10,7 +10,7 @@
 import type { Observation } from './observe.ts';
 
 /** All that a world needs to know of observations. */
-export type { Envelope, FaultExcuse, Observation } from './observe.ts';
+export type { Envelope, Observation } from './observe.ts';
 
 /**
  * A host's two clocks. Timers and leases use the monotonic one, which may drift but never jumps or goes back,

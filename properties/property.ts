@@ -2,13 +2,8 @@
  * A property subscribes to kinds of observation, keeps its own state, and reports violations. It must work
  * incrementally and never look back: a run makes hundreds of thousands of observations a second.
  */
-import type {
-  CustomObservation,
-  Envelope,
-  FaultExcuse,
-  KnownObservation,
-  ObservationOf,
-} from '../core/observe.ts';
+import type { FaultExcuse } from '../core/fault-excuse.ts';
+import type { CustomObservation, Envelope, KnownObservation, ObservationOf } from '../core/observe.ts';
 import type { About, Evidence, SuspicionAdvice, Violation, WrongAnswer } from './finding.ts';
 
 /** A condition of the property. If a plan breaks it, the property is switched off. */

@@ -3,7 +3,8 @@
  * world. The built-in classes are in `nemesis/`, one file for each resource. Scenarios can bring their own,
  * because the world runs any object of this type.
  */
-import type { CallToRepeat, FaultExcuse, Random } from '../core/ports.ts';
+import type { FaultExcuse } from '../core/fault-excuse.ts';
+import type { CallToRepeat, Random } from '../core/ports.ts';
 import type { DamageKind } from './disk-damage.ts';
 import type { Episode, WorldPlan } from './plan.ts';
 import type { AnsweredRequest } from './request-match.ts';
@@ -162,7 +163,8 @@ export interface Fault {
    */
   readonly damages?: boolean;
   /**
-   * The failures of programs that `healthy()` accepts because of it. Default: `broken-connections`, the most.
+   * The failures of programs that `healthy()` accepts because of it. Default: `broken-connections`, which
+   * excuses all errors.
    */
   readonly excuses?: FaultExcuse;
   /** Draws the episodes of this class for a run. Absent if a nemesis draws for several classes. */

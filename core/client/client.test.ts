@@ -271,7 +271,7 @@ describe('with a full log', () => {
     bench.reply(fourth!, { version: 5 });
     const next = bench.request();
     expect(next.command).toMatchObject({ number: 3 });
-    // It has its turn all the same, before who came after it, and hears meanwhile what the attempt is told
+    // The call keeps its turn before later calls. Meanwhile it hears the answers to the attempt
     // that waits.
     bench.submit(5);
     bench.reply(next, { version: 6 });

@@ -173,7 +173,7 @@ export class Client {
       }
       if (nowUs >= call.giveUpAtUs) {
         this.#giveUp(call);
-        continue; // It is gone from the list: the next one stands at i.
+        continue; // The list has shrunk, so the next one stands at i.
       }
       if (nowUs >= call.dueUs) this.#dispatcher.retry(nowUs, call);
       i += 1;

@@ -150,7 +150,7 @@ export class Host implements RunningReplica {
           founders: showMemberList(known),
           met: () => [id, ...folder.met],
           refusal: (wish) =>
-            refusalOfMembers(wish, this.#replica.members, (id) => this.#peers.knowsChanges(id)) ??
+            refusalOfMembers(wish, this.#replica.members, (id) => this.#peers.levelOf(id)) ??
             this.#refusalOfLevel(levelOfAddresses(wish), wish),
           refusalOfLevel: (level) => this.#refusalOfLevel(level),
         },

@@ -82,12 +82,6 @@ export class Peers {
     return incoming?.knowsChanges === true ? incoming.connection : (link ?? null);
   }
 
-  /** Whether a member's version knows changes of the members; `null` if this replica has not met it. */
-  knowsChanges(id: number): boolean | null {
-    if (id === this.#self.id || this.#memory.levelOf(id) !== null) return true;
-    return this.#incoming.get(id)?.knowsChanges ?? null;
-  }
-
   /** The level of a member's release; `null` if this replica has not met it. */
   levelOf(id: number): number | null {
     if (id === this.#self.id) return this.#self.report.level;

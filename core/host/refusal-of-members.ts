@@ -13,20 +13,20 @@ import { parseMemberList } from './member-list.ts';
  * A version that does not know changes of members would take the wrong replicas for a majority, and must not
  * acknowledge one. After the first change it is refused everywhere. Before that, all voters that can be
  * reached must know changes, also those that leave. A lost one may be of any version.
- * @param knowsChanges whether a member's version knows changes; `null` if it has not been met
+ * @param levelOf the level of a member's release; `null` if it has not been met
  */
 export function refusalOfMembers(
   { voters, learners, hosts }: Wish,
   present: Members,
-  knowsChanges: (member: number) => boolean | null,
+  levelOf: (member: number) => number | null,
 ): CoreErrorCode | null {
   const wished = [...voters, ...learners];
   const known = knownIn(hosts);
   if (![...wished, ...present.incoming].every((id) => known.includes(id))) return 'UNKNOWN_MEMBER';
   if (present.since > 0) return null;
-  if (present.incoming.some((id) => knowsChanges(id) === false)) return 'MEMBER_TOO_OLD';
+  if (isAnyBelow(levels.memberChanges, present.incoming, levelOf)) return 'MEMBER_TOO_OLD';
   const staying = wished.filter((id) => isMember(present, id));
-  return staying.some((id) => knowsChanges(id) === null) ? 'MEMBER_NOT_MET' : null;
+  return staying.some((id) => levelOf(id) === null) ? 'MEMBER_NOT_MET' : null;
 }
 
 /**
@@ -45,9 +45,16 @@ export function refusalOfLevel(
   leaving: readonly number[] = [],
 ): CoreErrorCode | null {
   if (level <= assured) return null;
-  if ([...incoming, ...outgoing, ...learners].some((id) => (levelOf(id) ?? level) < level))
-    return 'MEMBER_TOO_OLD';
+  if (isAnyBelow(level, [...incoming, ...outgoing, ...learners], levelOf)) return 'MEMBER_TOO_OLD';
   return incoming.some((id) => levelOf(id) === null && !leaving.includes(id)) ? 'MEMBER_NOT_MET' : null;
+}
+
+function isAnyBelow(
+  level: number,
+  ids: readonly number[],
+  levelOf: (member: number) => number | null,
+): boolean {
+  return ids.some((id) => (levelOf(id) ?? level) < level);
 }
 
 /** Older releases stop if the list of members has an address beyond loopback. */

@@ -49,7 +49,7 @@ describe('a hundred reads under load, on five nodes', () => {
 
   test('take one more request from a follower', () => {
     const stage = loaded();
-    // Its question is on its way: the hundred share the next.
+    // The first read's question is on its way: the hundred share the next.
     stage.read(3);
     for (let n = 0; n < 100; n += 1) stage.read(3);
     const { heartbeat, heartbeatReply, readIndex, readIndexReply } = messagesOfReads(stage);

@@ -214,7 +214,7 @@ describe('a change is refused', () => {
 describe('a member that was removed', () => {
   test('is told when it asks for votes, and then stays silent', () => {
     const table = groupOfThree();
-    // It does not hear of the change at all.
+    // The replica does not hear of the change at all.
     expect(table.change(0, [0, 1], [], [2])).toBe('done');
     table.now += 1_000_000;
     table.timeout(2);

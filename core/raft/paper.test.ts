@@ -106,7 +106,7 @@ describe('figure 2, state', () => {
       { prevIndex: 3, prevTerm: 2 },
     ]);
     table.persist(1);
-    // Its own log alone is no majority.
+    // The leader's own log alone is no majority.
     expect(table.node(1).commitIndex).toBe(0);
   });
 });

@@ -10,7 +10,7 @@ describe('replication', () => {
     table.deliver();
     table.persist(1);
     table.deliver();
-    // It is durable on one follower, but not on the leader.
+    // The entry is durable on one follower, but not on the leader.
     expect(table.node(0).commitIndex).toBe(1);
     table.persist(0);
     expect(table.node(0).commitIndex).toBe(2);

@@ -178,7 +178,7 @@ describe('a sleeping follower', () => {
     expect(group.on('preVoteReply').map(({ message }) => message)).toEqual([
       { type: 'preVoteReply', term: 1, granted: false },
     ]);
-    // It is awake now: if the leader is not, one of them finds out.
+    // The follower is awake now: if the leader is not, one of them finds out.
     expect(asleep(group)).not.toContain(1);
   });
 

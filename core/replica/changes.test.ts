@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Stage } from '../interaction/stage.test-support.ts';
 
-/** What the operator hears from the leader of a group of three; n3 stands by. */
+/** The answer that the operator gets from the leader of a group of three; n3 stands by. */
 function heard(voters: number[], learners: number[] = []): string | undefined {
   const stage = new Stage(4, {}, 1);
   while (stage.roleOf(0) !== 'leader') {

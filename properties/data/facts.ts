@@ -1,5 +1,6 @@
 /** The facts of notes. A note that a user's own code has written may have none. */
-import type { ObservationOf, RequestFacts, ResultFacts } from '../../core/observe.ts';
+import type { RequestFacts, ResultFacts } from '../../core/observe-requests.ts';
+import type { ObservationOf } from '../../core/observe.ts';
 import { describeHttp } from '../../core/text/shapes.ts';
 
 export function factsOfRequest({ facts, protocol, text }: ObservationOf<'requestTaken'>): RequestFacts {

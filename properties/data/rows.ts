@@ -1,5 +1,5 @@
 /** Follows the values of rows through simple statements. */
-import type { RowFacts } from '../../core/observe.ts';
+import type { RowFacts } from '../../core/observe-requests.ts';
 
 /** The values that are known of a row, by column. */
 export type Row = ReadonlyMap<string, string>;

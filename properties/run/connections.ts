@@ -12,6 +12,8 @@ export type Read = Noted<ObservationOf<'dataRead'>>;
 export interface HttpMessage {
   readonly head: Sent;
   readonly pieces: Sent[];
+  /** Only a response has one. */
+  readonly status: number | undefined;
 }
 
 /** The data of one end: what it wrote, and how far the other end read it. */
@@ -37,6 +39,10 @@ export interface Connection {
 }
 
 const TEXT_MAX = 2_000;
+const SWITCHING_PROTOCOLS = 101;
+/** The final response follows one with such a status. */
+const interim = new Set([100, 102, 103]);
+
 const known = new WeakMap<RunRecord, ReadonlyMap<string, Connection>>();
 
 /** By their names, in the order of the attempts. */
@@ -79,7 +85,19 @@ function newFlow(): Flow {
 function addSent({ sent, messages }: Flow, part: Sent): void {
   sent.push(part);
   if (part.form === 'body') messages.at(-1)?.pieces.push(part);
-  if (part.form === 'head' && !/^10[023] /.test(part.text)) messages.push({ head: part, pieces: [] });
+  if (part.form !== 'head') return;
+  const status = statusIn(part.text);
+  if (status === undefined || !interim.has(status)) messages.push({ head: part, pieces: [], status });
+}
+
+/** Reads the status line of an HTTP response: `200 OK`. */
+export function statusIn(response: string): number | undefined {
+  const digits = /^[1-5]\d\d\b/.exec(response)?.[0];
+  return digits === undefined ? undefined : Number(digits);
+}
+
+export function isUpgrade(response: HttpMessage | undefined): boolean {
+  return response?.status === SWITCHING_PROTOCOLS;
 }
 
 /** The first write or read that reaches this byte. */

@@ -1,5 +1,6 @@
 /** A program's use of a file counts as a request to its own host, which is answered at once. */
-import type { ObservationOf, RequestFacts } from '../../core/observe.ts';
+import type { RequestFacts } from '../../core/observe-requests.ts';
+import type { ObservationOf } from '../../core/observe.ts';
 import type { Noted } from './connections.ts';
 import type { DataUse, Found } from './requests.ts';
 

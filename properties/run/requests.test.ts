@@ -1,4 +1,4 @@
-/** What became of a request, in records that are as short as possible. */
+/** Tests the fate of a request, in records that are as short as possible. */
 import { expect, test } from 'vitest';
 import type { ObservationOf } from '../../core/observe.ts';
 import { requestsOf } from './requests.ts';

@@ -3,19 +3,12 @@
  * was, and which data was read and changed. Together they are trees: a client's call is the root, and all
  * that its services did for it hangs below.
  */
-import type {
-  AnswerFacts,
-  Cause,
-  KnownObservation,
-  ObservationOf,
-  Origin,
-  RequestFacts,
-  ResultFacts,
-} from '../../core/observe.ts';
+import type { AnswerFacts, Cause, RequestFacts, ResultFacts } from '../../core/observe-requests.ts';
+import type { KnownObservation, ObservationOf, Origin } from '../../core/observe.ts';
 import { causeWithId } from '../../core/text/causes.ts';
 import { factsOfRequest, factsOfResult } from '../data/facts.ts';
 import type { Connection, Noted } from './connections.ts';
-import { connectionsOf, firstAt, textOfMessage } from './connections.ts';
+import { connectionsOf, firstAt, statusIn, textOfMessage } from './connections.ts';
 import { Exchange } from './exchange.ts';
 import { fileRequest } from './file-requests.ts';
 import type { RunRecord } from './run-record.ts';
@@ -98,6 +91,8 @@ export interface Request {
   readonly cancelled?: number;
   /** Null: there is none. */
   readonly answer: string | null;
+  /** The status of an HTTP response. */
+  readonly status?: number | undefined;
   readonly used: readonly DataUse[];
   /** The first rows that an SQL statement returned, as text. */
   readonly rows: ObservationOf<'statementRan'>['rows'];
@@ -126,6 +121,7 @@ function findRequests(record: RunRecord): readonly Request[] {
   return found.map((one) => ({
     ...one,
     ...chainOf(one.cause, causes),
+    ...(one.facts.kind === 'http' && one.answer !== null && { status: statusIn(one.answer) }),
     ...(isRoutine(one) && { isRoutine: true }),
   }));
 }

@@ -2,7 +2,8 @@
  * Tasks: what a program did for one request that came from outside, or in one round of its own loop. Two
  * tasks that run at the same time can disturb each other; within one, things happen in the order of its code.
  */
-import type { Cause, ObservationOf } from '../../core/observe.ts';
+import type { Cause } from '../../core/observe-requests.ts';
+import type { ObservationOf } from '../../core/observe.ts';
 import { idOfCause } from '../../core/text/causes.ts';
 import { requestsOf, type Request } from './requests.ts';
 import type { RunRecord } from './run-record.ts';

@@ -2,7 +2,8 @@
  * Finds lost updates of rows in tables. It follows rows by the values that simple statements name and return.
  * Changes count from their commit on, and so does the update that undoes them.
  */
-import type { Envelope, ObservationOf, RequestFacts, RowFacts } from '../../core/observe.ts';
+import type { RequestFacts, RowFacts } from '../../core/observe-requests.ts';
+import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { factsOfResult } from '../data/facts.ts';
 import { rowOf, sum } from '../data/rows.ts';
 import type { Row } from '../data/rows.ts';

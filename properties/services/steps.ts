@@ -1,5 +1,6 @@
 /** Names the step of each request of a run, and finds what it did and for which call. */
-import type { AnswerFacts, Envelope, KnownObservation } from '../../core/observe.ts';
+import type { AnswerFacts } from '../../core/observe-requests.ts';
+import type { Envelope, KnownObservation } from '../../core/observe.ts';
 import { factsOfResult } from '../data/facts.ts';
 import type { IndexedRequest } from './request-index.ts';
 import { RequestIndex } from './request-index.ts';

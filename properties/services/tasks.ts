@@ -2,7 +2,8 @@
  * Whose work a request is. All that follows from one call of a client is one task, over all hosts. So is what
  * follows from one timer of a program, and one job that a program takes from a queue.
  */
-import type { Cause, Envelope, ObservationOf, RequestFacts } from '../../core/observe.ts';
+import type { Cause, RequestFacts } from '../../core/observe-requests.ts';
+import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { causeWithId, idOfCause } from '../../core/text/causes.ts';
 import type { WatchContext } from '../property.ts';
 import { namesOf } from '../words.ts';

@@ -1,7 +1,7 @@
 /** One call causes ten times the requests that its function causes in a calm run. */
 import { side } from '../finding.ts';
 import { groupBy } from '../map-entries.ts';
-import type { Call, CallLog, Request } from './call-log.ts';
+import type { LoggedCall, CallLog, Request } from './call-log.ts';
 import { evidenceOf } from './call-log.ts';
 import type { Found } from '../suspicion-rules.ts';
 import { timeless } from './writes.ts';
@@ -17,7 +17,7 @@ const ATTEMPTS = 5;
 const AFTER_FAILURE_US = 250_000;
 const AFTER_ANSWER_US = 10_000;
 
-export function learnRequests(calm: readonly Call[]): RequestHabits {
+export function learnRequests(calm: readonly LoggedCall[]): RequestHabits {
   return [...groupBy(calm, ({ name }) => name)].flatMap(([name, calls]) => {
     const most = Math.max(...calls.map(({ requests }) => requests.length));
     return calls.length < CALLS_LEAST || most === 0 ? [] : [{ name, most }];
@@ -35,7 +35,7 @@ export function findAmplified(log: CallLog, habits: RequestHabits): readonly Fou
 }
 
 /** Requests with other values do not count: they grow with the data, or a pool sends them for others. */
-function repeatsOf(log: CallLog, call: Call): number {
+function repeatsOf(log: CallLog, call: LoggedCall): number {
   const firstUs = call.requests[0]!.at;
   const rivals = log.calls.filter(
     ({ began, end }) => began.at <= firstUs && (end?.at ?? Infinity) >= firstUs,
@@ -70,7 +70,7 @@ function hasPaused({ at, answeredAt, hasFailed }: Request, next: Request): boole
 
 const STEPS_MAX = 4;
 
-function foundOf(log: CallLog, call: Call, most: number): Found {
+function foundOf(log: CallLog, call: LoggedCall, most: number): Found {
   const nameOf = (host: number): string => log.serviceOf(host).name;
   const stepOf = ({ taken, facts, server }: Request): string =>
     `${nameOf(taken.from)} → ${nameOf(server)}: ${facts.shape}`;

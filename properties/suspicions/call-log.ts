@@ -18,8 +18,8 @@ export interface ServiceRole {
   readonly kind: string;
 }
 
-/** With the copies that a fault has sent of it. */
-export interface Call {
+/** A call includes the copies that a fault has sent of it. */
+export interface LoggedCall {
   readonly name: string;
   /** `pay(order: 7)`. */
   readonly words: string;
@@ -37,7 +37,7 @@ export interface Call {
 export interface Request extends IndexedRequest {
   readonly parent: Request | null;
   /** The call that caused it, and the id of that copy of the call. */
-  readonly call: Call | null;
+  readonly call: LoggedCall | null;
   readonly copy: number | null;
   answeredAt: number | null;
   status: number | null;
@@ -51,7 +51,7 @@ export interface Write extends Written {
   /** The request that made it last: itself, or its `COMMIT`. */
   readonly commit: Request;
   /** Empty: it is background work that names no call. */
-  readonly calls: readonly Call[];
+  readonly calls: readonly LoggedCall[];
   /** Whether it names its calls. Otherwise they are only its cause. */
   readonly isNamed: boolean;
   readonly idempotencyKey?: string | undefined;
@@ -77,14 +77,14 @@ interface Uncommitted {
 const TEXT_MAX = 160;
 
 export class CallLog {
-  readonly calls: Call[] = [];
+  readonly calls: LoggedCall[] = [];
   /** In the order of their commits. */
   readonly writes: Write[] = [];
   readonly troubles: Trouble[] = [];
   readonly #services: readonly ServiceRole[];
   readonly #excuses: ProgramsPlan['excuses'];
-  readonly #byId = new Map<number, Call>();
-  readonly #ids = new CallIds<Call>();
+  readonly #byId = new Map<number, LoggedCall>();
+  readonly #ids = new CallIds<LoggedCall>();
   readonly #index = new RequestIndex();
   readonly #requests = new Map<string, Request>();
   /** By connection. */
@@ -276,7 +276,7 @@ export class CallLog {
 }
 
 /** A call may name an earlier one, as a comment names its post. */
-function namedCalls(named: readonly Call[], cause: Call | null): readonly Call[] {
+function namedCalls(named: readonly LoggedCall[], cause: LoggedCall | null): readonly LoggedCall[] {
   if (cause === null || cause.open === 0) return named;
   return named.filter((one) => one.open > 0 || one.name === cause.name);
 }
@@ -288,6 +288,6 @@ export function evidenceOf({ taken, at, server }: Request): Evidence {
 }
 
 /** Whether each of its requests got an answer that is no error of the server. */
-export function wentWell({ requests, copies, end }: Call): boolean {
+export function wentWell({ requests, copies, end }: LoggedCall): boolean {
   return copies === 1 && end !== null && requests.every((one) => !one.hasFailed && one.answeredAt !== null);
 }

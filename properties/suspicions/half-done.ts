@@ -2,7 +2,7 @@
 import { side } from '../finding.ts';
 import { groupBy } from '../map-entries.ts';
 import { seconds } from '../words.ts';
-import type { Call, CallLog, Write } from './call-log.ts';
+import type { LoggedCall, CallLog, Write } from './call-log.ts';
 import { evidenceOf, wentWell } from './call-log.ts';
 import type { Found } from '../suspicion-rules.ts';
 
@@ -39,7 +39,7 @@ const LABELS_MAX = 2;
 /** Without a fault, the work that a call leaves behind is done within this time. */
 const LATE_US = 30_000_000;
 
-export function learnParts(log: CallLog, calm: readonly Call[]): PartHabits {
+export function learnParts(log: CallLog, calm: readonly LoggedCall[]): PartHabits {
   const functions = [...groupBy(calm, ({ name }) => name)].flatMap(([name, all]) => {
     // A call that is refused writes nothing, and so no half.
     const calls = all.filter((call) => changesOf(call).size > 0);
@@ -54,7 +54,7 @@ export function learnParts(log: CallLog, calm: readonly Call[]): PartHabits {
 }
 
 /** A few calls may lack a step, if as many writes of it have gone to other causes. */
-function stepsOfAll(log: CallLog, calls: readonly Call[]): readonly string[] {
+function stepsOfAll(log: CallLog, calls: readonly LoggedCall[]): readonly string[] {
   const steps = groupBy(
     calls.flatMap((call) => [...changesOf(call)]),
     ([step]) => step,
@@ -74,7 +74,7 @@ function nthOf(step: string): number {
   return Number(/ #(\d+)$/.exec(step)?.[1] ?? 1);
 }
 
-function partsOf(log: CallLog, all: readonly Call[]): readonly Part[] {
+function partsOf(log: CallLog, all: readonly LoggedCall[]): readonly Part[] {
   const always = stepsOfAll(log, all);
   const calls = all.filter((call) => always.every((step) => changesOf(call).has(step)));
   if (calls.length < CALLS_LEAST) return [];
@@ -108,7 +108,7 @@ function partsOf(log: CallLog, all: readonly Call[]): readonly Part[] {
   });
 }
 
-function changesOf({ writes }: Call): ReadonlyMap<string, Write> {
+function changesOf({ writes }: LoggedCall): ReadonlyMap<string, Write> {
   return numbered(writes.filter(({ hasChanged }) => hasChanged));
 }
 
@@ -127,7 +127,7 @@ function numbered(all: readonly Write[]): ReadonlyMap<string, Write> {
 }
 
 interface Half {
-  readonly call: Call;
+  readonly call: LoggedCall;
   /** One write of each part that it has. */
   readonly written: readonly (readonly [Part, Write])[];
   readonly missing: readonly Part[];
@@ -158,7 +158,7 @@ export function findHalfDone(log: CallLog, habits: PartHabits, nowUs: number): r
 }
 
 /** A write that changed nothing was still tried: the data had decided against it. */
-function halfOf(call: Call, parts: readonly Part[]): Half | null {
+function halfOf(call: LoggedCall, parts: readonly Part[]): Half | null {
   const [tried, changed] = [numbered(call.writes), changesOf(call)];
   const has = parts.map(({ steps }) => steps.some((step) => tried.has(step)));
   // If it went on after a part, that may have been its way to give up.

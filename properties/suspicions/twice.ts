@@ -2,7 +2,7 @@
 import { side } from '../finding.ts';
 import { groupBy } from '../map-entries.ts';
 import { seconds } from '../words.ts';
-import type { Call, CallLog, Write } from './call-log.ts';
+import type { LoggedCall, CallLog, Write } from './call-log.ts';
 import { evidenceOf, wentWell } from './call-log.ts';
 import type { Found } from '../suspicion-rules.ts';
 import { timeless } from './writes.ts';
@@ -27,7 +27,7 @@ const RETRY_US = 10_000_000;
 /** A queue may take a job back after a minute. */
 export const AGAIN_US = 70_000_000;
 
-export function learnOnce(log: CallLog, calm: readonly Call[]): OnceHabits {
+export function learnOnce(log: CallLog, calm: readonly LoggedCall[]): OnceHabits {
   const [perCall, perValues] = [[] as string[], [] as string[]];
   for (const [step, writes] of groupBy(log.writes.filter(adds), (one) => one.step)) {
     const ofCalls = calm
@@ -156,7 +156,7 @@ function isRedelivery(log: CallLog, [, { request, isNamed }]: Pair): boolean {
 function isMixedUp(log: CallLog, pair: Pair): boolean {
   const [first, second] = pair;
   if ((first.isNamed && second.isNamed) || first.request.copy !== second.request.copy) return false;
-  const isOpenAt = ({ began, end }: Call, { request: { at } }: Write): boolean =>
+  const isOpenAt = ({ began, end }: LoggedCall, { request: { at } }: Write): boolean =>
     began.at <= at && at <= (end?.at ?? at);
   return log.calls.some(
     (call) =>

@@ -1,5 +1,6 @@
 /** Finds the writes of a request: to rows, documents, keys, or an outside service. */
-import type { ObservationOf, ResultFacts } from '../../core/observe.ts';
+import type { ResultFacts } from '../../core/observe-requests.ts';
+import type { ObservationOf } from '../../core/observe.ts';
 import { shapeOfKey, shortShape } from '../../core/text/shapes.ts';
 import type { IndexedRequest } from '../services/request-index.ts';
 

@@ -129,7 +129,10 @@ test('all reports show the most frequent error of calls that never succeeded', (
   const failing = Array.from({ length: 50 }, (_, i) => ({
     seed: i + 1,
     counts,
-    counters: { calls: { 'info order': 1 }, errors: { 'order\ndenied': 2, [`order\nno order ${i}`]: 1 } },
+    counters: {
+      calls: { 'info order': 1 },
+      errors: { 'order\ndenied': 2, [`order\nno order ${'x'.repeat(i)}`]: 1 },
+    },
   }));
   const campaign = campaignOf(failing);
   const warning = 'order() never succeeded, so what it does was not tested. It failed with denied';

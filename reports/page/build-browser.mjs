@@ -23,7 +23,7 @@ export function buildBrowser(outdir) {
     bundle: true,
     minify: true,
     format: 'iife',
-    // What browsers since 2023 run; `DecompressionStream('deflate-raw')` is of that year too.
+    // Browsers since 2023 run this; `DecompressionStream('deflate-raw')` is of that year too.
     target: ['chrome111', 'firefox113', 'safari16.4'],
     charset: 'ascii',
     banner: {

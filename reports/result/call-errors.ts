@@ -17,15 +17,33 @@ function parse(key: string): { readonly name: string; readonly error: string } {
   return { name, error };
 }
 
-/** Keeps the first errors of each function. @param counts sorted, so the order of seeds does not show */
+/** A word with a digit counts as an id, unless it is a status of HTTP. */
+function withoutIds(error: string): string {
+  return error.replaceAll(/[\w-]+/g, (word) => (/\d/.test(word) && !/^[45]\d\d$/.test(word) ? '#' : word));
+}
+
+/**
+ * Counts errors that differ only in their ids as the first of them, and keeps the first kinds of each
+ * function.
+ * @param counts sorted, so the order of seeds does not show
+ */
 export function withFewErrors(counts: Counts): Counts {
-  const seen = new Map<string, number>();
-  const isKept = ([key]: readonly [string, number]): boolean => {
-    const { name } = parse(key);
-    seen.set(name, (seen.get(name) ?? 0) + 1);
-    return seen.get(name)! <= KEPT_MAX;
-  };
-  return Object.fromEntries(Object.entries(counts).filter(isKept));
+  const byFunction = new Map<string, Map<string, [key: string, times: number]>>();
+  for (const [key, times] of Object.entries(counts)) {
+    const { name, error } = parse(key);
+    const kinds = byFunction.get(name) ?? new Map<string, [string, number]>();
+    byFunction.set(name, kinds);
+    const kind = withoutIds(error);
+    const [first, earlier] = kinds.get(kind) ?? [key, 0];
+    kinds.set(kind, [first, earlier + times]);
+  }
+  const kept = [...byFunction.values()].flatMap((kinds) =>
+    [...kinds.keys()]
+      .sort()
+      .slice(0, KEPT_MAX)
+      .map((kind) => kinds.get(kind)!),
+  );
+  return Object.fromEntries(kept.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** @param name a function; default: any */

@@ -44,9 +44,9 @@ export const noCounts = {
   operationsInfo: 0,
   /** Without any end when their run ended. */
   operationsOpen: 0,
-  /** That the models of `linearizable()` were shown after the run, each counted once a model. */
+  /** The operations that `linearizable()` gave to its models after the run, counted once for each model. */
   operationsShown: 0,
-  /** … and those of them that the models know, and judged. */
+  /** Those among them that the models know, and judged. */
   operationsJudged: 0,
   messagesSent: 0,
   messagesLost: 0,

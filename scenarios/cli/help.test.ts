@@ -1,4 +1,4 @@
-/** What a new user reads first. `npm test` builds first. */
+/** Tests the texts that a new user reads first. `npm test` builds first. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** What `init app` writes runs as it is. */
+/** The scenarios that `init app` writes run unchanged. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

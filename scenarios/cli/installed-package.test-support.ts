@@ -31,7 +31,7 @@ export function installPackage(project: string, ...others: readonly string[]): v
     symlinkSync(join(root, 'node_modules', name), join(packages, name), 'dir');
 }
 
-/** What a process printed, and its exit code. */
+/** The output of a process, and its exit code. */
 export interface Ran {
   readonly code: number | null;
   readonly out: string;
@@ -67,7 +67,7 @@ export async function runCommand(folder: string, words: readonly string[]): Prom
       env: { ...process.env, NO_COLOR: '1' },
       execArgv: optimizeLess,
     });
-    // It ends with this process, and does not keep it from ending.
+    // The child ends with this process, and does not keep it alive.
     inTurn.unref();
     inTurn.channel!.unref();
   }

@@ -56,7 +56,7 @@ const versions: { readonly [file: string]: string } = {
     "nodes: [3, 4], at: (ports) => { try { ports.transport.send(3, { type: 'hello' }); } catch { for (;;); } }",
   'busy.mjs':
     'at: () => (woken += 1) === 5 && Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2_100)',
-  // Its first 1,000 wake-ups compute for a millisecond each, and come every 5 ms.
+  // This program's first 1,000 wake-ups compute for a millisecond each, and come every 5 ms.
   'heavy.mjs': `ticks: () => {
     for (const end = performance.now() + ((woken += 1) < 1_000 ? 1 : 0); performance.now() < end;);
   }`,

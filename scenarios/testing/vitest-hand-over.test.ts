@@ -1,4 +1,4 @@
-/** What calls hand over to the reporter, read back. */
+/** Reads back what calls hand over to the reporter. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

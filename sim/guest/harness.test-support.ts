@@ -27,7 +27,7 @@ export interface Files {
 
 /** The program of one host. */
 export interface Host extends Partial<Omit<Program, 'entry' | 'name' | 'names'>> {
-  /** Its first file, relative to the folder of the run. */
+  /** The program's first file, relative to the folder of the run. */
   readonly file: string;
 }
 
@@ -57,7 +57,7 @@ export interface RunOptions {
 }
 
 export interface Run {
-  /** What all hosts printed, in the order of time. */
+  /** The output of all hosts, in the order of time. */
   readonly lines: readonly string[];
   readonly linesByHost: { readonly [host: string]: readonly string[] };
   /** One for each time that the program of a host ended. */

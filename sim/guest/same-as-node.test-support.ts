@@ -35,7 +35,7 @@ export async function outputsOf(
   return { node: linesOnNode(folder, file), simulated };
 }
 
-/** What a program prints on Node, without empty lines: standard output, then standard error. */
+/** The output of a program on Node, without empty lines: standard output, then standard error. */
 export function linesOnNode(folder: string, file: string, env = process.env): readonly string[] {
   const options = { cwd: folder, env, encoding: 'utf8', timeout: NODE_MS_MAX } as const;
   const { stdout, stderr, error } = spawnSync(process.execPath, [file], options);

@@ -4,7 +4,7 @@
  * arrive in a later term, or at a later boot. Each fault adds to what the plan’s network does at all times,
  * and takes the same away when it ends.
  */
-import type { FaultExcuse } from '../../core/ports.ts';
+import type { FaultExcuse } from '../../core/fault-excuse.ts';
 import type { DrawContext, Fault, FaultControl, LinkWeather, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import { hosts } from '../targets.ts';

@@ -1,5 +1,5 @@
 /** Env files are `.env` and its kind: files in which developers keep their real keys and passwords. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { SharedMap } from './shared-map.ts';
 
 const envName =
@@ -18,6 +18,16 @@ export function isEnvFile(path: string): boolean {
 /** The texts of the env files that programs have read, by real path. Reports mask their secrets. */
 export const envFilesRead = new SharedMap<string>('env files');
 
-export function noteEnvFile(real: string, text: string = readFileSync(real, 'utf8')): void {
-  if (envFilesRead.all.get(real) !== text) envFilesRead.set(real, text);
+/** Null: there is no readable file. Some secret managers mount a pipe there, and reading that may block. */
+export function readEnvText(real: string): string | null {
+  try {
+    return statSync(real).isFile() ? readFileSync(real, 'utf8') : null;
+  } catch {
+    // The file is missing, or belongs to another user.
+    return null;
+  }
+}
+
+export function noteEnvFile(real: string, text: string | null = readEnvText(real)): void {
+  if (text !== null && envFilesRead.all.get(real) !== text) envFilesRead.set(real, text);
 }

@@ -80,7 +80,7 @@ export async function drive(
 /** All data, as a client reads it. */
 export interface Dump {
   readonly rows: readonly { readonly place: string; readonly key?: unknown; readonly value: unknown }[];
-  /** It must come back too, but is not listed: indexes, sequences, the order of a scan. */
+  /** This state must come back too, but is not listed: indexes, sequences, the order of a scan. */
   readonly rest?: unknown;
 }
 

@@ -48,7 +48,7 @@ describe('a removed replica', () => {
 });
 
 describe('a state that differs', () => {
-  /** Its machine ignores the writes of one key. */
+  /** This replica's machine ignores the writes of one key. */
   const forgetful: Partial<HostOptions> = {
     replica: {
       machine: (number) => {

@@ -136,7 +136,7 @@ describe('sequential consistency', () => {
 
   test.each([
     ['a queue', smallQueue as AnyModel],
-    // Its answers show what an enqueue left, but no enqueue ends what stood there.
+    // The queue's answers show what an enqueue left, but no enqueue ends what stood there.
     ['the queue that comes with the package', builtInQueue as AnyModel],
   ])('agrees with brute force on %s', (_, model) => {
     const wrong = compare(sweep(2_000), queueSystem, model, (draws) => drawQueue(draws));

@@ -4,7 +4,7 @@ import { nondeterministic } from './nondeterministic.ts';
 
 type CacheOp = { readonly f: 'get' } | { readonly f: 'put'; readonly value: string };
 
-/** It may lose an element. */
+/** This cache may lose an element. */
 const cache = nondeterministic<string | null, CacheOp, string | null>({
   name: 'cache',
   init: () => [null],

@@ -116,7 +116,7 @@ const acquire = { f: 'acquire', lock: 'red', holder: 'h', waitUs: 0 };
 const put = { f: 'put', key: 'k', value: 1 };
 const outOfRange = { error: 'LEASE_TTL_OUT_OF_RANGE' };
 
-/** What a request asks for: the last that is allowed, the first that is not, and how it is refused. */
+/** The values of a request: the last that is allowed, the first that is not, and how it is refused. */
 const asked = [
   ['keyBytes', { ...put, key: 'k'.repeat(256) }, { ...put, key: 'k'.repeat(257) }, 'KEY_TOO_LONG'],
   [
@@ -239,7 +239,7 @@ test('limits-exact counts keys in the order of the log', () => {
   const refused = { error: 'TOO_MANY_KEYS' };
   expect(more(written(10_000), refused).violated).toEqual([]);
   expect(more(written(9_999), refused).only().rule).toBe('refused-below-limit');
-  // Its client hears of the refusal after others have heard of later writes.
+  // The refused write's client hears of the refusal after others have heard of later writes.
   expect(more(written(10_000), refused, 19_999).only().rule).toBe('refused-below-limit');
   expect(more(written(9_999), {}).violated).toEqual([]);
   expect(more(written(10_000), {}).only().rule).toBe('beyond-limit');

@@ -16,6 +16,8 @@ function accusedAfter(fault: string): unknown[] {
     { kind: 'healed', phase: 'all', hosts: [0, 1] },
   ];
   for (const one of observations) watchers.observe(one, now);
+  if (fault === 'new-address')
+    watchers.observe({ kind: 'addressChanged', from: 'a', to: 'b' }, { ...now, node: 0 });
   watchers.waits({ ...now, at: 1_000_000 }, 0);
   return watchers.findings.map(({ about }) => about?.operation);
 }

@@ -59,10 +59,10 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
       };
       return {
         on: {
-          faultStarted({ fault, targets }) {
+          faultStarted() {
             hasHadFaults = true;
-            if (fault === 'new-address') for (const host of targets) moved.add(host);
           },
+          addressChanged: (_, { node }) => void moved.add(node),
           ...collectSilences(silenced),
           healed: ({ phase }, { at }) => {
             if (phase === 'all') healedUs = at;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { FaultExcuse } from '../../../core/observe.ts';
+import type { FaultExcuse } from '../../../core/fault-excuse.ts';
 import { Weather } from './weather.ts';
 
 /** Whether a call must work that begins this many seconds after a fault of this length has ended. */

@@ -1,5 +1,5 @@
 /** Decides what the faults of a run excuse. Each fault says its kind, and its episode the amount. */
-import type { FaultExcuse } from '../../../core/observe.ts';
+import type { FaultExcuse } from '../../../core/fault-excuse.ts';
 import type { Handlers, ProgramsPlan, Watch, WatchContext } from '../../property.ts';
 import { collectSilences, type Silence } from './silences.ts';
 

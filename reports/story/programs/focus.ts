@@ -121,7 +121,7 @@ function mostDisturbed(
     const near = pool.slice(Math.max(0, i - neighbours), i + neighbours + 1);
     const rivals = near.filter((other) => other !== call && overlapsOnData(call, other));
     const isHit = record.faults.some((fault) => isTouched(call.lines, fault));
-    const isBad = call.lines.some((one) => one.isBad === true || one.text.includes('. It replaced '));
+    const isBad = call.lines.some((one) => one.isBad === true || one.isStaleWrite === true);
     let score = 0;
     if (rivals.length > 0) score += POINTS.hasRivals;
     if (isHit) score += POINTS.isHit;

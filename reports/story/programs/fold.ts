@@ -147,9 +147,10 @@ export function foldCalls(rows: readonly Row[], isPinned: IsPinned): readonly Ro
 
 /** `(order: 7) at 1.204 s on connection 3` */
 function callInShort(lines: readonly Row[]): string {
-  const { text, at } = lines[0]!;
+  const { called, at } = lines[0]!;
+  const fields = called?.words.slice(called.functionName.length) ?? '';
   const connection = lines.find(({ request }) => request?.facts.hasConnectionTransactions === true)?.request
     ?.connection;
   const on = connection === undefined ? '' : ` on connection ${connection}`;
-  return `${text.replace(/^[^(]*/, '')} at ${instant(at)}${on}`;
+  return `${fields} at ${instant(at)}${on}`;
 }

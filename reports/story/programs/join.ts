@@ -22,14 +22,17 @@ export function joinToFaults(rows: readonly Row[]): readonly Row[] {
     const ended = rows.filter(({ kind, seq }) => kind === 'connection' && seq === fault.seq);
     if (ended.length === 0) continue;
     for (const row of ended) changed.set(row, null);
-    const names = ended.map(({ text }) =>
-      text.replace(/^.*?, which (ended|closed) /, '').replace(/; (.*)/, ' ($1)'),
-    );
+    const isBusy = (row: Row): boolean => (row.stopped?.remarks.length ?? 0) > 0;
+    const names = [...ended.filter(isBusy), ...ended.filter((row) => !isBusy(row))].map(endedInShort);
     const more = names.length > namedMax ? `, and ${names.length - namedMax} more` : '';
-    const inOrder = names.toSorted((a, b) => Number(b.endsWith(')')) - Number(a.endsWith(')')));
-    changed.set(fault, withNote(fault, `This ended ${inOrder.slice(0, namedMax).join(', ')}${more}`));
+    changed.set(fault, withNote(fault, `This ended ${names.slice(0, namedMax).join(', ')}${more}`));
   }
   return replaced(rows, changed);
+}
+
+function endedInShort({ stopped, text }: Row): string {
+  if (stopped === undefined) return text;
+  return stopped.remarks.length === 0 ? stopped.name : `${stopped.name} (${stopped.remarks.join('; ')})`;
 }
 
 /** An error with which a call or a program ends has one step, not one for each of its effects. */
@@ -41,13 +44,13 @@ export function withoutEchoes(rows: readonly Row[]): readonly Row[] {
   for (const row of rows) {
     const end = ends.get(`${row.seq} ${row.host}`);
     if (end === undefined || row.isEvidence === true) continue;
-    const isEcho = row.kind === 'error' && /(did not catch|nobody caught) it$/.test(row.text);
-    if (isEcho || (row.kind === 'connection' && row.text.startsWith('closed '))) changed.set(row, null);
+    const isEcho = row.error?.isCaught === false;
+    if (isEcho || row.isClosed === true) changed.set(row, null);
     const { place, within } = row;
     if (isEcho && end.kind === 'result')
       changed.set(end, { ...end, ...(place && { place }), ...(within && { within }) });
     // The finding does not say where an error of Node or of a package met the program.
-    if (isEcho && end.kind === 'check' && row.text.startsWith('met ') && row.strand?.kind !== 'check')
+    if (isEcho && end.kind === 'check' && row.error?.isOwn === false && row.strand?.kind !== 'check')
       changed.delete(row);
   }
   return replaced(rows, changed);
@@ -61,8 +64,7 @@ export function joinCalls(rows: readonly Row[], isPinned: IsPinned): readonly Ro
     if (call?.kind !== 'call' || first?.kind !== 'request' || isPinned(call) || call.folded !== undefined)
       continue;
     const end = lines.find((line) => line.kind === 'result' && line.isBad !== true && !isPinned(line));
-    const result =
-      end === undefined ? '' : `, which returned ${end.text.replace(/^[^)]*\)(: )?/, '') || 'no value'}`;
+    const result = end === undefined ? '' : `, which returned ${end.returned ?? 'no value'}`;
     changed.set(first, withNote(first, `For the call ${call.called!.words}${result}`));
     for (const row of [call, ...(end === undefined ? [] : [end])]) changed.set(row, null);
   }

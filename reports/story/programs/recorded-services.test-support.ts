@@ -11,11 +11,11 @@ export interface RequestOptions {
   readonly cause?: string;
   /** Null: there is none. */
   readonly answer?: string | null;
-  /** Of Redis: `{ stock: ['3', '2'] }`. */
+  /** The keys of Redis: `{ stock: ['3', '2'] }`. */
   readonly used?: { readonly [key: string]: readonly [before: string | null, after: string | null] };
-  /** Of the parameters of an SQL statement. */
+  /** The values of the parameters of an SQL statement. */
   readonly values?: readonly string[];
-  /** Of its result. */
+  /** The rows of its result. */
   readonly rows?: ObservationOf<'statementRan'>['rows'];
   /** How long the answer takes. */
   readonly ms?: number;

@@ -4,12 +4,21 @@ import { hostVariable, local, urlParts } from './addresses.ts';
 import { merged, parsed, type Variables } from './env-files.ts';
 import { madeUp, madeUpKey } from './made-up.ts';
 import type { Project } from './project.ts';
-import { schemeOf } from './server-kinds.ts';
+import { schemeOf, serverOfUrl, serverOfVariable } from './server-kinds.ts';
 
-/** Only the kind of a real value reaches the result. A name that is neither of the two gets null. */
+/** Only the kind of a real value reaches the result. Other variables get null. */
 export function madeUpFor(project: Project, privateFiles: readonly string[]): Variables {
   const all = privateFiles.map((path) => [...parsed(path, project.read(path))]);
   return merged(...all.map((file) => new Map(file.map(([name, value]) => [name, standIn(name, value)]))));
+}
+
+/** The addresses of servers stay, because they are pointed at the simulated hosts later. */
+export function withMadeUpAddresses(variables: Variables): Variables {
+  const changed = (name: string, value: string | null): string | null => {
+    if (value === null || (serverOfUrl(value) ?? serverOfVariable(name)) !== undefined) return value;
+    return madeUpAddress(name, value) ?? value;
+  };
+  return new Map([...variables].map(([name, value]) => [name, changed(name, value)]));
 }
 
 /** The URL's host is a valid name for a `stub()`, which speaks no TLS. */
@@ -26,13 +35,22 @@ function madeUpHost(name: string): string {
   return ['made-up', ...words.filter((word) => !/^(url|uri|host(name)?)$/.test(word))].join('-');
 }
 
-function standIn(name: string, value: string): string | null {
+/** Null: the value is no outside address. */
+function madeUpAddress(name: string, value: string): string | null {
   const { login, host } = urlParts(value);
   const scheme = schemeOf(value);
-  const isOutside = host !== '' && !local.test(host);
-  if (scheme !== '') return isOutside || login !== '' ? madeUpUrl(name, scheme) : null;
-  if (hostVariable.test(name) && isOutside && /^[\w-]+(\.[\w-]+)+(:\d+)?$/.test(value))
-    return madeUpHost(name);
+  if (scheme !== '')
+    return (host !== '' && !local.test(host)) || login !== '' ? madeUpUrl(name, scheme) : null;
+  // A list of brokers or nodes becomes one address.
+  const [, first, port] = /^([\w-]+(?:\.[\w-]+)+)(:\d+)?(?:, ?[\w.:-]+)*$/.exec(value) ?? [];
+  if (first === undefined || local.test(first)) return null;
+  if (hostVariable.test(name)) return madeUpHost(name);
+  return port === undefined ? null : madeUpHost(name) + port;
+}
+
+function standIn(name: string, value: string): string | null {
+  const address = madeUpAddress(name, value);
+  if (address !== null || schemeOf(value) !== '') return address;
   if (value.includes('-----BEGIN')) return madeUpKey(name, value) ?? madeUp(name, '');
   const words = value.match(/[\w+/.-]{16,}/g) ?? [];
   return isSecret(name, value) || words.some(looksRandom) ? madeUp(name, '') : null;

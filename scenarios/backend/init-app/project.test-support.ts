@@ -9,7 +9,7 @@ import { readApp, type Choices } from './read-app.ts';
 
 export type Files = { readonly [path: string]: string | Buffer };
 
-/** It has a package.json and `src/server.js`, and is removed after the test. */
+/** The folder has a package.json and `src/server.js`, and is removed after the test. */
 export function folderWith(files: Files, manifest: object = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'stormglass-app-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,19 +1,27 @@
 /** Reads a project, and decides what its scenario has. */
 import { posix } from 'node:path';
+import { isEnvFile } from '../../../sim/platform/env-files.ts';
 import { projectNode } from '../../engine/project/project-node.ts';
 import { findAddons } from './addons.ts';
 import { urlOf } from './addresses.ts';
 import { findApiDocument } from './api-document.ts';
 import type { App, AppServer } from './app.ts';
 import { chooseCompose } from './choose-compose.ts';
-import { committedVariables, exampleFile, merged, privateFiles, readEnvFile } from './env-files.ts';
+import {
+  committedVariables,
+  exampleFile,
+  merged,
+  privateFiles,
+  readEnvFile,
+  type Variables,
+} from './env-files.ts';
 import { givenVariables } from './given-variables.ts';
 import { Launcher } from './launcher.ts';
 import { quote } from './literals.ts';
 import { installed, packageManagerOf, packagesOf, readManifest, type Manifest } from './manifest.ts';
 import { findMigrations, jobsWithoutTables } from './migrations.ts';
 import { notesOnBuild, notesOnCode, notesOnDocument, notesOnNode, notesOnServers } from './notes.ts';
-import { madeUpFor } from './private-values.ts';
+import { madeUpFor, withMadeUpAddresses } from './private-values.ts';
 import { findPrograms, isNext, type Programs } from './programs.ts';
 import type { Project } from './project.ts';
 import { checkedPath, healthPath } from './routes.ts';
@@ -36,7 +44,7 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const manifest = readManifest(project);
   const packages = packagesOf(manifest);
   const example = exampleFile(project);
-  const examples = example === undefined ? new Map() : readEnvFile(project, example);
+  const examples = example === undefined ? new Map() : exampleVariables(project, example);
   const personal = privateFiles(project);
   const { files, containers } = chooseCompose(project, examples, choices.compose ?? []);
   const finder = new StepFinder(project, manifest, examples);
@@ -44,7 +52,8 @@ export function readApp(project: Project, folder: string, choices: Choices = {})
   const sources = new Sources(project);
   const names = personal.map((file) => readEnvFile(project, file));
   const mode = givenVariables(examples, programs, names).get('NODE_ENV')!;
-  const given = givenVariables(merged(committedVariables(project, mode), examples), programs, names);
+  const committed = withMadeUpAddresses(committedVariables(project, mode));
+  const given = givenVariables(merged(committed, examples), programs, names);
   const standIns = madeUpFor(project, personal);
 
   const hosts = new Set(['localhost', 'client', 'api']);
@@ -163,4 +172,10 @@ function nodeOf(project: Project, { image }: Programs): { wanted: number; seen: 
   const even = (major: number): number => major - (major % 2);
   const wanted = even(said.file === null ? Math.max(20, image.node ?? running) : said.major);
   return { wanted, seen: Math.min(wanted, even(running)) };
+}
+
+/** Without an example file, a committed `.env.development` serves as one. Its addresses are real. */
+function exampleVariables(project: Project, path: string): Variables {
+  const variables = readEnvFile(project, path);
+  return isEnvFile(path) ? withMadeUpAddresses(variables) : variables;
 }

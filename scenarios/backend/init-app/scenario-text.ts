@@ -36,7 +36,7 @@ export function scenarioText(app: App, folder: string): string {
     ...(app.document ? ["login: 'login',"] : []),
     ...(jobs.length > 0 ? ['// These jobs run once, before all seeds.', `setup: ${list(jobs)},`] : []),
     `node: ${app.node},`,
-    '// Programs do not find .env, so its secrets reach no run and no report.',
+    '// Programs find .env empty, so its secrets reach no run and no report.',
     'hideEnvFiles: true,',
   ];
   const { document } = app;
@@ -83,7 +83,7 @@ function constants({ env, open, modules, addons }: App): string[] {
     ...open.map((name) => `// ${key(name)}: '',`),
   ];
   return [
-    `// Keys, passwords and outside addresses are made up. Other addresses name the hosts below.\nconst env = {\n${indented(variables.join('\n'))}\n};`,
+    `// Keys, passwords and the outside addresses of .env are made up. Addresses of servers name the hosts below.\nconst env = {\n${indented(variables.join('\n'))}\n};`,
     ...(modules.size > 0
       ? [
           `// Stand-ins for packages that cannot run here, or are too slow.\nconst modules = ${object(fields(modules))};`,

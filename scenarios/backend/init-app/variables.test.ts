@@ -257,6 +257,18 @@ TITLE=REAL7`;
     expect(everything(app)).not.toContain('REAL');
   });
 
+  test('and makes up addresses under any name, and those of a committed file', () => {
+    const env = envOf({
+      '.env': 'BROKERS=a.example.org:9092,b.example.org:9092\nFILE=app.config.js',
+      '.env.development': 'BILLING_URL=https://billing.example.org/api\nHOME_URL=http://localhost:5173',
+    });
+    expect([env['BROKERS'], env['FILE']]).toEqual(['made-up-brokers:9092', undefined]);
+    expect([env['BILLING_URL'], env['HOME_URL']]).toEqual([
+      'http://made-up-billing',
+      'http://localhost:5173',
+    ]);
+  });
+
   test('and takes the values of a committed file that a program would have loaded', () => {
     const env = envOf({ '.env.example': 'A=1', '.env.development': 'A=2\nB=2', '.env.production': 'C=3' });
     expect([env['A'], env['B'], env['C']]).toEqual(['1', '2', undefined]);

@@ -1,4 +1,4 @@
-/** What `production()` learns of systems whose calm run is not a plain one. */
+/** Tests what `production()` learns of systems whose calm run is not a plain one. */
 import { expect, test } from 'vitest';
 import { unsweptLines } from '../../../reports/terminal/sweep-lines.ts';
 import type { Scenario, ScenarioSpec } from '../../index.ts';

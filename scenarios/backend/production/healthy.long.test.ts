@@ -1,4 +1,4 @@
-/** What `healthy()` must find and must not accuse, beyond the cases of `healthy.test.ts`. */
+/** Tests what `healthy()` must find and must not accuse, beyond the cases of `healthy.test.ts`. */
 import { describe, expect, test } from 'vitest';
 import {
   calls,

@@ -1,4 +1,4 @@
-/** What happens to a request while its handler still waits: the caller hangs up, or SIGTERM comes. */
+/** Tests a request whose handler still waits: the caller hangs up, or SIGTERM comes. */
 import { expect, test } from 'vitest';
 import { deployments } from '../../index.ts';
 import { run } from './in-flight.test-support.ts';

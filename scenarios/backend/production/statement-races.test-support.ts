@@ -5,7 +5,7 @@ import type { Nemesis, Scenario } from '../../index.ts';
 import { programsIn } from './programs.test-support.ts';
 
 interface Race {
-  /** Its view `wrong` has a row for each violation. */
+  /** The view `wrong` has a row for each violation. */
   readonly schema: string;
   /** The statements of a call, and the one that two workers poll with. */
   readonly call: readonly string[];

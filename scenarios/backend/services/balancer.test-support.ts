@@ -9,7 +9,7 @@ export const files = {
   'shop.mjs': `import { createServer } from 'node:http';
     const server = createServer((_, response) => response.end('ordered')).listen(80);
     server.keepAliveTimeout = Number(process.env.KEEP_MS);`,
-  // It ends at SIGTERM, and is not ready in its first second.
+  // This server ends at SIGTERM, and is not ready in its first second.
   'warming.mjs': `import { createServer } from 'node:http';
     createServer((_, response) => response.writeHead(process.uptime() < 1 ? 503 : 200).end()).listen(80);`,
   'client.mjs': `import assert from 'node:assert';

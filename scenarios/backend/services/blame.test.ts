@@ -133,7 +133,7 @@ test.each([
     `UNSUPPORTED app (app.cjs:1): ${message}, and programs see Node 20.19.0. Name the version`,
   );
   expect(await outcomeOf(serving(use))).toContain(message);
-  // It would fail so on that Node.
+  // The program would fail so on that Node.
   expect(await outcomeOf(use, { options: { node: 20 } })).toBe('process-alive');
 });
 

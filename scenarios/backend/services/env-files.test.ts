@@ -1,8 +1,9 @@
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { isEnvFile } from '../../../sim/platform/env-files.ts';
+import { isEnvFile, readEnvText } from '../../../sim/platform/env-files.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { inMacrotask, scenario, services } from '../../index.ts';
 
@@ -24,11 +25,17 @@ test.each([
   expect(isEnvFile(String(name))).toBe(is);
 });
 
+test('an env file that is a pipe is not read', () => {
+  const pipe = join(folderWith({}), '.env');
+  execFileSync('mkfifo', [pipe]);
+  expect(readEnvText(pipe)).toBeNull();
+});
+
 test('hideEnvFiles hides them from programs and their children, and the hash does not depend on them', async () => {
   const files = {
     '.env.example': 'KEY=example',
     'config/a.txt': '',
-    'child.mjs': `import fs from 'node:fs'; process.exit(Number(fs.existsSync('.env')));`,
+    'child.mjs': `import fs from 'node:fs'; process.exit(fs.readFileSync('.env').length);`,
     'app.mjs': `import fs from 'node:fs'; import { fork } from 'node:child_process';
       process.loadEnvFile();
       const read = await fs.promises.readFile('config/.env.local', 'utf8').catch(({ code }) => code);

@@ -97,7 +97,7 @@ const shop = (call: string, check?: string) =>
     properties: check === undefined ? [] : [atEnd(check)],
   });
 
-/** What the first violation says of its transactions. */
+/** The advice that the first violation gives on its transactions. */
 async function isolationIn(call: string, check: string): Promise<string | undefined> {
   const world = shop(call, check);
   for (let seed = 1; seed <= 10; seed += 1) {

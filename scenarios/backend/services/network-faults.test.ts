@@ -11,7 +11,7 @@ const files = {
   'bank.mjs': `
     import { createServer } from 'node:net';
     createServer((socket) => socket.on('error', () => {}).on('data', () => socket.write('x'.repeat(2_000)))).listen(7);`,
-  // It expects that nothing ever goes wrong.
+  // The shop expects that nothing ever goes wrong.
   'shop.mjs': `
     import assert from 'node:assert';
     import { once } from 'node:events';

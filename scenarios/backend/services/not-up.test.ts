@@ -1,4 +1,4 @@
-/** What reports say of programs that lack something, and of the options that give it to them. */
+/** Tests what reports say of programs that lack something, and of the options that give it to them. */
 import { expect, test } from 'vitest';
 import { counterLines } from '../../../reports/terminal/counter-lines.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';

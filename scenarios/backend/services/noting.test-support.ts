@@ -6,7 +6,7 @@ import { onTestFinished } from 'vitest';
 import type { Property, Scenario, SeedResult, WrittenSpec } from '../../index.ts';
 import { calls, inMacrotask, runSeed, scenario, services } from '../../index.ts';
 
-/** It takes no line of its own. */
+/** The head takes no line of its own. */
 export const head = `import { record, sometimes } from './notes.ts'; import { setTimeout as sleep } from 'node:timers/promises'; `;
 
 export function folderWithNotes(files: { readonly [name: string]: string }): string {

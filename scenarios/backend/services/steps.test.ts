@@ -1,4 +1,4 @@
-/** What a recorded run tells of connections, traffic, errors, and of requests that pass a pool or a queue. */
+/** Tests the notes of a recorded run: connections, traffic, errors, and requests through pools and queues. */
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

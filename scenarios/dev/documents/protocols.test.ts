@@ -27,7 +27,7 @@ test('check uses the model of the reference', async () => {
   expect([await check(3), await check(2)]).toEqual([0, 1]);
 });
 
-// It comes last, because its file replaces the configuration of the project.
+// This test comes last, because its file replaces the configuration of the project.
 test('the configuration of the reference finds a scenario', async () => {
   const [, configuration] = /```js\n([^]*?)```/.exec(readPage('reference/configuration'))!;
   project.write('stormglass.config.js', configuration!);

@@ -78,7 +78,7 @@ describe('faults', () => {
   const rows = rowsOf(pageOf('faults'), 'fault').map(
     ([name, , options]) => [quoted(name!)[0]!, quoted(options!)[0]!] as const,
   );
-  // Their page has the defaults in a table of their own, and describes `only` in words.
+  // The page of network faults has the defaults in a table of their own, and describes `only` in words.
   const ofNetwork = rowsOf(pageOf('network-faults'), 'fault')
     .filter(([, options]) => /^`\w+: /.test(options!))
     .map(([name, options]) => [quoted(name!)[0]!, `${quoted(options!)[0]!}, only: undefined`] as const);

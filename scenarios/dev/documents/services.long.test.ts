@@ -73,7 +73,7 @@ test('an upsert makes two documents, and a unique index prevents that', async ()
   await project.expectToHold('visits-scenario.ts', 2);
 });
 
-// It comes last, because the other tests need the mistakes.
+// This test comes last, because the other tests need the mistakes.
 test.each(examples)('with the fix of $file, twenty seeds hold', async ({ scenario, file, mistake }) => {
   project.fix(file, mistake);
   await project.expectToHold(scenario, 20);

@@ -1,7 +1,7 @@
 /** Type-checks code that people are given to paste. */
 import ts from 'typescript';
 
-/** What the compiler finds wrong with the files, under strict flags and `more`. */
+/** The compiler's errors for the files, under strict flags and `more`. */
 export function typeProblems(files: readonly string[], more: ts.CompilerOptions = {}): string[] {
   const checked = ts.createProgram(files, {
     strict: true,

@@ -11,7 +11,7 @@ export const committedRuns = committed('runs.txt')
   .split('\n')
   .map((line) => line.split(' '));
 
-/** Their groups must fall asleep, so their clients ask little. */
+/** The groups of these scenarios must fall asleep, so their clients ask little. */
 const idleScenarios = ['groups-left-alone', 'one-link-down-asleep'];
 
 /**

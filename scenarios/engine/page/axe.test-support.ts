@@ -11,7 +11,7 @@ const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
  */
 export const colourRules = ['color-contrast', 'link-in-text-block'];
 
-/** What to check. */
+/** The subject of a check. */
 export interface Checked {
   /** A selector. Default: the whole page. */
   readonly within?: string;

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { browser, files, needed, sampledPages, testLooks } from './campaign-pages.test-support.ts';
 import { stopTimers, whySkipped } from './chromium.test-support.ts';
 
-/** What has the focus, in words. */
+/** The element with the focus, in words. */
 function focused(page: Page): Promise<string> {
   return page.evaluate(
     `(({ tagName, className, textContent }) => [tagName, className, textContent].join(' ').replace(/\\s+/g, ' ').trim())(document.activeElement)`,

@@ -1,4 +1,4 @@
-/** What is chosen of a history for its page: the same few operations, however long the history is. */
+/** A history's page shows the same few operations, however long the history is. */
 import { expect, test } from 'vitest';
 import type { Operation } from '../../../properties/history/history.ts';
 import { checkLinearizable } from '../../../properties/history/linearizability/check.ts';

@@ -293,7 +293,7 @@ class LanesOf {
     return decodeURIComponent(await fragmentOf(this.page));
   }
 
-  /** What the overview says is in view, in seconds. */
+  /** The span that the overview shows as in view, in seconds. */
   async inView(): Promise<readonly number[]> {
     await this.frame();
     const label = await this.page.locator('.lanes-overview canvas').getAttribute('aria-label');

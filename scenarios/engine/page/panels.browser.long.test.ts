@@ -55,7 +55,7 @@ function twoGroups(): RunPage {
   };
 }
 
-/** What a part says, in one line. */
+/** The text of a part, in one line. */
 async function said(page: Page, part: string): Promise<string> {
   return (await page.locator(part).innerText()).replace(/\s+/g, ' ');
 }

@@ -72,7 +72,7 @@ export function expectNamed({ page, record, finding }: PlantedPage): void {
   if (operation !== undefined) expect(violating.map((place) => id[place])).toEqual([operation]);
 }
 
-/** What a page says of which run it was. */
+/** The facts with which a page identifies its run. */
 export function aboutOf(record: RunRecord, hash: string | null): RunAbout {
   const { scenario, seed, servers, hosts, events, untilUs } = record;
   return {

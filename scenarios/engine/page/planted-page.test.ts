@@ -1,4 +1,4 @@
-/** What the pages of planted bugs draw, held against the runs that they were made of. */
+/** Compares the pages of planted bugs with the runs that they show. */
 import { describe, expect, test } from 'vitest';
 import type { LockLane, RunPage } from '../../../reports/page/run-page.ts';
 import { stateAt } from '../../../reports/page/state/state-at.ts';
@@ -112,7 +112,7 @@ describe('a lock that passed on while its holder stood still', () => {
     expect(truth.reason).toBe('expired');
     expect(belief.host).toBe(truth.host);
     expect(belief.toUs).toBeGreaterThan(truth.toUs);
-    // Of those that released it, or were told, none believes longer than it asked for.
+    // No holder that released it, or was told, believes longer than it asked for.
     const released = lock.holdings.filter((one) => one.reason === 'released');
     for (const { token, toUs } of released)
       for (const one of lock.beliefs.filter((each) => each.token === token))

@@ -14,7 +14,7 @@ function clipboard(page: Page): Promise<string> {
   return page.evaluate('navigator.clipboard.readText()');
 }
 
-/** What Tab should reach. */
+/** Tab should reach these elements. */
 const reachable = 'a[href], button, input, select, summary, [tabindex="0"]';
 
 describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`, () => {

@@ -39,7 +39,7 @@ describe.skipIf(whySkipped !== '')(`the foot of a page${whySkipped}`, () => {
   test('a click on a bar, and Enter on a time of the table, move the cursor to that instant', async () => {
     const { page: opened, complaints } = await browser.openPage(file);
     const foot = opened.locator('#inevitable');
-    // It opens on the violation: the last instant before it is marked.
+    // The page opens on the violation: the last instant before it is marked.
     expect(await foot.locator('g.current').getAttribute('data-instant')).toBe(String(instants.length - 1));
     await foot.locator('g').nth(3).click();
     await foot.locator('g.current[data-instant="3"]').waitFor();

@@ -5,7 +5,7 @@ export type CellOp =
   | { readonly f: 'read'; readonly key: string }
   | { readonly f: 'write'; readonly key: string; readonly value: number }
   | { readonly f: 'cas'; readonly key: string; readonly from: number; readonly to: number };
-/** Of a read: the value, `null` before the first write. Of a cas: whether it wrote. Of a write: `null`. */
+/** A read gives the value (`null` before the first write), a cas whether it wrote, and a write `null`. */
 export type CellValue = number | boolean | null;
 
 export const cell: Model<{ readonly now: number | null }, CellOp, CellValue> = {

@@ -27,7 +27,7 @@ export type Rerun =
   /** The run could not go on, as when a program meets what is not simulated. That proves nothing. */
   | { readonly verdict: 'refused'; readonly error: CannotRun };
 
-/** @param watchers they change nothing in the run */
+/** @param watchers only look on, and change nothing in the run */
 export function rerun(
   scenario: Scenario,
   { answersWell, ...inputs }: RunInputs,
@@ -42,6 +42,14 @@ export function rerun(
     if (error instanceof CannotRun) return { verdict: 'refused', error };
     throw error;
   }
+}
+
+/**
+ * A changed run may lead a program to something that is not simulated. Any other refusal is a mistake in the
+ * scenario, such as a stub that throws, and the user must see it.
+ */
+export function throwUnlessUnsupported(error: CannotRun): void {
+  if (error.code !== 'UNSUPPORTED') throw error;
 }
 
 function judged(result: SeedResult, isSought: (finding: Finding) => boolean): Rerun {

@@ -28,7 +28,7 @@ import { faultsOf, withWorld } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { faultOnHosts } from '../../../reports/words/fault-words.ts';
-import { rerun, withoutFaults, type RunInputs } from './rerun.ts';
+import { rerun, throwUnlessUnsupported, withoutFaults, type RunInputs } from './rerun.ts';
 
 /**
  * Virtual time after the violation in which another run may fail too; for `progress`, at least the scenario's
@@ -294,6 +294,7 @@ export function runWhatIf(
     case 'undecided':
       return { outcome: 'undecided', property: again.result.undecided[0]!.property, atUs: null };
     case 'refused':
+      throwUnlessUnsupported(again.error);
       return { outcome: 'undecided', property, atUs: null };
   }
 }

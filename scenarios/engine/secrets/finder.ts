@@ -25,7 +25,7 @@ export class SecretFinder {
   /** The places in secrets, by the `PIECE_MIN` characters that begin there. */
   readonly #starts = new Map<string, Start[]>();
 
-  /** Of two secrets with the same text, the first gives its name. */
+  /** If two secrets have the same text, the first gives its name. */
   constructor(secrets: readonly SecretForm[]) {
     const seen = new Set<string>();
     for (const secret of secrets) {
@@ -41,9 +41,10 @@ export class SecretFinder {
   findIn(text: string): readonly Found[] {
     const all: Found[] = [];
     for (let at = 0; at <= text.length - PIECE_MIN;) {
-      const found = this.#longestAt(text, at);
+      const maskLength = lengthOfMask(text, at);
+      const found = maskLength > 0 ? null : this.#longestAt(text, at);
       if (found !== null) all.push(found);
-      at = found === null ? after(text, at) : at + lengthOf(found);
+      at += found === null ? Math.max(maskLength, 1) : lengthOf(found);
     }
     return all;
   }
@@ -75,16 +76,22 @@ export function isWhole(found: Found): boolean {
   return lengthOf(found) === found.secret.text.length;
 }
 
+/** A whole secret that is long and random equals no word of ours. */
+export function isUnmistakable(found: Found): boolean {
+  return isWhole(found) && lengthOf(found) >= RANDOM_PIECE_MIN && !isPlainWords(found.secret.text);
+}
+
 function isBetter(found: Found, other: Found): boolean {
   return lengthOf(found) === lengthOf(other)
     ? isWhole(found) && !isWhole(other)
     : lengthOf(found) > lengthOf(other);
 }
 
-function after(text: string, at: number): number {
-  if (text[at] !== '$') return at + 1;
+/** 0: no mask begins there. */
+function lengthOfMask(text: string, at: number): number {
+  if (text[at] !== '$') return 0;
   mask.lastIndex = at;
-  return mask.test(text) ? mask.lastIndex : at + 1;
+  return mask.exec(text)?.[0].length ?? 0;
 }
 
 /** Whether the match is more than chance. */

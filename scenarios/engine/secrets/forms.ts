@@ -41,7 +41,7 @@ const escapes: Readonly<Record<string, (text: string) => string>> = {
 
 /** @param content the text of the env file */
 export function formsIn(file: string, content: string): readonly SecretForm[] {
-  return [...secretPartsOf(parse(content))].flatMap(([name, parts]) =>
+  return [...secretPartsOf(expanded(parse(content)))].flatMap(([name, parts]) =>
     parts.flatMap(({ part, text, isDivisible }) => [
       ...Object.entries(escapes).map(([how, escape]) => ({
         file,
@@ -53,6 +53,20 @@ export function formsIn(file: string, content: string): readonly SecretForm[] {
       ...base64Of(text).map(([how, text]) => ({ file, name, form: `${part}, ${how}`, text, isDivisible })),
     ]),
   );
+}
+
+/** Replaces `${NAME}` and `$NAME` by an earlier variable of the file, as dotenv-expand does. */
+function expanded(variables: Readonly<Record<string, string>>): Record<string, string> {
+  const values = new Map<string, string>();
+  for (const [name, value] of Object.entries(variables))
+    values.set(
+      name,
+      value.replace(
+        /\$\{(\w+)\}|\$(\w+)/g,
+        (written, inBraces?: string, bare?: string) => values.get(inBraces ?? bare!) ?? written,
+      ),
+    );
+  return Object.fromEntries(values);
 }
 
 /**

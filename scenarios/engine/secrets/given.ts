@@ -1,8 +1,8 @@
 /** A scenario may load an env file itself, and pass its values to programs that never read it. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Program } from '../../../sim/guest/index.ts';
-import { isEnvFile, noteEnvFile } from '../../../sim/platform/env-files.ts';
+import { isEnvFile, noteEnvFile, readEnvText } from '../../../sim/platform/env-files.ts';
 import { realFolder, slashed } from '../../../sim/platform/real-paths.ts';
 import { formsIn, type SecretForm } from './forms.ts';
 import { isPlainWords } from './parts.ts';
@@ -26,11 +26,7 @@ export function noteGivenSecrets(programs: readonly Pick<Program, 'env' | 'argv'
 function envFilesHere(): (readonly [file: string, content: string])[] {
   const files = readdirSync(realFolder()).map((name) => slashed(join(realFolder(), name)));
   return files.filter(isEnvFile).flatMap((file) => {
-    try {
-      return [[file, readFileSync(file, 'utf8')] as const];
-    } catch {
-      // It is a folder, or belongs to another user.
-      return [];
-    }
+    const content = readEnvText(file);
+    return content === null ? [] : [[file, content] as const];
   });
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { SecretFinder } from './finder.ts';
 import { formsIn } from './forms.ts';
-import { withMasks } from './mask.ts';
+import { secretsInField, withMasks } from './mask.ts';
 
 const key = 'sk9Zq4LmX27vTb8Rw3Yc';
 const password = 'p@ss "w/rd" & <9>';
@@ -69,4 +69,21 @@ test.each([
   '-----BEGIN PRIVATE KEY-----',
 ])('leaves alone: %s', (text) => {
   expect(mask(text)).toBe(text);
+});
+
+test('a reference to another variable is no secret, and the URL with its value is one', () => {
+  const text =
+    'DB_PASSWORD=Zq4LmX27\nA_URL=sql://me:${DB_PASSWORD}@db/a\nB_URL=sql://me:${SHELL_PASSWORD}@db/b';
+  const withReferences = new SecretFinder(formsIn('.env', text));
+  const masked = (one: string) => withMasks(one, withReferences.findIn(one));
+  const harmless = 'DB_PASSWORD and SHELL_PASSWORD are not set: ${DB_PASSWORD}';
+  expect(masked(harmless)).toBe(harmless);
+  expect(masked('Zq4LmX27 at sql://me:Zq4LmX27@db/a')).toBe('${DB_PASSWORD} at ${A_URL}');
+});
+
+test('a field with one of our names keeps a weak password, but no random key', () => {
+  const own = new SecretFinder(formsIn('.env', 'A_PASSWORD=violated\nA_KEY=9f86d081884c7d65'));
+  expect(secretsInField(own, 'outcome', 'violated')).toEqual([]);
+  expect(secretsInField(own, 'text', 'violated')).toHaveLength(1);
+  expect(secretsInField(own, 'hash', '9f86d081884c7d65')).toHaveLength(1);
 });

@@ -2,11 +2,11 @@
 import { isError } from '../../../core/text/realms.ts';
 import { envFilesRead } from '../../../sim/platform/env-files.ts';
 import { shownPath } from '../input/shown-path.ts';
-import { lengthOf, SecretFinder, type Found } from './finder.ts';
+import { isUnmistakable, lengthOf, SecretFinder, type Found } from './finder.ts';
 import { formsIn } from './forms.ts';
 import { serviceWords } from './parts.ts';
 
-/** Code compares the values of these fields, and they come from no program. A password may equal one. */
+/** Code compares the values of these fields, and a weak password may equal one. */
 const ownFields = new Set(
   `type kind property rule scenario hostNames hash checkpoints digest commit outcome level fault on wire mode
    switchedOff`.split(/\s+/),
@@ -41,7 +41,13 @@ export function withMasks(text: string, found: readonly Found[]): string {
   return result + text.slice(end);
 }
 
-export function isOwnField(field: string, text: string): boolean {
+/** A user's value may have a field with one of our names, so an unmistakable secret counts there, too. */
+export function secretsInField(finder: SecretFinder, field: string, text: string): readonly Found[] {
+  const found = finder.findIn(text);
+  return isOwnField(field, text) ? found.filter(isUnmistakable) : found;
+}
+
+function isOwnField(field: string, text: string): boolean {
   return ownFields.has(field) && /^[a-z\d][\w.-]*$/.test(text);
 }
 
@@ -56,7 +62,9 @@ export function masked<T>(data: T): T {
   const copies = new Map<unknown, unknown>();
   const inText = (text: string): string => withMasks(text, finder.findIn(text));
   const copy = (value: unknown, field: string): unknown => {
-    if (typeof value === 'string' ? isOwnField(field, value) : !isMaskable(value, field)) return value;
+    if (typeof value === 'string' && isOwnField(field, value))
+      return withMasks(value, secretsInField(finder, field, value));
+    if (typeof value !== 'string' && !isMaskable(value, field)) return value;
     if (!copies.has(value)) {
       // Data may contain itself.
       copies.set(value, null);

@@ -15,6 +15,8 @@ const SECRET_MIN = 4;
 const WORD_MIN = 6;
 const usualWord =
   /^(localhost|password|secret|default|example|testing|development|production|changeme|disabled|undefined)$/i;
+/** The value comes from another file, or from the shell. */
+const reference = /^\$(\{\w+\}|[A-Z]+(_[A-Z]+)+)$/;
 const nameOrPort = /^([a-z]{1,14}([_-][a-z]{1,14})*|\d{1,5})$/;
 const url = /^[\w+:.-]+:\/\/(?:([^/?#]*|[^/?#:]*:[^?]*)@)?([^/?#]*)([^?#]*)(?:\?([^#]*))?/s;
 const localHost = /^(localhost|127\.[\d.]+|0\.0\.0\.0|host\.docker\.internal|[^.]*)$/i;
@@ -34,6 +36,7 @@ export function secretPartsOf(
   const isOrdinary = (text: string): boolean =>
     text.length < SECRET_MIN ||
     usualWord.test(text) ||
+    reference.test(text) ||
     known.has(text) ||
     serviceWords.all.has(text) ||
     (text.length < WORD_MIN && isPlainWords(text));

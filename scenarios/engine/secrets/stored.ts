@@ -2,14 +2,13 @@
  * A plan may hold a secret: in the arguments of a call, or in the request that a fault waits for. Its repro
  * file has a mask there, and says where the replay finds the value.
  */
-import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { MaskedSecret } from '../../../reports/result/repro.ts';
-import { envFilesRead, isEnvFile, noteEnvFile } from '../../../sim/platform/env-files.ts';
+import { isEnvFile, noteEnvFile, readEnvText } from '../../../sim/platform/env-files.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { isWhole, type Found } from './finder.ts';
 import { formsIn, type SecretForm } from './forms.ts';
-import { currentFinder, isOwnField, maskOf, withMasks } from './mask.ts';
+import { currentFinder, maskOf, secretsInField, withMasks } from './mask.ts';
 
 /** The secrets of a text with masks, in the order of the masks. */
 type Secrets = readonly MaskedSecret[];
@@ -20,7 +19,7 @@ export function maskForStoring<T>(data: T): { readonly data: T; readonly masks?:
   if (finder === null) return { data };
   const masks: Record<string, Secrets> = {};
   const changed = mapTexts(data, '', '', (text, pointer, field) => {
-    const found = isOwnField(field, text) ? [] : finder.findIn(text);
+    const found = secretsInField(finder, field, text);
     if (found.length > 0) masks[pointer] = found.map((_, i) => storedAs(text, found, i));
     return withMasks(text, found);
   });
@@ -50,9 +49,9 @@ function storedAs(text: string, all: readonly Found[], index: number): MaskedSec
 }
 
 function formsOfFile(file: string): readonly SecretForm[] {
-  if (!isEnvFile(file) || !existsSync(file)) return [];
-  noteEnvFile(file);
-  return formsIn(file, envFilesRead.all.get(file)!);
+  const content = isEnvFile(file) ? readEnvText(file) : null;
+  noteEnvFile(file, content);
+  return content === null ? [] : formsIn(file, content);
 }
 
 function mapTexts(

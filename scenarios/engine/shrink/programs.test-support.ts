@@ -15,7 +15,7 @@ import { shrinkRepro } from './shrink-repro.ts';
 export const from = mkdtempSync(join(tmpdir(), 'shrink-programs-'));
 writeFileSync(
   join(from, 'counter.mjs'),
-  // It reads the sum, waits, and writes it. What was added meanwhile is lost.
+  // The server reads the sum, waits, and writes it. Additions in between are lost.
   `import { createServer } from 'node:http';
      let asked = 0;
      let sum = 0;

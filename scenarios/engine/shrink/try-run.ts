@@ -3,7 +3,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
-import { rerun } from '../replay/rerun.ts';
+import { rerun, throwUnlessUnsupported } from '../replay/rerun.ts';
 import { plannedPosition } from '../run/load-driver.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import type { Sought } from '../run/same-violation.ts';
@@ -77,7 +77,10 @@ function judged(scenario: Scenario, sought: Sought, run: Pinned, onProgress: () 
   };
   const isSought = (finding: Finding): boolean => isSameViolation(soughtOf(finding), sought);
   const again = rerun(scenario, { plan, decisions, resolutions }, isSought, { listener, onProgress });
-  if (again.verdict === 'refused') return { events: 0, hasOther: true };
+  if (again.verdict === 'refused') {
+    throwUnlessUnsupported(again.error);
+    return { events: 0, hasOther: true };
+  }
   if (again.verdict === 'same') return { run, finding: again.finding, result: again.result, taken };
   return { events: again.result.events, hasOther: again.verdict === 'other' };
 }

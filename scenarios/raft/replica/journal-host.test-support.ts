@@ -11,7 +11,7 @@ import { Wal } from '../../../core/wal/wal.ts';
 import { Bench, counting } from '../../../sim/disk.test-support.ts';
 import { streamOf } from '../../../sim/random.ts';
 
-/** What a member was told is durable. */
+/** The writes that a member was told are durable. */
 interface Acknowledged {
   readonly index: number;
   readonly term: number;
@@ -94,7 +94,7 @@ export class LogMember implements Process {
 export class JournalHost {
   readonly bench: Bench;
   readonly acknowledged = new Map<number, Acknowledged>();
-  /** Of this boot. */
+  /** The observations of this boot. */
   observed: Observation[] = [];
   host!: GroupHost<LogMember>;
   ids: readonly number[];

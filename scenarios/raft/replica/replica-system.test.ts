@@ -11,7 +11,7 @@ test('lease reads are off, on, or drawn by the seed', () => {
   expect(new Set(leases({}))).toEqual(new Set([false]));
   expect(new Set(leases({ leaseReads: true }))).toEqual(new Set([true]));
   expect(new Set(leases({ leaseReads: 'drawn' }))).toEqual(new Set([true, false]));
-  // What else a seed draws stays the same.
+  // All other draws of a seed stay the same.
   expect(drawn({ leaseReads: true })).toEqual({ ...drawn({}), leaseReads: true });
 });
 

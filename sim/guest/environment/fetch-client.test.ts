@@ -14,7 +14,7 @@ const program = `
     console.log(text, shared.map((one) => 'mark' in one).join());
     for (const one of shared) one.mark = true;
     shared[1].end = () => console.log('changed');
-    // It is still open when the run ends.
+    // The request is still open when the run ends.
     server.removeAllListeners('request');
     fetch('http://localhost');
   });`;

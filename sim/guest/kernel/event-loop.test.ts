@@ -83,7 +83,7 @@ describe('callbacks run in every order that Node allows, and in no other:', () =
 });
 
 describe('a program that depends on the order of two messages', () => {
-  /** Its server sends a price, and then a new one: on two connections, or on one. */
+  /** The server sends a price, and then a new one: on two connections, or on one. */
   const program = (connections: number): string => `
     import { connect, createServer } from 'node:net';
     let price = 0;

@@ -7,7 +7,7 @@ import { crash } from '../../nemesis/crashes.ts';
 import { folderWith, runHosts } from '../harness.test-support.ts';
 
 const files = {
-  // It reads nothing on its second port.
+  // The server reads nothing on its second port.
   'server.mjs': `
     import { once } from 'node:events';
     import { createServer } from 'node:net';

@@ -30,7 +30,7 @@ async function linesOf(client: string, options: RunOptions & { server?: string }
   return (await runHosts(folderWith(files), hosts, options)).lines;
 }
 
-/** What a program prints, and what its mended twin does. */
+/** The output of a program, and that of its mended twin. */
 async function twins(client: string, options: RunOptions & { server?: string }) {
   return { wrong: await linesOf(client, options), mended: await linesOf(client, options, true) };
 }

@@ -25,7 +25,7 @@ const server = `
   createServer(echo).listen(8, '127.0.0.1');
   process.on('SIGUSR2', () => sockets[0].resetAndDestroy());`;
 
-/** Its connection is idle while a fault begins. Then `body` returns what it has seen. */
+/** The client's connection is idle while a fault begins. Then `body` returns what it has seen. */
 const clientWith = (body: string): string => `
   import { once } from 'node:events';
   import { connect } from 'node:net';

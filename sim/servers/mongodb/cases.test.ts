@@ -17,7 +17,7 @@ async function linesOf(text: string, argv: readonly string[] = [], options: RunO
   return (await runHosts(projectWith({ 'program.mjs': text }), hosts, options)).linesByHost['program']!;
 }
 
-// They share a world, because each world loads the driver anew.
+// The cases share a world, because each world loads the driver anew.
 test('the cases are as on a real server', async () => {
   const names = Object.keys(answers);
   const lines = await linesOf(casesText, ['mongo', ...names]);

@@ -10,7 +10,7 @@ import { docOf, isArray, isDoc } from './values/value.ts';
 const TEXT_MAX = 4_000;
 const DOCS_SHOWN = 5;
 
-type Call = readonly [method: string, ...args: (Value | undefined)[]];
+type ShellMethod = readonly [method: string, ...args: (Value | undefined)[]];
 
 const WRITES = /^(insert|update|delete|findAndModify|bulkWrite)$/i;
 
@@ -53,7 +53,7 @@ function plainValuesOf(filter: Value | undefined): ParsedCommand['where'] {
   return Object.fromEntries(plain.map(([name, value]) => [name, String(JSON.parse(toJson(value)))]));
 }
 
-function callOf(name: string, fields: Fields): Call {
+function callOf(name: string, fields: Fields): ShellMethod {
   const statements = fields.each(`${name}s`);
   const [first = fields] = statements;
   const upsert = first.flag('upsert') ? docOf({ upsert: true }) : undefined;

@@ -33,7 +33,7 @@ describe.skipIf(isSkipped)(isSkipped ? 'PostgreSQL is not installed' : 'a real P
   beforeAll(async () => {
     env.PGPORT = String(await freePort());
     chmodSync((folder = mkdtempSync(join(tmpdir(), 'postgres-'))), 0o777);
-    // It refuses to run as root.
+    // PostgreSQL refuses to run as root.
     const options = { env, cwd: folder, ...(process.getuid?.() === 0 && { uid: NOBODY, gid: NOBODY }) };
     execFileSync('initdb', ['-D', 'data', '-U', 'postgres', '-A', 'trust', '--no-sync'], options);
     writeFileSync(

@@ -9,7 +9,7 @@ import { sequences } from './testing/sequences.test-support.ts';
 
 if (missing !== null) process.stderr.write(`${missing}\n`);
 
-/** Their answers are not ordered. */
+/** The answers to these commands are not ordered. */
 const unordered = /^(smembers|sunion|sinter|sdiff|keys|hgetall|hkeys|hvals|pubsub)$/i;
 
 const servers = bothServers();

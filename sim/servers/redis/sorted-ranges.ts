@@ -61,7 +61,7 @@ function between(isIn: (entry: ScoredMember) => boolean, isPast: (entry: ScoredM
   };
 }
 
-interface Asked {
+interface RangeOptions {
   readonly by?: By;
   readonly reverse?: boolean;
 }
@@ -70,7 +70,7 @@ interface Asked {
  * All commands that return the members of a range.
  * @param asked the options that the command's name implies
  */
-export function range(db: Keyspace, words: readonly string[], asked: Asked): Reply {
+export function range(db: Keyspace, words: readonly string[], asked: RangeOptions): Reply {
   const { members, withScores } = find(db, words, 1, asked);
   return withScores ? new Scored(members) : members.map(([member]) => member);
 }
@@ -86,7 +86,7 @@ function find(
   db: Keyspace,
   words: readonly string[],
   at: number,
-  asked: Asked,
+  asked: RangeOptions,
 ): { members: readonly ScoredMember[]; withScores: boolean } {
   const [key, first, second] = words.slice(at) as [string, string, string];
   const options = new Options(words, at + 3);

@@ -67,7 +67,7 @@ test.concurrent('restarts forget neither who the master is, nor whom a replica f
   await group.stop('first');
   for (const name of ['sentinel0', 'sentinel1', 'sentinel2'])
     await group.until('@replica1', name, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster');
-  // It is above 1 if an election had no winner.
+  // The epoch is above 1 if an election had no winner.
   const epochIn = (state: string): number => Number(/config-epoch\r\n\$\d+\r\n(\d+)/.exec(state)?.[1]);
   const epoch = epochIn(await group.ask('sentinel0', 'SENTINEL', 'MASTER', 'mymaster'));
   expect(epoch).toBeGreaterThanOrEqual(1);

@@ -577,7 +577,7 @@ describe('the end of a session', () => {
         [3, { f: 'sessionEnded', reason }, {}, 0, 40],
         [4, { f: 'sessionEnded', reason }, {}, 0, 40],
         [1, b.register('p1'), joined(generation), 41, 42],
-        // Their sessions go on.
+        // The participants' sessions go on.
         [2, b.register('p2'), joined(generation), 41, 42],
       ]);
       return checkLinearizable(barrier as unknown as AnyModel, history).verdict;

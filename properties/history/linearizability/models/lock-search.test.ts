@@ -130,7 +130,7 @@ describe('the places of a correct lock', () => {
   test('prove a history where a token is smaller than one that may have been granted before it', () => {
     const acquire = { f: 'acquire', lock: 'L', waitUs: 60_000_000 } as const;
     const history = historyOf([
-      // Its session is unknown, and may be the one that is closed. Then nothing shows its token.
+      // This call's session is unknown, and may be the one that is closed. Then nothing shows its token.
       [0, { ...acquire, holder: 'h2' }, undefined, 3, Infinity, 1],
       [2, { ...acquire, holder: 'h2', ttlUs: 7_000_000 }, { token: 1, ttlUs: 7_000_000, count: 1 }, 5, 13, 3],
       [2, { f: 'close' }, {}, 6, 11, 2],

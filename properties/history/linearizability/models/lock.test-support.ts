@@ -244,7 +244,7 @@ export function lockHistory(draws: Draws, shape: LockShape): LockOperation[] {
     const r = running[draws.below(running.length)]!;
     const { operation } = r;
     if (draws.chance(shape.infoPercent / 2)) {
-      // Its client has crashed.
+      // The request's client has crashed.
       if (!r.applied && draws.chance(50)) late.push(r);
       if (!r.heard && draws.chance(40)) operation.session = 0;
       gone.push(r);

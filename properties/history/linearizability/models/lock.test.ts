@@ -94,7 +94,7 @@ describe('a lock', () => {
     const unheard: Step = [1, renew(5), {}, 6, null];
     expect(afterRenewal(unheard, 7, 7.9)).toBe('violation');
     expect(afterRenewal(unheard, 7, 8)).toBe('ok');
-    // It may not have been applied. Even if it was, no client can rely on a longer lease.
+    // The renewal may not have been applied. Even if it was, no client can rely on a longer lease.
     const lateUnheard: Step = [1, renew(5), {}, 10.5, null];
     expect(afterRenewal(lateUnheard, 10.6, 11)).toBe('ok');
   });
@@ -284,7 +284,7 @@ describe('the queue of a lock', () => {
       ]).verdict;
     expect(barging(acquire, 4.5)).toBe('violation');
     expect(barging(tryAcquire, 3.5)).toBe('violation');
-    // It may have waited before the other one without an answer.
+    // The call may have waited before the other one without an answer.
     expect(barging(acquire, 3.5)).toBe('ok');
   });
 

@@ -71,7 +71,7 @@ describe('a set', () => {
     const right = checkLinearizable(model, [...history, ...reads]);
     expect(right.verdict).toBe('ok');
     expect(right.states).toBeLessThan(40 * history.length);
-    // It certainly held the first one by then.
+    // The set certainly held the first one by then.
     const stale = { ...reads[1]!, value: elements.slice(1, 2_500) };
     const wrong = checkLinearizable(model, [...history, reads[0]!, stale, reads[2]!], {
       maxStates: 1_000_000,

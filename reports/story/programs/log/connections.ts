@@ -1,7 +1,7 @@
 /** Connections that were opened, refused or ended. */
 import { causeWithId, isBoot } from '../../../../core/text/causes.ts';
 import type { Change, Connection } from '../../../../properties/run/connections.ts';
-import { connectionsOf, isComplete } from '../../../../properties/run/connections.ts';
+import { connectionsOf, isComplete, isUpgrade } from '../../../../properties/run/connections.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
 import type { Request } from '../../../../properties/run/requests.ts';
 import { requestsOf } from '../../../../properties/run/requests.ts';
@@ -122,18 +122,23 @@ function ending(run: Run, connection: Connection): Entry[] {
   const isUnaware = learnt === undefined && lateUs > LATE_US && stops.every(({ host }) => host !== peer);
   const open = unanswered(run, connection);
   const name = nameOf(record, connection, isClient);
+  const remarks = [
+    ...(open.length > 0 ? [`no answer had come for ${listOf(open)}`] : []),
+    ...(hasOpenTransaction(run, connection) ? ['its transaction was open'] : []),
+    ...(isUnaware ? [`${hostName(peer, record)} never noticed`] : []),
+  ];
   const entry: Entry = {
     kind: 'connection',
     ...whenAndWho(record, first),
     ...('how' in first ? {} : whyAndWhere(first)),
     ...(open[0] !== undefined && ('how' in first || isBoot(first.cause)) && { cause: open[0].cause }),
     peer,
-    text: [
-      'how' in first ? `${first.how}, which ended ${name}` : wordsOf(first, name),
-      ...(open.length > 0 ? [`no answer had come for ${listOf(open)}`] : []),
-      ...(hasOpenTransaction(run, connection) ? ['its transaction was open'] : []),
-      ...(isUnaware ? [`${hostName(peer, record)} never noticed`] : []),
-    ].join('; '),
+    text: ['how' in first ? `${first.how}, which ended ${name}` : wordsOf(first, name), ...remarks].join(
+      '; ',
+    ),
+    ...('how' in first || first.change === 'exits'
+      ? { stopped: { name, remarks } }
+      : { isClosed: isClose(first) }),
     ...weightOf(run, connection, 'how' in first ? null : first),
   };
   if (learnt === undefined || lateUs <= LATE_US) return [entry];
@@ -141,7 +146,7 @@ function ending(run: Run, connection: Connection): Entry[] {
   const text = `${wordsOf(learnt, nameOf(record, connection, !isClient))}; ${before}`;
   const { kind, isBad = false, isRoutine = false } = entry;
   const about = { ...whenAndWho(record, learnt), ...whyAndWhere(learnt), peer: entry.host! };
-  return [entry, { kind, ...about, text, isBad, isRoutine }];
+  return [entry, { kind, ...about, text, isBad, isRoutine, isClosed: isClose(learnt) }];
 }
 
 /** @param end null: a program stopped */
@@ -167,6 +172,10 @@ function hasOpenTransaction(run: Run, connection: Connection): boolean {
 
 function requestsOn({ requests }: Run, connection: Connection): readonly Request[] {
   return connection.requests.flatMap(({ request }) => requests.get(request) ?? []);
+}
+
+function isClose({ change }: Change): boolean {
+  return change === 'ends' || change === 'closes';
 }
 
 function wordsOf(change: Change, name: string): string {
@@ -196,7 +205,7 @@ function nameOf(
   { client, server, number, ofServer }: Connection,
   isClient: boolean,
 ): string {
-  const kind = ofServer.messages.at(-1)?.head.text.startsWith('101 ') === true ? ' (WebSocket)' : '';
+  const kind = isUpgrade(ofServer.messages.at(-1)) ? ' (WebSocket)' : '';
   return isClient
     ? `its connection ${number} to ${hostName(server, record)}${kind}`
     : `connection ${number} from ${hostName(client, record)}${kind}`;
@@ -204,7 +213,7 @@ function nameOf(
 
 function isPlainHttp({ ofClient: { sent, messages }, ofServer }: Connection): boolean {
   const last = ofServer.messages.at(-1);
-  const isOver = last === undefined || (isComplete(last) && !last.head.text.startsWith('101 '));
+  const isOver = last === undefined || (isComplete(last) && !isUpgrade(last));
   return messages.length > 0 && isOver && sent.every(({ form }) => form === 'head' || form === 'body');
 }
 

@@ -46,6 +46,14 @@ export interface Entry {
   readonly cause?: string;
   /** Only for the kind `call`. `words`: `pay(order: 7)`. */
   readonly called?: { readonly functionName: string; readonly words: string };
+  /** Only for a `result` with a value: that value, in words. */
+  readonly returned?: string;
+  /** Only for a `connection` that ended because its program stopped. */
+  readonly stopped?: { readonly name: string; readonly remarks: readonly string[] };
+  /** The program closed this `connection`. */
+  readonly isClosed?: boolean;
+  /** Only for the kind `error`. `isOwn`: the program's own code threw it. */
+  readonly error?: { readonly isOwn: boolean; readonly isCaught: boolean };
   /** The host at the other end. */
   readonly peer?: number;
   /** The line in the program's own files: `src/shop.ts:14`. */

@@ -52,13 +52,16 @@ function entryOf(record: RunRecord, way: readonly Seen[], expected: readonly str
       (way.find((one) => one.place !== '' && (one.by === 'await' || one.by === 'throw'))?.place ?? ''),
     within: within || (place === '' ? (way.find((one) => one.within !== '')?.within ?? '') : ''),
   };
-  const verb = place !== '' && within === '' ? 'threw' : 'met';
+  const isOwnThrow = place !== '' && within === '';
+  const catcher = isUncaught ? null : catcherOf(way);
+  const fate = isUncaught ? 'nobody caught it' : (catcher ?? 'the program did not catch it');
   return [
     {
       kind: 'error',
       ...whenAndWho(record, first),
       ...whyAndWhere({ cause, ...lines }),
-      text: `${verb} ${shortText(oneLine(text), TEXT_MAX)}; ${isUncaught ? 'nobody caught it' : fateOf(way)}${againOf(record, way)}`,
+      text: `${isOwnThrow ? 'threw' : 'met'} ${shortText(oneLine(text), TEXT_MAX)}; ${fate}${againOf(record, way)}`,
+      error: { isOwn: isOwnThrow, isCaught: catcher !== null },
       isBad: !isRoutine,
       isRoutine,
     },
@@ -76,7 +79,7 @@ function againOf({ steps }: RunRecord, way: readonly Seen[]): string {
 }
 
 /** A handler of the program says more than one of a package, which often only silences a second promise. */
-function fateOf(way: readonly Seen[]): string {
+function catcherOf(way: readonly Seen[]): string | null {
   const own = way.findLast(({ place }) => place !== '');
   if (own?.by === 'listener') return `the 'error' listener at ${own.place} got it last`;
   if (own?.by === 'catch') return `${own.place} caught it last`;
@@ -85,7 +88,5 @@ function fateOf(way: readonly Seen[]): string {
   const last = rest.at(-1);
   if (last !== undefined && last.within !== '') return `a package caught it last, at ${last.within}`;
   // Only a catch clause that is not noted ends its way right after a throw.
-  return last === undefined && own?.by === 'throw'
-    ? 'a package or Node caught it'
-    : 'the program did not catch it';
+  return last === undefined && own?.by === 'throw' ? 'a package or Node caught it' : null;
 }

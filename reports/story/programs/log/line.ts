@@ -30,6 +30,8 @@ export interface Draft extends Entry {
   readonly fault?: { readonly episode: number; readonly clause: string; readonly kills: boolean };
   /** One of two statements that raced. It is not folded into its like. */
   readonly hasRaced?: true;
+  /** The request replaced a value that had changed since its sender read it. */
+  readonly isStaleWrite?: true;
   /** The finding cites it. */
   readonly isEvidence?: boolean;
 }

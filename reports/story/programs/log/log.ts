@@ -26,7 +26,7 @@ import { trafficEntries } from './traffic.ts';
 export function logOf(record: RunRecord, finding: Finding | null): readonly Line[] {
   const requests = requestsOf(record);
   const strandOf = strandsOf(record, requests);
-  const notes = notesOf(requests, ({ cause }) => strandOf(cause)?.key ?? cause);
+  const { notes, stale } = notesOf(requests, ({ cause }) => strandOf(cause)?.key ?? cause);
   const entries: readonly Draft[] = [
     ...faultEntries(record),
     ...programEntries(record),
@@ -50,7 +50,14 @@ export function logOf(record: RunRecord, finding: Finding | null): readonly Line
       const strand = entry.cause === undefined ? null : strandOf(entry.cause);
       const name = nameOf(record, entry, strand, polls);
       counts.set(name, (counts.get(name) ?? 0) + 1);
-      return { ...entry, strand, shape: shapeOf(record, entry), id: `${name}|${counts.get(name)}` };
+      const isStaleWrite = entry.request !== undefined && stale.has(entry.request.id);
+      return {
+        ...entry,
+        ...(isStaleWrite && { isStaleWrite }),
+        strand,
+        shape: shapeOf(record, entry),
+        id: `${name}|${counts.get(name)}`,
+      };
     });
 }
 
@@ -70,9 +77,8 @@ function shapeOf(record: RunRecord, { kind, host, place, within, text, request, 
       : request.facts.kind === 'http' && place !== undefined
         ? request.text.split(' ', 1)[0]
         : skeletonOf(request);
-  const status = request?.facts.kind === 'http' ? request.answer?.match(/\b[1-5]\d\d\b/)?.[0] : '';
   const line = kind === 'timer' ? (within ?? place) : place;
-  return [kind, serviceOf(record, host), line, what, status, isBad === true].join('|');
+  return [kind, serviceOf(record, host), line, what, request?.status, isBad === true].join('|');
 }
 
 function askedIn(request: Request): string {

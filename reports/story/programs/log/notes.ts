@@ -5,15 +5,18 @@ import { changesData } from '../data.ts';
 
 const changesMax = 3;
 
+const UNAVAILABLE = 503;
+
 /**
  * @param workOf names the work that sent a request
- * @returns a sentence without its full stop, by request
+ * @returns a sentence without its full stop, by request, and the requests that were stale writes
  */
 export function notesOf(
   requests: readonly Request[],
   workOf: (request: Request) => string,
-): ReadonlyMap<string, string> {
+): { readonly notes: ReadonlyMap<string, string>; readonly stale: ReadonlySet<string> } {
   const notes = new Map<string, string>();
+  const stale = new Set<string>();
   const effects = new Map<string, number>();
   const lastRead = new Map<string, string | null>();
   for (const request of requests) {
@@ -21,24 +24,22 @@ export function notesOf(
     const times = adds(request) ? (effects.get(effect) ?? 0) + 1 : 0;
     if (times > 0) effects.set(effect, times);
     const readOf = ({ key }: DataUse): string => `${workOf(request)} ${request.server} ${key}`;
+    const replaced = staleWrite(request, (use) => lastRead.get(readOf(use)));
+    if (replaced !== null) stale.add(request.id);
     const note =
-      staleWrite(request, (use) => lastRead.get(readOf(use))) ??
+      replaced ??
       changesOfScript(request) ??
       (request.answerFacts?.isUnheard === true ? 'Nobody was subscribed' : null) ??
       (times === 2 ? 'This was the second time' : null);
     if (note !== null) notes.set(request.id, note);
     for (const use of request.used) if (use.fields === undefined) lastRead.set(readOf(use), use.after);
   }
-  return notes;
+  return { notes, stale };
 }
 
 /** Whether it has another effect each time. Requests of clients are the load, and repeat by chance. */
 function adds(request: Request): boolean {
-  if (
-    request.causedBy.kind === 'call' ||
-    !changesData(request) ||
-    request.answer?.startsWith('503 ') === true
-  )
+  if (request.causedBy.kind === 'call' || !changesData(request) || request.status === UNAVAILABLE)
     return false;
   const { kind, action } = request.facts;
   // A POST without a body is mostly a command, which may well come twice.

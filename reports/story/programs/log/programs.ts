@@ -73,8 +73,10 @@ function ofCall(observation: Observation, functions: Map<number, string>, before
   const { id, outcome, value } = observation as ObservationOf<'completed'>;
   const [name, cause] = [functions.get(id) ?? 'its call', idOfCall(id)];
   if (outcome === 'ok') {
-    const result = value === null ? '' : `: ${cut(JSON.stringify(value) ?? String(value), valueMax)}`;
-    return { kind: 'result', cause, text: `returned from ${shownCall(name)}${result}` };
+    const text = `returned from ${shownCall(name)}`;
+    if (value === null) return { kind: 'result', cause, text };
+    const returned = cut(JSON.stringify(value) ?? String(value), valueMax);
+    return { kind: 'result', cause, text: `${text}: ${returned}`, returned };
   }
   const printed = before?.kind === 'printed' ? (before as ObservationOf<'printed'>).text : '';
   const error = printed.startsWith(`${name}: `) ? oneLine(printed.slice(name.length)) : '';

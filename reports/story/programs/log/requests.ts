@@ -20,6 +20,8 @@ const stubDid = {
   'late-answer': 'The stub executed it, and answered late on purpose',
 } as const;
 
+const ERROR_STATUS_MIN = 400;
+
 /** @param notes by request: sentences that follow its text */
 export function requestEntries(
   record: RunRecord,
@@ -151,10 +153,10 @@ function aboutRequest(
   };
 }
 
-function hasFailed({ facts, answerFacts }: Request, answer: string | null): boolean {
+function hasFailed({ facts, answerFacts, status = 0 }: Request, answer: string | null): boolean {
   if (facts.kind === 'file') return false;
   if (answer === null) return true;
-  return facts.kind === 'http' ? /^[45]\d\d /.test(answer) : answerFacts?.error !== undefined;
+  return facts.kind === 'http' ? status >= ERROR_STATUS_MIN : answerFacts?.error !== undefined;
 }
 
 /** `api, sent at 1.204 s`, or `api (connection 2, in a transaction)`. */

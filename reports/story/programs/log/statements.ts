@@ -1,5 +1,5 @@
 /** Statements that did not run at one moment: when each began, and what it missed from then on. */
-import type { PauseWords } from '../../../../core/observe.ts';
+import type { PauseWords } from '../../../../core/observe-requests.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
 import type { Request } from '../../../../properties/run/requests.ts';
 import { countWhile, type RunRecord } from '../../../../properties/run/run-record.ts';

@@ -1,6 +1,12 @@
 /** Traffic that is no request: WebSocket frames, chunks of TCP, messages that servers push. */
 import type { Connection, Flow, HttpMessage, Sent } from '../../../../properties/run/connections.ts';
-import { connectionsOf, firstAt, isComplete, isStreamed } from '../../../../properties/run/connections.ts';
+import {
+  connectionsOf,
+  firstAt,
+  isComplete,
+  isStreamed,
+  isUpgrade,
+} from '../../../../properties/run/connections.ts';
 import { hostName } from '../../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import type { Entry } from './entry.ts';
@@ -78,11 +84,11 @@ function http(way: Way, message: HttpMessage, index: number): Entry[] {
   const { connection, flow } = way;
   const { head, pieces } = message;
   const asked = connection.ofClient.messages[index]?.head.text ?? '';
-  const isUpgrade = connection.ofServer.messages[index]?.head.text.startsWith('101 ') === true;
+  const isHandshake = isUpgrade(connection.ofServer.messages[index]);
   const isRequest = index < connection.requests.length;
   const ofHead = isRequest
     ? []
-    : delivery(way, head, '').map((one) => ({ ...one, isRoutine: isUpgrade && one.isBad !== true }));
+    : delivery(way, head, '').map((one) => ({ ...one, isRoutine: isHandshake && one.isBad !== true }));
   const shown = isStreamed(message) || !isRequest ? pieces.filter(({ text }) => text !== '') : [];
   const what = flow === connection.ofClient ? `the body of ${asked}` : `the answer to ${asked}`;
   const ofBody = shown

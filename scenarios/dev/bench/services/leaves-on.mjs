@@ -1,4 +1,5 @@
-// It leaves a context, a hook, a listener and a wrapped method behind, as web frameworks and tracers do.
+// This program leaves a context, a hook, a listener and a wrapped method behind, as web frameworks and
+// tracers do.
 import { AsyncLocalStorage, createHook } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
 

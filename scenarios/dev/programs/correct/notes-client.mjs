@@ -11,7 +11,7 @@ let notes = connect();
 /** By note, the highest version that was confirmed. */
 const confirmed = new Map();
 
-/** It is longer than a packet, and has characters of several bytes. */
+/** The text is longer than a packet, and has characters of several bytes. */
 const textOf = (version) => (version === 0 ? '' : `${version} größer → `.repeat(150));
 
 async function call(method, request, attempts = 5) {

@@ -75,7 +75,7 @@ server.bindAsync('0.0.0.0:50051', grpc.ServerCredentials.createInsecure(), (erro
   if (error) throw error;
 });
 process.once('SIGTERM', () => {
-  // It is the only replica, so it does not wait long.
+  // This is the only replica, so it does not wait long.
   setTimeout(() => process.exit(1), 5_000);
   server.tryShutdown(() => process.exit(0));
 });

@@ -27,7 +27,7 @@ export async function inTransaction(pool, work, begin = 'BEGIN') {
     client.release();
     return result;
   } catch (error) {
-    // Its state is unknown. The end of the connection rolls back.
+    // The transaction's state is unknown. The end of the connection rolls back.
     client.release(true);
     throw error;
   }

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from './renders-redis.mjs';
 
 const CREATE = "redis.pcall('xgroup', 'create', KEYS[1], 'workers', '0', 'MKSTREAM')";
-/** Of two workers with one job, only the first reports it. */
+/** If two workers have one job, only the first reports it. */
 const FINISH = `
   if redis.call('xack', KEYS[1], 'workers', ARGV[1]) == 1 then
     redis.call('xadd', KEYS[2], '*', 'job', ARGV[2])

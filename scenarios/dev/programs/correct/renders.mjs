@@ -21,7 +21,7 @@ const server = createServer({ keepAliveTimeout: 65_000 }, async ({ method, url, 
   if (!server.listening) endStreams();
 }).listen(80);
 
-/** Their readers connect to the other replica. */
+/** The readers connect to the other replica. */
 function endStreams() {
   for (const response of readers.keys()) response.end();
   readers.clear();

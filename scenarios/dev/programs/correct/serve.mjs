@@ -1,4 +1,4 @@
-/** What the HTTP servers of this folder share. */
+/** The HTTP servers of this folder share this code. */
 import { createServer } from 'node:http';
 
 /** Well within the grace time of the platform. */

@@ -84,7 +84,7 @@ const ways = [
         order.n,
       ]);
     }),
-  // It compares a version.
+  // This form compares a version.
   (order) =>
     once(order, (client) =>
       untilDone(async () => {

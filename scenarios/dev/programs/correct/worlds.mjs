@@ -127,7 +127,7 @@ const worlds = {
   },
 };
 
-/** What the scenarios of a service have in common. */
+/** The parts that the scenarios of a service share. */
 function partsOf(name, isMistaken) {
   const { host, settings, worker, others, check, durationMs = 15_000 } = worlds[name];
   const program = (run) => ({ run, replicas: 2, env: { MISTAKE: isMistaken ? 'yes' : '' }, ...settings });

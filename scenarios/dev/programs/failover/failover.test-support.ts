@@ -6,7 +6,7 @@ import { exactly, inMacrotask, redis, runSeed, scenario, sentinel, services } fr
 export const folder = resolve('scenarios/dev/programs/failover');
 export const SENTINELS = [1, 2, 3];
 
-/** What each program prints with real servers. The long test checks that. */
+/** The output of each program with real servers. The long test checks that. */
 export const recorded: { readonly [program: string]: readonly string[] } = {
   ioredis: [
     'replicas that have it: 1',

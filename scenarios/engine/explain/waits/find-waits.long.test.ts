@@ -198,7 +198,7 @@ test('a request whose slow answer shows the violation does not wait any more', a
 });
 
 test('the search for the statement steps over WebAssembly', async () => {
-  // It exports spin(n), which counts n down to 0.
+  // The module exports spin(n), which counts n down to 0.
   const spin = 'AGFzbQEAAAABBQFgAX8AAwIBAAcIAQRzcGluAAAKEAEOAANAIABBAWsiAA0ACws=';
   const failed = failing(
     `setTimeout(() => {

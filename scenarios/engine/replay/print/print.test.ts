@@ -12,7 +12,7 @@ import { services } from '../../../backend/services/services.ts';
 const folder = mkdtempSync(join(tmpdir(), 'stormglass-print-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** It prints all that a changed program could show: its stacks, its texts and its line numbers. */
+/** The wallet prints all that a changed program could show: its stacks, its texts and its line numbers. */
 const wallet = `import { setTimeout as sleep } from 'node:timers/promises';
 import { rate } from './rate.ts';
 

@@ -21,7 +21,7 @@ test('the callbacks of an addon are events of the world, in the context of their
     'immediate',
     expect.stringMatching(/^undefined true first true \$2b\$04\$/),
   ]);
-  // Its salt comes from the simulated node:crypto.
+  // The salt comes from the simulated node:crypto.
   expect(await run()).toEqual(first);
 });
 

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { Side, Wire, Wired, WiredFunction } from './wire.ts';
 import { makeWire } from './wire.ts';
 
-/** What a program gets for these exports of an addon. */
+/** The value that a program gets for these exports of an addon. */
 function mirrorOf<T>(exports: T): T {
   const pass = (value: unknown, from: Wire, to: Wire): unknown =>
     to.decode(deserialize(serialize(from.encode(value))) as Wired);

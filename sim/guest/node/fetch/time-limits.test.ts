@@ -13,7 +13,7 @@ const server = `
   server.keepAliveTimeout = 0;
   server.listen(80);`;
 
-/** What both hosts print if the client asks for these paths at once. */
+/** The output of both hosts if the client asks for these paths at once. */
 async function linesOf(paths: readonly string[], options: RunOptions = {}, afterMs = 0) {
   const client = `
     setInterval(() => {}, 100_000);

@@ -123,6 +123,8 @@ export class Image {
     if (ofHost.includes(path))
       return { size: this.#contents.get(path)!.length, id, notes: newNotes('file', 0o644, MADE_MS) };
     const real = this.#project.mounts.real(path);
+    if (real !== null && this.#isEmptied(real))
+      return { size: 0, id, notes: newNotes('file', 0o644, MADE_MS) };
     const found = real === null || this.#isHidden(real) ? null : statsOf(real);
     if (real === null || found === null) return null;
     if (found.isDirectory()) return folder();
@@ -142,6 +144,15 @@ export class Image {
 
   #isHidden(real: string): boolean {
     return this.#hideEnvFiles && isEnvFile(real);
+  }
+
+  /**
+   * Many programs refuse to start without `.env`, so they find an empty one on every machine. Beside
+   * `.env.js`, they do not: `require('./.env')` would load the empty file.
+   */
+  #isEmptied(real: string): boolean {
+    if (!real.endsWith('/.env') || !this.#isHidden(real)) return false;
+    return !['js', 'ts', 'json'].some((ending) => statsOf(`${real}.${ending}`) !== null);
   }
 
   /** A link to a mounted file is relative. On Windows, npm writes the whole real path into it. */

@@ -1,10 +1,9 @@
 /** Lua's global functions, `table` and `math`. */
 import { asNumber, asText, fail, operations, strings } from './operations.ts';
 import { number, text } from './string-library.ts';
-import type { Value } from './values.ts';
+import type { LuaFunction, Value } from './values.ts';
 import { first, LuaError, Many, none, spread, Table, typeOf } from './values.ts';
 
-type Call = (...args: Value[]) => Value;
 interface Library {
   readonly [name: string]: Value;
 }
@@ -103,7 +102,8 @@ export const baseLibrary: Library = {
         return typeof message === 'string' ? message : value;
       },
     ),
-  xpcall: (work: Value, handler: Value) => caught(() => operations.callee(work, 0, '')(), handler as Call),
+  xpcall: (work: Value, handler: Value) =>
+    caught(() => operations.callee(work, 0, '')(), handler as LuaFunction),
   rawget: (value: Value, key: Value) => table(value, 1, 'rawget').get(key),
   rawset: (value: Value, key: Value, item: Value) => {
     ownTable(value, 1, 'rawset').set(key, item);
@@ -162,7 +162,7 @@ export const tableLibrary: Library = {
     const less =
       isLess === undefined
         ? (a: Value, b: Value) => operations.less(a, b, 0)
-        : (a: Value, b: Value) => operations.truthy(first((isLess as Call)(a, b)));
+        : (a: Value, b: Value) => operations.truthy(first((isLess as LuaFunction)(a, b)));
     ownTable(value, 1, 'sort').list.sort((a, b) => (less(a, b) ? -1 : less(b, a) ? 1 : 0));
     return none;
   },
@@ -175,11 +175,11 @@ export const tableLibrary: Library = {
 };
 
 const ofOne =
-  (name: string, compute: (value: number) => number): Call =>
+  (name: string, compute: (value: number) => number): LuaFunction =>
   (value) =>
     compute(number(value, 1, name));
 const ofTwo =
-  (name: string, compute: (a: number, b: number) => number): Call =>
+  (name: string, compute: (a: number, b: number) => number): LuaFunction =>
   (a, b) =>
     compute(number(a, 1, name), number(b, 2, name));
 

@@ -1,25 +1,23 @@
 /** `bit` and `struct`: operations on 32-bit integers, and binary encoding. */
 import { fail } from './operations.ts';
 import { number, text } from './string-library.ts';
-import type { Value } from './values.ts';
+import type { LuaFunction, Value } from './values.ts';
 import { Many } from './values.ts';
-
-type Call = (...args: Value[]) => Value;
 
 /** The lowest 32 bits as a signed integer. */
 function bitsOf(value: Value, place: number, name: string): number {
   return Number(BigInt.asIntN(32, BigInt(Math.round(number(value, place, name)))));
 }
 const combined =
-  (name: string, combine: (a: number, b: number) => number): Call =>
+  (name: string, combine: (a: number, b: number) => number): LuaFunction =>
   (...values) =>
     values.map((value, i) => bitsOf(value, i + 1, name)).reduce(combine);
 const shifted =
-  (name: string, shift: (value: number, by: number) => number): Call =>
+  (name: string, shift: (value: number, by: number) => number): LuaFunction =>
   (value, by) =>
     shift(bitsOf(value, 1, name), bitsOf(by, 2, name) & 31) | 0;
 
-export const bitLibrary: { readonly [name: string]: Call } = {
+export const bitLibrary: { readonly [name: string]: LuaFunction } = {
   tobit: (value) => bitsOf(value, 1, 'tobit'),
   bnot: (value) => ~bitsOf(value, 1, 'bnot'),
   band: combined('band', (a, b) => a & b),
@@ -71,7 +69,7 @@ function packedInteger(value: number, size: number, little: boolean): string {
   return (little ? bytes : bytes.reverse()).join('');
 }
 
-export const structLibrary: { readonly [name: string]: Call } = {
+export const structLibrary: { readonly [name: string]: LuaFunction } = {
   pack: (format, ...values) => {
     let place = 0;
     return partsOf(text(format, 1, 'pack'))

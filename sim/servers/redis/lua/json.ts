@@ -3,10 +3,8 @@ import { general } from '../numbers.ts';
 import { problemOf } from './json-problem.ts';
 import { fail } from './operations.ts';
 import { number, text } from './string-library.ts';
-import type { Value } from './values.ts';
+import type { LuaFunction, Value } from './values.ts';
 import { Many, Table, typeOf } from './values.ts';
-
-type Call = (...args: Value[]) => Value;
 
 /** The value for JSON's null. It is not nil, because a table can contain it. */
 const jsonNull = null;
@@ -103,7 +101,7 @@ export function jsonLibrary(): { readonly [name: string]: Value } {
     return fail(`bad argument #1 to '?' (expected integer between ${least} and ${most})`);
   };
   const one =
-    (work: (value: Value) => Value): Call =>
+    (work: (value: Value) => Value): LuaFunction =>
     (...args) =>
       args.length === 1 ? work(args[0]) : fail(`bad argument #1 to '?' (expected 1 argument)`);
   return {

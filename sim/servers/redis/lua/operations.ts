@@ -3,10 +3,8 @@
  * messages.
  */
 import { general } from '../numbers.ts';
-import type { Value } from './values.ts';
+import type { LuaFunction, Value } from './values.ts';
 import { EndlessScript, first, LuaError, Many, none, spread, Table, typeOf } from './values.ts';
-
-type Call = (...args: Value[]) => Value;
 
 /** The line of the last call, for errors of functions, and the number of steps in loops. */
 export const running = { line: 0, steps: 0 };
@@ -43,9 +41,9 @@ export function asText(value: Value): string {
 }
 
 /** The function with which a table replaces an operator. */
-export function metamethod(value: Value, name: string): Call | undefined {
+export function metamethod(value: Value, name: string): LuaFunction | undefined {
   const own = value instanceof Table ? value.metatable?.get(name) : undefined;
-  return typeof own === 'function' ? (own as Call) : undefined;
+  return typeof own === 'function' ? (own as LuaFunction) : undefined;
 }
 
 function arithmetic(
@@ -135,7 +133,7 @@ export const operations = {
     if (table.isReadonly) return operations.readOnly(line);
     const own = table.metatable === undefined ? undefined : table.metatable.get('__newindex');
     if (own !== undefined && table.get(key) === undefined) {
-      if (typeof own === 'function') (own as Call)(table, key, value);
+      if (typeof own === 'function') (own as LuaFunction)(table, key, value);
       else operations.setIndex(own, key, value, line, '');
       return;
     }
@@ -143,13 +141,13 @@ export const operations = {
     if (Number.isNaN(key)) return fail('table index is NaN', line);
     table.set(key, value);
   },
-  callee(value: Value, line: number, what: string): Call {
+  callee(value: Value, line: number, what: string): LuaFunction {
     if (typeof value === 'function') {
       running.line = line;
-      return value as Call;
+      return value as LuaFunction;
     }
     const own = value instanceof Table ? value.metatable?.get('__call') : undefined;
-    if (typeof own === 'function') return (...args) => (own as Call)(value, ...args);
+    if (typeof own === 'function') return (...args) => (own as LuaFunction)(value, ...args);
     return fail(`attempt to call ${named(what, value)}`, line);
   },
   limit(value: Value, line: number, what: string): number {
@@ -174,6 +172,6 @@ function named(what: string, value: Value): string {
 
 function inherited(table: Table, key: Value): Value {
   const parent = table.metatable!.get('__index');
-  if (typeof parent === 'function') return first((parent as Call)(table, key));
+  if (typeof parent === 'function') return first((parent as LuaFunction)(table, key));
   return parent instanceof Table ? operations.index(parent, key, running.line, '') : undefined;
 }

@@ -3,10 +3,8 @@ import { general } from '../numbers.ts';
 import { asNumber, asText, fail } from './operations.ts';
 import type { Match } from './patterns.ts';
 import { match } from './patterns.ts';
-import type { Value } from './values.ts';
+import type { LuaFunction, Value } from './values.ts';
 import { first, Many, Table, typeOf } from './values.ts';
-
-type Call = (...args: Value[]) => Value;
 
 export function text(value: Value, place: number, name: string): string {
   if (typeof value === 'string') return value;
@@ -67,7 +65,9 @@ function replacement(by: Value, whole: string, captures: Match['captures']): str
   if (typeof by !== 'function' && !(by instanceof Table))
     return fail(`bad argument #3 to 'gsub' (string/function/table expected)`);
   const value =
-    by instanceof Table ? by.get(key) : first((by as Call)(...(captures.length > 0 ? captures : [whole])));
+    by instanceof Table
+      ? by.get(key)
+      : first((by as LuaFunction)(...(captures.length > 0 ? captures : [whole])));
   if (value === undefined || value === false) return whole;
   if (typeof value === 'string' || typeof value === 'number') return asText(value);
   return fail(`invalid replacement value (a ${typeOf(value)})`);
@@ -131,7 +131,7 @@ function padded(shown: string, flags: string, width: number, kind: string): stri
   return sign + full.slice(sign.length).padStart(width - sign.length, '0');
 }
 
-export const stringLibrary: { readonly [name: string]: Call } = {
+export const stringLibrary: { readonly [name: string]: LuaFunction } = {
   len: (value) => text(value, 1, 'len').length,
   sub: (value, from, to) => {
     const all = text(value, 1, 'sub');

@@ -5,6 +5,8 @@
 
 export type Value = unknown;
 
+export type LuaFunction = (...args: Value[]) => Value;
+
 export class Many {
   readonly values: readonly Value[];
   constructor(values: readonly Value[]) {

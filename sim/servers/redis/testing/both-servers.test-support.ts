@@ -17,7 +17,8 @@ export function bothServers(): { real(): RedisServer; ourPort(): number } {
   beforeAll(async () => {
     if (missing !== null) return;
     folder = mkdtempSync(join(tmpdir(), 'both-redis-'));
-    // It looks at time limits `hz` times a second. With the default of 10, each `BLOCK 1` would take 100 ms.
+    // Redis looks at time limits `hz` times a second. With the default of 10, each `BLOCK 1` would take 100
+    // ms.
     real = await RedisServer.start(folder, ['--hz', '200']);
     await new Promise<void>((ready) => {
       ours = listen(['--port', '0', '--bind', '127.0.0.1', '--dir', folder], ready);
