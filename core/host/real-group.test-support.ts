@@ -31,6 +31,11 @@ export async function freePorts(count: number): Promise<number[]> {
   return [...found];
 }
 
+/**
+ * All replicas of a test share one event loop. If the test keeps that busy, short timeouts depose leaders.
+ */
+export const timingsUnderLoad = { electionMinUs: 1_000_000, electionMaxUs: 1_500_000 };
+
 /** Clients wait this long for a busy machine. */
 const giveUpUs = 60_000_000;
 

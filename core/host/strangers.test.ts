@@ -67,8 +67,14 @@ test('a frame past its limit is refused at its first bytes: a small limit before
 });
 
 test('a thousand idle connections lock nobody out, are closed, and cost a few lines', async () => {
-  for (let i = 0; i < 1_000; i += 1) plain().write(i < 800 ? Uint8Array.of(0x16, 3, 1) : '');
-  await group.noticed(/a stranger was dropped: 512 connections have not greeted yet/);
+  // On a busy machine, the first connections time out before the last are accepted.
+  const refill = (): string => {
+    for (let i = open.size; i < 1_000; i += 1) plain().write(i < 800 ? Uint8Array.of(0x16, 3, 1) : '');
+    return group.notices.join('\n');
+  };
+  await expect
+    .poll(refill, { interval: 500 })
+    .toMatch(/a stranger was dropped: 512 connections have not greeted yet/);
   await Promise.all([1, 2, 3].map(() => once(secure(), 'secureConnect')));
   await expectGroupToWork();
   await expect.poll(() => open.size).toBe(0);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { joinGroup, restoreGroup } from '../index.ts';
 import type { GroupClient, RestoreOptions } from '../index.ts';
-import { freePorts, RealGroup } from '../real-group.test-support.ts';
+import { freePorts, RealGroup, timingsUnderLoad } from '../real-group.test-support.ts';
 import { backUpGroup } from './backup.ts';
 import type { BackupOptions } from './backup.ts';
 
@@ -35,7 +35,7 @@ async function restored(
 }
 
 test('a backup under load holds every write that was acknowledged before it began', async () => {
-  await group.startAll({ replica: { snapshotEveryEntries: 30 } });
+  await group.startAll({ replica: { snapshotEveryEntries: 30, timings: timingsUnderLoad } });
   const client = group.client();
   const big = 'x'.repeat(100_000);
   await Promise.all(Array.from({ length: 40 }, (_, i) => client.put(`k${i}`, i < 7 ? big : i)));

@@ -9,8 +9,8 @@ import { parseAddress } from '../address.ts';
 import { decodeHandshake, encodeHandshake, greetingOf } from '../handshake.ts';
 import type { Greeting } from '../handshake.ts';
 import { joinGroup } from '../index.ts';
-import type { NetworkOptions, TlsFiles } from '../index.ts';
-import { freePorts, RealGroup } from '../real-group.test-support.ts';
+import type { HostOptions, NetworkOptions, TlsFiles } from '../index.ts';
+import { freePorts, RealGroup, timingsUnderLoad } from '../real-group.test-support.ts';
 import { hours, TestAuthority } from './authority.test-support.ts';
 import { readTexts } from './credentials.ts';
 
@@ -25,9 +25,9 @@ async function groupOf(size: number): Promise<void> {
 }
 afterEach(() => group.end());
 
-async function startAll(): Promise<TlsFiles[]> {
+async function startAll(options: Partial<HostOptions> = {}): Promise<TlsFiles[]> {
   const files = group.peers.map((_, id) => ours.files('replica', id));
-  await Promise.all(files.map((tls, id) => group.start(id, { tls })));
+  await Promise.all(files.map((tls, id) => group.start(id, { ...options, tls })));
   return files;
 }
 
@@ -223,7 +223,7 @@ describe('TLS files', () => {
 
   test('are replaced by those of a new authority while the group works', async () => {
     await groupOf(3);
-    const all = [...(await startAll()), ours.files('client', 'a')];
+    const all = [...(await startAll({ replica: { timings: timingsUnderLoad } })), ours.files('client', 'a')];
     const writer = client({ tls: all[3]! });
     const change = async (edit: (files: TlsFiles, id: number) => void): Promise<void> => {
       group.notices.length = 0;
