@@ -86,6 +86,7 @@ export const violated = async (client: string): Promise<string[]> => {
     const { findings, story = [] } = await inMacrotask(() => runSeed(one, seed));
     messages.push(...findings.map(({ message }) => message));
     messages.push(...story.map((step) => storySentence(step, one.plan(seed).world)));
+    if (messages.length > 0) break;
   }
   return messages;
 };

@@ -24,7 +24,7 @@ test.each([
   expect([unserved, findings]).toEqual([why, []]);
   await expect(expectHolds(shop(file), { seeds: 2 })).rejects.toThrow(`operations succeeded: ${why}`);
   const judged = shop(file, { properties: [atEnd('pay')] });
-  const [finding] = (await inMacrotask(() => runSeed(judged, 1))).findings;
+  const [finding] = (await inMacrotask(() => runSeed(judged, 1, { tellStory: false }))).findings;
   expect(finding!.details).toContain(`${why}.`);
 });
 
