@@ -15,8 +15,8 @@
  *   name: 'shop',
  *   process: services({ db: postgres(), shop: './shop.ts' }, { client: './customer.ts' }),
  *   workload: calls({ order: {} }),
- *   faults: [production()],
- *   properties: [healthy()],
+ *   faults: production(),
+ *   properties: healthy(),
  * });
  * ```
  *
