@@ -42,7 +42,7 @@ export async function explainedSeed(scenario: Scenario, seed: number) {
     terminal: formatViolation(violation, style(false))
       .join(' ')
       .replaceAll(/\s+/g, ' ')
-      .replaceAll(/\S*services\/found\/\w+\//g, ''),
+      .replaceAll(/\S*programs\/found\/\w+\//g, ''),
   };
 }
 
