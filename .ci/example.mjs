@@ -1,13 +1,13 @@
 /**
  * Follows the example of the README in the current folder, where the package, express and ioredis are
  * installed: found, replayed, mended. It needs no shell, so it runs on every system. Its last line is the
- * hash of seed 2.
+ * hash of seed 1.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 
 const main = 'node_modules/stormglass/dist/scenarios/cli/main.js';
-const repro = 'stormglass-out/payments-2.json';
+const repro = 'stormglass-out/payments-1.json';
 const shop = 'stormglass/shop.ts';
 
 /** Runs a command that must end with an exit code and print some texts. */
@@ -20,11 +20,11 @@ function must(code, texts, ...words) {
 }
 
 must(0, ['npx stormglass run'], 'init', 'services');
-const told = ['was charged twice', '/stormglass/customer.ts:14)', '(shop.ts:13', `replay ${repro}`];
+const told = ['was charged twice', '/stormglass/customer.ts:14)', '(shop.ts:14', `replay ${repro}`];
 must(1, told, 'run', '--seeds', '2', '--workers', '2', '--no-shrink');
 must(1, ['Same run:'], 'replay', repro);
 const text = readFileSync(shop, 'utf8');
 writeFileSync(shop, text.replace('body: id }', "body: id, headers: { 'idempotency-key': id } }"));
-must(0, ['All held'], 'run', '--seed', '2');
+must(0, ['All held'], 'run', '--seed', '1');
 writeFileSync(shop, text);
 console.log(JSON.parse(readFileSync(repro, 'utf8')).hash);

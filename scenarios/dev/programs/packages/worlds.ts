@@ -2,9 +2,8 @@
  * Programs that use npm packages in typical ways. Each file of this folder runs in its own world. Most need
  * only one host and connect to themselves; these must print the same as on Node.
  */
-import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { readFileSync, readdirSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { compareVersions, runningVersion } from '../../../../sim/platform/node-version.ts';
 import { scenario } from '../../../engine/author/define.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
@@ -14,6 +13,7 @@ import { runSeed } from '../../../engine/run/run-seed.ts';
 import { postgres } from '../../../backend/servers/postgres.ts';
 import { redis } from '../../../backend/servers/redis.ts';
 import { services } from '../../../backend/services/services.ts';
+import { atFixedPath } from './fixed-path.ts';
 
 type Services = Parameters<typeof services>[0];
 
@@ -49,25 +49,11 @@ function nodeOf(name: string): string | undefined {
   return /^\/\/ Node ([\d.]+)/.exec(readFileSync(resolve(folder, `${name}.mjs`), 'utf8'))?.[1];
 }
 
-/**
- * The folder of the programs in the project that they see. BullMQ stores stack traces, so this path is part of
- * golden hashes, and must stay when the real folder moves.
- */
-const FOLDER_IN_PROJECT = 'scenarios/services/packages';
-
-/** Runs the first seed of a program, in a temporary project. */
-export async function runProgram(name: string, options: RunOptions = {}): Promise<SeedResult> {
-  const project = mkdtempSync(join(tmpdir(), 'stormglass-packages-'));
-  try {
-    const from = join(project, FOLDER_IN_PROJECT);
-    cpSync(folder, from, { recursive: true });
-    cpSync(join(folder, '../certificates'), join(from, '../certificates'), { recursive: true });
-    cpSync('package.json', join(project, 'package.json'));
-    symlinkSync(resolve('node_modules'), join(project, 'node_modules'), 'junction');
-    return await inMacrotask(() => runSeed(worldOf(name, from), 1, options));
-  } finally {
-    rmSync(project, { recursive: true });
-  }
+/** Runs the first seed of a program. */
+export function runProgram(name: string, options: RunOptions = {}): Promise<SeedResult> {
+  const run = (from: string): Promise<SeedResult> =>
+    inMacrotask(() => runSeed(worldOf(name, from), 1, options));
+  return name.startsWith('bullmq') ? atFixedPath(folder, ['bullmq', 'ioredis'], run) : run(folder);
 }
 
 function worldOf(name: string, from: string): Scenario {
