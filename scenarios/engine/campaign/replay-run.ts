@@ -186,7 +186,8 @@ async function recordBefore(
     const [finding] = result.findings;
     const asked = { ...page, whatIf: false, finding: finding ?? null };
     const request = { type: 'replay', ref, seed, pinned, trace: false, until, page: asked } as const;
-    const reply = await worker.ask(request, watchdogMs);
+    // These events are known to end, and a busy machine may need longer to make the page.
+    const reply = await worker.ask(request, patience * watchdogMs);
     if (reply.type !== 'ran') throw unexpected(reply);
     return { ...replayed, page: reply.page };
   } catch (error) {
