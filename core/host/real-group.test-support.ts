@@ -143,12 +143,12 @@ export class RealGroup {
    * Adds voters, which takes several steps. If the leader changes between them, the new one refuses the rest,
    * and the operator must ask again.
    */
-  async addVoters(client: GroupClient, change: MemberChange): Promise<GroupMembers> {
+  async addVoters(client: GroupClient, change: MemberChange, retries = 10): Promise<GroupMembers> {
     try {
       return await client.changeMembers(change);
     } catch (error) {
-      if ((error as OperationError).code !== 'MEMBERS_CHANGED') throw error;
-      return this.addVoters(client, change);
+      if ((error as OperationError).code !== 'MEMBERS_CHANGED' || retries === 0) throw error;
+      return this.addVoters(client, change, retries - 1);
     }
   }
 

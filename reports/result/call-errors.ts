@@ -1,4 +1,5 @@
 /** The section `errors` of the counters: why the calls of a function failed, if none of them succeeded. */
+import { byCodeUnit } from '../../core/text/by-code-unit.ts';
 import { shownCall } from '../../core/text/call-names.ts';
 import { oneLine } from '../words/visible-text.ts';
 import type { Counters, Counts } from './counters.ts';
@@ -43,7 +44,7 @@ export function withFewErrors(counts: Counts): Counts {
       .slice(0, KEPT_MAX)
       .map((kind) => kinds.get(kind)!),
   );
-  return Object.fromEntries(kept.sort(([a], [b]) => (a < b ? -1 : 1)));
+  return Object.fromEntries(kept.sort(([a], [b]) => byCodeUnit(a, b)));
 }
 
 /** @param name a function; default: any */

@@ -80,9 +80,9 @@ export function services(
   const all = Object.entries(given).map(([name, one]) => ({ ...checkService(name, one), name }));
   const hosts = hostsOf(all, from, { node, hideEnvFiles });
   const { programs, names } = hosts;
-  for (const word of [...names.keys(), ...programs.map(kindOf)]) serviceWords.set(word, true);
-  noteGivenSecrets(programs);
   const kinds = programs.map(kindOf);
+  for (const word of [...names.keys(), ...kinds]) serviceWords.set(word, true);
+  noteGivenSecrets(programs);
   const setUp = setUpOf(options.setup, hosts, from);
   return {
     name: 'services',

@@ -101,10 +101,10 @@ async function askPatiently(
   worker: RunWorker,
   request: ReplayRequest,
   watchdogMs: number,
-): Promise<RanReply | null> {
+): Promise<Reply | null> {
   try {
     const reply = await orLost(worker.ask({ ...request, trace: false }, patience * watchdogMs));
-    return reply instanceof WorkerLost || reply.type !== 'ran' ? null : reply;
+    return reply instanceof WorkerLost ? null : reply;
   } finally {
     await worker.stop();
   }
@@ -161,9 +161,9 @@ async function lostRun(
       drawn === null
         ? null
         : await askPatiently(acquire(), requestOf(options, pinned, drawn.plan), watchdogMs);
-    return reported === null
-      ? { result: again, ended: true, ...run, drawn }
-      : replayedOf(reported, { ...run, drawn });
+    return reported?.type === 'ran'
+      ? replayedOf(reported, { ...run, drawn })
+      : { result: again, ended: true, ...run, drawn };
   }
   const lost = again?.event == null ? first : again;
   const result = lifelessResult(ref, seed, lost, watchdogMs, run);
@@ -181,23 +181,14 @@ async function recordBefore(
   const replayed = { result, ended: false, ...hostsOf(drawn?.plan.world ?? { servers: 0 }), drawn };
   const until = result.events - 1;
   if (page === undefined || until < 1) return replayed;
-  const worker = acquire();
-  try {
-    const [finding] = result.findings;
-    const asked = { ...page, whatIf: false, finding: finding ?? null };
-    const request = { type: 'replay', ref, seed, pinned, trace: false, until, page: asked } as const;
-    // These events are known to end, and a busy machine may need longer to make the page.
-    const reply = await worker.ask(request, patience * watchdogMs);
-    if (reply.type !== 'ran') throw unexpected(reply);
-    return { ...replayed, page: reply.page };
-  } catch (error) {
-    // Lost again at events that had ended before, so the machine is slow. The result is known, but the page
-    // is missing.
-    if (!(error instanceof WorkerLost)) throw error;
-    return replayed;
-  } finally {
-    await worker.stop();
-  }
+  const [finding = null] = result.findings;
+  const asked = { ...page, whatIf: false, finding };
+  const request = { type: 'replay', ref, seed, pinned, trace: false, until, page: asked } as const;
+  const reply = await askPatiently(acquire(), request, watchdogMs);
+  // If the worker was lost again, the machine is slow. The result is known, but the page is missing.
+  if (reply === null) return replayed;
+  if (reply.type !== 'ran') throw unexpected(reply);
+  return { ...replayed, page: reply.page };
 }
 
 /** Runs the seed again and reports each event. Null if the run failed outside the simulated world. */
